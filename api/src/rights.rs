@@ -38,7 +38,7 @@ pub struct Right {
 pub enum Scope {
     /// Allows listing showtimes. Every member has this scope.
     Shows,
-    /// Allows viewing guest lists.
+    /// Allows viewing guest lists, and checking guests in by name.
     Door,
     /// Allows searching and editing orders, and resending their tickets.
     Orders,
@@ -60,24 +60,33 @@ pub enum Scope {
     Buyers,
     /// Allows acting as an OpenID Connect client that users can sign in to. API keys only.
     SignIn,
+    /// Allows scanning passes and reading arrivals. It reveals no names.
+    Scan,
 }
 
 impl Scope {
-    /// All scopes. Add new scopes at the end, because API keys store scopes by position.
+    /// The first twelve scopes. A release fixed the length of this array, so use [`Scope::all`].
     pub const ALL: [Self; 12] = {
         use Scope::*;
         [Shows, Door, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team, Buyers, SignIn]
     };
 
+    /// All scopes. Add new scopes at the end, because API keys store scopes by position.
+    pub fn all() -> impl Iterator<Item = Self> + Clone {
+        Self::ALL.into_iter().chain([Self::Scan])
+    }
+
     /// The scope's name in the API.
     pub const fn as_str(self) -> &'static str {
-        ["shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid"]
-            [self as usize]
+        [
+            "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers",
+            "openid", "scan",
+        ][self as usize]
     }
 
     /// Looks up a scope by name.
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|scope| scope.as_str() == name)
+        Self::all().find(|scope| scope.as_str() == name)
     }
 }
 
@@ -90,11 +99,11 @@ impl Scopes {
     pub fn of(role: MemberRole) -> Self {
         use Scope::*;
         let own: &[Scope] = match role {
-            MemberRole::Door => &[Door],
-            MemberRole::Staff => &[Door, Orders],
+            MemberRole::Door => &[Door, Scan],
+            MemberRole::Staff => &[Door, Scan, Orders],
             MemberRole::Finance => &[Orders, Money, Reports, Audit],
-            MemberRole::Organizer => &[Door, Orders, Money, Reports, Sales, Post, Audit],
-            MemberRole::Admin => &[Door, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team],
+            MemberRole::Organizer => &[Door, Scan, Orders, Money, Reports, Sales, Post, Audit],
+            MemberRole::Admin => &[Door, Scan, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team],
         };
         own.iter().copied().chain([Shows]).collect()
     }
@@ -106,7 +115,7 @@ impl Scopes {
 
     /// The names of the scopes in the set.
     pub fn names(self) -> Vec<&'static str> {
-        Scope::ALL.into_iter().filter(|scope| self.has(*scope)).map(Scope::as_str).collect()
+        Scope::all().filter(|scope| self.has(*scope)).map(Scope::as_str).collect()
     }
 }
 

@@ -11,6 +11,7 @@ pub mod amend;
 pub mod auth;
 pub mod blocked;
 pub mod catalogue;
+pub mod check_in;
 pub mod cluster;
 pub mod compact_seat_map;
 pub mod drafts;

@@ -325,6 +325,7 @@ fn path_param(name: &str, path: &str) -> PathParam {
         "invitation" => id("The invitation.", "5f3a9c01d2e4b687", Code::NoSuchSignIn),
         "session" => id("The session, or `others` for all but the current one.", "5f3a9c01d2e4b687", Code::NotFound),
         "key" => id("The API key.", "key_00000000000000015f3a9c01d2e4b687", Code::NoSuchKey),
+        "scanner" => id("The paired device.", "key_00000000000000015f3a9c01d2e4b687", Code::NoSuchKey),
         "sink" => id("The name of the sink.", "mail", Code::NoSuchSink),
         "kind" => id(
             "`turn`, `transfer`, `lapsed`, `tickets`, `reminder`, `moved`, `canceled` or `refund`.",

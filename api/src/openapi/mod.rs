@@ -9,6 +9,7 @@
 mod amend;
 mod buyers;
 mod call;
+mod check_in;
 mod identity;
 mod money;
 mod notifications;
@@ -71,6 +72,7 @@ const GROUPS: &[&[Group]] = &[
     waitlist::GROUPS,
     organisers::GROUPS,
     amend::GROUPS,
+    check_in::GROUPS,
     money::GROUPS,
     notifications::GROUPS,
     identity::GROUPS,

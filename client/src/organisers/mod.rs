@@ -3,6 +3,7 @@
 mod amend;
 mod blocked;
 mod box_office;
+mod check_in;
 mod events;
 mod ledger;
 mod mail;

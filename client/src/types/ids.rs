@@ -45,6 +45,8 @@ ids! {
     PassId
     /// The id of a waitlist entry, `offer_…`
     EntryId
+    /// The id of a paired scanner, `key_…`
+    ScannerId
     /// The id of a webhook endpoint, `endpoint_…`
     EndpointId
     /// The id of a webhook delivery.

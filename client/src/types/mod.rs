@@ -12,6 +12,7 @@
 
 mod amend;
 mod blocked;
+mod check_in;
 mod cluster;
 mod draw;
 mod events;
@@ -41,6 +42,7 @@ mod webhooks;
 
 pub use amend::*;
 pub use blocked::*;
+pub use check_in::*;
 pub use cluster::*;
 pub use draw::*;
 pub use events::*;

@@ -7,14 +7,18 @@ use std::num::NonZeroUsize;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// Measured from the start of the read.
+/// The default TTL. It is measured from the start of the read.
 const TTL: Duration = Duration::from_secs(2);
 
-pub(crate) struct TtlCache<K, T>(Mutex<LruCache<K, (T, Instant)>>);
+pub(crate) struct TtlCache<K, T>(Mutex<LruCache<K, (T, Instant)>>, Duration);
 
 impl<K: Hash + Eq, T: Clone> TtlCache<K, T> {
     pub(crate) fn new(len_max: usize) -> Self {
-        Self(Mutex::new(LruCache::sparse(NonZeroUsize::new(len_max).unwrap_or(NonZeroUsize::MIN))))
+        Self::with_ttl(len_max, TTL)
+    }
+
+    pub(crate) fn with_ttl(len_max: usize, ttl: Duration) -> Self {
+        Self(Mutex::new(LruCache::sparse(NonZeroUsize::new(len_max).unwrap_or(NonZeroUsize::MIN))), ttl)
     }
 
     /// Returns the cached value if it is fresh and passes `is_usable`. Otherwise awaits `read` and caches the result.
@@ -24,7 +28,9 @@ impl<K: Hash + Eq, T: Clone> TtlCache<K, T> {
         is_usable: impl Fn(&T) -> bool,
         read: impl Future<Output = Result<T, E>>,
     ) -> Result<T, E> {
-        if let Some((value, _)) = self.0.lock().get(&key).filter(|(value, at)| at.elapsed() < TTL && is_usable(value)) {
+        if let Some((value, _)) =
+            self.0.lock().get(&key).filter(|(value, at)| at.elapsed() < self.1 && is_usable(value))
+        {
             return Ok(value.clone());
         }
         let asked_at = Instant::now();

@@ -40,8 +40,7 @@ impl Parameters {
 pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
     // The issuer depends on the key set, so load the keys first.
     app.ctx.tokens.ring().await?;
-    let (site, scopes) =
-        (app.ctx.site(), Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
+    let (site, scopes) = (app.ctx.site(), Scope::all().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
     json(
         StatusCode::OK,
         &json!({

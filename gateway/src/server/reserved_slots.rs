@@ -1,4 +1,4 @@
-//! Extra request slots for admitted buyers, so that purchases continue during load shedding.
+//! Extra request slots for admitted buyers and for doors, so that purchases and check-in continue during load shedding.
 //!
 //! Admission is proved by an admission token (a cookie, in browsers), without querying the cluster.
 
@@ -14,16 +14,24 @@ use std::time::Duration;
 /// Nearly all tokens verify immediately. This bounds the wait for the others, since the request holds no slot yet.
 const VERIFY_TIMEOUT: Duration = Duration::from_millis(100);
 
-pub(super) struct ReservedSlots(Arc<Slots>);
+pub(super) struct ReservedSlots {
+    buyers: Arc<Slots>,
+    doors: Arc<Slots>,
+}
 
 impl ReservedSlots {
-    /// Reserves an additional quarter of `requests_max`.
+    /// Reserves an additional quarter of `requests_max` for buyers, and another for doors.
     pub(super) fn new(requests_max: usize) -> Self {
-        Self(Slots::new(requests_max / 4))
+        Self { buyers: Slots::new(requests_max / 4), doors: Slots::new(requests_max / 4) }
     }
 
     /// Takes a reserved slot for a request that would otherwise be shed, if it is eligible.
     pub(super) async fn take(&self, app: &AppState, method: &Method, path: &str, headers: &HeaderMap) -> Option<Slot> {
+        // Verifying an API key can need a query, so the route does it. A wrong credential fails before the body is
+        // read, which frees the slot.
+        if is_check_in(path) {
+            return extract_credential(app, headers, "organiser").and_then(|_| self.doors.take(path).ok());
+        }
         let grant = async |cookie| match extract_credential(app, headers, cookie)? {
             Credential::Token(token) => Some(app.ctx.tokens.verify(&token).await.ok()?.caller.grant),
             Credential::ApiKey(_) => None,
@@ -36,8 +44,14 @@ impl ReservedSlots {
             .await
             .ok()
             .filter(|is_eligible| *is_eligible)
-            .and_then(|_| self.0.take(path).ok())
+            .and_then(|_| self.buyers.take(path).ok())
     }
+}
+
+/// Whether a path is one that scanners need to stay online.
+fn is_check_in(path: &str) -> bool {
+    let rest = path.strip_prefix("/api/v1/showtimes/").and_then(|rest| rest.split_once('/'));
+    matches!(rest, Some((_, "checkins" | "checkins/batch" | "arrivals" | "door")))
 }
 
 /// Whether a request is about a hold or an order, or claims an admission.

@@ -14,6 +14,7 @@ mod accounts;
 mod back_office;
 mod bank_transfers;
 mod catalogue;
+mod check_in;
 mod checkout;
 mod context;
 mod inventory;
@@ -55,6 +56,11 @@ pub(crate) use catalogue::profiles::{
     SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, VenueChange,
 };
 pub(crate) use catalogue::venues::{NewVenue, VenueFile, decode_body_text, parse_venue_file};
+pub(crate) use check_in::arrivals::OfflineConflict;
+pub(crate) use check_in::pass_places::PassPlace;
+pub(crate) use check_in::scanners::{Pairing, Scanner};
+pub(crate) use check_in::scans::ScanDecision;
+pub(crate) use check_in::search::FoundPass;
 pub(crate) use checkout::holds::{
     BasketRequest, HoldWithShowtime, SeatOfferReason, SeatPreferences, SeatSearchOutcome, to_best_seats,
 };

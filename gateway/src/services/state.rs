@@ -4,6 +4,7 @@ use super::accounts::AccountService;
 use super::back_office::BackOfficeService;
 use super::bank_transfers::BankTransferService;
 use super::catalogue::CatalogueService;
+use super::check_in::CheckInService;
 use super::checkout::CheckoutService;
 use super::context::Context;
 use super::inventory::InventoryService;
@@ -39,6 +40,7 @@ pub(crate) struct AppState {
     pub(crate) bank_transfers: Arc<BankTransferService>,
     pub(crate) checkout: Arc<CheckoutService>,
     pub(crate) back_office: Arc<BackOfficeService>,
+    pub(crate) check_in: Arc<CheckInService>,
     pub(crate) pages: PageCache,
     pub(crate) streams: Streams,
     /// Computes `Retry-After` for rejected requests.
@@ -67,6 +69,7 @@ impl AppState {
         let bank_transfers = BankTransferService::new(&ctx, &payments);
         let checkout = CheckoutService::new(&ctx, &notifications, &sessions, &queue, &sales, &inventory, &payments);
         let back_office = BackOfficeService::new(&ctx, &sales, &payments);
+        let check_in = CheckInService::new(&ctx, &organisations);
         Self {
             pages: PageCache::new(ctx.ids.draw()),
             streams: Streams::new(&ctx.config, ctx.metrics.clone()),
@@ -85,6 +88,7 @@ impl AppState {
             bank_transfers,
             checkout,
             back_office,
+            check_in,
         }
     }
 }

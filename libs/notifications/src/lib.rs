@@ -9,6 +9,7 @@
 //! order:
 //!
 //! - [`passes`]: signed entry codes. [`links`]: the codes in ticket links. [`seats`]: seat names.
+//! - [`pass_verifier`]: verifies entry codes at the door.
 //! - `organisation`, `email_template`, `webhook_endpoint`: an organisation's settings.
 //! - `reader`, `cache`: cached data that many emails share.
 //! - `booking_details`: the data for one email, which `email` and `attachments` render.
@@ -33,6 +34,7 @@ mod mailbox;
 mod notice;
 mod order_emails;
 mod organisation;
+pub mod pass_verifier;
 pub mod passes;
 mod reader;
 pub mod seats;

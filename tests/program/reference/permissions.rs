@@ -26,7 +26,7 @@ fn page_is_current() {
     page.text("## Roles and scopes");
     let roles = MemberRole::ALL.map(|role| [format!("`{}`", role.as_str()), code_list(Scopes::of(role).names())]);
     page.table(["Role", "Scopes"], roles);
-    let scopes = Scope::ALL.map(|scope| [format!("`{}`", scope.as_str()), variant_doc("enum Scope", scope)]);
+    let scopes = Scope::all().map(|scope| [format!("`{}`", scope.as_str()), variant_doc("enum Scope", scope)]);
     page.table(["Scope", "Meaning"], scopes);
 
     let mut routes = rights();

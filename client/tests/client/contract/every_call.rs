@@ -317,6 +317,22 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         guests_file(token, showtime, FileFormat::Xlsx);
     }
 
+    let scan = NewScan::new(text(), text(), text());
+    let undo = with!(NewScan::by_pass_id(text(), PassId::from("pass_1"), text()),
+        action: ScanAction::Undo, undo_nonce: Some(text()), offline_at: Some(time));
+    let scanner = &ScannerId::from("scanner_1");
+    calls! {
+        record_scan(token, showtime, &scan);
+        record_scan(token, showtime, &undo);
+        record_scans(token, showtime, std::slice::from_ref(&scan));
+        arrivals(token, showtime);
+        offline_list(token, showtime);
+        search_passes(token, showtime, "Ann");
+        pair_scanner(token, showtime, "North", key);
+        scanners(token, showtime);
+        revoke_scanner(token, showtime, scanner);
+    }
+
     let played = with!(
         SandboxChoice::new(SandboxAction::Later),
         notices: Some(SandboxNotices::OutOfOrder),

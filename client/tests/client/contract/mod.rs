@@ -23,7 +23,14 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
         "The compact forms say the same as the plain ones, for browsers.",
         &["getSeatMap is never asked for another JSON form", "getSeats is never asked for another JSON form"],
     ),
-    ("The client keeps no cache.", &["getDescription never gets If-None-Match", "getSeatMap never gets If-None-Match"]),
+    (
+        "The client keeps no cache.",
+        &[
+            "getDescription never gets If-None-Match",
+            "getOfflineList never gets If-None-Match",
+            "getSeatMap never gets If-None-Match",
+        ],
+    ),
     (
         "These calls take no key, and their signatures are fixed. Giving something up twice does no harm.",
         &[

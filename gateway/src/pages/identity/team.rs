@@ -150,7 +150,7 @@ async fn render_keys(
     };
     let mut keys: Vec<_> = team.keys.into_iter().map(row).collect();
     keys.sort_by_cached_key(|key| key.name.to_lowercase());
-    let offered = Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str);
+    let offered = Scope::all().filter(|scope| *scope != Scope::Team).map(Scope::as_str);
     let scopes = offered.map(|name| (name, ticked.iter().any(|it| it == name))).collect();
     let end = time_zones::day(Timestamp(visit.app.ctx.clock.now().0 + DEFAULT_KEY_TTL_MS), &TimeZone::UTC);
     forms.values.entry("expiresAt".to_owned()).or_insert_with(|| end.to_string());

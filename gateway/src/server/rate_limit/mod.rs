@@ -137,6 +137,8 @@ fn request_cost(method: &Method, path: &str) -> u32 {
     match method {
         _ if EXEMPT_PATHS.iter().any(|free| path.starts_with(free)) => 0,
         method if method.is_safe() => 1,
+        // All doors of a venue may share one address, and they scan thousands of passes within minutes.
+        _ if path.starts_with("/api/v1/showtimes/") && path.ends_with("/checkins") => 1,
         _ => WRITE_COST,
     }
 }

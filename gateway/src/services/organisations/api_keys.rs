@@ -35,8 +35,17 @@ impl OrganisationService {
         new: ApiKeyParams,
         key: &IdempotencyKey,
     ) -> Result<(KeyId, String), ServiceError> {
-        let (organisation, ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at }) =
-            (caller.require_scope(Scope::Team)?.organisation()?, new);
+        self.add_api_key(caller, caller.require_scope(Scope::Team)?.organisation()?, new, key).await
+    }
+
+    /// Like [`Self::create_api_key`], but the calling code must check authorisation.
+    pub(in crate::services) async fn add_api_key(
+        &self,
+        caller: Caller,
+        organisation: OrganisationId,
+        ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at }: ApiKeyParams,
+        key: &IdempotencyKey,
+    ) -> Result<(KeyId, String), ServiceError> {
         validation::check_name("name", &name)?;
         let scopes: Option<Scopes> =
             scopes.iter().map(|name| Scope::named(name).filter(|scope| *scope != Scope::Team)).collect();
@@ -72,7 +81,8 @@ impl OrganisationService {
             ends_at,
             used_at: None,
         };
-        self.change_team(caller, TeamChange::AddKey(id.1, stored)).await.map(|()| (id, text))
+        let (actor, _) = self.audit_actor(caller).await?;
+        self.send_team_change(organisation, actor, TeamChange::AddKey(id.1, stored)).await.map(|()| (id, text))
     }
 
     /// An API key of the caller's organisation.

@@ -78,7 +78,7 @@ impl OrganisationService {
             .await
     }
 
-    pub(super) async fn send_team_change(
+    pub(in crate::services) async fn send_team_change(
         &self,
         organisation: OrganisationId,
         by: Actor,

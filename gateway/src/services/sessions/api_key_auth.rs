@@ -8,7 +8,7 @@ use crate::tokens::{AuthSource, Caller, Grant, Verified};
 use futures::future::BoxFuture;
 use sha2::{Digest, Sha256};
 use std::fmt;
-use vestibule_api::rights::Scopes;
+use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{Actor, ApiKey, Millis, OrganisationId, Role, StaffCommand, TeamChange, UserId, fingerprint};
 
 /// The minimum interval between updates of a key's last-used time.
@@ -39,6 +39,11 @@ impl fmt::Display for KeyId {
     }
 }
 
+/// Whether a key can only scan, like that of a paired device.
+pub(in crate::services) fn is_scanner_key(key: &ApiKey) -> bool {
+    Scopes(key.scopes) == Scopes::from_iter([Scope::Scan])
+}
+
 impl SessionService {
     /// Returns an API key's scopes and updates its last-used time.
     pub(super) async fn use_api_key(
@@ -48,7 +53,9 @@ impl SessionService {
         bypass_cache: bool,
     ) -> Result<Scopes, ServiceError> {
         let key = self.get_active_api_key(KeyId(organisation, id), bypass_cache).await?;
-        if key.used_at.is_none_or(|at| at + LAST_USED_INTERVAL < self.ctx.clock.now()) {
+        // Scans must not write to the directory, so only a scanner's reads count as use.
+        let is_scan = bypass_cache && is_scanner_key(&key);
+        if !is_scan && key.used_at.is_none_or(|at| at + LAST_USED_INTERVAL < self.ctx.clock.now()) {
             let _ = self
                 .send_staff_command(StaffCommand::Team(organisation, Actor::Operator, TeamChange::UseKey(id)))
                 .await;
@@ -91,13 +98,17 @@ impl SessionService {
         })
     }
 
-    /// An API key that has neither expired nor been revoked.
+    /// An API key that has neither expired nor been revoked. A scanner's key is always cached, so that most scans do
+    /// not wait for the directory.
     pub(in crate::services) async fn get_active_api_key(
         &self,
         KeyId(organisation, id): KeyId,
         bypass_cache: bool,
     ) -> Result<ApiKey, ServiceError> {
-        let team = self.get_team_subset(TeamSubsetKey::api_key(organisation, id), bypass_cache).await?;
+        let subset = TeamSubsetKey::api_key(organisation, id);
+        let is_scanner =
+            || self.teams.get_stale(&subset).is_some_and(|team| team.keys.get(&id).is_some_and(is_scanner_key));
+        let team = self.get_team_subset(subset, bypass_cache && !is_scanner()).await?;
         team.keys.get(&id).filter(|key| self.ctx.clock.now() < key.ends_at).cloned().ok_or(TokenError::Revoked.into())
     }
 }

@@ -1,0 +1,122 @@
+//! The list with which scanners decide offline. [`OfflineShowtimeBody::passes`] describes its encoding.
+
+use super::service::CheckInService;
+use crate::common::error::{ServiceError, no_such_showtime};
+use crate::common::shared_body::TaggedBody;
+use crate::tokens::Caller;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use std::sync::Arc;
+use vestibule_api::bodies::check_in::{OfflineKeyBody, OfflineListBody, OfflineShowtimeBody};
+use vestibule_engine::{LineState, ListedPass, ShowtimeId};
+
+/// The maximum number of queries per showtime. Each query reads a bounded number of orders.
+const QUERIES_MAX: usize = 20_000;
+
+impl CheckInService {
+    /// Returns the offline list as JSON. All doors of a showtime share one cached copy.
+    pub(crate) async fn get_offline_list(
+        self: &Arc<Self>,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Arc<TaggedBody>, ServiceError> {
+        let showtimes: Vec<_> = self.admitted_showtimes(caller, id).await?.iter().map(|it| it.id()).collect();
+        let service = Arc::clone(self);
+        let read = async move { service.lists.get(id, |_| true, service.read_offline_list(showtimes)).await };
+        self.list_reads.join(id, || read).await
+    }
+
+    async fn read_offline_list(&self, ids: Vec<ShowtimeId>) -> Result<Arc<TaggedBody>, ServiceError> {
+        let key = |(number, key): (u8, &[u8])| OfflineKeyBody { number, public_key: BASE64_STANDARD.encode(key) };
+        let keys = self.verifier().await?.public_keys().map(key).collect();
+        let mut showtimes = Vec::with_capacity(ids.len());
+        for id in ids {
+            showtimes.push(self.read_listed_passes(id).await?);
+        }
+        let encode = move || serde_json::to_vec(&OfflineListBody { keys, showtimes }).map(TaggedBody::new);
+        self.ctx.blocking_pool.run(encode).await?.map(Arc::new).map_err(ServiceError::internal)
+    }
+
+    async fn read_listed_passes(&self, id: ShowtimeId) -> Result<OfflineShowtimeBody, ServiceError> {
+        let (mut encoder, mut from) = (PassEncoder::default(), 0);
+        for _ in 0..QUERIES_MAX {
+            let page = self.ctx.cluster.pass_page(id, from).await?.ok_or_else(no_such_showtime)?;
+            for ListedPass { order, spot, generation, state, is_inside, .. } in page.passes {
+                encoder.push(order.counter(), spot.0, status(generation, state, is_inside))?;
+            }
+            let Some(next) = page.next else {
+                let (showtime_id, canceled) = (id.to_string(), page.is_cancelled);
+                return Ok(OfflineShowtimeBody { showtime_id, canceled, passes: encoder.finish() });
+            };
+            from = next;
+        }
+        Err(ServiceError::TooManyOrders)
+    }
+}
+
+/// Packs a pass's generation and state into one number.
+fn status(generation: u16, state: LineState, is_inside: bool) -> u64 {
+    let state = match state {
+        LineState::Valid | LineState::RefundedButKept => 0,
+        LineState::Void => 1,
+        LineState::Unpaid => 2,
+    };
+    u64::from(generation) << 3 | u64::from(is_inside) << 2 | state
+}
+
+/// Encodes passes, which must be sorted by order.
+#[derive(Default)]
+struct PassEncoder {
+    bytes: Vec<u8>,
+    previous_order: u64,
+}
+
+impl PassEncoder {
+    fn push(&mut self, order: u64, spot: u32, status: u64) -> Result<(), ServiceError> {
+        let unsorted = || ServiceError::internal("the passes are not sorted by order");
+        let distance = order.checked_sub(self.previous_order).ok_or_else(unsorted)?;
+        self.previous_order = order;
+        for mut number in [distance, spot.into(), status] {
+            while number >= 0x80 {
+                self.bytes.push(number as u8 | 0x80);
+                number >>= 7;
+            }
+            self.bytes.push(number as u8);
+        }
+        Ok(())
+    }
+
+    fn finish(self) -> String {
+        BASE64_STANDARD.encode(self.bytes)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use vestibule_engine::{AreaId, SpotId};
+
+    #[test]
+    fn passes_are_encoded_as_documented() {
+        let mut encoder = PassEncoder::default();
+        encoder.push(300, 7, status(1, LineState::Valid, true)).unwrap();
+        encoder.push(300, 1 << 31, status(2, LineState::Void, false)).unwrap();
+        let bytes = BASE64_STANDARD.decode(encoder.finish()).unwrap();
+        assert_eq!(bytes, [0xac, 2, 7, 12, 0, 0x80, 0x80, 0x80, 0x80, 8, 17]);
+    }
+
+    /// Every field has its longest likely form: a standing place, sent ten times, among a million other orders.
+    #[test]
+    fn list_of_60_000_separate_orders_fits_in_a_megabyte() {
+        let mut encoder = PassEncoder::default();
+        for number in 1..=60_000 {
+            let spot = SpotId::standing(AreaId(999), 0);
+            encoder.push(number * 1_000_000, spot.0, status(21, LineState::Valid, true)).unwrap();
+        }
+        let key = |number| OfflineKeyBody { number, public_key: BASE64_STANDARD.encode([0; 32]) };
+        let showtime_id = ShowtimeId(u64::MAX).to_string();
+        let showtimes = vec![OfflineShowtimeBody { showtime_id, canceled: false, passes: encoder.finish() }];
+        let len = serde_json::to_vec(&OfflineListBody { keys: (1..=16).map(key).collect(), showtimes }).unwrap().len();
+        assert!((800_000..=1_000_000).contains(&len), "{len} bytes");
+    }
+}

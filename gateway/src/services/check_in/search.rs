@@ -1,0 +1,99 @@
+//! Name search, for guests who arrive without their code.
+
+use super::pass_places::PassPlace;
+use super::service::CheckInService;
+use crate::cache::Showtime;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::tokens::Caller;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    BoughtView, OrderFilter, OrderId, OrderLines, OrderState, PassHolder, ShardAnswer, ShardQuery, ShowtimeId,
+};
+
+const TEXT_LEN_MIN: usize = 2;
+const TEXT_LEN_MAX: usize = 254;
+/// The maximum number of orders in a result.
+const ORDERS_MAX: usize = 20;
+/// The maximum number of queries per showtime. Each query scans a bounded number of orders.
+const QUERIES_MAX: usize = 500;
+
+/// A valid pass with its buyer.
+pub(crate) struct FoundPass {
+    pub(crate) place: PassPlace,
+    pub(crate) name: Option<String>,
+    pub(crate) email: String,
+    /// Whether the buyer has sent the pass to somebody else.
+    pub(crate) is_transferred: bool,
+    pub(crate) is_inside: bool,
+}
+
+impl CheckInService {
+    /// Finds the valid passes of buyers whose name or email address contains `text`.
+    pub(crate) async fn search_passes(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        text: &str,
+    ) -> Result<Vec<FoundPass>, ServiceError> {
+        let (showtimes, text) = (self.admitted_showtimes(caller, id).await?, text.trim());
+        if !(TEXT_LEN_MIN..=TEXT_LEN_MAX).contains(&text.chars().count()) {
+            return Err(out_of_bounds("q", format!("expected {TEXT_LEN_MIN} to {TEXT_LEN_MAX} characters")));
+        }
+        let (mut found, mut orders_left) = (Vec::new(), ORDERS_MAX);
+        for showtime in &showtimes {
+            let orders = self.search_paid_orders(showtime, text, orders_left).await?;
+            orders_left = orders_left.saturating_sub(orders.len());
+            for BoughtView { order, name, .. } in orders {
+                let Some(lines) = self.read_order_lines(order.order).await? else { continue };
+                found.extend(lines.lines.iter().filter(|line| line.state.is_valid()).filter_map(|line| {
+                    Some(FoundPass {
+                        place: PassPlace::new(&showtime.layout, order.order, line.spot)?,
+                        name: name.clone(),
+                        email: order.email.clone(),
+                        is_transferred: !line.shows_code_to(PassHolder::Buyer),
+                        is_inside: line.inside.is_some(),
+                    })
+                }));
+            }
+        }
+        Ok(found)
+    }
+
+    async fn search_paid_orders(
+        &self,
+        showtime: &Showtime,
+        text: &str,
+        limit: usize,
+    ) -> Result<Vec<BoughtView>, ServiceError> {
+        let (mut found, mut before) = (Vec::new(), None);
+        for _ in 0..QUERIES_MAX {
+            if found.len() >= limit {
+                break;
+            }
+            let filter = OrderFilter {
+                organisation: showtime.info.organisation,
+                showtime: Some(showtime.id()),
+                state: Some(OrderState::Completed),
+                text: Some(text.to_owned()),
+                before,
+                limit: (limit - found.len()) as u32,
+                ..OrderFilter::default()
+            };
+            let (orders, next) = self.ctx.cluster.orders(showtime.group(), filter).await?;
+            found.extend(orders);
+            before = next;
+            if before.is_none() {
+                break;
+            }
+        }
+        Ok(found)
+    }
+
+    pub(super) async fn read_order_lines(&self, order: OrderId) -> Result<Option<Box<OrderLines>>, ServiceError> {
+        let query = ShardQuery::OrderLines(order);
+        match self.ctx.cluster.ask_shard(order.group(), &query, Consistency::Linearizable).await?.0 {
+            ShardAnswer::OrderLines(lines) => Ok(lines),
+            _ => Err(ServiceError::internal("unexpected response to the order lines query")),
+        }
+    }
+}
