@@ -246,6 +246,7 @@ fn page_details(old: Details) -> PageDetails {
                 blocks: old.office.held,
                 replaced_showtimes: old.earlier,
             },
+            check_in: Default::default(),
             report: ReportDetails { revenue: old.books, ..ReportDetails::default() },
             finance: Default::default(),
             statement: Default::default(),
@@ -348,6 +349,7 @@ mod tests {
         for samples::Sample { name, view, frame, mut details } in samples::all(Language::English) {
             // The released struct has no fields for these.
             details.waitlist = Default::default();
+            details.organiser.check_in = Default::default();
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();
             details.organiser.order.corrections = Default::default();

@@ -374,6 +374,16 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
         Some(WaitlistPage::Organiser { demand, .. }) => demand.iter_mut().for_each(|row| row.category = Some(other())),
         _ => {}
     }
+    details.organiser.check_in.scanner.iter_mut().for_each(|show| show.title = other());
+    if let Some(page) = &mut details.organiser.check_in.arrivals {
+        page.doors.iter_mut().for_each(|row| row.door = other());
+        page.scanners.iter_mut().for_each(|row| row.door = other());
+        page.pairing.iter_mut().for_each(|(door, _)| *door = other());
+        for row in &mut page.conflicts {
+            (row.seat, row.scan.0) = (Some(other()), other());
+            row.earlier.iter_mut().for_each(|(door, _)| *door = other());
+        }
+    }
     details.areas.iter_mut().for_each(|area| area.name = other());
     for block in details.organiser.blocked_seats.undo.iter_mut().chain(&mut details.organiser.blocked_seats.overlaps) {
         (block.words, block.reason, block.channel) = (other(), other(), Some(other()));

@@ -14,7 +14,7 @@
 //!   on other pages, and the authorisation of forms by a link).
 //! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_payment`, `short_link`.
 //! - Accounts, teams and entry gates: `identity`. Staff: `organiser`. Operators: `cluster`, `deliveries`.
-//! - Other: `mailbox` (demo), `email_frame`, `api_docs`.
+//! - Other: `scanner` (check-in), `mailbox` (demo), `email_frame`, `api_docs`.
 
 mod about;
 mod api_docs;
@@ -47,6 +47,7 @@ mod queue_banner;
 mod queue_forms;
 mod sandbox;
 mod saved_buyer;
+mod scanner;
 mod seats;
 mod short_link;
 mod showtime;
@@ -182,6 +183,10 @@ table! {
     GET "/organiser/showtimes/{showtime}/figures" Organisation(Reports) => organiser::demand::show_one;
     GET "/organiser/showtimes/{showtime}/report" Organisation(Reports) => organiser::report::show_sales;
     GET "/organiser/showtimes/{showtime}/guests" Organisation(Door) => organiser::report::show_guests;
+    GET "/organiser/showtimes/{showtime}/door" Organisation(Door) => organiser::arrivals::show_page;
+    POST "/organiser/showtimes/{showtime}/door" Organisation(Sales) => organiser::arrivals::change_scanners;
+    GET "/door/{showtime}" Anybody => scanner::show_page;
+    GET "/door/{showtime}/manifest.json" Anybody => scanner::manifest;
     GET "/organiser/showtimes/{showtime}/seats" Organisation(Sales) => organiser::seats::show_blocks;
     POST "/organiser/showtimes/{showtime}/seats" Organisation(Sales, "block") => organiser::seats::change;
     POST "/organiser/showtimes/{showtime}/seats/release" Organisation(Sales, "unblock") => organiser::seats::release;

@@ -1,5 +1,6 @@
-// The service worker, served as /sw.js. It serves the pages that tickets.js cached when the network is down or slow or
-// the server fails, and ignores other requests. It is a classic script, because some browsers lack module workers.
+// The service worker, served as /sw.js. It serves the pages that tickets.js and scanner/install.js cached when the network
+// is down or slow or the server fails, and ignores other requests. It is a classic script, because some browsers lack
+// module workers.
 
 /** @typedef {Event & {waitUntil(work: Promise<unknown>): void}} LongEvent */
 /** @typedef {LongEvent & {request: Request, respondWith(answer: Promise<Response>): void}} FetchEvent */
@@ -23,7 +24,7 @@ addEventListener("fetch", (any) => {
   if (pathname.startsWith("/assets/")) {
     // Asset URLs contain a content hash, so cached assets are never stale.
     event.respondWith(caches.match(request, { ignoreVary: true }).then((copy) => copy ?? fetch(request)));
-  } else if (request.mode === "navigate" && /^\/($|tickets$|orders\/|t\/)/.test(pathname)) {
+  } else if (request.mode === "navigate" && /^\/($|tickets$|orders\/|t\/|door\/)/.test(pathname)) {
     event.respondWith(page(request, pathname));
   }
 });

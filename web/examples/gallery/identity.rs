@@ -17,8 +17,10 @@ const ERROR_KEYS: &str = "short long common credentials password code passkey of
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key retention close reopen venue event \
     draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync seller mail webhook entry erase something-new";
-const SCOPES: [&str; 12] =
-    ["shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid"];
+const SCOPES: [&str; 13] = [
+    "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid",
+    "scan",
+];
 const CHALLENGE: &str =
     r#"{"parameters":{"algorithm":"PBKDF2/SHA-256","cost":1,"keyLength":32,"keyPrefix":"0","nonce":"00","salt":"00"}}"#;
 const ANN: (&str, &str) = ("email", "ann.byrne@example.org");

@@ -6,6 +6,8 @@ mod about;
 mod api;
 #[path = "box_office.rs"]
 mod box_office;
+#[path = "check_in.rs"]
+mod check_in;
 #[path = "cluster.rs"]
 mod cluster;
 #[path = "details.rs"]
@@ -159,6 +161,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     queue_banner::add_all(&mut samples);
     seat_selection::add_all(&mut samples);
     office::add_all(&mut samples);
+    check_in::add_all(&mut samples, language);
     money::add_all(&mut samples);
     notifications::add_all(&mut samples);
     identity::add_all(&mut samples);

@@ -7,10 +7,12 @@
 //!   (redirects).
 //! - Orders: `orders` (search), `order`, `order_transactions` and `refund_confirmation`.
 //! - Reporting: `report` (sales and guest list), `demand` and `finance` (ledger and manual bookings).
+//! - `arrivals` shows check-ins by door and pairs scanners.
 //! - `notifications` manages emails and webhooks.
 //! - `edit_conflicts` and `edited_fields` handle concurrent edits.
 
 pub(super) mod about;
+pub(super) mod arrivals;
 mod cancelled;
 pub(super) mod change;
 pub(super) mod console;

@@ -1,6 +1,7 @@
 //! Optional page data that supplements the views.
 
 mod about;
+mod check_in;
 mod cluster;
 mod organiser;
 mod organiser_tables;
@@ -12,6 +13,7 @@ mod statement;
 mod waitlist;
 
 pub use about::*;
+pub use check_in::*;
 pub use cluster::*;
 pub use organiser::*;
 pub use organiser_tables::*;

@@ -1,8 +1,8 @@
 //! Optional data for the organiser pages, with one struct per page.
 
 use super::{
-    Comparison, DedicatedGroupView, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, Outstanding, RevenueTables,
-    SeatQuestion, SeatsUndo, ShowtimeStatsView, StatementDetails,
+    CheckInDetails, Comparison, DedicatedGroupView, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, Outstanding,
+    RevenueTables, SeatQuestion, SeatsUndo, ShowtimeStatsView, StatementDetails,
 };
 use crate::views::{AuditEntryRow, Forms, Moment, OrderFinances, ShowtimeListRow};
 use serde::Serialize;
@@ -26,6 +26,8 @@ pub struct OrganiserDetails {
     pub statement: StatementDetails,
     /// For the guest list.
     pub guest_list: GuestListDetails,
+    /// For the check-in page and the scanner.
+    pub check_in: CheckInDetails,
     /// For the sales report.
     pub report: ReportDetails,
     /// For the finance page.

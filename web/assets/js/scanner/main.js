@@ -1,0 +1,255 @@
+// The ticket scanner page. This module connects the inputs (camera, hand scanner, name search) to `Door`, which decides
+// each scan, and shows the verdicts.
+
+import { all, one } from "../dom.js";
+import { number, text } from "../texts.js";
+import { Camera } from "./camera.js";
+import { Door } from "./door.js";
+import { signal, unlockSound } from "./feedback.js";
+import { listenToHandScanner } from "./hand-scanner.js";
+import { storePage } from "./install.js";
+import { decodeCode } from "./offline-list.js";
+import { Store } from "./store.js";
+
+const SYNC_INTERVAL_MS = 5000;
+const VALID_SHOWN_MS = 2500;
+/** The camera reads a code again only after it was out of view for this long. */
+const REPEAT_MS = 4000;
+const DOOR_LENGTH_MAX = 60;
+
+const element = (/** @type {string} */ id) => /** @type {HTMLElement} */ (one(`#${id}`));
+const input = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (element(id));
+const dialog = (/** @type {string} */ id) => /** @type {HTMLDialogElement} */ (element(id));
+const isPressed = (/** @type {string} */ id) => element(id).getAttribute("aria-pressed") === "true";
+const { showtime = "", zone } = document.body.dataset;
+
+/** @type {Door} */
+let door;
+const camera = new Camera(/** @type {HTMLVideoElement} */ (element("video")), onCameraCode, render);
+/** When the camera last saw each recent code. @type {Map<string, number>} */
+const seenAt = new Map();
+/** The latest check-in, while it can be undone. @type {import("./door.js").Scan | null} */
+let undoable = null;
+/** Scans are decided one after the other. */
+let previousScan = Promise.resolve();
+/** @type {boolean | undefined} */
+let isPageStored;
+let hideTimer = 0;
+
+/** A time of day at the venue. @param {string | number} at */
+function clock(at) {
+  return new Date(at).toLocaleTimeString(document.documentElement.lang, { hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone: zone || undefined });
+}
+
+/** Sets a text only if it differs, because screen readers announce each change. @param {string} id @param {string} words */
+function write(id, words) {
+  if (element(id).textContent !== words) element(id).textContent = words;
+}
+
+/** @param {string} tag @param {...(string | Node)} children */
+function create(tag, ...children) {
+  const made = document.createElement(tag);
+  made.append(...children);
+  return made;
+}
+
+const hasAccess = () => Boolean(door.key || door.list || door.state === "online");
+
+function warning() {
+  if (door.syncError) return text("sync-failed", { reason: door.syncError });
+  if (!isSecureContext) return text("no-https");
+  if (door.list && !door.list.keys) return text("no-ed25519");
+  if (door.state === "offline") return door.list ? text("list-age", { time: clock(door.listAt) }) : text("no-list");
+  return isPageStored === false ? text("not-stored") : "";
+}
+
+function render() {
+  const isReady = hasAccess() && door.name !== "";
+  write("door-title", isReady ? door.name : text("title"));
+  write("counts", door.counts ? text("counts", { inside: number(door.counts.inside), sold: number(door.counts.sold) }) : "");
+  write("connection", text(door.state) + (door.pending ? ` · ${text("pending", { count: number(door.pending) })}` : ""));
+  write("warning", warning());
+  write("open-conflicts", text("conflicts", { count: number(door.conflicts.length) }));
+  element("connection").dataset.state = door.state;
+  element("connection").className = door.state === "online" ? "badge on" : "badge";
+  element("connection").toggleAttribute("data-offline-ready", Boolean(isPageStored && door.list?.keys));
+  element("torch").setAttribute("aria-pressed", String(camera.isTorchOn));
+  element("finder").classList.toggle("live", camera.track !== null);
+  const shown = {
+    "unpaired": !hasAccess() && door.state !== "connecting",
+    "door-form": hasAccess() && !door.name,
+    "start-camera": !camera.track && (isReady || !hasAccess()),
+    "controls": isReady,
+    "torch": camera.hasTorch,
+    "open-search": !door.key,
+    "open-conflicts": door.conflicts.length > 0,
+    "undo": undoable !== null,
+  };
+  for (const [id, isShown] of Object.entries(shown)) element(id).hidden = !isShown;
+}
+
+function hideVerdict() {
+  element("verdict").hidden = true;
+  document.body.className = "door";
+}
+
+/** @param {string} action @param {import("./door.js").Result} decision @param {boolean} isOffline */
+function showVerdict(action, { result, pass, firstDoor, firstAt }, isOffline) {
+  const isValid = result === "valid";
+  const isUndecided = ["unchecked", "failed"].includes(result);
+  const tone = isValid ? "yes" : result === "alreadyUsed" ? "again" : "no";
+  const since = firstDoor && firstAt ? text("since", { door: firstDoor, time: clock(firstAt) }) : "";
+  element("verdict").hidden = false;
+  element("verdict").dataset.result = result;
+  document.body.className = `door ${tone}`;
+  element("verdict-title").textContent = text(isValid ? `valid-${action}` : tone === "again" ? "used" : isUndecided ? "undecided" : "refused");
+  element("verdict-reason").textContent = tone === "no" ? text(`reason-${result}`) : since;
+  element("verdict-place").textContent = pass ? `${pass.seat} · ${pass.category}` : isOffline && !isUndecided ? text("checked-offline") : "";
+  signal(isValid, isPressed("sound"));
+  clearTimeout(hideTimer);
+  if (isValid) hideTimer = setTimeout(hideVerdict, VALID_SHOWN_MS);
+}
+
+/** @param {Parameters<Door["scan"]>[0]} wish */
+function record(wish) {
+  previousScan = previousScan.then(async () => {
+    // The previous guest's verdict must not be visible while this one is decided.
+    hideVerdict();
+    const { scan, result, isOffline } = await door.scan(wish);
+    if (result.result === "valid") undoable = scan.action === "in" ? scan : null;
+    else if (scan.action !== "undo") undoable = null;
+    showVerdict(scan.action, result, isOffline);
+    render();
+  }).catch((error) => {
+    console.error(error);
+    showVerdict(wish.action, { result: "failed" }, false);
+  });
+}
+
+const mode = () => isPressed("mode-out") ? "out" : "in";
+
+/** Pairs this device if the text is a pairing link of this site. @param {string} link */
+async function pair(link) {
+  if (!link.startsWith(`${location.origin}/door/`)) return;
+  const url = new URL(link);
+  if (url.pathname !== location.pathname) return location.assign(url);
+  const fields = new URLSearchParams(url.hash.slice(1));
+  const [key, name] = [fields.get("key"), fields.get("door")];
+  if (!key || !name) return;
+  history.replaceState(null, "", location.pathname + location.search);
+  await door.configure(name, key);
+  door.sync();
+}
+
+/** @param {string} code */
+function onCode(code) {
+  // An installed app on an iPhone does not share Safari's storage, so it scans the pairing code itself.
+  if (!hasAccess()) pair(code);
+  else if (door.name) record({ code: code.toUpperCase(), action: mode() });
+}
+
+/** @param {string} code */
+function onCameraCode(code) {
+  const now = performance.now();
+  for (const [other, at] of seenAt) if (now - at > REPEAT_MS) seenAt.delete(other);
+  if (!seenAt.has(code) && !one("dialog[open]")) onCode(code);
+  seenAt.set(code, now);
+}
+
+async function startCamera() {
+  write("camera-error", "");
+  try {
+    await camera.start();
+    navigator.wakeLock?.request("screen").catch(() => {});
+  } catch {
+    camera.stop();
+    write("camera-error", text("no-camera"));
+  }
+}
+
+async function search() {
+  const wanted = input("search-text").value;
+  if (decodeCode(wanted.toUpperCase())) {
+    // A hand scanner has typed into the field.
+    dialog("search").close();
+    return onCode(wanted);
+  }
+  const found = await door.search(wanted);
+  write("search-status", found ? found.length ? "" : text("nobody") : text("search-failed"));
+  element("found").replaceChildren(...(found ?? []).map(({ pass, name, email, transferred, inside }) => {
+    const button = create("button", text(`check-${mode()}`));
+    button.className = "button less";
+    button.onclick = () => {
+      dialog("search").close();
+      record({ passId: pass.passId, action: mode() });
+    };
+    const obstacle = transferred ? "transferred" : inside === (mode() === "out") ? "" : inside ? "used" : "reason-notInside";
+    const details = create("p", create("b", name ?? email), create("br"), pass.seat, create("br"), create("small", name ? email : ""));
+    return create("li", details, obstacle ? text(obstacle) : button);
+  }));
+}
+
+function showConflicts() {
+  const newestFirst = [...door.conflicts].sort((a, b) => b.at.localeCompare(a.at));
+  element("conflict-list").replaceChildren(...newestFirst.map(({ result, pass, door: name, at, firstDoor, firstAt }) => {
+    const entries = [...(firstDoor && firstAt ? [`${firstDoor}, ${clock(firstAt)}`] : []), `${name}, ${clock(at)}`];
+    const lines = [...(pass ? [pass.seat] : []), ...entries].flatMap((line) => [create("br"), line]);
+    return create("li", create("p", create("b", text(`reason-${result}`)), ...lines));
+  }));
+  dialog("conflicts").showModal();
+}
+
+function listenToControls() {
+  /** @param {string} id @param {() => unknown} action */
+  const onSubmit = (id, action) => element(id).onsubmit = (event) => {
+    event.preventDefault();
+    action();
+  };
+  for (const name of ["click", "keydown"]) document.addEventListener(name, unlockSound);
+  element("start-camera").onclick = startCamera;
+  element("torch").onclick = () => camera.toggleTorch();
+  element("sound").onclick = () => element("sound").setAttribute("aria-pressed", String(!isPressed("sound")));
+  element("next").onclick = hideVerdict;
+  element("open-conflicts").onclick = showConflicts;
+  element("open-search").onclick = () => dialog("search").showModal();
+  element("undo").onclick = () => {
+    if (undoable) record({ code: undoable.code, passId: undoable.passId, action: "undo", undoNonce: undoable.nonce });
+  };
+  const modes = [element("mode-in"), element("mode-out")];
+  for (const button of modes) button.onclick = () => modes.forEach((other) => other.setAttribute("aria-pressed", String(other === button)));
+  for (const button of all("dialog [data-dismiss]")) button.onclick = () => button.closest("dialog")?.close();
+  // Names do not stay on the device.
+  dialog("search").onclose = () => {
+    input("search-text").value = "";
+    element("found").replaceChildren();
+  };
+  onSubmit("search-form", search);
+  onSubmit("door-form", () => door.configure([...input("door-name").value.replace(/\p{C}/gu, "").trim()].slice(0, DOOR_LENGTH_MAX).join("")));
+  listenToHandScanner(onCode);
+}
+
+async function main() {
+  door = new Door(showtime, await Store.open(showtime), render);
+  await door.load();
+  await pair(location.href);
+  listenToControls();
+  addEventListener("hashchange", () => pair(location.href));
+  addEventListener("online", () => door.sync());
+  // Phones stop the camera and release the wake lock while the page is hidden.
+  let wasFilming = false;
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) {
+      wasFilming = camera.track !== null;
+      camera.stop();
+    } else if (wasFilming) startCamera();
+  });
+  setInterval(() => door.sync(), SYNC_INTERVAL_MS);
+  door.sync();
+  isPageStored = await storePage().catch(() => false);
+  render();
+}
+
+main().catch((error) => {
+  console.error(error);
+  write("warning", text("no-storage"));
+});

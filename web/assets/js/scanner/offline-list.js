@@ -1,0 +1,95 @@
+// Verifies entry codes on the device and looks them up in the list from `GET /showtimes/{id}/door`. docs/api.md
+// specifies the code, and the OpenAPI document the list.
+
+/** @typedef {{keys: {number: number, publicKey: string}[], showtimes: {showtimeId: string, canceled: boolean, passes: string}[]}} ListBody */
+
+const BASE45 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
+const BASE32 = "0123456789abcdefghjkmnpqrstvwxyz";
+const CODE_LENGTH = 132;
+const SIGNED_BYTES = 24;
+const STATES = ["valid", "void", "unpaid"];
+
+/** @param {string} base64 */
+const toBytes = (base64) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
+
+/** The bytes of an entry code, or null if the text does not have that form. @param {string} code */
+export function decodeCode(code) {
+  if (code.length !== CODE_LENGTH) return null;
+  const bytes = new Uint8Array(CODE_LENGTH / 3 * 2);
+  for (let group = 0; group < CODE_LENGTH / 3; group++) {
+    const digits = [0, 1, 2].map((offset) => BASE45.indexOf(code[group * 3 + offset]));
+    const value = digits[0] + 45 * digits[1] + 45 * 45 * digits[2];
+    if (digits.includes(-1) || value > 0xffff) return null;
+    bytes.set([value >> 8, value & 0xff], group * 2);
+  }
+  return bytes[0] === 1 ? bytes : null;
+}
+
+/** Maps "order:spot" to a pass's packed generation and state. @param {string} base64 */
+function decodePasses(base64) {
+  const bytes = toBytes(base64);
+  /** @type {Map<string, number>} */
+  const passes = new Map();
+  let [position, order] = [0, 0];
+  // The numbers have up to 48 bits, which is too many for bitwise operators.
+  const next = () => {
+    for (let value = 0, scale = 1; ; scale *= 128) {
+      const byte = bytes[position++] ?? 0;
+      value += (byte & 0x7f) * scale;
+      if (byte < 0x80) return value;
+    }
+  };
+  while (position < bytes.length) {
+    order += next();
+    passes.set(`${order}:${next()}`, next());
+  }
+  return passes;
+}
+
+export class OfflineList {
+  /** @param {ListBody} body */
+  static async load(body) {
+    try {
+      const importKey = (/** @type {string} */ key) => crypto.subtle.importKey("raw", toBytes(key), "Ed25519", false, ["verify"]);
+      const keys = await Promise.all(body.keys.map(async (key) => /** @type {const} */ ([key.number, await importKey(key.publicKey)])));
+      return new OfflineList(body, new Map(keys));
+    } catch {
+      // Older browsers lack Ed25519, and pages without HTTPS lack WebCrypto.
+      return new OfflineList(body, null);
+    }
+  }
+
+  /** @param {ListBody} body @param {Map<number, CryptoKey> | null} keys */
+  constructor(body, keys) {
+    this.keys = keys;
+    this.showtimes = new Map(body.showtimes.map(({ showtimeId, canceled, passes }) => [showtimeId, { canceled, passes: decodePasses(passes) }]));
+  }
+
+  /**
+   * Verifies a code's signature and looks the code up.
+   * @param {string} code
+   * @returns {Promise<{result: string, isInside: boolean}>}
+   */
+  async check(code) {
+    const bytes = decodeCode(code);
+    if (bytes && !this.keys) return { result: "unchecked", isInside: false };
+    const key = bytes && this.keys?.get(bytes[1]);
+    const isSigned = key && await crypto.subtle.verify("Ed25519", key, bytes.slice(SIGNED_BYTES), bytes.slice(0, SIGNED_BYTES));
+    return isSigned ? this.find(bytes) : { result: "invalidSignature", isInside: false };
+  }
+
+  /** Looks up a code whose signature is known to be correct. @param {Uint8Array} bytes */
+  find(bytes) {
+    const view = new DataView(bytes.buffer);
+    const digits = [...view.getBigUint64(2).toString(32).padStart(13, "0")].map((digit) => BASE32[parseInt(digit, 32)]);
+    const showtime = this.showtimes.get(`showtime_${digits.join("")}`);
+    if (!showtime) return { result: "wrongShowtime", isInside: false };
+    if (showtime.canceled) return { result: "canceled", isInside: false };
+    const status = showtime.passes.get(`${BigInt.asUintN(48, view.getBigUint64(10))}:${view.getUint32(18)}`);
+    const generation = view.getUint16(22);
+    // The pass was sold or transferred after the list was made.
+    if (status === undefined || generation > status >> 3) return { result: "valid", isInside: false };
+    if (generation < status >> 3) return { result: "replaced", isInside: false };
+    return { result: STATES[status & 3] ?? "void", isInside: (status & 4) !== 0 };
+  }
+}

@@ -1,0 +1,61 @@
+//! Samples of the check-in page and the ticket scanner.
+
+use super::{SATURDAY, Sample, moment, show};
+use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, PageDetails, ScannerRow, ShowtimeListPage};
+use vestibule_web::{Frame, Language, View};
+
+pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
+    let mut add = |name: &str, path: &str, arrivals: Option<ArrivalsPage>| {
+        let (mut frame, mut details) = (Frame::new(language, path, "key-1"), PageDetails::default());
+        frame.house = Some("Theatre Royal".to_owned());
+        details.organiser.check_in.scanner = arrivals.is_none().then(show);
+        details.organiser.check_in.arrivals = arrivals;
+        let view = View::Evenings(ShowtimeListPage::default());
+        samples.push(Sample { name: name.to_owned(), view, frame, details });
+    };
+    let path = "/organiser/showtimes/showtime_13/door";
+    add("scanner", "/door/showtime_13", None);
+    add("check-in", path, Some(arrivals()));
+    let pairing = ("North".to_owned(), "https://tickets.example/door/showtime_13#key=vst_1&door=North".to_owned());
+    add("check-in-paired", path, Some(ArrivalsPage { pairing: Some(pairing), ..arrivals() }));
+    for error in ["door", "scanners-full"] {
+        let mut page = ArrivalsPage { doors: Vec::new(), conflicts: Vec::new(), scanners: Vec::new(), ..arrivals() };
+        (page.arrived, page.inside) = (0, 0);
+        page.forms.wrong.insert("door".to_owned(), error);
+        add(&format!("check-in-error-{error}"), path, Some(page));
+    }
+}
+
+fn arrivals() -> ArrivalsPage {
+    let minutes_before = |minutes: i64| moment(SATURDAY - minutes * 60_000);
+    let door = |door: &str, check_ins, conflicts| DoorRow {
+        door: door.to_owned(),
+        check_ins,
+        check_outs: 3,
+        conflicts,
+        last_scan_at: minutes_before(12),
+    };
+    let double_entry = ConflictRow {
+        seat: Some("Stalls-H-9".to_owned()),
+        order: Some(("order_8F3K22".to_owned(), "1-0042".to_owned())),
+        reason: "alreadyUsed",
+        scan: ("South".to_owned(), minutes_before(28)),
+        earlier: Some(("North".to_owned(), minutes_before(38))),
+    };
+    let unknown = ConflictRow { seat: None, order: None, reason: "notFound", earlier: None, ..double_entry.clone() };
+    ArrivalsPage {
+        show: show(),
+        sold: 604,
+        arrived: 418,
+        inside: 412,
+        doors: vec![door("North", 251, 0), door("South", 167, 2)],
+        conflicts: vec![double_entry, unknown],
+        scanners: vec![ScannerRow {
+            id: "key_1".to_owned(),
+            door: "North".to_owned(),
+            expires_at: minutes_before(-4_320),
+        }],
+        pairing: None,
+        forms: Forms::default(),
+    }
+}

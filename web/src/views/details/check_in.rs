@@ -1,0 +1,78 @@
+//! Data for the check-in page and the ticket scanner.
+
+use crate::views::{Forms, Moment, Show};
+use serde::Serialize;
+
+/// Selects a check-in page instead of the showtime list.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CheckInDetails {
+    /// The organiser's check-in page (`/organiser/showtimes/{showtime}/door`).
+    pub arrivals: Option<ArrivalsPage>,
+    /// The ticket scanner for this showtime (`/door/{showtime}`).
+    pub scanner: Option<Show>,
+}
+
+/// A showtime's arrivals and scanners.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ArrivalsPage {
+    /// The showtime.
+    pub show: Show,
+    /// The number of tickets sold.
+    pub sold: u64,
+    /// The number of tickets that have admitted somebody.
+    pub arrived: u64,
+    /// The number of people inside.
+    pub inside: u64,
+    /// The doors that have recorded a scan.
+    pub doors: Vec<DoorRow>,
+    /// The latest conflicts, newest first.
+    pub conflicts: Vec<ConflictRow>,
+    /// The paired devices.
+    pub scanners: Vec<ScannerRow>,
+    /// The door and the link of the device that was just paired.
+    pub pairing: Option<(String, String)>,
+    /// The pairing form.
+    pub forms: Forms,
+}
+
+/// The counts of one door.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DoorRow {
+    /// The door's name.
+    pub door: String,
+    /// The number of check-ins.
+    pub check_ins: u64,
+    /// The number of check-outs.
+    pub check_outs: u64,
+    /// The number of conflicts.
+    pub conflicts: u64,
+    /// When the last scan was recorded.
+    pub last_scan_at: Moment,
+}
+
+/// An offline check-in that would have been refused online.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ConflictRow {
+    /// The seat or standing area, if it is known.
+    pub seat: Option<String>,
+    /// The order's id and number, if they are known.
+    pub order: Option<(String, String)>,
+    /// The verdict, as the API names it.
+    pub reason: &'static str,
+    /// The door and time of the offline check-in.
+    pub scan: (String, Moment),
+    /// The door and time of the other check-in of a double entry.
+    pub earlier: Option<(String, Moment)>,
+}
+
+/// A paired device.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ScannerRow {
+    /// The id of its API key.
+    pub id: String,
+    /// The door's name.
+    pub door: String,
+    /// When the key expires.
+    pub expires_at: Moment,
+}

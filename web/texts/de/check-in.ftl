@@ -1,0 +1,91 @@
+## The organiser's check-in page
+
+org-part-door = Einlass
+scope-scan = Tickets scannen
+check-in-open-scanner = Scanner öffnen
+check-in-stale = Diese Zahlen sind veraltet. Prüfen Sie die Verbindung oder melden Sie sich erneut an.
+check-in-arrived = Angekommen
+check-in-of-sold = von { $count } verkauften
+check-in-inside = Jetzt im Haus
+check-in-door = Eingang
+check-in-ins = Einlass
+check-in-outs = Auslass
+check-in-last-scan = Letzter Scan
+check-in-none = Es wurde noch kein Ticket gescannt.
+check-in-conflicts = Konflikte
+check-in-conflicts-lead = Diese Tickets wurden offline angenommen, wären online aber abgelehnt worden.
+check-in-order = Bestellung { $number }
+check-in-scanners = Scanner
+check-in-scanners-lead = Koppeln Sie für jeden Eingang ein Smartphone. Es kann ohne Konto Tickets für diese Vorstellung scannen und sieht keine Namen.
+check-in-pair = Gerät koppeln
+check-in-paired = Gerät für { $door } koppeln
+check-in-paired-how = Scannen Sie diesen Code mit der Kamera des Geräts. Er wird nur einmal angezeigt. Jede Person, die ihn hat, kann Tickets entwerten.
+check-in-pairing-code = Kopplungscode
+check-in-pairing-link = Oder öffnen Sie diesen Link auf dem Gerät
+check-in-remove-lost = Das Gerät kann nicht mehr scannen, sobald es online ist. Um verbliebene Offline-Scans zu übertragen, müssen Sie es erneut koppeln.
+form-door = Name des Eingangs
+form-door-hint = Zum Beispiel Eingang Nord.
+form-error-door = Geben Sie einen Namen mit bis zu 60 Zeichen ein.
+form-error-scanners-full = Ihre Organisation hat bereits die höchstens möglichen 50 Scanner und API-Schlüssel. Entfernen Sie zuerst einen.
+
+## Why a scan is refused
+
+scan-reason-alreadyUsed = Doppelter Einlass
+scan-reason-notInside = Nicht eingecheckt
+scan-reason-void = Erstattet oder zurückgegeben
+scan-reason-unpaid = Nicht bezahlt
+scan-reason-replaced = Alter Code eines weitergegebenen Tickets
+scan-reason-canceled = Diese Vorstellung ist abgesagt
+scan-reason-wrongShowtime = Ticket für eine andere Vorstellung
+scan-reason-notFound = Bestellung nicht gefunden
+scan-reason-invalidSignature = Kein Ticket von uns
+scan-reason-unchecked = Diese Prüfung braucht eine Verbindung
+scan-reason-failed = Der Scan konnte nicht gespeichert werden. Versuchen Sie es erneut.
+
+## The scanner
+
+scanner-title = Ticketscanner
+scanner-needs-script = Der Scanner braucht JavaScript.
+scanner-unpaired = Dieses Gerät ist nicht gekoppelt
+scanner-unpaired-how = Starten Sie die Kamera und scannen Sie einen Kopplungscode von der Seite „Einlass“ des Veranstalters.
+scanner-sign-in = Oder als Teammitglied anmelden
+scanner-begin = Scannen beginnen
+scanner-start-camera = Kamera starten
+scanner-next = Weiter
+scanner-mode-in = Einlass
+scanner-mode-out = Auslass
+scanner-torch = Licht
+scanner-sound = Ton
+scanner-undo = Rückgängig
+scanner-close = Schließen
+scanner-search = Namenssuche
+scanner-search-text = Name oder E-Mail-Adresse der Bestellung
+scanner-search-button = Suchen
+scanner-nobody = Es wurden keine gültigen Tickets gefunden.
+scanner-search-failed = Die Suche ist fehlgeschlagen. Sie braucht eine Verbindung und mindestens zwei Zeichen.
+scanner-transferred = Weitergegeben
+scanner-check-in = Einchecken
+scanner-check-out = Auschecken
+scanner-connecting = Verbindung wird aufgebaut
+scanner-online = Online
+scanner-offline = Offline
+scanner-denied = Nicht gekoppelt
+scanner-counts = { $inside } von { $sold } im Haus
+scanner-pending = Nicht übertragen: { $count }
+scanner-conflicts = Konflikte: { $count }
+scanner-valid-in = Gültig
+scanner-valid-out = Ausgecheckt
+scanner-valid-undo = Einlass storniert
+scanner-used = Schon im Haus
+scanner-since = Seit { $time }, { $door }
+scanner-refused = Ungültig
+scanner-undecided = Nicht geprüft
+scanner-checked-offline = Offline geprüft
+scanner-list-age = Dieses Gerät kennt keine Erstattungen, Weitergaben oder Einlässe an anderen Eingängen seit { $time }.
+scanner-no-list = Dieses Gerät hat noch keine Ticketliste. Verbinden Sie es mit dem Internet.
+scanner-sync-failed = Der Server hat die Offline-Scans abgelehnt. Sie bleiben auf diesem Gerät: { $reason }
+scanner-no-https = Ohne HTTPS sind Kamera und Offline-Scans nicht verfügbar.
+scanner-no-ed25519 = Dieser Browser kann Tickets nicht offline prüfen. Aktualisieren Sie ihn oder bleiben Sie online.
+scanner-not-stored = Diese Seite konnte nicht auf dem Gerät gespeichert werden. Laden Sie sie offline nicht neu.
+scanner-no-storage = Der Scanner konnte nicht starten. Erlauben Sie dieser Website, Daten zu speichern, und nutzen Sie kein privates Fenster.
+scanner-no-camera = Die Kamera ist nicht verfügbar. Erlauben Sie sie in den Browsereinstellungen oder nutzen Sie einen Handscanner.

@@ -1,0 +1,91 @@
+## The organiser's check-in page
+
+org-part-door = Check-in
+scope-scan = Scanning tickets
+check-in-open-scanner = Open the scanner
+check-in-stale = These figures are out of date. Check your connection, or sign in again.
+check-in-arrived = Arrived
+check-in-of-sold = of { $count } sold
+check-in-inside = Inside now
+check-in-door = Door
+check-in-ins = In
+check-in-outs = Out
+check-in-last-scan = Last scan
+check-in-none = No ticket has been scanned yet.
+check-in-conflicts = Conflicts
+check-in-conflicts-lead = These tickets were accepted offline, but would have been refused online.
+check-in-order = order { $number }
+check-in-scanners = Scanners
+check-in-scanners-lead = Pair a phone for each door. It can scan tickets for this show without an account, and it sees no names.
+check-in-pair = Pair a device
+check-in-paired = Pair the device for { $door }
+check-in-paired-how = Scan this code with the device’s camera. It is shown only once, and anyone who has it can check tickets in.
+check-in-pairing-code = Pairing code
+check-in-pairing-link = Or open this link on the device
+check-in-remove-lost = The device stops scanning as soon as it is online. To sync its remaining offline scans, you must pair it again.
+form-door = Name of the door
+form-door-hint = For example, North entrance.
+form-error-door = Enter a name of up to 60 characters.
+form-error-scanners-full = Your organisation has 50 scanners and API keys, which is the limit. Remove one first.
+
+## Why a scan is refused
+
+scan-reason-alreadyUsed = Double entry
+scan-reason-notInside = Not checked in
+scan-reason-void = Refunded or returned
+scan-reason-unpaid = Not paid
+scan-reason-replaced = Old code of a transferred ticket
+scan-reason-canceled = This show is cancelled
+scan-reason-wrongShowtime = Ticket for another show or date
+scan-reason-notFound = Order not found
+scan-reason-invalidSignature = Not one of our tickets
+scan-reason-unchecked = This check needs a connection
+scan-reason-failed = The scan could not be saved. Try again.
+
+## The scanner
+
+scanner-title = Ticket scanner
+scanner-needs-script = The scanner needs JavaScript.
+scanner-unpaired = This device is not paired
+scanner-unpaired-how = Start the camera and scan a pairing code from the organiser’s Check-in page.
+scanner-sign-in = Or sign in as staff
+scanner-begin = Start scanning
+scanner-start-camera = Start the camera
+scanner-next = Next
+scanner-mode-in = Entry
+scanner-mode-out = Exit
+scanner-torch = Torch
+scanner-sound = Sound
+scanner-undo = Undo last
+scanner-close = Close
+scanner-search = Find a name
+scanner-search-text = Buyer’s name or email address
+scanner-search-button = Search
+scanner-nobody = No valid tickets were found.
+scanner-search-failed = The search failed. It needs a connection and at least two characters.
+scanner-transferred = Sent to somebody else
+scanner-check-in = Check in
+scanner-check-out = Check out
+scanner-connecting = Connecting
+scanner-online = Online
+scanner-offline = Offline
+scanner-denied = Not paired
+scanner-counts = { $inside } of { $sold } inside
+scanner-pending = Not synced: { $count }
+scanner-conflicts = Conflicts: { $count }
+scanner-valid-in = Valid
+scanner-valid-out = Checked out
+scanner-valid-undo = Check-in undone
+scanner-used = Already in
+scanner-since = Since { $time }, { $door }
+scanner-refused = Not valid
+scanner-undecided = Not checked
+scanner-checked-offline = Checked offline
+scanner-list-age = This device does not know of refunds, transfers or entries at other doors since { $time }.
+scanner-no-list = This device has no ticket list yet. Connect it to the internet.
+scanner-sync-failed = The server rejected the offline scans, which stay on this device: { $reason }
+scanner-no-https = Without HTTPS, the camera and offline scanning are not available.
+scanner-no-ed25519 = This browser cannot verify tickets offline. Update it, or stay online.
+scanner-not-stored = This page could not be saved on the device. Do not reload it while you are offline.
+scanner-no-storage = The scanner could not start. Allow this site to store data, and do not use a private window.
+scanner-no-camera = The camera is not available. Allow it in the browser’s settings, or use a hand scanner.
