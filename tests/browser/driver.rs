@@ -41,15 +41,25 @@ impl Driver {
 
     /// Opens a window with its own cookies.
     pub(crate) fn window(&self, width: u32, height: u32) -> Window<'_> {
-        self.window_with(width, height, json!({}))
+        self.window_with(width, height, json!({}), Vec::new())
     }
 
     /// Opens a window with JavaScript disabled.
     pub(crate) fn window_without_script(&self, width: u32, height: u32) -> Window<'_> {
-        self.window_with(width, height, json!({ "profile.managed_default_content_settings.javascript": 2 }))
+        self.window_with(width, height, json!({ "profile.managed_default_content_settings.javascript": 2 }), Vec::new())
     }
 
-    fn window_with(&self, width: u32, height: u32, preferences: Value) -> Window<'_> {
+    /// Opens a window whose camera plays a Y4M file. The file is read each time that a page starts the camera.
+    pub(crate) fn window_with_camera(&self, width: u32, height: u32, video: &std::path::Path) -> Window<'_> {
+        let flags = vec![
+            "--use-fake-ui-for-media-stream".to_owned(),
+            "--use-fake-device-for-media-stream".to_owned(),
+            format!("--use-file-for-fake-video-capture={}", video.display()),
+        ];
+        self.window_with(width, height, json!({}), flags)
+    }
+
+    fn window_with(&self, width: u32, height: u32, preferences: Value, flags: Vec<String>) -> Window<'_> {
         let mut args = vec![
             "--headless=new".to_owned(),
             "--disable-gpu".to_owned(),
@@ -61,6 +71,7 @@ impl Driver {
             "--hide-scrollbars".to_owned(),
             format!("--window-size={width},{height}"),
         ];
+        args.extend(flags);
         // Chromium does not start as root otherwise.
         let is_root = Command::new("id").arg("-u").output().is_ok_and(|output| output.stdout == b"0\n");
         args.extend(is_root.then(|| "--no-sandbox".to_owned()));

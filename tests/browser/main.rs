@@ -9,6 +9,7 @@ mod mail;
 mod money;
 mod office;
 mod organiser;
+mod scanner;
 mod scripts;
 mod seats;
 mod simulator;

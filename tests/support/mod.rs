@@ -393,7 +393,7 @@ impl Cluster {
         }
     }
 
-    fn start_gateways(&mut self) {
+    pub(crate) fn start_gateways(&mut self) {
         self.gateways = self.http_addresses.iter().map(|http| self.gateway_at(*http)).collect();
     }
 

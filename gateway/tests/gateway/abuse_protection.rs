@@ -104,6 +104,20 @@ async fn fill(world: &World, path: &str, token: &str) -> usize {
 }
 
 #[tokio::test(start_paused = true)]
+async fn scans_are_served_during_load_shedding() {
+    let world = World::with(GatewayConfig { requests_max: 16, ..support::config() });
+    let path = format!("/showtimes/{}", world.showtime(json!({"opensAt": OPEN})).await);
+    let (staff, stranger) = (world.organizer().await, world.guest().await);
+    let key = world.ok(&staff, &format!("POST {path}/scanners"), json!({"door": "North"})).await["key"].take();
+    assert_eq!(fill(&world, &format!("{path}/queue/entries"), &stranger).await, 12);
+    world.get(&format!("{path}/seats")).send().await.expect_problem(503, "overloaded");
+    // Requests that may not scan do not keep the doors' slots.
+    assert_eq!(fill(&world, &format!("{path}/checkins"), &stranger).await, 0);
+    let scan = json!({"door": "North", "code": "X", "nonce": "1"});
+    world.ok(key.as_str().unwrap(), &format!("POST {path}/checkins"), scan).await;
+}
+
+#[tokio::test(start_paused = true)]
 async fn load_shedding_prioritises_admitted_buyers() {
     let world = World::with(GatewayConfig { requests_max: 16, ..support::config() }).with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;

@@ -15,6 +15,7 @@ mod back_office;
 mod box_office;
 mod buyers;
 mod catalogue;
+mod check_in;
 mod checkout;
 mod compact;
 mod concurrent_edits;

@@ -137,6 +137,9 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
             "eventId": event, "venueId": venue, "startsAt": "2026-12-24T19:30:00Z",
             "prices": {"Stalls": support::eur(100), "Circle": support::eur(100)},
         }),
+        ("POST", "/showtimes/{showtime}/checkins") => json!({"door": "North", "code": "X", "nonce": "1"}),
+        ("POST", "/showtimes/{showtime}/checkins/batch") => json!({"scans": []}),
+        ("POST", "/showtimes/{showtime}/scanners") => json!({"door": "North"}),
         ("PATCH", "/showtimes/{showtime}/areas") => json!({"area": "Standing", "keptBack": 1}),
         ("PATCH", "/showtimes/{showtime}/sale") => json!({"holdSeconds": 60}),
         ("PATCH", "/showtimes/{showtime}/waitlist") => json!({"offerSeconds": 3_600}),
@@ -187,6 +190,7 @@ async fn organisations_are_isolated() {
     let invitation =
         fixture.staff("POST", "/invitations", json!({"email": "eve@theatre.example", "role": "door"})).await.json();
     let (key, _) = fixture.api_key(json!({"scopes": ["door"]})).await;
+    let (scanner, _) = fixture.api_key(json!({"scopes": ["scan"], "showtimeIds": [showtime]})).await;
     let guest = world.guest().await;
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
     let hold = hold.json(json!({"seats": ["Stalls-A-2"]})).send().await.expect(StatusCode::CREATED);
@@ -208,6 +212,7 @@ async fn organisations_are_isolated() {
             .replace("{member}", &member)
             .replace("{invitation}", &text(&invitation["invitationId"]))
             .replace("{key}", &key)
+            .replace("{scanner}", &scanner)
             .replace("{channel}", "press")
             .replace("{step}", "house")
             .replace("{kind}/{language}", "refund/en")

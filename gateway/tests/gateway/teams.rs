@@ -31,11 +31,11 @@ async fn roles_grant_their_scopes_and_no_cluster_routes() {
         }
     }
     expect_test::expect![[r#"
-        door: shows door
-        staff: shows door orders
+        door: shows door scan
+        staff: shows door orders scan
         finance: shows orders money reports audit
-        organizer: shows door orders money reports sales post audit
-        admin: shows door orders money reports sales post audit privacy team
+        organizer: shows door orders money reports sales post audit scan
+        admin: shows door orders money reports sales post audit privacy team scan
     "#]]
     .assert_eq(&table);
 }
@@ -48,7 +48,9 @@ fn every_staff_change_has_audit_log_action() {
         .into_iter()
         .filter(|duty| duty.method != "GET" && duty.action.is_none() && ![Team, Privacy].contains(&duty.scope));
     let ends: BTreeSet<_> = unlogged.map(|duty| duty.path.rsplit('/').next().unwrap()).collect();
-    assert_eq!(ends, ["buyers", "payout", "payouts", "preview"].into());
+    // Scans would flood the log. Pairing a scanner adds an API key, which the engine logs.
+    let check_in = ["checkins", "batch", "door", "scanners", "{scanner}"];
+    assert_eq!(ends, ["buyers", "payout", "payouts", "preview"].into_iter().chain(check_in).collect());
 }
 
 #[tokio::test(start_paused = true)]
