@@ -1,6 +1,6 @@
 //! The personal data that is stored under an email address apart from its orders.
 
-use super::accounts::ExportBody;
+use super::accounts::{ExportBody, MembershipBody, OwnOrderBody, SessionBody, UserBody};
 use super::waitlist::WaitlistEntryBody;
 use crate::time::Time;
 use serde::Serialize;
@@ -53,17 +53,28 @@ impl From<&ReceivedTransfer> for ReceivedTransferBody {
 }
 
 /// A personal data export: everything stored about a user, except the hashes of passwords and codes.
+// The released `ExportBody` cannot gain fields, so this type takes its place in the OpenAPI document.
 #[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = ExportBody)]
 #[non_exhaustive]
 pub struct AccountExportBody {
-    #[serde(flatten)]
-    pub account: ExportBody,
-    #[serde(flatten)]
-    pub records: AddressRecordsBody,
+    pub user: UserBody,
+    pub sessions: Vec<SessionBody>,
+    pub memberships: Vec<MembershipBody>,
+    pub orders: Vec<OwnOrderBody>,
+    /// The showtimes for which the user is queuing or holds seats.
+    pub queues: Vec<String>,
+    /// The waitlist entries with the user's confirmed email address.
+    pub waitlist_entries: Vec<WaitlistEntryBody>,
+    /// The tickets that were sent to the user's confirmed email address.
+    pub received_transfers: Vec<ReceivedTransferBody>,
 }
 
 impl AccountExportBody {
     pub fn new(account: ExportBody, records: AddressRecordsBody) -> Self {
-        Self { account, records }
+        let ExportBody { user, sessions, memberships, orders, queues } = account;
+        let AddressRecordsBody { waitlist_entries, received_transfers } = records;
+        Self { user, sessions, memberships, orders, queues, waitlist_entries, received_transfers }
     }
 }
