@@ -61,7 +61,7 @@ async fn offer_is_bought_from_its_email_on_another_device() {
 
     fixture.refund(&order, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
     let email = offer_to(&fixture, BOB).await;
-    assert_contains_all(&email.text, &["row A, seat 1", "row A, seat 2", "€100"]);
+    assert_contains_all(&email.text, &["row\u{a0}A, seat\u{a0}1", "row\u{a0}A, seat\u{a0}2", "€100"]);
     world.advance(11 * HOUR).await;
     assert!(!laptop.open(&page).await.expect(200, "checkout").contains("data-more"), "an offer cannot be extended");
 
@@ -209,7 +209,7 @@ async fn standing_offer_is_emailed_after_its_event_was_dropped() {
         cluster.tell_shard(group, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
     }
     fixture.start_relay("").await;
-    assert_contains_all(&offer_to(&fixture, BOB).await.text, &["row A, seat 1"]);
+    assert_contains_all(&offer_to(&fixture, BOB).await.text, &["row\u{a0}A, seat\u{a0}1"]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -13,7 +13,7 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{HoldAnswer, HoldId, HoldView, OfferId, ShardAnswer, ShardQuery, ShowtimeId, UserId};
 use vestibule_web::Words;
-use vestibule_web::views::{EmailTicketView, EmailView};
+use vestibule_web::views::EmailView;
 
 /// The length of the truncated HMAC, in bytes.
 const MAC_LEN: usize = 14;
@@ -102,13 +102,12 @@ fn email_view(booking: &BookingDetails, hold: &HoldView, seating: &ShowtimeSeats
     let (words, show) = (booking.words(), &booking.show);
     let subject = words.say("email-offer-subject", &[("show", &show.title)]);
     let total = format_money(hold.total, booking.language);
-    let ticket = |place| EmailTicketView { place, mark: None, picture: None };
+    let about_show = [show.title.clone(), booking.date(), show.location.clone()];
     EmailView {
         head: words.word("email-offer-head"),
         paragraphs: vec![vec![words.word("email-offer-text")]],
         said: vec![words.say("email-offer-by", &[("amount", &total), ("when", deadline)])],
-        show: vec![show.title.clone(), booking.date(), show.location.clone()],
-        tickets: place_names(hold, seating, words).map(ticket).collect(),
+        show: about_show.into_iter().chain(place_names(hold, seating, words)).collect(),
         button: Some((words.word("email-offer-button"), booking.link.clone())),
         notes: vec![words.word("email-offer-decline"), words.word("email-offer-secret")],
         foot: booking.contact_sentence().into_iter().collect(),
