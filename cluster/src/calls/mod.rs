@@ -12,6 +12,7 @@ mod directory;
 mod error;
 mod identity;
 mod notifications;
+mod order_lines;
 mod payments;
 mod sender;
 mod shard;

@@ -5,7 +5,7 @@ use crate::passes::{Pass, Spot};
 use crate::reader::{ShowtimeInfo, ShowtimeSeats};
 use crate::seats;
 use std::sync::Arc;
-use vestibule_engine::{BoughtView, Money, Timestamp};
+use vestibule_engine::{BoughtView, CategoryId, Money, Timestamp};
 use vestibule_web::views::{self, Moment, SeatKind};
 use vestibule_web::{Language, Words};
 
@@ -24,6 +24,8 @@ pub struct BookingDetails {
     pub(crate) paid: Option<String>,
     /// The valid tickets.
     pub(crate) tickets: Vec<Ticket>,
+    /// Whether the order has further valid tickets, which the buyer has sent to other people.
+    pub(crate) has_sent_tickets: bool,
     /// The link to the tickets or to the queue position.
     pub(crate) link: String,
 }
@@ -88,6 +90,15 @@ pub(crate) fn format_money(amount: Money, language: Language) -> String {
     Words::of(language).money(&views::Money { amount: amount.amount, currency: amount.currency.to_string() })
 }
 
+/// The name and category of a seat or standing place.
+pub(crate) fn place_of(spot: Spot, seating: &ShowtimeSeats, words: Words) -> Option<(String, CategoryId)> {
+    let ShowtimeSeats { map, index, .. } = seating;
+    match spot {
+        Spot::Seat(seat) => Some((words.seat(&seats::name_of(map, index, seat)?), index.category(seat)?)),
+        Spot::InArea(area, _) => map.area(area).map(|area| (area.name.clone(), area.category)),
+    }
+}
+
 /// Returns an order's valid tickets, sorted as on the order page.
 pub(crate) fn tickets(
     mut passes: Vec<Pass>,
@@ -100,10 +111,7 @@ pub(crate) fn tickets(
     let seat_of = |pass: &Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };
     passes.sort_by_cached_key(|pass| seat_of(pass).map(|seat| seats::listed_at(map, index, seat)));
     let ticket = |pass: Pass| {
-        let (place, category) = match pass.spot {
-            Spot::Seat(seat) => (words.seat(&seats::name_of(map, index, seat)?), index.category(seat)?),
-            Spot::InArea(area, _) => map.area(area).map(|area| (area.name.clone(), area.category))?,
-        };
+        let (place, category) = place_of(pass.spot, seating, words)?;
         let kind = seat_of(&pass).and_then(|seat| seats::kind_of(map, index, seat));
         let mark = kind
             .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));
@@ -153,12 +161,27 @@ impl BookingDetails {
         };
         let (name, number, paid) =
             (Some(words.word("email-sample-name")), Some("1-0001".to_owned()), Some(euros(9_000)));
-        Self { organisation, language, now, show, name, number, paid, tickets: vec![ticket("7"), ticket("8")], link }
+        let tickets = vec![ticket("7"), ticket("8")];
+        Self { organisation, language, now, show, name, number, paid, tickets, has_sent_tickets: false, link }
     }
 
     /// Whether any ticket is valid.
     pub fn has_tickets(&self) -> bool {
         !self.tickets.is_empty()
+    }
+
+    /// Whether the buyer has sent a valid ticket to somebody else. [`has_tickets`](Self::has_tickets) ignores those.
+    pub fn has_sent_tickets(&self) -> bool {
+        self.has_sent_tickets
+    }
+
+    /// Says which of the order's tickets are still valid.
+    pub(crate) fn remaining_tickets_sentence(&self) -> String {
+        self.words().word(match (self.has_tickets(), self.has_sent_tickets) {
+            (_, true) => "email-tickets-left-sent",
+            (true, false) => "email-tickets-left",
+            (false, false) => "email-no-tickets",
+        })
     }
 
     /// Removes the buyer's name and the prices, for gift tickets.

@@ -8,6 +8,7 @@ use crate::email::{Email, EmailReason};
 use crate::email_template::{EmailKind, EmailTemplate};
 use crate::error::ComposeError;
 use crate::links::order_number;
+use crate::passes::lines_if_supported;
 use crate::reader::CachedReader;
 use crate::webhook_endpoint::{DisabledReason, endpoint_name};
 use std::sync::Arc;
@@ -103,7 +104,12 @@ impl Composer {
             reader.keys().await?,
         );
         let show = Show::new(&info, format!("{}@{}", order.order, self.host()));
-        let passes = if show.is_canceled { Vec::new() } else { keys.0.of_order(bought)? };
+        let passes = match show.is_canceled {
+            true => Vec::new(),
+            false => keys.0.of_buyer(bought, lines_if_supported(self.cluster(), order.order).await?.as_ref())?,
+        };
+        let has_sent_tickets = passes.iter().any(|it| it.is_valid() && it.sent.is_some());
+        let passes = passes.into_iter().map(|it| it.pass).collect();
         let had_tickets = order.state == OrderState::Completed || bought.refunded != Default::default();
         Ok(BookingDetails {
             organisation: reader.organisation(seating.house).await?,
@@ -114,6 +120,7 @@ impl Composer {
             number: Some(order_number(order.order)),
             paid: had_tickets.then(|| format_money(order.total, language)),
             tickets: booking_details::tickets(passes, bought, &seating, &info, language),
+            has_sent_tickets,
             link: self.url(&format!("/t/{}?lang={}", keys.1.code(order.order, link), language.code())),
         })
     }
@@ -138,6 +145,7 @@ impl Composer {
             number: None,
             paid: None,
             tickets: Vec::new(),
+            has_sent_tickets: false,
             link: format!("{link}?lang={}", language.code()),
         };
         let (words, short) = (booking.words(), booking.show.title.chars().take(40).collect::<String>());

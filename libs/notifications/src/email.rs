@@ -34,6 +34,12 @@ pub(crate) enum EmailReason {
     },
     Refund(Repayment),
     Notice(Notice),
+    /// A notice about a transferred pass, with the Fluent key of its button label.
+    PassTransfer {
+        notice: Notice,
+        button: Option<&'static str>,
+        has_calendar: bool,
+    },
     /// A message written by the organiser.
     Message(EmailTemplate),
 }
@@ -80,7 +86,7 @@ impl EmailReason {
             Self::Moved(_) => EmailKind::Moved,
             Self::Canceled { .. } => EmailKind::Canceled,
             Self::Refund(_) => EmailKind::Refund,
-            Self::Notice(_) | Self::Message(_) => return None,
+            Self::Notice(_) | Self::PassTransfer { .. } | Self::Message(_) => return None,
         })
     }
 
@@ -120,9 +126,9 @@ impl EmailReason {
                 let lines = notice.lines.iter().cloned().map(Some).chain([transfer]);
                 (lines.collect(), tickets.filter(|_| notice.shows_tickets))
             }
+            Self::PassTransfer { notice, button, .. } => (notice.lines.iter().cloned().map(Some).collect(), *button),
             Self::Refund(back) => {
-                let left = words.word(if booking.has_tickets() { "email-tickets-left" } else { "email-no-tickets" });
-                (vec![Some(back.sentence(booking)), Some(left)], tickets)
+                (vec![Some(back.sentence(booking)), Some(booking.remaining_tickets_sentence())], tickets)
             }
         };
         (lines.into_iter().flatten().collect(), button)
@@ -154,9 +160,11 @@ impl Email {
         let (words, organisation, show, date) = (booking.words(), &booking.organisation, &booking.show, booking.date());
         let (template, head) = match (occasion, occasion.kind()) {
             (EmailReason::Message(own), _) => (own.clone(), None),
-            (EmailReason::Notice(Notice { name, .. }), _) => {
-                (EmailTemplate::built_in(name, booking.language), Some(words.word(&format!("email-{name}-head"))))
-            }
+            (
+                EmailReason::Notice(Notice { name, .. })
+                | EmailReason::PassTransfer { notice: Notice { name, .. }, .. },
+                _,
+            ) => (EmailTemplate::built_in(name, booking.language), Some(words.word(&format!("email-{name}-head")))),
             (_, kind) => {
                 let kind = kind.unwrap_or(EmailKind::Tickets);
                 let day = words.day(&booking.local_time(show.starts_at));
@@ -185,12 +193,14 @@ impl Email {
                 | EmailReason::Moved(_)
                 | EmailReason::Refund(_)
                 | EmailReason::Notice(Notice { shows_tickets: true, .. })
+                | EmailReason::PassTransfer { notice: Notice { shows_tickets: true, .. }, .. }
         );
         let count = if shows_tickets { booking.tickets.len() } else { 0 };
         let pictures = if count <= INLINE_CODES_MAX { count } else { 0 };
         let has_pdf = (1..=ATTACHED_TICKETS_MAX).contains(&count) && !matches!(occasion, EmailReason::Reminder);
         let has_calendar = booking.paid.is_some()
-            && matches!(occasion, EmailReason::Tickets(_) | EmailReason::Moved(_) | EmailReason::Canceled { .. });
+            && matches!(occasion, EmailReason::Tickets(_) | EmailReason::Moved(_) | EmailReason::Canceled { .. })
+            || matches!(occasion, EmailReason::PassTransfer { has_calendar: true, .. });
         let ticket = |(index, ticket): (usize, &crate::booking_details::Ticket)| EmailTicketView {
             place: ticket.place.clone(),
             mark: ticket.accessibility_label.clone(),

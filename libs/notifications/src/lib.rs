@@ -13,8 +13,8 @@
 //! - `organisation`, `email_template`, `webhook_endpoint`: an organisation's settings.
 //! - `reader`, `cache`: cached data that many emails share.
 //! - `booking_details`: the data for one email, which `email` and `attachments` render.
-//! - `composer`: loads that data. `order_emails`, `notice` and `staff_alerts` map events to emails. `accounts`: account
-//!   and invitation emails.
+//! - `composer`: loads that data. `order_emails`, `pass_transfer_emails`, `notice` and `staff_alerts` map events to
+//!   emails. `accounts`: account and invitation emails.
 //! - `waitlist_offer`: the notification of a waitlist offer, and its link.
 //! - `mailbox`: the demo's in-memory mailbox.
 
@@ -34,6 +34,7 @@ mod mailbox;
 mod notice;
 mod order_emails;
 mod organisation;
+mod pass_transfer_emails;
 pub mod pass_verifier;
 pub mod passes;
 mod reader;

@@ -4,6 +4,10 @@
 //! rejected without querying the order's shard, which stores only the current generation. The HMAC key is derived from
 //! the first pass key, which is never retired, because a link must stay valid until the show.
 
+mod pass_transfer;
+
+pub use pass_transfer::{TransferToken, received_pass_path};
+
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use vestibule_engine::{GroupId, OrderId, PassKey};

@@ -7,6 +7,7 @@ use crate::email_template::EmailTemplate;
 use crate::error::ComposeError;
 use crate::notice::{Notice, PendingTransfer, Repayment, RepaymentRoute};
 use crate::organisation::bank_details;
+use crate::passes::RETURN_REASON;
 use vestibule_engine::{
     AddressKey, BY_TRANSFER, Event, EventRecord, Money, News, OrderChanged, OrderId, OrderState, OrderView,
     PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction, TransactionKind, TransactionState,
@@ -55,7 +56,7 @@ impl Composer {
 
     /// Whether the account with this address has opted out of such emails. If the account's shard is unavailable, the
     /// email is sent: a failed shard must affect only its own showtimes.
-    async fn has_opted_out(&self, news: News, email: &str) -> bool {
+    pub(crate) async fn has_opted_out(&self, news: News, email: &str) -> bool {
         let (cluster, key) = (self.cluster(), AddressKey::of_mail(email));
         let owner = async { cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()? };
         match news {
@@ -68,6 +69,8 @@ impl Composer {
     async fn news_reason(&self, news: News, facts: &OrderFacts<'_>) -> Result<Option<EmailReason>, ComposeError> {
         let OrderFacts { order, booking, .. } = *facts;
         let show = &booking.show;
+        // The buyer can still take a pending transfer back, and is the only one who can ask for a refund.
+        let is_concerned = booking.has_tickets() || booking.has_sent_tickets();
         Ok(match news {
             News::CalledOff => {
                 // Only the refund that the cancellation issued: earlier ones had their own emails, paid or not.
@@ -78,7 +81,7 @@ impl Composer {
                 });
                 Some(EmailReason::Canceled { back: facts.repayment(issued.unwrap_or_else(|| facts.money_held())) })
             }
-            News::Message(index) if show.is_canceled || booking.has_tickets() => {
+            News::Message(index) if show.is_canceled || is_concerned => {
                 let message = self.reader().message(order.showtime, index).await?;
                 Some(EmailReason::Message(EmailTemplate::clone(&message)))
             }
@@ -87,7 +90,7 @@ impl Composer {
             News::Moved if facts.is_unpaid() && !show.is_canceled => {
                 facts.history.awaits_transfer.then(|| EmailReason::Moved(facts.pending_transfer()))
             }
-            News::Moved if booking.has_tickets() => Some(EmailReason::Moved(None)),
+            News::Moved if is_concerned => Some(EmailReason::Moved(None)),
             // The show may have begun, or moved to a later day.
             News::Reminder if booking.has_tickets() => (1..=25 * 60 * 60_000)
                 .contains(&show.starts_at.0.saturating_sub(booking.now.0))
@@ -132,6 +135,9 @@ impl OrderFacts<'_> {
             Event::RefundDue { ref reason, .. } if show.is_canceled && *reason == show.reason => None,
             Event::OrderCanceled { .. } if show.is_canceled => None,
             Event::RefundDue { amount, ref reason, .. } if reason == WRONG_AMOUNT => self.wrong_amount(amount),
+            Event::RefundDue { amount, ref reason, .. } if reason == RETURN_REASON => Some(self.returned(amount)),
+            // A return with a refund is announced for its `RefundDue`.
+            Event::PassesReturned { amount, .. } if amount.amount == 0 => Some(self.returned(amount)),
             Event::RefundDue { amount, .. } => self.refund_due(amount),
             // A late payment may have completed the order after all.
             Event::OrderCanceled { .. } | Event::OrderExpired { .. } if order.state == OrderState::Completed => None,
@@ -149,8 +155,7 @@ impl OrderFacts<'_> {
                 )
             }
             Event::TicketsWithdrawn { .. } => {
-                let left = if self.booking.has_tickets() { "email-tickets-left" } else { "email-no-tickets" };
-                let lines = vec![words.word(left)];
+                let lines = vec![self.booking.remaining_tickets_sentence()];
                 Some(EmailReason::Notice(Notice { name: "withdrawn", lines, transfer: None, shows_tickets: true }))
             }
             Event::EntryReversed { kind: TransactionKind::Payment, amount, .. } => {
@@ -163,6 +168,13 @@ impl OrderFacts<'_> {
             }
             _ => None,
         }
+    }
+
+    /// Confirms a return.
+    fn returned(&self, amount: Money) -> EmailReason {
+        let back = self.repayment(amount).map(|back| back.sentence(self.booking));
+        let lines = back.into_iter().chain([self.booking.remaining_tickets_sentence()]).collect();
+        EmailReason::Notice(Notice { name: "returned", lines, transfer: None, shows_tickets: true })
     }
 
     /// A payment that did not settle the order. The engine counts it as due for refund, but a part payment goes back

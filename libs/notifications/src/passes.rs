@@ -7,11 +7,14 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 use vestibule_cluster::seams::IdSource;
-use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
-    AreaId, BoughtView, DirectoryCommand, OrderId, OrderState, Outcome, PassKey, Places, PutPassKeys, RequestId,
-    SeatId, ShowtimeId, Timestamp,
+    AreaId, BoughtView, DirectoryCommand, OrderId, OrderLine, OrderLines, OrderState, Outcome, PassHolder, PassKey,
+    PassTransfer, PassTransferState, Places, PutPassKeys, RequestId, SeatId, ShowtimeId, SpotId, Timestamp,
 };
+
+/// The engine's reason for the refund of a return. Pages and emails replace it with a translation.
+pub const RETURN_REASON: &str = "returned by the buyer";
 
 /// The version of the code, its first byte.
 const VERSION: u8 = 1;
@@ -28,13 +31,23 @@ pub enum Spot {
 }
 
 impl Spot {
-    /// The number in the entry code. A seat uses its id. A standing place sets the top bit, followed by 15 bits for the
-    /// area and 16 for the index.
-    const fn number(self) -> u32 {
+    /// The id of the order line.
+    pub const fn id(self) -> SpotId {
         match self {
-            Self::Seat(seat) => seat.0,
-            Self::InArea(area, spot) => 1 << 31 | (area.0 as u32) << 16 | spot as u32,
+            Self::Seat(seat) => SpotId::seat(seat),
+            Self::InArea(area, index) => SpotId::standing(area, index),
         }
+    }
+
+    /// The number in the entry code.
+    const fn number(self) -> u32 {
+        self.id().0
+    }
+}
+
+impl From<SpotId> for Spot {
+    fn from(id: SpotId) -> Self {
+        id.as_standing().map_or(Self::Seat(SeatId(id.0)), |(area, index)| Self::InArea(area, index))
     }
 }
 
@@ -47,8 +60,37 @@ pub struct Pass {
     pub spot: Spot,
     /// The pass's generation, which is 1 if the pass was never transferred.
     pub generation: u16,
-    /// The entry code scanned at the door; `None` if the pass is void.
+    /// The entry code scanned at the door; `None` if the pass is void or the viewer has sent it to somebody else.
     pub code: Option<String>,
+}
+
+/// A pass as one viewer may see it.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct OrderPass {
+    /// The pass.
+    pub pass: Pass,
+    /// Its order line; `None` while the cluster is being upgraded.
+    pub line: Option<OrderLine>,
+    /// The viewer's pending or accepted transfer of the pass.
+    pub sent: Option<PassTransfer>,
+}
+
+impl OrderPass {
+    /// Whether the pass admits somebody, who need not be the viewer.
+    pub fn is_valid(&self) -> bool {
+        self.line.as_ref().map_or(self.pass.code.is_some(), |line| line.state.is_valid())
+    }
+}
+
+/// Returns an order's lines, or `None` while the cluster is being upgraded and no pass can have been transferred.
+pub async fn lines_if_supported(cluster: &ClusterCalls, order: OrderId) -> Result<Option<OrderLines>, CallError> {
+    match cluster.order_lines(order).await {
+        Ok(Some(lines)) => Ok(Some(*lines)),
+        Ok(None) => Err(CallError::Refused { refusal: vestibule_engine::Refusal::NoSuchOrder, replayed: false }),
+        Err(CallError::Upgrading) => Ok(None),
+        Err(error) => Err(error),
+    }
 }
 
 /// The private pass keys of the cluster.
@@ -84,7 +126,37 @@ impl PassKeys {
         Ok(base45(&bytes))
     }
 
-    /// Returns an order's passes: the valid ones if it is paid, then void ones for refunded spots.
+    /// Returns the passes that a viewer may see, the valid ones first. A recipient sees only the pass of their transfer.
+    pub fn of_lines(&self, all: &OrderLines, viewer: PassHolder) -> Result<Vec<OrderPass>, ComposeError> {
+        let is_visible = |line: &&OrderLine| match viewer {
+            PassHolder::Buyer => true,
+            PassHolder::Recipient(number) => all.transfers.get(number as usize).is_some_and(|it| it.spot == line.spot),
+        };
+        let pass = |line: &OrderLine| {
+            let (spot, generation) = (Spot::from(line.spot), line.generation);
+            let code = line.shows_code_to(viewer).then(|| self.code(all.showtime, all.order, spot, generation));
+            let pass = Pass { id: pass_id(all.order, spot), spot, generation, code: code.transpose()? };
+            let sent = all.transfers.iter().rfind(|it| it.spot == line.spot && it.from == viewer);
+            let sent = sent.filter(|it| it.state != PassTransferState::Cancelled).cloned();
+            Ok(OrderPass { pass, line: Some(line.clone()), sent })
+        };
+        let mut passes = all.lines.iter().filter(is_visible).map(pass).collect::<Result<Vec<_>, ComposeError>>()?;
+        passes.sort_by_key(|pass| !pass.is_valid());
+        Ok(passes)
+    }
+
+    /// Returns the buyer's passes. `lines` is the result of [`lines_if_supported`].
+    pub fn of_buyer(&self, bought: &BoughtView, lines: Option<&OrderLines>) -> Result<Vec<OrderPass>, ComposeError> {
+        match lines {
+            Some(lines) => self.of_lines(lines, PassHolder::Buyer),
+            None => {
+                Ok(self.of_order(bought)?.into_iter().map(|pass| OrderPass { pass, line: None, sent: None }).collect())
+            }
+        }
+    }
+
+    /// Derives an order's passes from its places: the valid ones if it is paid, then void ones for refunded spots. This
+    /// ignores transfers and refunds of particular passes, so prefer [`of_lines`](Self::of_lines).
     pub fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, ComposeError> {
         let BoughtView { order, refunded, .. } = bought;
         let pass = |spot: Spot, is_valid: bool| {
@@ -93,8 +165,13 @@ impl PassKeys {
             Ok(Pass { id: pass_id(order.order, spot), spot, generation, code })
         };
         let valid = (order.state == OrderState::Completed).then_some(&order.places);
+        let kept = |area| valid.iter().flat_map(|it| &it.areas).find(|it| it.0 == area).map_or(0, |it| it.1 as u16);
+        let void = spots(refunded).map(|spot| match spot {
+            Spot::InArea(area, index) => Spot::InArea(area, index.saturating_add(kept(area))),
+            Spot::Seat(_) => spot,
+        });
         let valid = valid.into_iter().flat_map(spots).map(|spot| pass(spot, true));
-        valid.chain(spots(refunded).map(|spot| pass(spot, false))).collect()
+        valid.chain(void.map(|spot| pass(spot, false))).collect()
     }
 }
 
@@ -128,7 +205,7 @@ fn spots(places: &Places) -> impl Iterator<Item = Spot> {
 }
 
 /// The digits of the order id, followed by eight hex digits for the spot.
-fn pass_id(order: OrderId, spot: Spot) -> String {
+pub(crate) fn pass_id(order: OrderId, spot: Spot) -> String {
     let order = order.to_string();
     format!("pass_{}{:08x}", order.trim_start_matches("order_"), spot.number())
 }

@@ -83,6 +83,7 @@ impl Composer {
             number: None,
             paid: None,
             tickets: Vec::new(),
+            has_sent_tickets: false,
             link: format!("{link}?lang={}", language.code()),
         };
         if booking.show.is_canceled {

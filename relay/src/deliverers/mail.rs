@@ -1,6 +1,7 @@
 //! Delivers email to buyers and organisations. There are four sinks with separate connections, so that tickets and
 //! "your turn" emails never wait behind a bulk message or a burst of registrations.
 
+use super::pass_transfers;
 use super::quota::Quota;
 use super::turns;
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, truncate_response};
@@ -49,6 +50,8 @@ pub(crate) struct MailDeliverer {
     quota: Quota,
     /// The per-showtime rate limit for resent tickets, because a box office can give an order any address.
     resent: Quota,
+    /// The rate limit for emails to people who have not accepted a transferred pass.
+    unconfirmed: Quota,
 }
 
 impl MailDeliverer {
@@ -66,6 +69,7 @@ impl MailDeliverer {
                     slots,
                     quota: Quota::new(per_hour),
                     resent: Quota::new(RESENT_PER_HOUR),
+                    unconfirmed: Quota::new(pass_transfers::UNCONFIRMED_PER_HOUR),
                 }) as _
             })
     }
@@ -83,6 +87,7 @@ impl MailDeliverer {
                 | Event::TransferReminderDue { order, .. }
                 | Event::EntryReversed { order, .. }
                 | Event::TicketsWithdrawn { order }
+                | Event::PassesReturned { order, .. }
                 | Event::RefundDue { order, .. }
                 | Event::PaymentRefunded { order, .. }
                 | Event::RefundNeedsAttention { order, .. }
@@ -104,6 +109,9 @@ impl MailDeliverer {
     /// Composes the email from the current state. Returns `None` if it is no longer needed.
     async fn compose(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Option<Email>, Failure> {
         let (record, id) = (&delivery.parcel.record, &delivery.id);
+        if let Some(transfer) = pass_transfers::transfer_of(&record.event) {
+            return pass_transfers::compose(&self.composer, &self.unconfirmed, transfer, delivery).await;
+        }
         Ok(match (&record.event, self.stream) {
             (event, Stream::Turns) => {
                 match turns::compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
@@ -226,6 +234,11 @@ impl Deliverer for MailDeliverer {
             self.composer.invalidate_for(record);
             if self.stream == Stream::Turns {
                 return turns::route(self.composer.cluster(), record).await;
+            }
+            if let Some(transfer) = pass_transfers::transfer_of(&record.event) {
+                let stream =
+                    if pass_transfers::is_announcement(&record.event) { Stream::Announcements } else { Stream::Orders };
+                return Ok(if self.stream == stream { pass_transfers::route(record, transfer) } else { Vec::new() });
             }
             let lane = |key| (Lane { receiver: 0, showtime: record.showtime, key }, 0);
             Ok(self.lane_key(&record.event).map(lane).into_iter().collect())

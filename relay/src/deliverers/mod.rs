@@ -13,6 +13,7 @@
 mod bounces;
 mod brokers;
 mod mail;
+mod pass_transfers;
 mod quota;
 mod sms_push;
 mod turns;
