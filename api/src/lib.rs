@@ -24,6 +24,7 @@ pub mod media;
 pub mod money;
 pub mod openapi;
 pub mod pace;
+pub mod pass_id;
 pub mod problem;
 pub mod rights;
 mod serde_helpers;

@@ -21,6 +21,7 @@ pub mod holds;
 pub mod ledger;
 pub mod mail;
 pub mod money;
+pub mod order_lines;
 pub mod orders;
 pub mod passes;
 pub mod preview;

@@ -8,8 +8,8 @@ use crate::bodies::drafts::DraftBody;
 use crate::bodies::draw::{DrawBody, ReceiptBody};
 use crate::bodies::holds::{ChangeInput, HoldBody, HoldInput};
 use crate::bodies::money::PaymentUnderWayBody;
+use crate::bodies::order_lines::OrderPassList;
 use crate::bodies::orders::{OrderBody, OrderInput, PaidBody, PaymentInput};
-use crate::bodies::passes::PassList;
 use crate::bodies::queue::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
 use crate::bodies::seat_map::SeatMapBody;
 use crate::bodies::seats::{CompactSeats, SeatsBody};
@@ -279,6 +279,6 @@ fn orders() -> Vec<Call> {
             "Render `code` as a QR code. Scanners verify it offline with the keys at \
          `/.well-known/pass-keys.json`.",
         )
-        .returns::<PassList>(200, "The passes"),
+        .returns::<OrderPassList>(200, "The passes"),
     ]
 }

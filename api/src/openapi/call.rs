@@ -4,6 +4,7 @@ use super::problems;
 use super::schemas::Schemas;
 use crate::code::Code;
 use crate::ids::PathId;
+use crate::pass_id::PassId;
 use crate::rights::{Right, Who};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -315,6 +316,7 @@ fn path_param(name: &str, path: &str) -> PathParam {
         HoldId::PARAM => id("The hold.", "hold_0008000000003", HoldId::ABSENT),
         "entry" => id("The waitlist entry.", "offer_0008000000006", Code::NoSuchEntry),
         OrderId::PARAM => id("The order.", "order_0008000000005", OrderId::ABSENT),
+        PassId::PARAM => id("The pass.", "pass_000800000000500000007", PassId::ABSENT),
         VenueId::PARAM => id("The venue.", "venue_0000000000001", VenueId::ABSENT),
         EventId::PARAM => id("The event.", "event_0000000000002", EventId::ABSENT),
         "provider" => id("The provider account's name in the gateway configuration.", "stripe", Code::NotFound),

@@ -15,6 +15,7 @@ mod money;
 mod notifications;
 mod operators;
 mod organisers;
+mod pass_transfers;
 mod problems;
 mod schemas;
 #[cfg(test)]
@@ -72,6 +73,7 @@ const GROUPS: &[&[Group]] = &[
     waitlist::GROUPS,
     organisers::GROUPS,
     amend::GROUPS,
+    pass_transfers::GROUPS,
     check_in::GROUPS,
     money::GROUPS,
     notifications::GROUPS,

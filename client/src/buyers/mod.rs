@@ -3,5 +3,6 @@
 mod catalogue;
 mod holds;
 mod orders;
+mod pass_transfers;
 mod payments;
 mod queue;

@@ -9,6 +9,7 @@ mod ledger;
 mod mail;
 mod queue;
 mod reports;
+mod returns;
 mod showtimes;
 mod transfers;
 mod venues;

@@ -327,6 +327,21 @@ pub struct PassDetails {
     pub holder: String,
     /// The version of the pass code. Codes from earlier generations are void.
     pub generation: u32,
-    /// Whether the pass is valid.
+    /// Whether the caller can enter with the pass.
     pub state: PassState,
+    /// Whether the pass admits anybody, even after a transfer.
+    #[serde(default)]
+    pub line_state: Option<super::LineState>,
+    /// The price at which it was sold. `None` for a recipient.
+    #[serde(default)]
+    pub price: Option<Money>,
+    /// Whether the pass has been scanned at the door.
+    #[serde(default)]
+    pub used: bool,
+    /// The caller's pending or accepted transfer of the pass.
+    #[serde(default)]
+    pub transfer: Option<super::PassTransfer>,
+    /// The problem code with which a return would be refused.
+    #[serde(default)]
+    pub return_refusal: Option<String>,
 }

@@ -132,6 +132,24 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         pay_order(token, order, "tok_ok", key);
     }
 
+    let pass = &PassId::from("pass_1");
+    let return_terms = with!(ReturnTermsChange::default(), until: Some(Some(time)), only_with_waitlist: Some(true));
+    calls! {
+        order_passes(token, order);
+        transfer_pass(token, pass, "bob@example.org", key);
+        cancel_pass_transfer(token, pass, key);
+        accept_pass(pass, "link", key);
+        forward_pass(pass, "link", "cy@example.org", key);
+        cancel_pass_forward(pass, "link", key);
+        quote_return(token, order, std::slice::from_ref(pass));
+        return_passes(token, order, std::slice::from_ref(pass), key);
+        refund_passes(token, order, std::slice::from_ref(pass), "Ill", key);
+        return_terms(token, showtime);
+        change_return_terms(token, showtime, &ReturnTermsChange::default(), key);
+        change_return_terms(token, showtime, &return_terms, key);
+        change_return_terms(token, showtime, &with!(ReturnTermsChange::default(), until: Some(None)), key);
+    }
+
     let plan = &RawValue::from_string("{}".to_owned()).unwrap();
     let bare_venue = NewVenue { name: "Royal", city: "London", country: "GB", plan, areas: &[] };
     let areas = &[NewArea { name: text(), capacity: 1, category: text() }];

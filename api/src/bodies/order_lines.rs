@@ -1,0 +1,225 @@
+//! Passes with the state of their order lines, and the requests that transfer, return or refund them.
+
+use crate::bodies::orders::Payer;
+use crate::bodies::passes::{PassBody, PassState};
+use crate::bodies::seating::SeatBody;
+use crate::code::Code;
+use crate::money::MoneyBody;
+use crate::serde_helpers::{clearable, some};
+use crate::time::Time;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use vestibule_engine::{Money, OrderLine, PassTransfer, PassTransferState, ReturnTerms};
+
+/// The response to `GET /orders/{id}/passes`.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = PassList)]
+#[non_exhaustive]
+pub struct OrderPassList {
+    pub items: Vec<OrderPassBody>,
+    /// The deadline for returns, or `null` if the organiser does not allow them.
+    pub returns_until: Option<Time>,
+}
+
+impl OrderPassList {
+    pub fn new(items: Vec<OrderPassBody>, returns_until: Option<Time>) -> Self {
+        Self { items, returns_until }
+    }
+}
+
+/// A pass, which admits one person.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = Pass)]
+#[non_exhaustive]
+pub struct OrderPassBody {
+    pub pass_id: String,
+    pub showtime_id: String,
+    pub order_id: String,
+    /// The code scanned at the door. `null` if the pass is void or you have sent it to somebody else.
+    pub code: Option<String>,
+    /// The seat, or `null` for a place in an area.
+    pub seat: Option<SeatBody>,
+    /// The area, or `null` for a seat.
+    pub area: Option<SeatBody>,
+    /// The buyer's name, or the order's email address if no name was given. A recipient sees their own address.
+    pub holder: String,
+    /// The version of the pass code. Codes from earlier generations are void.
+    pub generation: u16,
+    /// `valid` if the response contains the code.
+    pub state: PassState,
+    /// Whether the pass admits anybody, even if you have sent it to somebody else.
+    pub line_state: LineState,
+    /// The price at which the pass was sold. `null` for a recipient.
+    pub price: Option<MoneyBody>,
+    /// Whether the pass has been scanned at the door.
+    pub used: bool,
+    /// Your pending or accepted transfer of the pass.
+    pub transfer: Option<PassTransferBody>,
+    /// The problem code with which a return would be refused, or `null` if the buyer can return the pass.
+    pub return_refusal: Option<String>,
+}
+
+impl OrderPassBody {
+    /// Adds the order line to a pass. There is no line while the cluster is being upgraded.
+    pub fn new(pass: PassBody, line: Option<&OrderLine>, sent: Option<&PassTransfer>) -> Self {
+        let PassBody { pass_id, showtime_id, order_id, code, seat, area, holder, generation, state } = pass;
+        let line_state = match line.map(|line| line.state) {
+            Some(vestibule_engine::LineState::Unpaid) => LineState::Unpaid,
+            Some(vestibule_engine::LineState::Valid) => LineState::Valid,
+            Some(vestibule_engine::LineState::RefundedButKept) => LineState::RefundedButKept,
+            None if code.is_some() => LineState::Valid,
+            Some(vestibule_engine::LineState::Void) | None => LineState::Void,
+        };
+        let refusal =
+            line.map_or(Some(Code::Upgrading), |line| line.return_refusal.map(|refusal| Code::of(&refusal.into())));
+        Self {
+            price: seat.as_ref().or(area.as_ref()).and_then(|place| place.price.clone()),
+            used: line.is_some_and(|line| line.is_used),
+            transfer: sent.map(PassTransferBody::new),
+            return_refusal: refusal.map(|code| code.as_str().to_owned()),
+            pass_id,
+            showtime_id,
+            order_id,
+            code,
+            seat,
+            area,
+            holder,
+            generation,
+            state,
+            line_state,
+        }
+    }
+}
+
+/// The state of a pass within its order. `refundedButKept` is valid for entry.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum LineState {
+    Unpaid,
+    Valid,
+    RefundedButKept,
+    Void,
+}
+
+/// The transfer of a pass to another person.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct PassTransferBody {
+    /// The recipient's address.
+    pub email: String,
+    /// Whether the recipient has accepted. Until then you can take the pass back.
+    pub accepted: bool,
+    pub sent_at: Time,
+}
+
+impl PassTransferBody {
+    fn new(transfer: &PassTransfer) -> Self {
+        let accepted = transfer.state == PassTransferState::Accepted;
+        Self { email: transfer.email.clone(), accepted, sent_at: Time(transfer.sent_at) }
+    }
+}
+
+/// The person to whom the buyer sends a pass.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PassTransferInput {
+    /// The recipient's address.
+    pub email: String,
+}
+
+/// Identifies the recipient of a pass.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PassTokenInput {
+    /// The last path segment of the link in the recipient's email: `/passes/{pass}/{token}`.
+    pub token: String,
+}
+
+/// The person to whom a recipient passes a pass on.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PassForwardInput {
+    /// The token with which the sender accepted the pass.
+    pub token: String,
+    /// The next recipient's address.
+    pub email: String,
+}
+
+/// The passes that a buyer returns.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ReturnInput {
+    /// 1 to 1,000 passes of the order.
+    pub pass_ids: Vec<String>,
+}
+
+/// The refund that a return would cause.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ReturnQuoteBody {
+    pub amount: MoneyBody,
+    /// The payment provider, or the organiser if the refund must be paid manually.
+    pub paid_back_by: Payer,
+}
+
+impl ReturnQuoteBody {
+    pub fn new(amount: Money, paid_back_by: Payer) -> Self {
+        Self { amount: amount.into(), paid_back_by }
+    }
+}
+
+/// The passes that staff refund.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PassRefundInput {
+    /// 1 to 1,000 passes of the order.
+    pub pass_ids: Vec<String>,
+    /// The reason for the refund, for accounting. May be empty.
+    #[schema(max_length = 200)]
+    pub reason: String,
+}
+
+/// The conditions on which buyers may return passes.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ReturnTermsBody {
+    /// The deadline, or `null` if returns are not allowed.
+    pub until: Option<Time>,
+    /// Whether somebody must be on the waitlist for the pass's category.
+    pub only_with_waitlist: bool,
+}
+
+impl From<Option<ReturnTerms>> for ReturnTermsBody {
+    fn from(terms: Option<ReturnTerms>) -> Self {
+        Self {
+            until: terms.map(|it| Time(it.until)),
+            only_with_waitlist: terms.is_some_and(|it| it.only_with_waitlist),
+        }
+    }
+}
+
+/// A change to the return terms. Absent fields keep their values.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ReturnTermsPatch {
+    /// The deadline, in the future and no later than the start of the showtime. `null` forbids returns.
+    #[serde(default, deserialize_with = "clearable")]
+    #[schema(value_type = Option<Time>)]
+    pub until: Option<Option<Time>>,
+    /// Whether somebody must be on the waitlist for the pass's category.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub only_with_waitlist: Option<bool>,
+}

@@ -1,0 +1,47 @@
+//! The id of a pass.
+
+use crate::code::Code;
+use crate::ids::PathId;
+use std::fmt;
+use std::str::FromStr;
+use vestibule_engine::{OrderId, SpotId};
+
+/// `pass_`, the digits of the order's id, and eight hex digits for the line.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PassId {
+    /// The order.
+    pub order: OrderId,
+    /// The line.
+    pub spot: SpotId,
+}
+
+impl PassId {
+    /// The id of an order's line.
+    pub const fn new(order: OrderId, spot: SpotId) -> Self {
+        Self { order, spot }
+    }
+}
+
+impl PathId for PassId {
+    const PARAM: &'static str = "pass";
+    const ABSENT: Code = Code::NoSuchPass;
+}
+
+impl fmt::Display for PassId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "pass_{}{:08x}", self.order.to_string().trim_start_matches("order_"), self.spot.0)
+    }
+}
+
+impl FromStr for PassId {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Self, ()> {
+        let digits = text.strip_prefix("pass_").ok_or(())?;
+        let (order, spot) = digits.split_at_checked(digits.len().saturating_sub(8)).ok_or(())?;
+        let order = format!("order_{order}").parse().map_err(drop)?;
+        let id = Self { order, spot: SpotId(u32::from_str_radix(spot, 16).map_err(drop)?) };
+        if id.to_string() == text { Ok(id) } else { Err(()) }
+    }
+}
