@@ -217,6 +217,7 @@ fn page_details(old: Details) -> PageDetails {
                 is_for_all_dates: old.office.is_for_all_dates,
                 failed_dates: old.office.failed_dates,
                 transfers: old.office.transfers,
+                returns: None,
                 dedicated_group: old.office.rush,
                 has_moved: old.office.has_moved,
             },
@@ -243,6 +244,7 @@ fn page_details(old: Details) -> PageDetails {
             },
             guest_list: GuestListDetails {
                 marks: old.office.guests,
+                sent: Vec::new(),
                 blocks: old.office.held,
                 replaced_showtimes: old.earlier,
             },
@@ -353,6 +355,7 @@ mod tests {
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();
             details.organiser.order.corrections = Default::default();
+            (details.organiser.terms.returns, details.organiser.guest_list.sent) = Default::default();
             let old = released_details(details.clone());
             assert_eq!(page_details(old.clone()), details, "{name}");
             let page = render_page(&view, &frame, &details).expect("a page");

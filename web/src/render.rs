@@ -77,7 +77,7 @@ fn template(view: &View, details: &PageDetails) -> &'static str {
         View::Checkout(_) => "checkout.html",
         View::Order(_) => "order.html",
         View::Tickets(_) => "tickets.html",
-        View::Place(_) => "device-transfer.html",
+        View::Place(_) => details.ticket.passes.page.as_ref().map_or("device-transfer.html", |page| page.template()),
         View::SignIn(_) => "organiser/sign-in.html",
         View::Evenings(_) if details.organiser.statistics.showtime.is_some() => "organiser/statistics.html",
         View::Evenings(_) if details.organiser.statistics.comparison.is_some() => "organiser/comparison.html",

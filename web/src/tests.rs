@@ -350,6 +350,9 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
         (seller.name, seller.email, seller.returns) = (other(), Some(other()), Some(other()));
     }
     details.ticket.wrong_code.iter_mut().for_each(|(code, _)| *code = other());
+    for row in &mut details.ticket.passes.rows {
+        row.sent_to.iter_mut().chain(row.inside.iter_mut().map(|it| &mut it.0)).for_each(|text| *text = other());
+    }
     match &mut details.pay.awaited {
         Some(Awaited::Leaving { url } | Awaited::Checking { url }) => *url = other(),
         Some(Awaited::Transfer(invoice)) => invoice.fields.iter_mut().for_each(|(_, text)| *text = other()),

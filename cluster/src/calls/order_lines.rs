@@ -2,21 +2,13 @@
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
-use vestibule_engine::{OrderId, OrderLines, PassPage, ReturnTerms, ShardAnswer, ShardQuery, ShowtimeId};
+use vestibule_engine::{OrderId, OrderLines, ReturnTerms, ShardAnswer, ShardQuery, ShowtimeId};
 
 impl ClusterCalls {
     /// An order's lines and pass transfers (linearizable read).
     pub async fn order_lines(&self, order: OrderId) -> Result<Option<Box<OrderLines>>, CallError> {
         match self.query_without_fallback(order.group(), ShardQuery::OrderLines(order)).await? {
             ShardAnswer::OrderLines(lines) => Ok(lines),
-            _ => Err(CallError::Upgrading),
-        }
-    }
-
-    /// One page of a showtime's passes (linearizable read).
-    pub async fn listed_passes(&self, showtime: ShowtimeId, from: u64) -> Result<Option<PassPage>, CallError> {
-        match self.query_without_fallback(showtime.group(), ShardQuery::Passes { showtime, from }).await? {
-            ShardAnswer::Passes(page) => Ok(page),
             _ => Err(CallError::Upgrading),
         }
     }

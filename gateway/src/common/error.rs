@@ -47,6 +47,9 @@ pub(crate) enum ServiceError {
     /// Throttled. Holds the number of seconds until a retry is allowed.
     #[error("too many attempts for this address")]
     Throttled(u32),
+    /// Holds the number of seconds until a retry is allowed.
+    #[error("too many passes of this order were sent in the last hour")]
+    TransferRateLimited(u32),
     #[error("this belongs to another organisation")]
     WrongOrganisation,
     #[error("{0}")]
@@ -242,6 +245,7 @@ impl ServiceError {
             Self::OAuth(code, _) => *code,
             Self::Busy(_) => Code::Overloaded,
             Self::Throttled(_) => Code::TooManyTries,
+            Self::TransferRateLimited(_) => Code::TooManyRequests,
             Self::WrongOrganisation => Code::WrongOrganisation,
             Self::NotAdmitted(_) => Code::NotAdmitted,
             Self::CodeRequired => Code::CodeRequired,

@@ -130,6 +130,7 @@ fn path_resource(params: &RawPathParams) -> Option<ResourceId> {
         "ticket" => value.parse::<TicketId>().ok().map(ResourceId::Ticket),
         "hold" => value.parse::<HoldId>().ok().map(ResourceId::Hold),
         "order" => value.parse::<OrderId>().ok().map(ResourceId::Order),
+        "pass" => value.parse::<vestibule_api::pass_id::PassId>().ok().map(|pass| ResourceId::Order(pass.order)),
         _ => None,
     };
     params.iter().filter_map(resource).last()

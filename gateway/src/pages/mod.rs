@@ -13,6 +13,7 @@
 //! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), `waitlist_access` (invitations
 //!   on other pages, and the authorisation of forms by a link).
 //! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_payment`, `short_link`.
+//! - After buying: `pass_transfer`, `received_pass` and `returns`, which share `pass_page` and `pass_rows`.
 //! - Accounts, teams and entry gates: `identity`. Staff: `organiser`. Operators: `cluster`, `deliveries`.
 //! - Other: `scanner` (check-in), `mailbox` (demo), `email_frame`, `api_docs`.
 
@@ -38,6 +39,9 @@ mod mailbox;
 mod order_payment;
 mod orders;
 mod organiser;
+mod pass_page;
+mod pass_rows;
+mod pass_transfer;
 mod payment_forms;
 mod payment_return;
 mod position;
@@ -45,6 +49,8 @@ pub(crate) mod problem;
 mod queue;
 mod queue_banner;
 mod queue_forms;
+mod received_pass;
+mod returns;
 mod sandbox;
 mod saved_buyer;
 mod scanner;
@@ -98,12 +104,28 @@ table! {
     POST "/orders/{order}/pay" Owner => payment_forms::pay;
     POST "/orders/{order}/cancel" Owner => payment_forms::cancel;
     POST "/orders/{order}/link" Owner => short_link::renew;
+    GET "/orders/{order}/send" Owner => pass_transfer::show_form;
+    POST "/orders/{order}/send" Owner => pass_transfer::send;
+    POST "/orders/{order}/take-back" Owner => pass_transfer::take_back;
+    GET "/orders/{order}/return" Owner => returns::show_form;
+    POST "/orders/{order}/return" Owner => returns::submit;
     GET "/paid/{order}/{payment}" Anybody => payment_return::handle_return;
     GET "/sandbox/{reference}" Anybody => sandbox::show;
     POST "/sandbox/{reference}" Anybody => sandbox::choose;
     GET "/t" Anybody => short_link::open_entered_code;
     GET "/t/{code}" Anybody => short_link::open;
     GET "/t/{code}/{file}" Anybody => short_link::download_file;
+    GET "/t/{code}/send" Anybody => pass_transfer::show_form;
+    POST "/t/{code}/send" Anybody => pass_transfer::send;
+    POST "/t/{code}/take-back" Anybody => pass_transfer::take_back;
+    GET "/t/{code}/return" Anybody => returns::show_form;
+    POST "/t/{code}/return" Anybody => returns::submit;
+    GET "/passes/{pass}/{token}" Anybody => received_pass::show;
+    POST "/passes/{pass}/{token}/accept" Anybody => received_pass::accept;
+    GET "/passes/{pass}/{token}/ticket.pdf" Anybody => received_pass::download_pdf;
+    GET "/passes/{pass}/{token}/send" Anybody => pass_transfer::show_form;
+    POST "/passes/{pass}/{token}/send" Anybody => pass_transfer::send;
+    POST "/passes/{pass}/{token}/take-back" Anybody => pass_transfer::take_back;
     GET "/mailbox" Anybody => mailbox::show_newest;
     GET "/mailbox/{mail}" Anybody => mailbox::show_one;
     GET "/mailbox/{mail}/{part}" Anybody => mailbox::show_part;
@@ -131,6 +153,7 @@ table! {
     POST "/organiser/showtimes/{showtime}/sale/addresses" Organisation(Sales, "sale") => organiser::terms::set_limit_by_email;
     POST "/organiser/showtimes/{showtime}/sale/rush" Organisation(Sales, "sale") => organiser::terms::set_dedicated_group;
     POST "/organiser/showtimes/{showtime}/sale/transfers" Organisation(Sales, "sale") => organiser::terms::offer_transfers;
+    POST "/organiser/showtimes/{showtime}/sale/returns" Organisation(Sales, "sale") => organiser::terms::set_return_terms;
     GET "/organiser/showtimes/{showtime}/waitlist" Organisation(Sales) => organiser::waitlist::show_page;
     POST "/organiser/showtimes/{showtime}/waitlist" Organisation(Sales, "sale") => organiser::waitlist::save;
     GET "/organiser/showtimes/{showtime}/change" Organisation(Sales) => organiser::change::show_page;

@@ -4,15 +4,17 @@ use super::about::{event_facts, venue_directions};
 use super::checkout::{add_payment_methods, form_level_notice, pay_form};
 use super::form::Form;
 use super::order_payment;
+use super::pass_page::confirmation;
+use super::pass_rows::{holder_row, sort_passes};
 use super::showtime_context::load_event;
-use super::view_models::{self, items, money, order_number, seat_kinds, seat_sort_key, secs_until, show};
+use super::view_models::{self, items, money, order_number, seat_kinds, secs_until, show};
 use super::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::error::no_such_order;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
-use crate::services::{OrderWithShowtime, refundable_amount};
+use crate::services::{OrderPasses, OrderWithShowtime, refundable_amount};
 use axum::response::Response;
 use futures::future::BoxFuture;
 use http::StatusCode;
@@ -20,7 +22,7 @@ use vestibule_engine::{
     Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION, SEAT_WHEELCHAIR,
     Timestamp,
 };
-use vestibule_notifications::passes::{self, Spot};
+use vestibule_notifications::passes::OrderPass;
 use vestibule_web::View;
 use vestibule_web::views::{
     Awaited, HoldItem, Notice, Order, OrderState, Pass, PassState, Problem as Shown, RefundView,
@@ -43,7 +45,7 @@ pub(super) enum OrderAccess {
     PaymentNotStarted(Notice),
     ByLink {
         code: String,
-        passes: Vec<passes::Pass>,
+        passes: OrderPasses,
     },
 }
 
@@ -59,6 +61,7 @@ pub(super) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Que
     }
     let ticket = &mut visit.details.ticket;
     (ticket.gift, ticket.renewed) = (query.text("gift").is_some(), query.text("renewed").is_some());
+    ticket.passes.done = confirmation(&query);
     let opened = match (query.text("go"), query.text("provider")) {
         (Some(_), _) => OrderAccess::BeforeRedirect,
         (_, Some("down")) => OrderAccess::PaymentNotStarted(Notice::ProviderDown),
@@ -150,7 +153,9 @@ pub(super) fn order_page<'a>(
                 details.ways.iter_mut().filter(|_| details.awaited.is_some()).for_each(|ways| ways.transfer_by = None);
                 OrderState::ToPay { pay, left: secs_until(order.pay_by, app.ctx.clock.now()) }
             }
-            State::Completed => OrderState::Paid { passes: passes(&mut visit, here, opened).await },
+            State::Completed => {
+                OrderState::Paid { passes: passes(&mut visit, here, opened, cached_event.as_deref()).await }
+            }
             State::Canceled => OrderState::Canceled,
             State::Expired => OrderState::Expired,
             // Refunds under way come first. In these states there is at least one refund.
@@ -222,36 +227,48 @@ fn list_refunds(order: &OrderView) -> Vec<RefundView> {
 
 /// Loads an order's passes and adds their short link to the page. Empty if there are no pass keys yet or the order
 /// cannot be read; the page then reloads.
-async fn passes(visit: &mut Visit, here: &OrderWithShowtime, opened: OrderAccess) -> Vec<Pass> {
+async fn passes(
+    visit: &mut Visit,
+    here: &OrderWithShowtime,
+    opened: OrderAccess,
+    cached_event: Option<&CachedEvent>,
+) -> Vec<Pass> {
     let (app, id) = (visit.app.clone(), here.order.order);
-    let (code, mut passes) = match (opened, visit.caller) {
+    let (code, mut found) = match (opened, visit.caller) {
         (OrderAccess::ByLink { code, passes }, _) => {
-            visit.details.ticket.by_link = true;
+            (visit.details.ticket.by_link, visit.details.ticket.passes.base) = (true, Some(short_link(&code)));
             (Some(code), passes)
         }
         (_, Some(caller)) => match with_retry(|| app.checkout.get_order_passes(caller, id)).await {
-            Ok((_, passes)) => (app.checkout.ticket_link_code_for_order(here).await.ok(), passes),
+            Ok((_, passes)) => {
+                visit.details.ticket.passes.base = (caller.user == here.order.user).then(|| order_path(id));
+                (app.checkout.ticket_link_code_for_order(here).await.ok(), passes)
+            }
             Err(problem) => {
                 tracing::warn!(code = %problem.code(), "failed to load the passes of an order");
-                (None, Vec::new())
+                (None, OrderPasses::default())
             }
         },
-        (_, None) => (None, Vec::new()),
+        (_, None) => (None, OrderPasses::default()),
     };
     let layout = &here.showtime.layout;
-    let seat_of = |pass: &passes::Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };
-    passes.sort_by_cached_key(|pass| (pass.code.is_none(), seat_of(pass).map(|seat| seat_sort_key(layout, seat))));
-    let mark = |pass| match layout.flags(seat_of(pass)?) {
+    sort_passes(&mut found.passes, layout);
+    let mark = |it: &OrderPass| match layout.flags(it.pass.spot.id().as_seat()?) {
         flags if flags & SEAT_WHEELCHAIR != 0 => Some("wheelchair"),
         flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
     };
-    visit.details.ticket.marks = passes.iter().map(mark).collect();
-    visit.details.ticket.link = code.map(|code| (app.ctx.site().url(&short_link(&code)), code));
-    passes.into_iter().map(|pass| view_models::pass(pass, here)).collect()
+    let zone = cached_event.and_then(|cached_event| cached_event.zone(here.showtime.info.venue));
+    let returns_until = found.returns_until(here).filter(|until| *until > app.ctx.clock.now());
+    let ticket = &mut visit.details.ticket;
+    ticket.marks = found.passes.iter().map(mark).collect();
+    ticket.link = code.map(|code| (app.ctx.site().url(&short_link(&code)), code));
+    ticket.passes.rows = found.passes.iter().map(|pass| holder_row(pass, layout)).collect();
+    ticket.passes.returns_until = returns_until.map(|until| view_models::moment(until, zone));
+    found.passes.into_iter().map(|pass| view_models::pass(pass, here)).collect()
 }
 
 /// Adds the order number, the doors-open time and the venue directions to the tickets.
-fn add_ticket_info(
+pub(super) fn add_ticket_info(
     visit: &mut Visit,
     OrderWithShowtime { order, showtime, .. }: &OrderWithShowtime,
     cached_event: Option<&CachedEvent>,

@@ -5,6 +5,7 @@
 
 use super::form::Form;
 use super::orders::{OrderAccess, order_page, order_path};
+use super::pass_page::confirmation;
 use super::tickets::{CODE_INPUT_LEN_MAX, COOKIE, LINKS_MAX, list, remembered_link_codes};
 use super::visit::{Visit, with_retry};
 use crate::http::extract::{Id, Query};
@@ -48,6 +49,7 @@ pub(super) async fn open(
     visit.add_cookie(set_cookie(COOKIE, &all.join("."), COOKIE_SECS, &app.ctx.site())?);
     let (here, passes) = with_retry(|| app.checkout.with_passes((*bought).clone())).await?;
     visit.details.ticket.gift = query.text("gift").is_some();
+    visit.details.ticket.passes.done = confirmation(&query);
     order_page(visit, &here, OrderAccess::ByLink { code, passes }, None).await
 }
 

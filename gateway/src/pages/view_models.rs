@@ -5,7 +5,7 @@ pub(super) use crate::common::validation::order_number;
 use crate::services::OrderWithShowtime;
 use std::collections::BTreeMap;
 use vestibule_engine::{CategoryCounts, HoldId, Places, SeatId, Timestamp};
-use vestibule_notifications::passes::{self, Spot};
+use vestibule_notifications::passes::{OrderPass, Spot};
 use vestibule_notifications::seats;
 use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatKind, SeatName, Show};
 
@@ -94,7 +94,10 @@ pub(super) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) 
 }
 
 /// A pass with the name and price of its place, and the name of the guest.
-pub(super) fn pass(pass: passes::Pass, OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> Pass {
+pub(super) fn pass(pass: OrderPass, OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> Pass {
+    // A pass that was sent to somebody else is shown like a used one: without a code, but not as refunded.
+    let without_code = if pass.is_valid() { PassState::Used } else { PassState::Void };
+    let pass = pass.pass;
     let (layout, terms) = (&showtime.layout, showtime.terms());
     let prices = terms.prices_of(order.hold);
     let (seat, area, category) = match pass.spot {
@@ -106,7 +109,7 @@ pub(super) fn pass(pass: passes::Pass, OrderWithShowtime { order, name, showtime
     };
     let price = category.and_then(|category| prices.get(usize::from(category.0)));
     Pass {
-        state: if pass.code.is_some() { PassState::Valid } else { PassState::Void },
+        state: if pass.code.is_some() { PassState::Valid } else { without_code },
         code: pass.code.unwrap_or_default(),
         seat,
         area,

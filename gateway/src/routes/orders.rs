@@ -6,18 +6,20 @@ use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
-use crate::services::{AppState, NextRefundStatus, OrderWithShowtime, RefundSelection};
+use crate::services::{AppState, NextRefundStatus, OrderWithShowtime, RefundSelection, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
+use vestibule_api::bodies::order_lines::{OrderPassBody, OrderPassList};
 use vestibule_api::bodies::orders::{OrderBody, OrderInput, Payer, PlacesInput, RefundInput, RefundedBody};
-use vestibule_api::bodies::passes::{PassBody, PassList, PassState};
+use vestibule_api::bodies::passes::{PassBody, PassState};
 use vestibule_api::bodies::seating::SeatBody;
-use vestibule_engine::{CategoryId, OrderId};
-use vestibule_notifications::passes::{Pass, Spot};
+use vestibule_api::time::Time;
+use vestibule_engine::{CategoryId, OrderId, PassTransfer};
+use vestibule_notifications::passes::{OrderPass, Spot};
 
 /// `POST /orders`
 pub(super) async fn create(
@@ -50,8 +52,9 @@ pub(super) async fn passes(
     caller: Caller,
 ) -> Result<Response, Problem> {
     let (here, passes) = app.checkout.get_order_passes(caller, id).await?;
-    let body = |pass| pass_body(pass, &here);
-    json(StatusCode::OK, &PassList { items: passes.into_iter().map(body).collect() })
+    let returns_until = passes.returns_until(&here).map(Time);
+    let items = passes.passes.into_iter().map(|pass| pass_body(pass, &here, None)).collect();
+    json(StatusCode::OK, &OrderPassList::new(items, returns_until))
 }
 
 /// `POST /orders/{id}/cancel`
@@ -76,6 +79,13 @@ pub(super) async fn refund(
 ) -> Result<Response, Problem> {
     let RefundRequest { part, keeps_places, reason } = parse_refund(input)?;
     let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
+    refund_response(&app, written).await
+}
+
+pub(super) async fn refund_response(
+    app: &AppState,
+    written: WriteResult<OrderWithShowtime>,
+) -> Result<Response, Problem> {
     let order = order_body(&written.value);
     // The refund has succeeded, so a failed read must not fail the request.
     let by_hand = match app
@@ -100,9 +110,14 @@ pub(super) fn order_response(
     Ok(replayed(json(status, &order_body(order))?, was_replayed))
 }
 
-fn pass_body(pass: Pass, OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> PassBody {
+/// Describes a pass. With `received`, the body is for that transfer's recipient and has neither a price nor the buyer.
+pub(super) fn pass_body(
+    OrderPass { pass, line, sent, .. }: OrderPass,
+    OrderWithShowtime { order, name, showtime }: &OrderWithShowtime,
+    received: Option<&PassTransfer>,
+) -> OrderPassBody {
     let (layout, terms) = (&showtime.layout, showtime.terms());
-    let seating = showtime.seating(terms.prices_of(order.hold));
+    let seating = showtime.seating(if received.is_some() { &[] } else { terms.prices_of(order.hold) });
     let named = |id: &str, category: CategoryId| SeatBody::new(id, category, seating);
     let (seat, area) = match pass.spot {
         Spot::Seat(id) => {
@@ -111,7 +126,7 @@ fn pass_body(pass: Pass, OrderWithShowtime { order, name, showtime }: &OrderWith
         }
         Spot::InArea(id, _) => (None, layout.map.area(id).map(|area| named(&area.name, area.category))),
     };
-    PassBody {
+    let body = PassBody {
         pass_id: pass.id,
         showtime_id: order.showtime.to_string(),
         order_id: order.order.to_string(),
@@ -119,9 +134,10 @@ fn pass_body(pass: Pass, OrderWithShowtime { order, name, showtime }: &OrderWith
         code: pass.code,
         seat,
         area,
-        holder: name.as_ref().unwrap_or(&order.email).clone(),
+        holder: received.map(|transfer| &transfer.email).or(name.as_ref()).unwrap_or(&order.email).clone(),
         generation: pass.generation,
-    }
+    };
+    OrderPassBody::new(body, line.as_ref(), sent.as_ref())
 }
 
 struct RefundRequest {

@@ -21,6 +21,7 @@ mod inventory;
 mod notifications;
 mod operations;
 mod organisations;
+mod passes;
 mod payments;
 mod queue;
 mod sales;
@@ -65,6 +66,7 @@ pub(crate) use checkout::holds::{
     BasketRequest, HoldWithShowtime, SeatOfferReason, SeatPreferences, SeatSearchOutcome, to_best_seats,
 };
 pub(crate) use checkout::order_documents::OrderDocumentKind;
+pub(crate) use checkout::pass_keys::OrderPasses;
 pub(crate) use context::buyer_state_cache::BuyerState;
 pub(crate) use context::orders::OrderWithShowtime;
 pub(crate) use context::write_result::WriteResult;
@@ -81,6 +83,8 @@ pub(crate) use operations::health::monitor_clock_skew;
 pub(crate) use organisations::administration::OrganisationRow;
 pub(crate) use organisations::api_keys::ApiKeyParams;
 pub(crate) use organisations::team::{Membership, VerifiedInvitation};
+pub(crate) use passes::access::PassAccess;
+pub(crate) use passes::returns::{ReturnQuote, ReturnTermsChange, parse_pass_ids};
 pub(crate) use payments::card_payments::CardPaymentResult;
 pub(crate) use payments::hosted_payments::{HostedPayment, PROVIDER_WEBHOOK_PATH, PaymentStage, return_path};
 pub(crate) use payments::refund_routing::NextRefundStatus;

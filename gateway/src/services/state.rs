@@ -11,6 +11,7 @@ use super::inventory::InventoryService;
 use super::notifications::NotificationService;
 use super::operations::OperationsService;
 use super::organisations::OrganisationService;
+use super::passes::PassService;
 use super::payments::PaymentService;
 use super::queue::QueueService;
 use super::sales::SalesService;
@@ -39,6 +40,7 @@ pub(crate) struct AppState {
     pub(crate) payments: Arc<PaymentService>,
     pub(crate) bank_transfers: Arc<BankTransferService>,
     pub(crate) checkout: Arc<CheckoutService>,
+    pub(crate) passes: Arc<PassService>,
     pub(crate) back_office: Arc<BackOfficeService>,
     pub(crate) check_in: Arc<CheckInService>,
     pub(crate) pages: PageCache,
@@ -68,6 +70,7 @@ impl AppState {
         let payments = PaymentService::new(&ctx);
         let bank_transfers = BankTransferService::new(&ctx, &payments);
         let checkout = CheckoutService::new(&ctx, &notifications, &sessions, &queue, &sales, &inventory, &payments);
+        let passes = PassService::new(&ctx, &notifications, &payments, &checkout);
         let back_office = BackOfficeService::new(&ctx, &sales, &payments);
         let check_in = CheckInService::new(&ctx, &organisations);
         Self {
@@ -87,6 +90,7 @@ impl AppState {
             payments,
             bank_transfers,
             checkout,
+            passes,
             back_office,
             check_in,
         }

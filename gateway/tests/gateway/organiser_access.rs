@@ -160,6 +160,8 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
         ("POST", "/showtimes/{showtime}/cancel") => json!({"reason": "Storm"}),
         ("PATCH", "/orders/{order}") => json!({"email": "ann@example.org"}),
         ("POST", "/orders/{order}/refunds") => json!({"reason": "ill"}),
+        ("POST", "/orders/{order}/pass-refunds") => json!({"passIds": [], "reason": "ill"}),
+        ("PATCH", "/showtimes/{showtime}/returns") => json!({"until": null}),
         ("POST", "/orders/{order}/transfers") => json!({"amount": support::eur(100)}),
         ("POST", "/orders/{order}/reversals") => json!({"paymentId": "pay_0000000000007"}),
         ("POST", "/orders/{order}/own-refunds") => json!({"amount": support::eur(100), "way": "cash"}),

@@ -24,7 +24,7 @@ addEventListener("fetch", (any) => {
   if (pathname.startsWith("/assets/")) {
     // Asset URLs contain a content hash, so cached assets are never stale.
     event.respondWith(caches.match(request, { ignoreVary: true }).then((copy) => copy ?? fetch(request)));
-  } else if (request.mode === "navigate" && /^\/($|tickets$|orders\/|t\/|door\/)/.test(pathname)) {
+  } else if (request.mode === "navigate" && /^\/($|tickets$|orders\/|t\/|passes\/|door\/)/.test(pathname)) {
     event.respondWith(page(request, pathname));
   }
 });

@@ -20,6 +20,8 @@ mod money;
 mod notifications;
 #[path = "office.rs"]
 mod office;
+#[path = "passes.rs"]
+mod passes;
 #[path = "planner.rs"]
 mod planner;
 #[path = "queue_banner.rs"]
@@ -164,6 +166,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     check_in::add_all(&mut samples, language);
     money::add_all(&mut samples);
     notifications::add_all(&mut samples);
+    passes::add_all(&mut samples);
     identity::add_all(&mut samples);
     waitlist::add_all(&mut samples);
     samples

@@ -96,7 +96,7 @@ pub enum View {
     Order(Order),
     /// All tickets of the visitor (`/tickets`).
     Tickets(MyTickets),
-    /// A queue ticket, opened on another device (`/place/{ticketToken}`).
+    /// A queue ticket, opened on another device (`/place/{ticketToken}`), or the [`PassPage`] in the details.
     Place(PlacePage),
     /// An organiser signs in (`/sign-in/{code}`).
     SignIn(SignIn),

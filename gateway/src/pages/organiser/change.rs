@@ -168,6 +168,10 @@ async fn render_page(
     let back = with_retry(|| app.sales.get_refund_progress(caller, id)).await?;
     visit.path = path_of(id);
     visit.add_schedule_change(&showtime, Some(&cached_event));
+    // The page still works if this query fails, for example during an upgrade.
+    let returns = app.passes.get_return_terms(caller, id).await.ok().flatten();
+    visit.details.ticket.passes.returns_until =
+        returns.map(|terms| moment(terms.until, cached_event.zone(showtime.info.venue)));
     visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
     let (terms, currency) = (showtime.terms(), back.returned.currency.to_string());
     let written =

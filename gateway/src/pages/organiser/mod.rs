@@ -2,7 +2,7 @@
 //!
 //! - `sign_in` exchanges a link for a session. `showtimes` is the start page, and `planner` the wizard for a new sale.
 //! - Running a sale: `console` with its `sales_chart`, `seats` (blocked seats), `terms` (settings), `transfer_terms`
-//!   (bank transfer deadlines) and `waitlist`.
+//!   (bank transfer deadlines), `return_terms` and `waitlist`.
 //! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
 //!   (redirects).
 //! - Orders: `orders` (search), `order`, `order_transactions` and `refund_confirmation`.
@@ -28,6 +28,7 @@ pub(super) mod orders;
 pub(super) mod planner;
 mod refund_confirmation;
 pub(super) mod report;
+mod return_terms;
 mod sales_chart;
 mod seat_plan;
 pub(super) mod seats;

@@ -10,6 +10,7 @@ use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::identity::audit_log;
+use crate::pages::pass_rows::staff_rows;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{items, moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
@@ -22,6 +23,7 @@ use vestibule_api::Code;
 use vestibule_engine::{
     BUYER_LEN_MAX, Money, OrderChanged, OrderId, OrderNote, OrderState, OrderView, PaymentOutcome, Places, Timestamp,
 };
+use vestibule_notifications::passes::RETURN_REASON;
 use vestibule_web::View;
 use vestibule_web::views::{
     FieldProblem, FormField, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderNoteView, OrganiserOrder,
@@ -288,6 +290,9 @@ pub(super) fn render_order(
                 .collect();
         }
         visit.details.ticket.number = order_number(id);
+        if let Some(lines) = with_retry(|| app.passes.get_lines_for_staff(caller, id)).await? {
+            visit.details.ticket.passes.rows = staff_rows(&lines, &showtime.layout, zone.as_deref());
+        }
         if order.state == OrderState::Completed {
             let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;
             visit.details.ticket.link = Some((app.ctx.site().url(&short_link(&code)), code));
@@ -336,6 +341,9 @@ fn note_view(
     at: &dyn Fn(Timestamp) -> Moment,
 ) -> Option<OrderNoteView> {
     let (what, amount, text) = match note.change {
+        OrderChanged::Refunded { amount, reason } if reason == RETURN_REASON => {
+            ("returned", Some(money(amount)), String::new())
+        }
         OrderChanged::Refunded { amount, reason } => ("refunded", Some(money(amount)), reason),
         OrderChanged::Readdressed { from } => ("readdressed", None, from),
         OrderChanged::Renamed { from: Some(from) } => ("renamed", None, from),

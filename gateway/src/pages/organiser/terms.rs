@@ -6,6 +6,7 @@ use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes}
 use super::edited_fields::RejectedForm;
 use super::fields::{FieldErrors, parse_number_field, submitted_or_saved};
 use super::planner::local_time::VenueTimeZone;
+use super::return_terms;
 use super::transfer_terms;
 use crate::cache::{CachedEvent, Showtime, Status};
 use crate::http::extract::{Id, Query};
@@ -59,7 +60,11 @@ pub(crate) async fn show_terms(
 ) -> Result<Response, Problem> {
     visit.details.organiser.terms.is_for_all_dates = query.text("done") == Some("all");
     visit.details.organiser.terms.has_moved = query.text("moved").is_some();
-    let extras = Extras { is_offer_saved: query.text("transfers").is_some(), ..Extras::default() };
+    let extras = Extras {
+        is_offer_saved: query.text("transfers").is_some(),
+        are_returns_saved: query.text("returns").is_some(),
+        ..Extras::default()
+    };
     render_page(id, caller, visit, query.text("done").is_some(), extras).await
 }
 
@@ -74,6 +79,9 @@ struct Extras<'a> {
     /// The bank transfer form, if it was rejected.
     offer: Option<RejectedForm<'a>>,
     is_offer_saved: bool,
+    /// The returns form, if it was rejected.
+    returns: Option<&'a Form>,
+    are_returns_saved: bool,
 }
 
 /// `POST /organiser/showtimes/{id}/sale`
@@ -245,6 +253,26 @@ pub(crate) async fn offer_transfers(
     render_page(id, caller, visit, false, extras).await
 }
 
+/// `POST /organiser/showtimes/{id}/sale/returns`: allows returns, or forbids them with `stop`.
+pub(crate) async fn set_return_terms(
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let mut extras = Extras { returns: Some(&form), ..Extras::default() };
+    if let Some(change) = return_terms::parse_form(&form, &VenueTimeZone::of(cached_event.zone(showtime.info.venue))) {
+        match with_retry(|| app.passes.change_return_terms(caller, id, change, &form.key)).await {
+            Ok(_) => return visit.redirect(&format!("/organiser/showtimes/{id}/sale?returns=1#returns"), None, None),
+            Err(problem) if problem.member("field").is_some() => {}
+            Err(problem) => extras = Extras { problem: Some(problem), ..Extras::default() },
+        }
+    }
+    render_page(id, caller, visit, false, extras).await
+}
+
 /// The changed settings, as the API names them. Fields that were not edited are left out: they show whole minutes, and
 /// a setting may be more precise.
 fn parse_sale_patch(
@@ -355,7 +383,7 @@ async fn render_page(
     caller: Caller,
     mut visit: Visit,
     written: bool,
-    Extras { form, errors: wrong, problem, conflicts, offer, is_offer_saved }: Extras<'_>,
+    Extras { form, errors: wrong, problem, conflicts, offer, is_offer_saved, returns, are_returns_saved }: Extras<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = format!("/organiser/showtimes/{id}/sale");
@@ -372,7 +400,7 @@ async fn render_page(
     let status_code = match &problem {
         Some(problem) => problem.status(),
         None if conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
-        None if wrong.is_empty() && offer.is_none() => StatusCode::OK,
+        None if wrong.is_empty() && offer.is_none() && returns.is_none() => StatusCode::OK,
         None => StatusCode::UNPROCESSABLE_ENTITY,
     };
     let view = SaleTerms {
@@ -397,6 +425,10 @@ async fn render_page(
     // The page still works if this query fails, for example during an upgrade.
     visit.details.organiser.terms.dedicated_group =
         app.sales.get_dedicated_group(caller, id).await.ok().map(|group| dedicated_group_view(group, zone));
+    if let Ok(terms) = app.passes.get_return_terms(caller, id).await {
+        let context = (&*showtime, &clock, app.ctx.clock.now());
+        visit.details.organiser.terms.returns = Some(return_terms::fields(terms, context, returns, are_returns_saved));
+    }
     visit.details.organiser.terms.has_email_limit = with_retry(|| app.sales.has_email_limit(id)).await?;
     (visit.details.form.version, visit.details.form.conflicts) =
         (field_fingerprints(&fields(&status, &clock)), conflicts);

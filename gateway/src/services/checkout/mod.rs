@@ -3,7 +3,7 @@
 pub(super) mod holds;
 pub(super) mod order_documents;
 pub(super) mod orders;
-mod pass_keys;
+pub(super) mod pass_keys;
 mod place_order;
 mod service;
 mod ticket_links;

@@ -3,7 +3,7 @@
 use super::service::CheckoutService;
 use crate::common::error::{ServiceError, no_such_order};
 use crate::tokens::Caller;
-use vestibule_engine::{BoughtView, OrderId, OrderState, Refusal};
+use vestibule_engine::{BoughtView, OrderId, OrderState, PassRefusal, Refusal};
 use vestibule_notifications::File;
 use vestibule_web::Language;
 
@@ -44,6 +44,7 @@ impl CheckoutService {
         let facts = self.notifications.email_composer().facts(bought, 0, language).await?;
         match kind {
             OrderDocumentKind::Calendar => Ok(facts.calendar()),
+            _ if !facts.has_tickets() && facts.has_sent_tickets() => Err(Refusal::from(PassRefusal::NotHolder).into()),
             _ if !facts.has_tickets() => Err(Refusal::ShowtimeCanceled.into()),
             OrderDocumentKind::Tickets => Ok(self.notifications.render_pool.run(move || facts.pdf()).await??),
             OrderDocumentKind::Gift => {

@@ -1,5 +1,6 @@
 //! Order lookup and cancellation.
 
+use super::pass_keys::OrderPasses;
 use super::service::CheckoutService;
 use crate::cache::SeatWrite;
 use crate::common::error::ServiceError;
@@ -9,7 +10,6 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_engine::{BoughtView, CancelOrder, OrderId, ShardCommand, ShowtimeId};
-use vestibule_notifications::passes::Pass;
 
 impl CheckoutService {
     /// An order of the caller or the caller's organisation.
@@ -27,7 +27,7 @@ impl CheckoutService {
         &self,
         caller: Caller,
         id: OrderId,
-    ) -> Result<(OrderWithShowtime, Vec<Pass>), ServiceError> {
+    ) -> Result<(OrderWithShowtime, OrderPasses), ServiceError> {
         let mut bought = match self.ctx.get_own_order(caller, id).await {
             Err(error) if error.is_not_found() && caller.organiser().is_ok() => {
                 let (OrderWithShowtime { order, name, .. }, refunded) =
@@ -50,9 +50,7 @@ impl CheckoutService {
                 bought.refunded = bought.order.places.clone();
             }
         }
-        let passes = self.pass_keys().await?.of_order(&bought)?;
-        let BoughtView { order, name, .. } = *bought;
-        Ok((self.ctx.with_showtime(Box::new(order), name).await?, passes))
+        self.with_passes(*bought).await
     }
 
     /// Cancels an order that is not paid.

@@ -1,12 +1,43 @@
-//! The keys that sign the codes of passes.
+//! An order's passes, and the keys that sign their codes.
 
 use super::service::CheckoutService;
 use crate::common::error::ServiceError;
-use vestibule_notifications::passes::PassKeys;
+use crate::services::context::orders::OrderWithShowtime;
+use vestibule_engine::{BoughtView, LineState, OrderLines, Timestamp};
+use vestibule_notifications::passes::{OrderPass, PassKeys, lines_if_supported};
+
+/// An order's passes as one viewer may see them.
+#[derive(Default)]
+pub(crate) struct OrderPasses {
+    pub(crate) passes: Vec<OrderPass>,
+    /// All lines and transfers, also those of other people. `None` while the cluster is being upgraded.
+    pub(crate) lines: Option<OrderLines>,
+}
+
+impl OrderPasses {
+    /// When returns end, if the organiser allows them.
+    pub(crate) fn returns_until(&self, loaded: &OrderWithShowtime) -> Option<Timestamp> {
+        Some(self.lines.as_ref()?.returns?.until.min(loaded.showtime.starts_at()))
+    }
+}
 
 impl CheckoutService {
     /// Returns the pass signing keys, creating them if the cluster has none.
     pub(crate) async fn pass_keys(&self) -> Result<PassKeys, ServiceError> {
         Ok(PassKeys::new(&self.ctx.stored_pass_keys().await?)?)
+    }
+
+    /// Loads the showtime and the buyer's passes of an order whose access has already been checked.
+    pub(crate) async fn with_passes(
+        &self,
+        bought: BoughtView,
+    ) -> Result<(OrderWithShowtime, OrderPasses), ServiceError> {
+        let lines = lines_if_supported(&self.ctx.cluster, bought.order.order).await?;
+        let mut passes = self.pass_keys().await?.of_buyer(&bought, lines.as_ref())?;
+        // An order that was never paid has no passes. After a reversed payment, the caller marks all places as refunded.
+        if bought.refunded != bought.order.places {
+            passes.retain(|pass| pass.line.as_ref().is_none_or(|line| line.state != LineState::Unpaid));
+        }
+        Ok((self.ctx.with_showtime(Box::new(bought.order), bought.name).await?, OrderPasses { passes, lines }))
     }
 }

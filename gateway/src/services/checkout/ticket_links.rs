@@ -7,7 +7,6 @@ use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use vestibule_engine::{BoughtView, OrderId, Outcome, RenewLink, ShardCommand};
-use vestibule_notifications::passes::Pass;
 
 impl CheckoutService {
     /// The link code for an order of the caller or the caller's organisation.
@@ -52,11 +51,5 @@ impl CheckoutService {
             return Err(ServiceError::LinkReplaced);
         }
         Ok((self.ctx.cluster.bought(id).await?.ok_or_else(no_such_order)?, key.code(id, generation)))
-    }
-
-    /// Loads the showtime and passes of an order opened through a link.
-    pub(crate) async fn with_passes(&self, bought: BoughtView) -> Result<(OrderWithShowtime, Vec<Pass>), ServiceError> {
-        let passes = self.pass_keys().await?.of_order(&bought)?;
-        Ok((self.ctx.with_showtime(Box::new(bought.order), bought.name).await?, passes))
     }
 }

@@ -198,6 +198,15 @@ impl PaymentService {
         }
     }
 
+    /// Whether staff would have to pay a refund that became due now.
+    pub(in crate::services) fn refunds_manually(&self, organisation: OrganisationId, view: &MoneyView) -> bool {
+        let newest = view.order.payments.iter().rfind(|it| it.outcome == PaymentOutcome::Succeeded && !it.refund);
+        newest.is_some_and(|it| {
+            let account = self.payment_account_for_transaction(organisation, view.dealings.get(it.payment));
+            needs_staff(view, it.payment) || !account.is_some_and(|account| account.provider.abilities().refunds)
+        })
+    }
+
     /// The status of an order's next refund, if one is due.
     pub(crate) fn next_refund_status(
         &self,

@@ -134,4 +134,6 @@ pub struct TicketDetails {
     pub returned: BTreeMap<String, Money>,
     /// A rejected short link code that the visitor entered, and whether the reason is that the link has been replaced.
     pub wrong_code: Option<(String, bool)>,
+    /// Transfers, check-ins and returns.
+    pub passes: super::PassDetails,
 }

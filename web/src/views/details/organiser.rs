@@ -64,6 +64,8 @@ pub struct TermsDetails {
     pub failed_dates: Vec<Moment>,
     /// The bank transfer form, and whether the organisation has a bank account.
     pub transfers: Option<(Forms, bool)>,
+    /// The returns form: `returns-until`, `returns-waitlist`, and `allowed` if returns are allowed.
+    pub returns: Option<Forms>,
     /// Whether the sale has a dedicated Raft group.
     pub dedicated_group: Option<DedicatedGroupView>,
     /// Whether the sale just moved to a dedicated group.
@@ -143,6 +145,8 @@ pub struct OrderCorrections {
 pub struct GuestListDetails {
     /// The highlighted last name and the number of wheelchair spaces for each row.
     pub marks: Vec<GuestMarks>,
+    /// For each row, the number of tickets that the buyer has sent to other people.
+    pub sent: Vec<u64>,
     /// Seats blocked for a named person or group.
     pub blocks: Vec<HeldSeats>,
     /// The ids of the showtimes that this one replaced. Their tickets are valid for this showtime.

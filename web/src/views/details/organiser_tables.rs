@@ -129,7 +129,7 @@ pub struct OrderSelection {
 /// A change that an organiser made to an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OrderNoteView {
-    /// `refunded`, `readdressed`, `renamed` or `named`.
+    /// `refunded`, `returned`, `readdressed`, `renamed` or `named`.
     pub what: String,
     /// The amount, for a refund.
     pub amount: Option<Money>,

@@ -1,0 +1,59 @@
+//! Converts order lines into the rows that pages show for each ticket.
+
+use super::view_models::{moment, money, seat_sort_key};
+use crate::cache::Layout;
+use vestibule_api::Code;
+use vestibule_engine::{OrderLine, OrderLines, PassHolder, PassTransfer, PassTransferState};
+use vestibule_notifications::passes::{OrderPass, Spot};
+use vestibule_notifications::seats;
+use vestibule_web::views::PassRow;
+
+/// Sorts passes as pages list them: the viewer's own, then those sent to other people, then void ones.
+pub(super) fn sort_passes(passes: &mut [OrderPass], layout: &Layout) {
+    passes.sort_by_cached_key(|it| {
+        let seat = it.pass.spot.id().as_seat().map(|seat| seat_sort_key(layout, seat));
+        (!it.is_valid(), it.pass.code.is_none(), seat)
+    });
+}
+
+fn row(spot: Spot, line: Option<&OrderLine>, sent: Option<&PassTransfer>, layout: &Layout) -> PassRow {
+    let mut row = PassRow::default();
+    match spot {
+        Spot::Seat(seat) => row.seat = seats::name_of(&layout.map, &layout.index, seat),
+        Spot::InArea(area, _) => row.area = layout.map.area(area).map(|area| area.name.clone()),
+    }
+    let Some(line) = line else { return row };
+    (row.is_valid, row.is_used) = (line.state.is_valid(), line.is_used);
+    row.sent_to = sent.filter(|_| row.is_valid).map(|transfer| transfer.email.clone());
+    row.is_pending = sent.is_some_and(|transfer| transfer.state == PassTransferState::Pending);
+    row
+}
+
+/// A pass as its buyer or recipient sees it.
+pub(super) fn holder_row(pass: &OrderPass, layout: &Layout) -> PassRow {
+    let mut row = row(pass.pass.spot, pass.line.as_ref(), pass.sent.as_ref(), layout);
+    row.id.clone_from(&pass.pass.id);
+    row.can_send = pass.pass.code.is_some() && row.is_valid && !row.is_used;
+    row
+}
+
+/// Like [`holder_row`], with what the buyer needs to return the pass.
+pub(super) fn return_row(pass: &OrderPass, layout: &Layout) -> PassRow {
+    let mut row = holder_row(pass, layout);
+    row.price = pass.line.as_ref().map(|line| money(line.price));
+    row.return_refusal =
+        pass.line.as_ref().and_then(|line| line.return_refusal).map(|it| Code::of(&it.into()).as_str());
+    row
+}
+
+/// The lines that were transferred or scanned, as staff see them.
+pub(super) fn staff_rows(all: &OrderLines, layout: &Layout, zone: Option<&str>) -> Vec<PassRow> {
+    let staff_row = |line: &OrderLine| {
+        let holder = if let PassHolder::Recipient(number) = line.holder { Some(number) } else { None };
+        let latest = line.pending_transfer.or(holder).and_then(|number| all.transfers.get(number as usize));
+        let mut row = row(line.spot.into(), Some(line), latest, layout);
+        row.inside = line.inside.as_ref().map(|check_in| (check_in.door.clone(), moment(check_in.at, zone)));
+        row
+    };
+    all.lines.iter().map(staff_row).filter(|row| row.sent_to.is_some() || row.is_used).collect()
+}

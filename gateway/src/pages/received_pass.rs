@@ -1,0 +1,51 @@
+//! The page of a transferred ticket, which the recipient opens from their email. It shows nothing else of the order.
+
+use super::form::Form;
+use super::pass_page::{HolderVisit, confirmation};
+use super::pass_rows::holder_row;
+use super::visit::with_retry;
+use crate::common::error::no_such_order;
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
+use crate::http::responses::download;
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_engine::PassTransferState;
+use vestibule_notifications::seats;
+use vestibule_web::views::{PassPage, SeatKind};
+
+/// `GET /passes/{pass}/{token}`
+pub(super) async fn show(mut holder: HolderVisit, query: Query) -> Result<Response, Problem> {
+    let (here, found) = with_retry(|| holder.visit.app.passes.get_passes(&holder.access)).await?;
+    let (transfer, pass) = holder.access.received().zip(found.passes.first()).ok_or_else(no_such_order)?;
+    // Reading the status refreshes the cancellation state. The ticket is shown even if the read fails.
+    let _ = here.showtime.status().await;
+    let state = match transfer.state {
+        PassTransferState::Cancelled => "taken-back",
+        _ if !pass.is_valid() || here.showtime.terms().cancellation.is_some() => "void",
+        PassTransferState::Pending => "pending",
+        PassTransferState::Accepted if pass.pass.code.is_some() => "accepted",
+        PassTransferState::Accepted => "forwarded",
+    };
+    let (code, layout) = (pass.pass.code.clone().filter(|_| state == "accepted"), &here.showtime.layout);
+    let kind = transfer.spot.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat));
+    let ticket = &mut holder.visit.details.ticket;
+    ticket.marks = vec![kind.map(|kind| if kind == SeatKind::Wheelchair { "wheelchair" } else { "companion" })];
+    (ticket.passes.rows, ticket.passes.done) = (vec![holder_row(pass, layout)], confirmation(&query));
+    holder.render(&here, PassPage::Received { state, code }, StatusCode::OK).await
+}
+
+/// `POST /passes/{pass}/{token}/accept`
+pub(super) async fn accept(holder: HolderVisit, form: Form) -> Result<Response, Problem> {
+    match with_retry(|| holder.visit.app.passes.accept_pass_transfer(&holder.access, &form.key)).await {
+        Ok(written) => holder.confirm("accepted", written.index),
+        // The page says that the ticket was taken back or is void.
+        Err(problem) if problem.status() == StatusCode::CONFLICT => holder.visit.redirect(&holder.base, None, None),
+        Err(problem) => Err(problem),
+    }
+}
+
+/// `GET /passes/{pass}/{token}/ticket.pdf`
+pub(super) async fn download_pdf(HolderVisit { visit, access, .. }: HolderVisit) -> Result<Response, Problem> {
+    download(with_retry(|| visit.app.passes.render_received_pass(&access, visit.language)).await?)
+}

@@ -1,0 +1,155 @@
+//! Returns by buyers, the organiser's return terms, and staff refunds of particular passes.
+
+use super::access::{PassAccess, refused};
+use super::service::PassService;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::orders::{OrderWithShowtime, extract_order};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::payments::refunds::refundable_amount;
+use crate::tokens::Caller;
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_api::pass_id::PassId;
+use vestibule_cluster::Applied;
+use vestibule_engine::{
+    LineState, Money, OrderId, OrderLine, OrderView, PassRefusal, RefundPasses, ReturnPasses, ReturnTerms,
+    SetReturnTerms, ShardCommand, ShowtimeId, SpotId, Timestamp,
+};
+
+const PASSES_MAX: usize = 1_000;
+
+/// The refund that a return would cause.
+pub(crate) struct ReturnQuote {
+    pub(crate) amount: Money,
+    /// Whether staff would pay it, as after a bank transfer.
+    pub(crate) is_manual: bool,
+}
+
+/// A change to the return terms. `None` keeps a value.
+#[derive(Clone, Copy)]
+pub(crate) struct ReturnTermsChange {
+    /// `Some(None)` forbids returns.
+    pub(crate) until: Option<Option<Timestamp>>,
+    pub(crate) only_with_waitlist: Option<bool>,
+}
+
+/// Parses the ids of an order's passes. Returns their lines in order and without repetitions.
+pub(crate) fn parse_pass_ids(order: OrderId, ids: &[String]) -> Result<Vec<SpotId>, ServiceError> {
+    if !(1..=PASSES_MAX).contains(&ids.len()) {
+        return Err(out_of_bounds("passIds", format!("{} is not between 1 and {PASSES_MAX}", ids.len())));
+    }
+    let spot = |id: &String| id.parse::<PassId>().ok().filter(|id| id.order == order).map(|id| id.spot);
+    let spots: Option<BTreeSet<_>> = ids.iter().map(spot).collect();
+    Ok(spots.ok_or_else(|| refused(PassRefusal::NotFound).for_field("passIds"))?.into_iter().collect())
+}
+
+/// The price of the chosen lines, less what was refunded earlier. An area's standing places are interchangeable, so the
+/// engine first refunds those whose price it still has.
+fn unrefunded_price(all: &[OrderLine], chosen: &[SpotId]) -> i64 {
+    let group = |spot: SpotId| spot.as_standing().map_or(spot, |(area, _)| SpotId::standing(area, 0));
+    let mut wanted = BTreeMap::<SpotId, u32>::new();
+    chosen.iter().for_each(|&spot| *wanted.entry(group(spot)).or_default() += 1);
+    let mut sum = 0_i64;
+    for line in all.iter().filter(|line| line.state == LineState::Valid) {
+        if let Some(count) = wanted.get_mut(&group(line.spot)).filter(|count| **count > 0) {
+            *count -= 1;
+            sum = sum.saturating_add(line.price.amount);
+        }
+    }
+    sum
+}
+
+impl PassService {
+    /// A dry run of [`return_passes`](Self::return_passes).
+    pub(crate) async fn quote_return(
+        &self,
+        access: &PassAccess,
+        spots: &[SpotId],
+    ) -> Result<ReturnQuote, ServiceError> {
+        let all = self.order_lines(access.order()).await?;
+        for spot in spots {
+            let line = all.lines.iter().find(|line| line.spot == *spot);
+            if let Some(refusal) = line.map_or(Some(PassRefusal::NotFound), |line| line.return_refusal) {
+                return Err(refused(refusal));
+            }
+        }
+        let view = self.payments.get_order_transactions(all.order).await?;
+        let organisation = self.ctx.cache.showtime(all.showtime).await?.info.organisation;
+        let left = refundable_amount(&view.order);
+        let amount = Money { amount: unrefunded_price(&all.lines, spots).min(left.amount), ..view.order.total };
+        Ok(ReturnQuote { amount, is_manual: self.payments.refunds_manually(organisation, &view) })
+    }
+
+    /// Returns the buyer's passes for a refund.
+    pub(crate) async fn return_passes(
+        &self,
+        access: &PassAccess,
+        spots: &[SpotId],
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        if access.received().is_some() {
+            return Err(refused(PassRefusal::NotHolder));
+        }
+        let command = ReturnPasses { order: access.order(), user: access.bought.order.user, spots: spots.to_vec() };
+        let showtime = self.ctx.cache.showtime(access.bought.order.showtime).await?;
+        let applied = self.send_as_holder(access, key, ShardCommand::ReturnPasses(command)).await?;
+        let name = access.bought.name.clone();
+        Ok(self.start_refund(applied)?.map(|order| OrderWithShowtime { order, name, showtime }))
+    }
+
+    /// Refunds particular passes of an order of the caller's organisation.
+    pub(crate) async fn refund_passes(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        (pass_ids, reason): (&[String], String),
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let OrderWithShowtime { showtime, name, .. } = self.ctx.get_organisation_order(caller, id).await?.0;
+        let command =
+            ShardCommand::RefundPasses(RefundPasses { order: id, spots: parse_pass_ids(id, pass_ids)?, reason });
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
+        Ok(self.start_refund(applied)?.map(|order| OrderWithShowtime { order, name, showtime }))
+    }
+
+    fn start_refund(&self, applied: Applied) -> Result<WriteResult<Box<OrderView>>, ServiceError> {
+        let written = applied.into_write_result(None, extract_order)?;
+        self.payments.expedite_refund(&written.value);
+        Ok(written)
+    }
+
+    /// The return terms of a showtime of the caller's organisation.
+    pub(crate) async fn get_return_terms(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Option<ReturnTerms>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        Ok(self.ctx.cluster.return_terms(id).await?)
+    }
+
+    /// Allows or forbids returns.
+    pub(crate) async fn change_return_terms(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        change: ReturnTermsChange,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<Option<ReturnTerms>>, ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let before = self.ctx.cluster.return_terms(id).await?;
+        let until_before = before.map(|terms| terms.until);
+        let until = change.until.unwrap_or(until_before);
+        if until != until_before && until.is_some_and(|at| at <= self.ctx.clock.now() || at > showtime.starts_at()) {
+            return Err(out_of_bounds("until", "expected a future time, no later than the start of the showtime"));
+        }
+        if change.until.is_none() && until.is_none() && change.only_with_waitlist == Some(true) {
+            return Err(out_of_bounds("until", "returns need a deadline"));
+        }
+        let only_with_waitlist = change.only_with_waitlist.unwrap_or(before.is_some_and(|it| it.only_with_waitlist));
+        let terms = until.map(|until| ReturnTerms { until, only_with_waitlist });
+        let command = ShardCommand::SetReturnTerms(SetReturnTerms { showtime: id, terms });
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
+        applied.into_write_result(None, |_| Ok(terms))
+    }
+}

@@ -1,0 +1,86 @@
+//! Sample pages for transferring and returning tickets.
+
+use super::details::{add_variant, copy_sample};
+use super::{DAY, SATURDAY, Sample, euros, moment};
+use vestibule_web::View;
+use vestibule_web::views::{
+    Forms, OrderNoteView, PASS_CONFIRMATIONS, PASS_REFUSALS, PassDetails, PassPage, PassRow, SeatName,
+};
+
+fn row(seat: &str) -> PassRow {
+    let mut row = PassRow::default();
+    row.seat = Some(SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: seat.to_owned() });
+    (row.id, row.price) = (format!("pass_{seat}"), Some(euros(95)));
+    (row.is_valid, row.can_send) = (true, true);
+    row
+}
+
+fn sent(seat: &str, is_pending: bool) -> PassRow {
+    let mut row = row(seat);
+    (row.sent_to, row.is_pending, row.can_send) = (Some("bob@example.org".to_owned()), is_pending, false);
+    row.return_refusal = Some(if is_pending { "transfer_pending" } else { "pass_transferred" });
+    row
+}
+
+fn scanned(seat: &str) -> PassRow {
+    let mut row = row(seat);
+    (row.is_used, row.can_send, row.return_refusal) = (true, false, Some("pass_used"));
+    row
+}
+
+/// Adds a copy of `base` with these tickets.
+fn add<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &str, rows: Vec<PassRow>) -> &'a mut PassDetails {
+    let details = &mut copy_sample(samples, base, &format!("passes-{name}")).details;
+    (details.channels.mail, details.ticket.number) = (true, "8-0001".to_owned());
+    let passes = &mut details.ticket.passes;
+    (passes.base, passes.rows) = (Some("/orders/order_8F3K22".to_owned()), rows);
+    passes.returns_until = Some(moment(SATURDAY - DAY));
+    passes
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    for done in PASS_CONFIRMATIONS {
+        add(samples, "order-tickets-linked", done, vec![row("7"), scanned("9")]).done = Some(done);
+    }
+    add(samples, "order-tickets-used", "pending", vec![sent("7", true)]);
+    add(samples, "place", "send", vec![row("7")]).page = Some(PassPage::Send { forms: Forms::default() });
+    for refusal in PASS_REFUSALS {
+        let passes = add(samples, "place", refusal, vec![sent("7", false)]);
+        (passes.page, passes.refusal) = (Some(PassPage::Send { forms: Forms::default() }), Some(refusal));
+    }
+    for state in ["pending", "accepted", "forwarded", "taken-back", "void"] {
+        let (row, code) = (if state == "forwarded" { sent("7", true) } else { row("7") }, Some("SAMPLE".to_owned()));
+        add(samples, "place", &format!("received-{state}"), vec![row]).page = Some(PassPage::Received { state, code });
+    }
+    add(samples, "place", "return", vec![row("7"), sent("9", true), scanned("11")]).page = Some(PassPage::Return);
+    add(samples, "place", "return-nothing", Vec::new()).page = Some(PassPage::Return);
+    for (name, amount, is_manual) in [("card", 95, false), ("manual", 95, true), ("free", 0, false)] {
+        add(samples, "place", &format!("return-{name}"), vec![row("7")]).page =
+            Some(PassPage::ConfirmReturn { amount: euros(amount), is_manual });
+    }
+    add_organiser_pages(samples);
+}
+
+fn add_organiser_pages(samples: &mut Vec<Sample>) {
+    let mut inside = scanned("9");
+    inside.inside = Some(("Main door".to_owned(), moment(SATURDAY)));
+    let order = add_variant(samples, "office-order", "passes");
+    order.ticket.passes.rows = vec![sent("7", false), inside, scanned("11")];
+    let (what, at) = ("returned".to_owned(), moment(SATURDAY - DAY));
+    order.organiser.order.notes =
+        vec![OrderNoteView { what, amount: Some(euros(95)), text: String::new(), at, after: 1 }];
+
+    let mut forms = Forms::default();
+    forms.wrong.insert("returns-until".to_owned(), "returns-until");
+    add_variant(samples, "organiser-terms", "returns-off").organiser.terms.returns = Some(forms);
+    let mut forms = Forms::default();
+    let values = [("allowed", "yes"), ("returns-waitlist", "yes"), ("returns-until", "2027-03-12T19:30")];
+    forms.values = values.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
+    forms.done = Some("returns".to_owned());
+    add_variant(samples, "organiser-terms", "returns-on").organiser.terms.returns = Some(forms);
+
+    add_variant(samples, "office-guests", "sent").organiser.guest_list.sent = vec![1];
+    let is_moved = |it: &&Sample| matches!(&it.view, View::ChangeShow(it) if it.forms.done.as_deref() == Some("move"));
+    let moved = samples.iter().find(is_moved).expect("a sample moves a show").name.clone();
+    add(samples, &moved, "move", Vec::new());
+}
