@@ -106,7 +106,7 @@ async fn double_entry_at_offline_doors_is_reported_with_both_doors_and_times() {
 
     let mut staff = signed_in(&shop.world, ORGANISATION).await;
     let page = staff.open(&format!("/organiser/showtimes/{}/door", shop.showtime)).await;
-    assert!(["Double entry", "North", "09:02", "South", "09:05"].iter().all(|it| page.contains(it)), "{}", page.html);
+    assert!(["Double entry", "North", "9:02", "South", "9:05"].iter().all(|it| page.contains(it)), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -196,6 +196,7 @@ async fn paired_device_can_only_scan_its_showtime_until_revoked() {
         .expect_problem(403, "wrong_role");
     shop.staff("DELETE", &format!("{path}/scanners/{shop_key}"), Null).await.expect(StatusCode::NOT_FOUND);
 
+    shop.expect_emails::<1>().await;
     let clerk = shop.member("tom@theatre.example", "door").await.token;
     let found = world.ok(&clerk, &format!("GET {path}/passes?q=ANN"), Null).await;
     assert_eq!(lines(&found["items"], &["/email", "/pass/seat", "/inside"]), ["ann@example.org Stalls-A-1 false"]);
