@@ -2,6 +2,7 @@
 //! vestibule-benches --bench cluster -- --help` lists them. Without a name, all short benchmarks run.
 
 mod buyers;
+mod check_in;
 mod crowd;
 mod disk_use;
 mod failover;
@@ -75,6 +76,8 @@ enum Benchmark {
     Relay(relay::Sizes),
     /// Time until a payment is noticed, during a mass refund and while another provider account hangs.
     MassRefund(mass_refund::Sizes),
+    /// Latency of scans at many doors during another on-sale.
+    CheckIn(check_in::Sizes),
     /// Runs the bare axum server that `peers` uses.
     #[command(hide = true)]
     Bare { address: SocketAddr },
@@ -119,6 +122,7 @@ async fn main() {
             Benchmark::Growth(sizes) => growth::run(&sizes).await,
             Benchmark::Scale(sizes) => scale::run(&sizes).await,
             Benchmark::Relay(sizes) => relay::run(&sizes).await,
+            Benchmark::CheckIn(sizes) => check_in::run(&sizes).await,
             Benchmark::MassRefund(sizes) => mass_refund::run(&sizes).await,
             Benchmark::Bare { address } => peers::bare::serve(address).await,
         }
