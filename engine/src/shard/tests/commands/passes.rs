@@ -310,7 +310,7 @@ fn set_return_terms() -> Entry {
         samples: vec![(9_946, return_terms(SHOWTIME, Some(TERMS)))],
         valid_cases: vec![(return_terms(SHOWTIME, None), no_setup)],
         refusal_cases: |_| vec![row!(SetReturnTerms, "NoSuchShowtime", |args| args.showtime = unknown_showtime())],
-        weight: 12,
+        weight: 16,
         may_have_effect: |model, _| !model.orders.is_empty(),
         generate: |dice, model, of| {
             let until = model.now + Millis(dice.pick(&[0, 5_000, 1 << 30, 1 << 30]));
@@ -341,7 +341,7 @@ fn return_passes() -> Entry {
                 row!(ReturnPasses, "Pass", "5s org returns", |_ask| {}),
             ]
         },
-        weight: 30,
+        weight: 50,
         may_have_effect: |model, show| has_passes(model, show) && !model.passes.return_terms.is_empty(),
         generate: |dice, model, of| {
             let (order, _, line) = some_line(dice, model, of);
