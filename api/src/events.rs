@@ -347,9 +347,9 @@ const fn conflict_name(verdict: ScanVerdict) -> Option<&'static str> {
         ScanVerdict::Void => Some("void"),
         ScanVerdict::Unpaid => Some("unpaid"),
         ScanVerdict::Replaced => Some("replaced"),
-        ScanVerdict::Cancelled => Some("cancelled"),
+        ScanVerdict::Cancelled => Some("canceled"),
         ScanVerdict::WrongShowtime => Some("wrongShowtime"),
-        _ => Some("unknown"),
+        _ => Some("notFound"),
     }
 }
 
