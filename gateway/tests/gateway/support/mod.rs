@@ -649,7 +649,7 @@ impl World {
     pub fn call(&self, method: &str, path: &str) -> Call<'_> {
         let uri = if path.starts_with("/showtimes")
             || ["/admin", "/auth", "/venues", "/events", "/holds", "/orders"].iter().any(|p| path.starts_with(p))
-            || ["/ledger", "/statements", "/payouts", "/webhooks", "/sandbox/payments"]
+            || ["/ledger", "/passes", "/statements", "/payouts", "/webhooks", "/sandbox/payments"]
                 .iter()
                 .any(|p| path.starts_with(p))
         {
