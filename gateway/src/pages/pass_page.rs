@@ -5,7 +5,6 @@ use super::showtime_context::load_event;
 use super::view_models::show;
 use super::visit::{FrameSettings, Visit, with_retry};
 use crate::common::error::no_such_order;
-use crate::http::extract::Query;
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::services::{AppState, OrderWithShowtime, PassAccess};
@@ -19,7 +18,7 @@ use vestibule_api::Code;
 use vestibule_api::pass_id::PassId;
 use vestibule_notifications::links::received_pass_path;
 use vestibule_web::View;
-use vestibule_web::views::{PASS_CONFIRMATIONS, PASS_REFUSALS, PassPage, PlacePage};
+use vestibule_web::views::{PASS_REFUSALS, PassPage, PlacePage};
 
 /// A request from the holder of passes, who is identified by the path: an order, its ticket link, or a recipient's link.
 pub(super) struct HolderVisit {
@@ -53,7 +52,7 @@ impl FromRequestParts<Arc<AppState>> for HolderVisit {
 }
 
 impl HolderVisit {
-    /// Redirects to the holder's tickets, with one of the [`PASS_CONFIRMATIONS`].
+    /// Redirects to the holder's tickets, with one of the `PASS_CONFIRMATIONS`.
     pub(super) fn confirm(self, done: &str, index: u64) -> Result<Response, Problem> {
         self.visit.redirect(&format!("{}?done={done}", self.base), Some((self.access.order().group(), index)), None)
     }
@@ -85,9 +84,4 @@ impl HolderVisit {
             visit.render(status, &view, FrameSettings::default()).await
         })
     }
-}
-
-/// The confirmation that [`HolderVisit::confirm`] has put into the URL.
-pub(super) fn confirmation(query: &Query) -> Option<&'static str> {
-    PASS_CONFIRMATIONS.into_iter().find(|known| Some(*known) == query.text("done"))
 }

@@ -1,12 +1,13 @@
-//! Converts order lines into the rows that pages show for each ticket.
+//! Converts order lines into the rows that pages show for each ticket, and reads the confirmation above them.
 
 use super::view_models::{moment, money, seat_sort_key};
 use crate::cache::Layout;
+use crate::http::extract::Query;
 use vestibule_api::Code;
 use vestibule_engine::{OrderLine, OrderLines, PassHolder, PassTransfer, PassTransferState};
 use vestibule_notifications::passes::{OrderPass, Spot};
 use vestibule_notifications::seats;
-use vestibule_web::views::PassRow;
+use vestibule_web::views::{PASS_CONFIRMATIONS, PassRow};
 
 /// Sorts passes as pages list them: the viewer's own, then those sent to other people, then void ones.
 pub(super) fn sort_passes(passes: &mut [OrderPass], layout: &Layout) {
@@ -56,4 +57,9 @@ pub(super) fn staff_rows(all: &OrderLines, layout: &Layout, zone: Option<&str>) 
         row
     };
     all.lines.iter().map(staff_row).filter(|row| row.sent_to.is_some() || row.is_used).collect()
+}
+
+/// The confirmation that a successful form has put into the URL.
+pub(super) fn confirmation(query: &Query) -> Option<&'static str> {
+    PASS_CONFIRMATIONS.into_iter().find(|known| Some(*known) == query.text("done"))
 }

@@ -1,8 +1,8 @@
 //! The page of a transferred ticket, which the recipient opens from their email. It shows nothing else of the order.
 
 use super::form::Form;
-use super::pass_page::{HolderVisit, confirmation};
-use super::pass_rows::holder_row;
+use super::pass_page::HolderVisit;
+use super::pass_rows::{confirmation, holder_row};
 use super::visit::with_retry;
 use crate::common::error::no_such_order;
 use crate::http::extract::Query;

@@ -5,7 +5,7 @@
 
 use super::form::Form;
 use super::orders::{OrderAccess, order_page, order_path};
-use super::pass_page::confirmation;
+use super::pass_rows::confirmation;
 use super::tickets::{CODE_INPUT_LEN_MAX, COOKIE, LINKS_MAX, list, remembered_link_codes};
 use super::visit::{Visit, with_retry};
 use crate::http::extract::{Id, Query};
