@@ -141,7 +141,7 @@ fn enter_waitlist() -> Entry {
                 }),
                 with_setup(row!(EnterWaitlist, "SeatsFit", |_ask| {}), |world| {
                     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
-                    ["B1", "B2"].into_iter().for_each(|seat| _ = showtime.unblock(seat_id(seat)));
+                    ["B1", "B2"].into_iter().for_each(|seat| showtime.unblock(seat_id(seat)));
                 }),
                 with_setup(row!(EnterWaitlist, "AtCapacity", |_ask| {}), |world| {
                     world.shard.state.bounds.waitlist_len_max = 1
