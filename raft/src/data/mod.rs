@@ -110,7 +110,14 @@ pub enum DataDirError {
 pub struct DataDir {
     path: PathBuf,
     owner: Owner,
-    _lock: File,
+    lock: File,
+}
+
+impl Drop for DataDir {
+    fn drop(&mut self) {
+        // Closing the file is not enough: a child process that was just forked shares the lock until it executes.
+        let _ = self.lock.unlock();
+    }
 }
 
 impl DataDir {
@@ -153,7 +160,7 @@ impl DataDir {
             }
             Err(error) => return Err(io(identity_path)(error)),
         };
-        Ok(Self { path: path.into(), owner: owner(cluster, node, incarnation), _lock: lock })
+        Ok(Self { path: path.into(), owner: owner(cluster, node, incarnation), lock })
     }
 
     /// A random id, generated when the directory was created. A node that loses its directory gets a different id.
