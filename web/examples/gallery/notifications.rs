@@ -123,8 +123,17 @@ fn add_webhook_pages(samples: &mut Vec<Sample>) {
         events: vec!["orders.*".to_owned()],
         state,
     };
-    let names =
-        ["orders.*", "payments.*", "showtimes.*", "inventory.*", "queue.*", "waitlist.*", "*", "orders.completed"];
+    let names = [
+        "orders.*",
+        "payments.*",
+        "showtimes.*",
+        "inventory.*",
+        "queue.*",
+        "waitlist.*",
+        "passes.*",
+        "*",
+        "orders.completed",
+    ];
     let types = || names.map(|name| (name.to_owned(), name == "orders.*")).to_vec();
     let wrong = forms(&[("url", "ftp://")], &[("url", "url"), ("events", "events")], None);
     add(

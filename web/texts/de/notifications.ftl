@@ -135,6 +135,7 @@ webhook-type-showtimes = Verlegungen und Absagen
 webhook-type-inventory = Plätze
 webhook-type-queue = Die Warteschlange
 webhook-type-waitlist = Die Warteliste
+webhook-type-passes = Einlass, Weitergabe und Rückgabe von Karten
 webhook-single = Einzelne Ereignisse
 webhook-on = An
 webhook-off = Aus

@@ -135,6 +135,7 @@ webhook-type-showtimes = Shows that move or are cancelled
 webhook-type-inventory = Seats
 webhook-type-queue = The queue
 webhook-type-waitlist = The waitlist
+webhook-type-passes = Check-ins, ticket transfers and returns
 webhook-single = Single events
 webhook-on = On
 webhook-off = Off
