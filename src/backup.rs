@@ -1,7 +1,6 @@
-//! `vestibule ctl backup`, `verify-backup` and `restore`: back up a cluster to one file, and create a new cluster from
-//! it.
+//! `vestibule ctl backup` and `verify-backup`: back up a cluster to one file.
 
-use crate::cli::{BackupArgs, RestoreArgs};
+use crate::cli::BackupArgs;
 use crate::security;
 use anyhow::{Context, anyhow, bail, ensure};
 use std::fs::{File, OpenOptions, Permissions};
@@ -9,14 +8,11 @@ use std::io::{self, BufReader, Seek, SeekFrom};
 use std::os::unix::fs::{OpenOptionsExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::sync::Arc;
 use std::time::{Duration, Instant};
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
 use vestibule_engine::{Directory, DirectoryAnswer, DirectoryQuery, GroupId};
-use vestibule_raft::data::DataDir;
 use vestibule_raft::data::backup::{self, BackupHead, BackupWriter, GroupHead, Verified};
-use vestibule_raft::node::{NodeConfig, NodeSeams};
-use vestibule_raft::seams::{Clock, SystemClock, SystemIds, TcpConnector, ThreadSpawner};
+use vestibule_raft::seams::{Clock, SystemClock};
 
 /// How long the cluster may be unresponsive before the backup fails.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -55,53 +51,6 @@ pub(crate) async fn write_atomically(
 /// Reads a whole backup, and prints what is in it, or where it is damaged.
 pub(crate) fn verify(file: &Path, json: bool) -> anyhow::Result<ExitCode> {
     report(file, &read(file)?, json)?;
-    Ok(ExitCode::SUCCESS)
-}
-
-/// Prepares the data directory of one node of a new cluster. The directory appears only when it is complete.
-pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
-    let (data, from) = (&args.data, &args.from);
-    let is_free = std::fs::read_dir(data).map_or(true, |mut entries| entries.next().is_none());
-    ensure!(is_free, "{} is not empty: a new node needs a directory of its own", data.display());
-    let verified = read(from)?;
-    ensure!(
-        verified.head.cluster != args.cluster,
-        "the backup is of a cluster called {:?}: the new one needs another name, so that nodes of the two never talk",
-        args.cluster
-    );
-    let config = NodeConfig::new(args.id, &args.cluster, args.peers.0, verified.head.groups);
-    config.check()?;
-
-    let draft = with_suffix(data, "restoring");
-    match std::fs::remove_dir_all(&draft) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => {
-            return Err(error).with_context(|| format!("cannot remove {}", draft.display()));
-        }
-        _ => {}
-    }
-    let directory = DataDir::open(&draft, &args.cluster, args.id, &SystemIds)?;
-    let seams = NodeSeams {
-        clock: Arc::new(SystemClock),
-        connector: Arc::new(TcpConnector),
-        spawner: Arc::new(ThreadSpawner),
-        disk: directory.wal_disk()?,
-        store: directory.checkpoint_store()?,
-        owner: directory.owner(),
-    };
-    backup::restore(open(from)?, &verified, &config, seams).await.with_context(|| format!("{}", from.display()))?;
-    drop(directory);
-    crate::identity::store_pending_erasures(args.erasures.as_deref(), &draft)?;
-    // The rename replaces an empty directory.
-    std::fs::rename(&draft, data).with_context(|| format!("cannot rename it to {}", data.display()))?;
-    sync_parent(data)?;
-    println!(
-        "{} is node {} of cluster {:?} with {} groups. Start it with the same --id, --cluster, --peers and --groups {}.",
-        data.display(),
-        args.id,
-        args.cluster,
-        verified.head.groups,
-        verified.head.groups
-    );
     Ok(ExitCode::SUCCESS)
 }
 
@@ -172,12 +121,12 @@ pub(crate) fn create_private_file(draft: &Path) -> anyhow::Result<File> {
     file.with_context(|| format!("cannot write {}", draft.display()))
 }
 
-fn open(file: &Path) -> anyhow::Result<BufReader<File>> {
+pub(crate) fn open(file: &Path) -> anyhow::Result<BufReader<File>> {
     let opened = File::open(file).with_context(|| format!("cannot read {}", file.display()))?;
     Ok(BufReader::with_capacity(1 << 20, opened))
 }
 
-fn read(file: &Path) -> anyhow::Result<Verified> {
+pub(crate) fn read(file: &Path) -> anyhow::Result<Verified> {
     backup::verify(open(file)?).with_context(|| format!("{} is damaged, or not a backup", file.display()))
 }
 
@@ -214,14 +163,14 @@ fn report(file: &Path, verified: &Verified, json: bool) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn with_suffix(path: &Path, ending: &str) -> PathBuf {
+pub(crate) fn with_suffix(path: &Path, ending: &str) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".");
     name.push(ending);
     name.into()
 }
 
-fn sync_parent(path: &Path) -> anyhow::Result<()> {
+pub(crate) fn sync_parent(path: &Path) -> anyhow::Result<()> {
     let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     File::open(parent).and_then(|parent| parent.sync_all()).with_context(|| format!("cannot sync {}", parent.display()))
 }

@@ -3,7 +3,7 @@
 use crate::cli::{AdminArgs, CtlCommand, Nodes};
 use crate::cluster_admin;
 use crate::sale::put_on_sale;
-use crate::{backup, certs, draw, gateway, metrics, security, verify};
+use crate::{backup, certs, draw, gateway, metrics, restore, security, verify};
 use std::process::ExitCode;
 use std::time::Duration;
 use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
@@ -80,7 +80,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::VerifyBackup { file, json } => backup::verify(&file, json),
-        CtlCommand::Restore(args) => backup::restore(args).await,
+        CtlCommand::Restore(args) => restore::restore(args).await,
         CtlCommand::Recover(args) => crate::recover::run(&args).await,
         CtlCommand::Certs(args) if args.keep_renewing => certs::keep_renewing(&args).await,
         CtlCommand::Certs(args) => certs::issue(&args),

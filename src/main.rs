@@ -35,6 +35,7 @@ mod payments;
 mod plan;
 mod recover;
 mod relay;
+mod restore;
 mod sale;
 mod security;
 mod shutdown;

@@ -1,9 +1,10 @@
 //! Subcommands of `vestibule ctl`.
 
 use super::addresses::address;
-use super::backup::{BackupArgs, RecoverArgs, RestoreArgs};
+use super::backup::{BackupArgs, RecoverArgs};
 use super::certs::CertsArgs;
 use super::connection::Nodes;
+use super::restore::RestoreArgs;
 use super::sale::SaleArgs;
 use clap::{Args, Subcommand};
 use std::path::PathBuf;

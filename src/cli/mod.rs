@@ -12,9 +12,10 @@ mod gateway;
 mod node;
 mod plan;
 mod relay;
+mod restore;
 mod sale;
 
-pub(crate) use backup::{BackupArgs, RecoverArgs, RestoreArgs};
+pub(crate) use backup::{BackupArgs, RecoverArgs};
 pub(crate) use capacity::CapacityArgs;
 pub(crate) use certs::{CertifiedNode, CertsArgs};
 pub(crate) use connection::{Nodes, SecurityArgs};
@@ -25,6 +26,7 @@ pub(crate) use gateway::{AdminArgs, GatewayArgs, LimitArgs, PaymentsFile, Public
 pub(crate) use node::NodeArgs;
 pub(crate) use plan::PlanCommand;
 pub(crate) use relay::{RelayArgs, RelayFile, WebhookHosts};
+pub(crate) use restore::RestoreArgs;
 pub(crate) use sale::SaleArgs;
 
 use clap::{Parser, Subcommand, ValueEnum};
