@@ -3,8 +3,10 @@
 //! Events carry ids, never personal names or addresses. Engine events that are not listed here are not published.
 //! Consumers see them as gaps in `sequence`, which counts all events of a group.
 
+use crate::bodies::check_in::ScanVerdictName;
 use crate::bodies::draw::DrawnBody;
 use crate::hex::hex;
+use crate::pass_id::PassId;
 use crate::since::Since;
 use crate::time::Time;
 use serde::Serialize;
@@ -151,7 +153,7 @@ struct PrivateData {
     scanned_at: Option<Time>,
     /// Why an offline check-in would have been refused.
     #[serde(skip_serializing_if = "Option::is_none")]
-    result: Option<&'static str>,
+    result: Option<ScanVerdictName>,
     /// The order total, in minor units.
     #[serde(skip_serializing_if = "Option::is_none")]
     total: Option<i64>,
@@ -327,7 +329,7 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         }
         Event::PassScanned { order, spot, verdict, scan, .. } => {
             let (door, scanned_at) = (Some(scan.door.clone()), Some(Time(scan.at)));
-            let result = conflict_name(*verdict);
+            let result = (*verdict != ScanVerdict::Valid).then(|| (*verdict).into());
             about(PrivateData { door, scanned_at, result, ..PrivateData::passes(*order, &[*spot]) }, None)
         }
         Event::PassTransferChanged { order, spot, .. } => about(PrivateData::passes(*order, &[*spot]), None),
@@ -339,27 +341,9 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
     })
 }
 
-/// The API's name of a verdict that makes an offline check-in a conflict.
-const fn conflict_name(verdict: ScanVerdict) -> Option<&'static str> {
-    match verdict {
-        ScanVerdict::Valid => None,
-        ScanVerdict::AlreadyUsed => Some("alreadyUsed"),
-        ScanVerdict::Void => Some("void"),
-        ScanVerdict::Unpaid => Some("unpaid"),
-        ScanVerdict::Replaced => Some("replaced"),
-        ScanVerdict::Cancelled => Some("canceled"),
-        ScanVerdict::WrongShowtime => Some("wrongShowtime"),
-        _ => Some("notFound"),
-    }
-}
-
 impl PrivateData {
     fn passes(order: OrderId, spots: &[SpotId]) -> Self {
-        let digits = order.to_string().replacen("order_", "", 1);
-        Self {
-            pass_ids: spots.iter().map(|spot| format!("pass_{digits}{:08x}", spot.0)).collect(),
-            ..Self::order(order)
-        }
+        Self { pass_ids: spots.iter().map(|&spot| PassId::new(order, spot).to_string()).collect(), ..Self::order(order) }
     }
 
     fn hold(hold: HoldId) -> Self {

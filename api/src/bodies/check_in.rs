@@ -3,6 +3,7 @@
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use vestibule_engine::ScanVerdict;
 
 /// The body of `POST /showtimes/{id}/checkins`. Give either `code` or `passId`.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -67,6 +68,22 @@ pub enum ScanVerdictName {
     WrongShowtime,
     NotFound,
     InvalidSignature,
+}
+
+impl From<ScanVerdict> for ScanVerdictName {
+    fn from(verdict: ScanVerdict) -> Self {
+        match verdict {
+            ScanVerdict::Valid => Self::Valid,
+            ScanVerdict::AlreadyUsed => Self::AlreadyUsed,
+            ScanVerdict::NotInside => Self::NotInside,
+            ScanVerdict::Void => Self::Void,
+            ScanVerdict::Unpaid => Self::Unpaid,
+            ScanVerdict::Replaced => Self::Replaced,
+            ScanVerdict::Cancelled => Self::Canceled,
+            ScanVerdict::WrongShowtime => Self::WrongShowtime,
+            _ => Self::NotFound,
+        }
+    }
 }
 
 /// The result of a scan. It contains no personal data.

@@ -6,6 +6,7 @@ use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
+use vestibule_api::pass_id::PassId;
 use vestibule_cluster::seams::IdSource;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
@@ -204,10 +205,8 @@ fn spots(places: &Places) -> impl Iterator<Item = Spot> {
     places.seats.iter().copied().map(Spot::Seat).chain(places.areas.iter().flat_map(in_area))
 }
 
-/// The digits of the order id, followed by eight hex digits for the spot.
 pub(crate) fn pass_id(order: OrderId, spot: Spot) -> String {
-    let order = order.to_string();
-    format!("pass_{}{:08x}", order.trim_start_matches("order_"), spot.number())
+    PassId::new(order, spot.id()).to_string()
 }
 
 /// Base45 (RFC 9285): each pair of bytes becomes three characters, and a trailing byte two. QR codes store these

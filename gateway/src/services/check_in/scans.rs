@@ -1,6 +1,6 @@
 //! Records scans. The gateway verifies signatures, and the engine decides everything else.
 
-use super::pass_places::{PassPlace, parse_pass_id};
+use super::pass_places::PassPlace;
 use super::service::{CheckInService, parse_door};
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds, unexpected};
@@ -8,6 +8,7 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::bodies::check_in::{ScanActionName, ScanInput, ScanVerdictName};
 use vestibule_api::rights::Scope;
+use vestibule_api::pass_id::PassId;
 use vestibule_engine::{
     CheckIn, OrderId, Outcome, RecordScans, SCANS_MAX, Scan, ScanAction, ScanResult, ScanVerdict, ShardCommand,
     ShowtimeId, SpotId, fingerprint,
@@ -33,17 +34,10 @@ impl ScanDecision {
     }
 
     pub(super) fn new(showtime: &Showtime, order: OrderId, spot: SpotId, result: ScanResult) -> Self {
-        let verdict = match result.verdict {
-            ScanVerdict::Valid => ScanVerdictName::Valid,
-            ScanVerdict::AlreadyUsed => ScanVerdictName::AlreadyUsed,
-            ScanVerdict::NotInside => ScanVerdictName::NotInside,
-            ScanVerdict::Void => ScanVerdictName::Void,
-            ScanVerdict::Unpaid => ScanVerdictName::Unpaid,
-            ScanVerdict::Replaced => ScanVerdictName::Replaced,
-            ScanVerdict::Cancelled => ScanVerdictName::Canceled,
-            ScanVerdict::WrongShowtime => return Self::refused(ScanVerdictName::WrongShowtime),
-            _ => return Self::refused(ScanVerdictName::NotFound),
-        };
+        let verdict = result.verdict.into();
+        if matches!(verdict, ScanVerdictName::WrongShowtime | ScanVerdictName::NotFound) {
+            return Self::refused(verdict);
+        }
         Self { verdict, place: PassPlace::new(&showtime.layout, order, spot), earlier: result.earlier }
     }
 }
@@ -116,7 +110,7 @@ impl CheckInService {
         if showtimes.len() == 1 || showtimes.iter().all(|showtime| showtime.group() != order.group()) {
             return Ok(None);
         }
-        Ok(self.read_order_lines(order).await?.map(|lines| lines.showtime))
+        Ok(self.ctx.cluster.order_lines(order).await?.map(|lines| lines.showtime))
     }
 }
 
@@ -153,8 +147,7 @@ fn verify_scan(verifier: &PassVerifier, input: &ScanInput) -> Result<Option<Veri
             showtime: Some(code.showtime),
         })),
         (None, Some(id)) => {
-            let (order, spot) =
-                parse_pass_id(id).ok_or_else(|| out_of_bounds("passId", "expected the id of a pass"))?;
+            let PassId { order, spot, .. } = id.parse().map_err(|()| out_of_bounds("passId", "expected the id of a pass"))?;
             Ok(Some(VerifiedScan { scan: scan(order, spot, None), showtime: None }))
         }
         _ => Err(ServiceError::Malformed("exactly one of code and passId is required".to_owned()).for_field("code")),

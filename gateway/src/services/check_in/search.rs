@@ -5,10 +5,7 @@ use super::service::CheckInService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::tokens::Caller;
-use vestibule_cluster::Consistency;
-use vestibule_engine::{
-    BoughtView, OrderFilter, OrderId, OrderLines, OrderState, PassHolder, ShardAnswer, ShardQuery, ShowtimeId,
-};
+use vestibule_engine::{BoughtView, OrderFilter, OrderState, PassHolder, ShowtimeId};
 
 const TEXT_LEN_MIN: usize = 2;
 const TEXT_LEN_MAX: usize = 254;
@@ -44,7 +41,7 @@ impl CheckInService {
             let orders = self.search_paid_orders(showtime, text, orders_left).await?;
             orders_left = orders_left.saturating_sub(orders.len());
             for BoughtView { order, name, .. } in orders {
-                let Some(lines) = self.read_order_lines(order.order).await? else { continue };
+                let Some(lines) = self.ctx.cluster.order_lines(order.order).await? else { continue };
                 found.extend(lines.lines.iter().filter(|line| line.state.is_valid()).filter_map(|line| {
                     Some(FoundPass {
                         place: PassPlace::new(&showtime.layout, order.order, line.spot)?,
@@ -87,13 +84,5 @@ impl CheckInService {
             }
         }
         Ok(found)
-    }
-
-    pub(super) async fn read_order_lines(&self, order: OrderId) -> Result<Option<Box<OrderLines>>, ServiceError> {
-        let query = ShardQuery::OrderLines(order);
-        match self.ctx.cluster.ask_shard(order.group(), &query, Consistency::Linearizable).await?.0 {
-            ShardAnswer::OrderLines(lines) => Ok(lines),
-            _ => Err(ServiceError::internal("unexpected response to the order lines query")),
-        }
     }
 }
