@@ -1,13 +1,17 @@
 //! Domain events, which commands emit and subscribers read.
 
-use crate::{AreaId, codec};
+mod kind;
+mod places;
+
+pub use places::{Places, SeatList};
+
+use crate::codec;
 use crate::{
     Entrants, EventId, GroupId, HoldId, Millis, Money, NodeNumber, NodeState, OfferId, OrderId, OrganisationId,
     PaymentId, SeatId, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
-use smallvec::SmallVec;
 
 /// An event with its position, its time and its link in the hash chain of its showtime.
 ///
@@ -32,43 +36,6 @@ impl EventRecord {
     pub fn link(&self, previous: &[u8; 32]) -> [u8; 32] {
         let bytes = codec::encode(&(self.sequence, self.at, self.showtime, &self.event));
         Sha256::new().chain_update(previous).chain_update(bytes).finalize().into()
-    }
-}
-
-/// A list of seats. Up to four need no allocation, and most buyers take no more. That matters because the list is
-/// copied into every event, reply and row of a purchase.
-pub type SeatList = SmallVec<[SeatId; 4]>;
-
-/// A [`SeatList`] is encoded like any other list. It is decoded through a `Vec`, which does not trust the length
-/// prefix.
-mod seat_list {
-    use super::{SeatId, SeatList};
-    use serde::{Deserialize, Deserializer, Serialize, Serializer};
-
-    pub(super) fn serialize<S: Serializer>(seats: &SeatList, serializer: S) -> Result<S::Ok, S::Error> {
-        seats.as_slice().serialize(serializer)
-    }
-
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SeatList, D::Error> {
-        Vec::<SeatId>::deserialize(deserializer).map(SeatList::from_vec)
-    }
-}
-
-/// The seats and standing places of a log event, hold or order.
-#[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Places {
-    /// Seats, in order of id.
-    #[serde(with = "seat_list")]
-    pub seats: SeatList,
-    /// Standing places, in order of area.
-    pub areas: Vec<(AreaId, u32)>,
-}
-
-/// Copies the seats as one block, whereas the derived `clone` would copy them one by one. Speed matters because every
-/// event, reply and row of a purchase has a copy.
-impl Clone for Places {
-    fn clone(&self) -> Self {
-        Self { seats: SeatList::from_slice(&self.seats), areas: self.areas.clone() }
     }
 }
 
@@ -700,108 +667,4 @@ pub enum Event {
         /// The transfer's number.
         transfer: u32,
     },
-}
-
-impl Event {
-    /// The event type in the HTTP API.
-    pub fn kind(&self) -> &'static str {
-        match self {
-            Self::ShowtimeCreated { .. } => "showtimes.created",
-            Self::SaleUpdated => "showtimes.sale.updated",
-            Self::PrequeueStarted => "queue.prequeue.started",
-            Self::QueueOpened => "queue.opened",
-            Self::QueuePaused => "queue.paused",
-            Self::QueueResumed => "queue.resumed",
-            Self::QueueClosed => "queue.closed",
-            Self::QueueMessageSet { .. } => "queue.message",
-            Self::DrawPublished(_) => "queue.draw.published",
-            Self::QueueJoined { .. } => "queue.joined",
-            Self::QueueLeft { .. } => "queue.left",
-            Self::QueueAdmitted { .. } => "queue.admitted",
-            Self::AdmissionClaimed { .. } => "queue.claimed",
-            Self::AdmissionExpired { .. } => "queue.expired",
-            Self::ClaimsMissed { .. } => "queue.unclaimed",
-            Self::AdmissionDone { .. } => "queue.done",
-            Self::SeatsHeld { .. } => "inventory.hold.created",
-            Self::HoldExtended { .. } => "inventory.hold.extended",
-            Self::HoldReleased { .. } => "inventory.hold.released",
-            Self::HoldExpired { .. } => "inventory.hold.expired",
-            Self::SeatsPurchased { .. } => "inventory.seats.purchased",
-            Self::SeatsBlocked { .. } => "inventory.seats.blocked",
-            Self::SeatsReleased { .. } => "inventory.seats.released",
-            Self::OrderPlaced { .. } => "orders.created",
-            Self::OrderCompleted { .. } => "orders.completed",
-            Self::OrderCanceled { .. } => "orders.canceled",
-            Self::OrderExpired { .. } => "orders.expired",
-            Self::PaymentSucceeded { .. } => "payments.succeeded",
-            Self::PaymentFailed { .. } => "payments.failed",
-            Self::RefundDue { .. } => "payments.refund.due",
-            Self::PaymentRefunded { .. } => "payments.refunded",
-            Self::RefundFailed { .. } => "payments.refund.failed",
-            Self::WaitlistJoined { .. } => "waitlist.joined",
-            Self::WaitlistOffered { .. } => "waitlist.offered",
-            Self::WaitlistAccepted { .. } => "waitlist.accepted",
-            Self::WaitlistExpired { .. } => "waitlist.expired",
-            Self::WaitlistLeft { .. } => "waitlist.left",
-            Self::GroupsChanged { .. } => "groups.changed",
-            Self::OrganisationCreated { .. } => "organisations.created",
-            Self::VenueCreated { .. } => "venues.created",
-            Self::EventCreated { .. } => "events.created",
-            Self::EventUpdated { .. } => "events.updated",
-            Self::EventDeleted { .. } => "events.deleted",
-            Self::ShowtimeScheduled { .. } => "showtimes.scheduled",
-            Self::ShowtimeActivated { .. } => "showtimes.activated",
-            Self::TokenKeysInstalled => "keys.installed",
-            Self::LimitsChanged { .. } => "limits.changed",
-            Self::OrganisationUpdated { .. } => "organisations.updated",
-            Self::VenueUpdated { .. } => "venues.updated",
-            Self::UserCreated { .. } => "users.created",
-            Self::UserUpdated { .. } => "users.updated",
-            Self::NodeChanged { .. } => "nodes.changed",
-            Self::PlacementChanged { .. } => "groups.placed",
-            Self::ShowtimeArchived { .. } => "showtimes.archived",
-            Self::SinkLapsed { .. } => "sinks.lapsed",
-            Self::HoldChanged { .. } => "inventory.hold.changed",
-            Self::EntrantsFixed(_) => "queue.entrants.fixed",
-            Self::QueueReturned { .. } => "queue.returned",
-            Self::QueueRecalled { .. } => "queue.recalled",
-            Self::DeadlinesMoved { .. } => "deadlines.moved",
-            Self::AdmissionExtended { .. } => "queue.extended",
-            Self::QueueScheduled => "queue.scheduled",
-            Self::CallsUndone { .. } => "queue.calls.undone",
-            Self::AreaSized { .. } => "inventory.area.sized",
-            Self::ShowtimeCanceled { .. } => "showtimes.canceled",
-            Self::PricesChanged { .. } => "showtimes.prices.changed",
-            Self::ShowtimeMoved { .. } => "showtimes.moved",
-            Self::TransferOffered { .. } => "showtimes.transfer.changed",
-            Self::TransferAwaited { .. } => "orders.transfer.awaited",
-            Self::StartChanged { .. } => "showtimes.start.changed",
-            Self::ReminderDue { .. } => "showtimes.reminder.due",
-            Self::BuyerInformed { .. } => "orders.news",
-            Self::TicketsRequested { .. } => "orders.tickets.requested",
-            Self::ErrandAsked { .. } => "errands.asked",
-            Self::LanesMended { .. } => "sinks.mended",
-            Self::TransferDeadlineChanged { .. } => "orders.transfer.deadline.changed",
-            Self::TransferReminderDue { .. } => "orders.transfer.reminder.due",
-            Self::EntryReversed { .. } => "payments.reversed",
-            Self::OrderReopened { .. } => "orders.reopened",
-            Self::WithdrawalNoted { .. } => "payments.withdrawal.changed",
-            Self::RefundNeedsAttention { .. } => "payments.refund.needs_attention",
-            Self::TicketsWithdrawn { .. } => "orders.tickets.withdrawn",
-            Self::PassScanned { verdict: crate::ScanVerdict::Valid, action, .. } => match action {
-                crate::ScanAction::In => "passes.checked_in",
-                crate::ScanAction::Out => "passes.checked_out",
-                crate::ScanAction::Undo(_) => "passes.check_in.undone",
-            },
-            Self::PassScanned { .. } => "passes.check_in.conflict",
-            Self::PassTransferChanged { state, .. } => match state {
-                crate::PassTransferState::Pending => "passes.transfer.sent",
-                crate::PassTransferState::Accepted => "passes.transfer.accepted",
-                crate::PassTransferState::Cancelled => "passes.transfer.canceled",
-            },
-            Self::PassesReturned { .. } => "passes.returned",
-            Self::RecipientInformed { .. } => "passes.transfer.news",
-            Self::TransferredPassVoided { .. } => "passes.transfer.voided",
-        }
-    }
 }

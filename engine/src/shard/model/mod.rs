@@ -2,8 +2,8 @@
 //! counts or sorted timers. After every command, the state machine's replies, events and state must equal the model's.
 //!
 //! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
-//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`reversals`], [`amend`], [`waitlist`], [`passes`],
-//! [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and [`identity`]. [`views`] answers queries.
+//! [`sale`], [`queue`], [`holds`], [`money`], [`refunds`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
+//! [`passes`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -19,6 +19,7 @@ mod notifications;
 mod passes;
 mod presence;
 mod queue;
+mod refunds;
 mod relays;
 mod reversals;
 mod sale;
