@@ -34,8 +34,8 @@ pub struct SetWaitlistTerms {
 pub struct EnterWaitlist {
     /// The buyer and the seats wanted.
     pub request: JoinWaitlist,
-    /// Where to send the offer. `place_code` is not used.
-    pub contact: Contact,
+    /// Where to send the offer; `None` if the buyer wants no notification. `place_code` is not used.
+    pub contact: Option<Contact>,
 }
 
 /// A waitlist entry that waits or has an offer.
@@ -44,7 +44,7 @@ pub struct EnterWaitlist {
 pub struct WaitlistEntry {
     /// The request, and the position or the offered hold.
     pub view: WaitlistView,
-    /// Where to send the offer; `None` for an entry made by [`JoinWaitlist`].
+    /// Where to send the offer; `None` if the buyer gave no contact.
     pub contact: Option<Contact>,
     /// When the offer ends.
     pub offer_expires_at: Option<Timestamp>,

@@ -4,7 +4,7 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::{Consistency, QueryError};
 use vestibule_engine::{
-    AddressRecords, ERASED_ADDRESS, ExactAddress, GroupId, OfferId, Shard, ShardAnswer, ShardQuery, ShowtimeId, UserId,
+    AddressRecords, ExactAddress, GroupId, OfferId, Shard, ShardAnswer, ShardQuery, ShowtimeId, UserId,
     WaitlistEntry, WaitlistOffers, WaitlistStatus,
 };
 
@@ -45,13 +45,7 @@ impl ClusterCalls {
         consistency: Consistency,
     ) -> Result<Option<(WaitlistEntry, u64)>, CallError> {
         match self.query::<Shard>(group, &query, consistency).await? {
-            Ok((ShardAnswer::WaitlistEntry(Some(mut entry)), position)) => {
-                // The engine requires a contact, so gateways store this placeholder for a buyer who gives none.
-                if let Some(contact) = &mut entry.contact {
-                    contact.email.take_if(|email| email == ERASED_ADDRESS);
-                }
-                Ok(Some((*entry, position.index)))
-            }
+            Ok((ShardAnswer::WaitlistEntry(Some(entry)), position)) => Ok(Some((*entry, position.index))),
             Ok(_) | Err(QueryError::Malformed(_)) => Ok(None),
             Err(error) => Err(self.with_connection_errors(error.into())),
         }

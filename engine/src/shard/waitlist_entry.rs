@@ -95,7 +95,7 @@ impl Shard {
     }
 
     pub(super) fn enter_waitlist(&mut self, args: &EnterWaitlist, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_contact(&args.contact)?;
+        args.contact.as_ref().map_or(Ok(()), check_contact)?;
         let (id, user) = (args.request.showtime, args.request.user);
         let is_open = self.showtime(id).is_ok() && self.is_waitlist_open(id);
         let outcome = self.join_waitlist(&args.request, is_open, events)?;
@@ -106,8 +106,10 @@ impl Shard {
             records.settings.insert([id.0], Settings { has_sold_out: true, ..records.settings_of(id) });
         }
         records.remove_contact(counter);
-        records.by_address.extend(address_key(counter, &args.contact));
-        records.contacts.insert(counter, (self.state.now, args.contact.clone()));
+        if let Some(contact) = &args.contact {
+            records.by_address.extend(address_key(counter, contact));
+            records.contacts.insert(counter, (self.state.now, contact.clone()));
+        }
         Ok(outcome)
     }
 

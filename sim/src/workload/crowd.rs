@@ -119,7 +119,7 @@ impl Buyer {
         let command = if self.dice.percent(50) {
             let (language, email) = (LanguageCode::USUAL, Some("ann@example.org".to_owned()));
             let contact = Contact { language, email, phone: None, push: None, place_code: String::new() };
-            ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact }))
+            ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact: Some(contact) }))
         } else {
             ShardCommand::JoinWaitlist(request)
         };

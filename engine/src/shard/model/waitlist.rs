@@ -202,7 +202,7 @@ impl Model {
     }
 
     fn enter_waitlist(&mut self, args: &EnterWaitlist) -> Result<Outcome, Refusal> {
-        super::notifications::check_contact(&args.contact)?;
+        args.contact.as_ref().map_or(Ok(()), super::notifications::check_contact)?;
         let (id, user) = (args.request.showtime, args.request.user);
         self.show(id)?;
         let view = self.showtime_view(id);
@@ -212,7 +212,7 @@ impl Model {
         let outcome = self.join_waitlist(&args.request, is_open || is_sold_out || nobody_waits)?;
         self.sold_out_once.extend(is_sold_out.then_some(id));
         let entry = self.entries.iter_mut().find(|entry| (entry.showtime, entry.user) == (id, user)).unwrap();
-        entry.contact = Some((self.now, args.contact.clone()));
+        entry.contact = args.contact.clone().map(|contact| (self.now, contact));
         Ok(outcome)
     }
 

@@ -6,13 +6,12 @@ use crate::cache::Showtime;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::notifications::emails::to_language_code;
 use crate::tokens::{Caller, Grant};
 use futures::FutureExt;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Contact, Denial, ERASED_ADDRESS, EnterWaitlist, JoinWaitlist, LeaveWaitlist, Millis, OfferId, Outcome, Refusal,
+    Denial, EnterWaitlist, JoinWaitlist, LeaveWaitlist, Millis, OfferId, Outcome, Refusal,
     RequestId, ShardCommand, ShowtimeId, UserId, WaitlistEntry,
 };
 use vestibule_notifications::OfferLink;
@@ -58,14 +57,7 @@ impl QueueService {
         if !caller.covers_showtime(id) {
             return Err(ServiceError::WrongToken("this token is for another showtime"));
         }
-        // The engine requires a contact. `ClusterCalls` removes the placeholder when it reads an entry.
-        let contact = request.contact.parse(request.language)?.unwrap_or_else(|| Contact {
-            language: to_language_code(request.language),
-            email: Some(ERASED_ADDRESS.to_owned()),
-            phone: None,
-            push: None,
-            place_code: String::new(),
-        });
+        let contact = request.contact.parse(request.language)?;
         let showtime = self.ctx.cache.showtime(id).await?;
         self.require_relayed(id.group(), request.contact).await?;
         // A sale that was created with its waitlist switched on has no settings yet.

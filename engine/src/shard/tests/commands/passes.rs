@@ -99,7 +99,7 @@ fn set_waitlist_terms() -> Entry {
 
 fn enter(request: JoinWaitlist, email: &str) -> ShardCommand {
     let (language, email) = (LanguageCode::USUAL, Some(email.to_owned()));
-    let contact = Contact { language, email, phone: None, push: None, place_code: String::new() };
+    let contact = Some(Contact { language, email, phone: None, push: None, place_code: String::new() });
     ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact }))
 }
 
@@ -126,7 +126,7 @@ fn enter_waitlist() -> Entry {
         })],
         refusal_cases: |_| {
             vec![
-                row!(EnterWaitlist, "OutOfBounds", |args| args.contact.email = None),
+                row!(EnterWaitlist, "OutOfBounds", |args| args.contact.as_mut().unwrap().email = None),
                 row!(EnterWaitlist, "NoSuchShowtime", |args| args.request.showtime = unknown_showtime()),
                 row!(EnterWaitlist, "AlreadyExists", |args| args.request.user = user_id("gus")),
                 with_setup(row!(EnterWaitlist, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
@@ -152,7 +152,11 @@ fn enter_waitlist() -> Entry {
         may_have_effect: |_, show| show.sale.waitlist && !is_before_opening(show),
         generate: |dice, _, &Targets { showtime, user, .. }| {
             let (quantity, category, together) = (1 + dice.below(4) as u32, any::category(dice), dice.one_in(2));
-            enter(JoinWaitlist { showtime, user, quantity, category, together }, some_address(dice))
+            let request = JoinWaitlist { showtime, user, quantity, category, together };
+            match dice.one_in(5) {
+                true => ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact: None })),
+                false => enter(request, some_address(dice)),
+            }
         },
     }
 }
