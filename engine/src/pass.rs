@@ -99,6 +99,8 @@ pub struct PassTransfer {
     pub state: PassTransferState,
     /// When it was sent.
     pub sent_at: Timestamp,
+    /// When it entered its current state.
+    pub changed_at: Timestamp,
 }
 
 /// Where and when a pass was admitted.

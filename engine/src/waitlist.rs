@@ -46,6 +46,8 @@ pub struct WaitlistEntry {
     pub view: WaitlistView,
     /// Where to send the offer; `None` if the buyer gave no contact.
     pub contact: Option<Contact>,
+    /// When the offer was made.
+    pub offered_at: Option<Timestamp>,
     /// When the offer ends.
     pub offer_expires_at: Option<Timestamp>,
 }

@@ -2,6 +2,7 @@
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
+use std::collections::BTreeSet;
 use vestibule_engine::{OrderId, OrderLines, ReturnTerms, ShardAnswer, ShardQuery, ShowtimeId};
 
 impl ClusterCalls {
@@ -10,6 +11,21 @@ impl ClusterCalls {
         match self.query_without_fallback(order.group(), ShardQuery::OrderLines(order)).await? {
             ShardAnswer::OrderLines(lines) => Ok(lines),
             _ => Err(CallError::Upgrading),
+        }
+    }
+
+    /// A showtime's orders that have had a pass transfer. Empty if the node is too old to have any.
+    pub async fn orders_with_transfers(&self, showtime: ShowtimeId) -> Result<BTreeSet<OrderId>, CallError> {
+        let (mut orders, mut from) = (BTreeSet::new(), 0);
+        loop {
+            let page = match self.pass_page(showtime, from).await {
+                Ok(Some(page)) => page,
+                Ok(None) | Err(CallError::Upgrading) => return Ok(orders),
+                Err(error) => return Err(error),
+            };
+            orders.extend(page.passes.iter().filter(|pass| pass.generation > 1).map(|pass| pass.order));
+            let Some(next) = page.next.filter(|next| *next > from) else { return Ok(orders) };
+            from = next;
         }
     }
 

@@ -187,6 +187,7 @@ pub(super) fn outcomes() -> Vec<Outcome> {
                 language: LanguageCode::USUAL,
                 state: PassTransferState::Cancelled,
                 sent_at: AT,
+ changed_at: AT,
             }),
         },
     ]

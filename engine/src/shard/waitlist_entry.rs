@@ -124,8 +124,9 @@ impl Shard {
     pub(super) fn waitlist_entry(&self, id: OfferId) -> Option<WaitlistEntry> {
         let view = self.waitlist_view(id)?;
         let contact = self.waitlist_records.contacts.get(id.counter()).map(|(_, contact)| contact.clone());
-        let offer_expires_at = view.hold.and_then(|hold| self.live_hold(hold)).map(|hold| hold.expires_at);
-        Some(WaitlistEntry { view, contact, offer_expires_at })
+        let hold = view.hold.and_then(|hold| self.live_hold(hold));
+        let (offered_at, offer_expires_at) = hold.map(|hold| (hold.held_at, hold.expires_at)).unzip();
+        Some(WaitlistEntry { view, contact, offered_at, offer_expires_at })
     }
 
     /// The entry of a buyer, or of a guest id that was merged into the buyer's account.

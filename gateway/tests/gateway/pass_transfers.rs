@@ -3,7 +3,7 @@
 use crate::support::TestResponse;
 use crate::support::browser::{Browser, Page, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all, link_in};
-use crate::support::shop::{HOUR, ORGANISATION, Order, lines, text};
+use crate::support::shop::{HOUR, ORGANISATION, Order, SECOND, lines, text};
 use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_notifications::Email;
@@ -228,4 +228,43 @@ async fn sending_is_rate_limited_per_order() {
     fixture.send_pass(&order, pass, BOB).await.expect_problem(429, "too_many_requests");
     fixture.world.advance(HOUR).await;
     fixture.send_pass(&order, pass, BOB).await.expect(StatusCode::OK);
+}
+
+#[tokio::test(start_paused = true)]
+async fn transfer_emails_are_sent_after_their_events_were_dropped() {
+    let mut fixture = RelayFixture::open().await;
+    let order = fixture.paid_order(json!({"seats": ["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]})).await;
+    let passes = fixture.passes_of(&order).await;
+    for (pass, email) in [(&passes[0], BOB), (&passes[1], "cy@example.org")] {
+        fixture.send_pass(&order, pass, email).await.expect(StatusCode::OK);
+    }
+    let [to_bob, _] = fixture.expect_emails().await;
+    fixture.world.advance(20 * SECOND).await;
+    fixture.kill_relay().await;
+    as_recipient(&fixture, &path_in(&to_bob), "accept", json!({})).await.expect(StatusCode::OK);
+    fixture.send_pass(&order, &passes[2], "dee@example.org").await.expect(StatusCode::OK);
+    fixture.restart_relay_after_lapse().await;
+
+    // Cy's invitation is not repeated.
+    let [confirmation, ticket, invitation] = fixture.expect_emails().await;
+    assert_eq!([&*confirmation.to, &*ticket.to, &*invitation.to], ["ann@example.org", BOB, "dee@example.org"]);
+    assert_eq!(ticket.pictures().unwrap().len(), 1);
+    as_recipient(&fixture, &path_in(&invitation), "accept", json!({})).await.expect(StatusCode::OK);
+}
+
+#[tokio::test(start_paused = true)]
+async fn my_tickets_lists_received_tickets_until_they_are_passed_on() {
+    let fixture = RelayFixture::open().await;
+    let bob = fixture.person(BOB).await;
+    let (_, link) = accepted(&fixture).await;
+    let list = async || {
+        let page = fixture.world.plain("GET", "/tickets").token(&bob.token).send().await;
+        String::from_utf8_lossy(&page.body).replace("&#x2f;", "/")
+    };
+    assert_contains_all(&list().await, &["Tickets sent to you", "Hamlet", &link]);
+    as_recipient(&fixture, &link, "forward", json!({"email": "cy@example.org"})).await.expect(StatusCode::OK);
+    let [invitation] = fixture.expect_emails().await;
+    assert!(list().await.contains(&link), "Bob can still take the ticket back");
+    as_recipient(&fixture, &path_in(&invitation), "accept", json!({})).await.expect(StatusCode::OK);
+    assert!(!list().await.contains("Tickets sent to you"));
 }

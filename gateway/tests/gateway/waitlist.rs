@@ -7,8 +7,6 @@ use crate::support::shop::{HOUR, ORGANISATION, Order, SECOND, text};
 use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
-use vestibule_engine::{SetLimits, ShardCommand, ShowtimeId};
 use vestibule_notifications::Email;
 
 const BOB: &str = "bob@example.org";
@@ -201,15 +199,13 @@ async fn standing_offer_is_emailed_after_its_event_was_dropped() {
     join(&fixture, json!({"quantity": 1, "email": BOB})).await;
     fixture.kill_relay().await;
     fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
-    let (cluster, group) = (fixture.world.calls(), fixture.showtime.parse::<ShowtimeId>().unwrap().group());
-    fixture.world.cluster.audits.store(false, Ordering::SeqCst);
-    // Each change of the limit is an event, so the sinks lapse.
-    for round in 0..1_100 {
-        let limits = SetLimits { events_max: Some(1_000 + round % 2), ..SetLimits::default() };
-        cluster.tell_shard(group, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
-    }
-    fixture.start_relay("").await;
+    fixture.restart_relay_after_lapse().await;
     assert_contains_all(&offer_to(&fixture, BOB).await.text, &["row\u{a0}A, seat\u{a0}1"]);
+
+    fixture.world.advance(20 * SECOND).await;
+    fixture.kill_relay().await;
+    fixture.restart_relay_after_lapse().await;
+    assert_eq!(offers_to(&fixture, BOB).await.len(), 1, "the offer was made before the second gap");
 }
 
 #[tokio::test(start_paused = true)]

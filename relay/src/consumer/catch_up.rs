@@ -3,22 +3,23 @@
 //! Each such order yields events that describe its current state. They use the sequence of the first missed event and a
 //! unique part number, so every relay generates the same ids. They are not part of the hash chain.
 //!
-//! Every standing waitlist offer yields an event too. A group does not store when an offer was made, so a buyer may be
-//! notified twice.
+//! Waitlist offers that still stand, and pass transfers, yield events in the same way.
 
 use super::GroupSink;
 use super::routing::{ReadBatch, route};
 use tokio::sync::mpsc::Sender;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    Cancellation, Event, EventRecord, Gap, HoldAnswer, News, OrderFilter, OrderState, OrderView, OutboxMessage,
-    PaymentOutcome, ShardAnswer, ShardQuery, Timestamp,
+    BoughtView, Cancellation, Event, EventRecord, Gap, HoldAnswer, HoldView, LineState, News, OrderFilter, OrderLines, OrderState, OrderView,
+    OutboxMessage, PassHolder, PassTransfer, PaymentOutcome, ShardAnswer, ShardQuery, ShowtimeId, Timestamp,
 };
 
 /// The maximum number of synthetic events per order.
 const PARTS: u64 = 4;
 /// The first part number of waitlist offers, which is above those of all orders.
 const OFFER_PARTS: u64 = 1 << 52;
+/// The first part number of pass transfers, which is above those of all offers.
+const TRANSFER_PARTS: u64 = 1 << 62;
 
 pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch>) -> Result<(), CallError> {
     // Offers come first, because they expire.
@@ -37,27 +38,23 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
         let cancellation = cluster.showtime_terms(id, Consistency::Linearizable).await?.and_then(|it| it.cancellation);
         let filter =
             OrderFilter { organisation: view.organisation, showtime: Some(id), limit: 200, ..OrderFilter::default() };
-        let mut before = None;
+        let (with_transfers, mut before) = (cluster.orders_with_transfers(id).await?, None);
         loop {
             let (orders, next) = cluster.orders(group, OrderFilter { before, ..filter.clone() }).await?;
-            let mut read = ReadBatch::default();
-            for bought in orders {
-                let first = bought.order.order.counter() * PARTS;
-                for (part, (at, event)) in (first..)
-                    .zip(synthesise_events(&bought.order, cancellation.as_ref()))
-                    .filter_map(|(part, it)| Some((part, it?)))
+            let mut missed = MissedEvents::new(target, gap, id);
+            for BoughtView { order, .. } in orders {
+                let events = synthesise_events(&order, cancellation.as_ref());
+                for (part, event) in (order.order.counter() * PARTS..).zip(events) {
+                    missed.add(event, |_| part).await;
+                }
+                if with_transfers.contains(&order.order)
+                    && let Some(lines) = cluster.order_lines(order.order).await?
                 {
-                    if (gap.from..=gap.to).contains(&at) {
-                        let record =
-                            EventRecord { sequence: gap.sequence, at, showtime: Some(id), event, chain: [0; 32] };
-                        let lanes = route(target, &record).await.into_iter();
-                        read.messages
-                            .extend(lanes.map(|(lane, _)| (lane, OutboxMessage { record: record.clone(), part })));
-                    }
+                    missed.add_transfers(&order, &lines, cancellation.as_ref()).await;
                 }
             }
             before = next;
-            if out.send(read).await.is_err() || next.is_none() {
+            if out.send(missed.read).await.is_err() || next.is_none() {
                 break;
             }
         }
@@ -70,21 +67,80 @@ async fn catch_up_on_offers(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch
     let mut after = None;
     loop {
         let page = cluster.waitlist_offers(group, after).await?;
-        let mut read = ReadBatch::default();
-        for (entry, hold) in page.entries.iter().filter_map(|entry| Some((entry.view.entry, entry.view.hold?))) {
+        for offer in &page.entries {
+            let (entry, Some((hold, at))) = (offer.view.entry, offer.view.hold.zip(offer.offered_at)) else { continue };
             let (answer, _) = cluster.ask_shard(group, &ShardQuery::Hold(hold), Consistency::Linearizable).await?;
             let ShardAnswer::Hold(HoldAnswer::Live(held)) = answer else { continue };
-            let (showtime, user, expires_at) = (Some(held.showtime), held.user, held.expires_at);
-            let event = Event::WaitlistOffered { entry, user, hold, places: held.places, expires_at };
-            let record = EventRecord { sequence: gap.sequence, at: gap.to, showtime, event, chain: [0; 32] };
-            let (lanes, part) = (route(target, &record).await.into_iter(), OFFER_PARTS + entry.counter());
-            read.messages.extend(lanes.map(|(lane, _)| (lane, OutboxMessage { record: record.clone(), part })));
+            let HoldView { showtime, user, places, expires_at, .. } = held;
+            let event = Event::WaitlistOffered { entry, user, hold, places, expires_at };
+            let mut missed = MissedEvents::new(target, gap, showtime);
+            missed.add(Some((at, event)), |_| OFFER_PARTS + entry.counter()).await;
+            if out.send(missed.read).await.is_err() {
+                return Ok(());
+            }
         }
         after = page.next;
-        if out.send(read).await.is_err() || after.is_none() {
+        if after.is_none() {
             return Ok(());
         }
     }
+}
+
+/// Collects the messages of one showtime's synthetic events.
+struct MissedEvents<'a> {
+    target: &'a GroupSink,
+    gap: Gap,
+    showtime: ShowtimeId,
+    read: ReadBatch,
+}
+
+impl<'a> MissedEvents<'a> {
+    fn new(target: &'a GroupSink, gap: Gap, showtime: ShowtimeId) -> Self {
+        Self { target, gap, showtime, read: ReadBatch::default() }
+    }
+
+    /// Routes an event if it happened during the gap. `part` maps the deliverer's part number to a unique one.
+    async fn add(&mut self, event: Option<(Timestamp, Event)>, part: impl Fn(u64) -> u64) {
+        let Some((at, event)) = event.filter(|(at, _)| (self.gap.from..=self.gap.to).contains(at)) else { return };
+        let (sequence, showtime) = (self.gap.sequence, Some(self.showtime));
+        let record = EventRecord { sequence, at, showtime, event, chain: [0; 32] };
+        for (lane, routed) in route(self.target, &record).await {
+            self.read.messages.push((lane, OutboxMessage { record: record.clone(), part: part(routed) }));
+        }
+    }
+
+    async fn add_transfers(&mut self, order: &OrderView, lines: &OrderLines, cancellation: Option<&Cancellation>) {
+        for transfer in &lines.transfers {
+            // An order has fewer than 2^16 transfers. Each has two events, with a sender's and a recipient's message.
+            let first = TRANSFER_PARTS + (order.order.counter() << 18) + (u64::from(transfer.number) << 2);
+            let events = synthesise_transfer_events(order, lines, transfer, cancellation);
+            for (part, event) in [first, first + 2].into_iter().zip(events) {
+                self.add(event, |routed| part + routed % 2).await;
+            }
+        }
+    }
+}
+
+/// Synthesises a transfer's events: its current state, and the loss of the recipient's pass. A pass counts as voided at
+/// the time of the order's last refund.
+fn synthesise_transfer_events(
+    view: &OrderView,
+    lines: &OrderLines,
+    &PassTransfer { number: transfer, spot, state, changed_at, .. }: &PassTransfer,
+    cancellation: Option<&Cancellation>,
+) -> [Option<(Timestamp, Event)>; 2] {
+    let order = view.order;
+    let line = lines.lines.iter().find(|line| {
+        line.spot == spot && (line.holder == PassHolder::Recipient(transfer) || line.pending_transfer == Some(transfer))
+    });
+    let lost = line.and_then(|line| match cancellation {
+        Some(it) => Some((it.at, Event::RecipientInformed { order, transfer, news: News::CalledOff })),
+        None => {
+            let refund = view.payments.iter().rfind(|payment| payment.refund && line.state == LineState::Void)?;
+            Some((refund.at, Event::TransferredPassVoided { order, transfer }))
+        }
+    });
+    [Some((changed_at, Event::PassTransferChanged { order, spot, transfer, state })), lost]
 }
 
 /// Synthesises an order's events: final state, refund due, refund paid and showtime cancelled. Timestamps are

@@ -44,7 +44,8 @@ pub(super) async fn compose(
     (order, number): (OrderId, u32),
     delivery: &Delivery,
 ) -> Result<Option<Email>, Failure> {
-    if delivery.parcel.part == SENDER_PART {
+    // Catch-up renumbers the parts, but keeps their parity.
+    if delivery.parcel.part % 2 == SENDER_PART {
         return Ok(composer.to_pass_sender(order, number).await?);
     }
     let event = &delivery.parcel.record.event;

@@ -284,7 +284,7 @@ impl Model {
         let TransferPass { order: id, spot, from, email, language } = args.clone();
         let all = self.passes.transfers.entry(id).or_default();
         let (number, state) = (all.len() as u32, PassTransferState::Pending);
-        let transfer = PassTransfer { number, spot, from, email, language, state, sent_at: self.now };
+        let transfer = PassTransfer { number, spot, from, email, language, state, sent_at: self.now, changed_at: self.now };
         all.push(transfer.clone());
         self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot, transfer: number, state });
         Ok(Outcome::PassTransfer { transfer: Box::new(transfer) })
@@ -303,9 +303,9 @@ impl Model {
             PassTransferState::Accepted => return Err(PassRefusal::TransferAccepted.into()),
             PassTransferState::Cancelled => return Err(PassRefusal::TransferCancelled.into()),
             PassTransferState::Pending if sender.is_none() && is_invalid => return Err(PassRefusal::NotValid.into()),
-            PassTransferState::Pending => transfer.state = state,
+            PassTransferState::Pending => (transfer.state, transfer.changed_at) = (state, self.now),
         }
-        self.passes.transfers.get_mut(&id).unwrap()[number as usize].state = state;
+        self.passes.transfers.get_mut(&id).unwrap()[number as usize] = transfer.clone();
         self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot, transfer: number, state });
         Ok(Outcome::PassTransfer { transfer: Box::new(transfer) })
     }

@@ -60,7 +60,7 @@ impl Shard {
 
         let (number, state, sent_at) = (all.transfers.len() as u32, PassTransferState::Pending, self.state.now);
         let TransferPass { spot, from, language, .. } = *args;
-        let transfer = PassTransfer { number, spot, from, email: args.email.clone(), language, state, sent_at };
+        let transfer = PassTransfer { number, spot, from, email: args.email.clone(), language, state, sent_at, changed_at: sent_at };
         self.lines_mut(args.order).transfers.push(transfer);
         if args.email != ERASED_ADDRESS {
             self.passes.recipients.insert((ExactAddress::of(&args.email).0, args.order.counter()));
@@ -110,8 +110,9 @@ impl Shard {
         events: &mut Events,
     ) -> Outcome {
         let showtime = self.order(id).expect("the caller found the order").showtime;
+        let now = self.state.now;
         let transfer = &mut self.lines_mut(id).transfers[number as usize];
-        transfer.state = state;
+        (transfer.state, transfer.changed_at) = (state, now);
         events.push(showtime, Event::PassTransferChanged { order: id, spot: transfer.spot, transfer: number, state });
         Outcome::PassTransfer { transfer: Box::new(transfer.clone()) }
     }

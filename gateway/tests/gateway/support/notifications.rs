@@ -13,11 +13,12 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
-use vestibule_engine::{EventRecord, GroupId, Lane};
+use vestibule_engine::{EventRecord, GroupId, Lane, SetLimits, ShardCommand, ShowtimeId};
 use vestibule_notifications::{CachedReader, Composer, Email, Mailbox, PrivateHostAllowlist};
 use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Relay, Sent, Settings};
 
@@ -94,6 +95,18 @@ impl RelayFixture {
         let relay = self.relay.take().unwrap();
         relay.abort();
         relay.await.unwrap_err();
+    }
+
+    /// Makes the showtime's group drop the events that its sinks have not read, and starts a relay.
+    pub async fn restart_relay_after_lapse(&mut self) {
+        let (cluster, group) = (self.world.calls(), self.showtime.parse::<ShowtimeId>().unwrap().group());
+        self.world.cluster.audits.store(false, Ordering::SeqCst);
+        // Each change of the limit is an event.
+        for round in 0..1_100 {
+            let limits = SetLimits { events_max: Some(1_000 + round % 2), ..SetLimits::default() };
+            cluster.tell_shard(group, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
+        }
+        self.start_relay("").await;
     }
 
     /// Advances time until the condition holds.
