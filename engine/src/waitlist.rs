@@ -92,10 +92,12 @@ pub struct WaitlistOffers {
     pub next: Option<OfferId>,
 }
 
-/// What a group stores about an email address apart from its orders. Each list has at most 200 items.
+/// What a group stores about an email address. Each list has at most 200 items.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct AddressRecords {
+    /// Orders, newest first, each with its link generation.
+    pub orders: Vec<(crate::OrderView, u8)>,
     /// Waitlist entries.
     pub entries: Vec<WaitlistEntry>,
     /// Transfers to the address.
@@ -112,4 +114,6 @@ pub struct ReceivedTransfer {
     pub order: crate::OrderId,
     /// The transfer.
     pub transfer: PassTransfer,
+    /// Whether the recipient has the pass or can accept it. Cancelling the showtime does not change this.
+    pub is_current: bool,
 }

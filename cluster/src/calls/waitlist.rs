@@ -4,7 +4,7 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::{Consistency, QueryError};
 use vestibule_engine::{
-    AddressRecords, ExactAddress, GroupId, OfferId, Shard, ShardAnswer, ShardQuery, ShowtimeId, UserId,
+    AddressRecords, ExactAddress, GroupId, OfferId, PeopleAnswer, PeopleQuery, Shard, ShardAnswer, ShardQuery, ShowtimeId, UserId,
     WaitlistEntry, WaitlistOffers, WaitlistStatus,
 };
 
@@ -58,10 +58,25 @@ impl ClusterCalls {
         Ok(if let Some(ShardAnswer::WaitlistOffers(offers)) = answer { offers } else { WaitlistOffers::default() })
     }
 
-    /// The waitlist entries and received transfers of an email address in one group (linearizable read).
-    pub async fn address_records(&self, group: GroupId, address: ExactAddress) -> Result<AddressRecords, CallError> {
+    /// The orders, waitlist entries and received transfers of an email address in one group.
+    pub async fn address_records(
+        &self,
+        group: GroupId,
+        address: ExactAddress,
+        consistency: Consistency,
+    ) -> Result<AddressRecords, CallError> {
         let query = ShardQuery::AddressRecords(address);
-        let answer = self.query_if_supported::<Shard>(group, &query, Consistency::Linearizable).await?;
-        Ok(if let Some(ShardAnswer::AddressRecords(records)) = answer { records } else { AddressRecords::default() })
+        if let Some(ShardAnswer::AddressRecords(records)) =
+            self.query_if_supported::<Shard>(group, &query, consistency).await?
+        {
+            return Ok(records);
+        }
+        let mut records = AddressRecords::default();
+        match self.ask_people(group, PeopleQuery::Orders(address), consistency).await {
+            Ok(PeopleAnswer::Orders(orders)) => records.orders = orders,
+            Ok(_) | Err(CallError::Upgrading) => {}
+            Err(error) => return Err(error),
+        }
+        Ok(records)
     }
 }

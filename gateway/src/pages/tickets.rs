@@ -1,4 +1,4 @@
-//! The "My tickets" page: a visitor's orders and the queues that they are in.
+//! The "My tickets" page: a visitor's orders, the tickets sent to them, and the queues that they are in.
 
 use super::orders::offline_ttl_secs;
 use super::showtime_context::load_event;
@@ -13,9 +13,9 @@ use futures::FutureExt;
 use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
-use vestibule_engine::{BuyerHoldings, Money, OrderState};
+use vestibule_engine::{BuyerHoldings, Money, OrderState, PassTransferState};
 use vestibule_web::View;
-use vestibule_web::views::{MyTickets, Notice, OrderCard};
+use vestibule_web::views::{MyTickets, Notice, OrderCard, ReceivedCard};
 
 /// The cookie that remembers the short links that were opened.
 pub(super) const COOKIE: &str = "links";
@@ -36,11 +36,13 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         Some(caller) => with_retry(|| app.ctx.get_buyer_holdings(caller)).await?,
         None => (BuyerHoldings::default(), true),
     };
+    let mut received = Vec::new();
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok()) {
         // The rest of the list is shown even if the account's group is unavailable.
-        let (found, has_all) = app.accounts.list_orders_by_email(caller).boxed().await.unwrap_or_default();
-        is_complete &= has_all;
-        for (order, code) in found.into_iter().map(|found| (found.order, found.code)) {
+        let found = app.accounts.list_tickets_by_email(caller).boxed().await.unwrap_or_default();
+        is_complete &= found.is_complete;
+        received = found.received;
+        for (order, code) in found.orders.into_iter().map(|found| (found.order, found.code)) {
             if let Some(code) = code.filter(|_| holdings.orders.iter().all(|own| own.order != order.order)) {
                 visit.details.ticket.paths.insert(order.order.to_string(), short_link(&code));
                 holdings.orders.push(order);
@@ -97,6 +99,18 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         tickets.places.extend((!is_off).then(|| show(&showtime, cached_event.as_deref())));
         cached_events.extend(cached_event);
     }
+    let mut cards = Vec::new();
+    for (ticket, path) in received {
+        let Ok(showtime) = app.ctx.cache.showtime(ticket.showtime).await else { continue };
+        let cached_event = load_event(&app, &showtime).await;
+        is_complete &= showtime.status().await.is_ok();
+        visit.add_schedule_change(&showtime, cached_event.as_deref());
+        let is_pending = ticket.transfer.state == PassTransferState::Pending;
+        cards.push((showtime.starts_at(), ReceivedCard::new(show(&showtime, cached_event.as_deref()), path, is_pending)));
+        cached_events.extend(cached_event);
+    }
+    cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
+    visit.details.ticket.passes.received = cards.into_iter().map(|(_, card)| card).collect();
     visit.add_common_seller(&cached_events);
     // An incomplete list must not replace the device's offline copy.
     if !is_complete || status != StatusCode::OK {

@@ -4,7 +4,7 @@ use super::details::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment};
 use vestibule_web::View;
 use vestibule_web::views::{
-    Forms, OrderNoteView, PASS_CONFIRMATIONS, PASS_REFUSALS, PassDetails, PassPage, PassRow, SeatName,
+    Forms, OrderNoteView, PASS_CONFIRMATIONS, PASS_REFUSALS, PassDetails, PassPage, PassRow, ReceivedCard, SeatName,
 };
 
 fn row(seat: &str) -> PassRow {
@@ -58,6 +58,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         add(samples, "place", &format!("return-{name}"), vec![row("7")]).page =
             Some(PassPage::ConfirmReturn { amount: euros(amount), is_manual });
     }
+    let list = copy_sample(samples, "tickets", "passes-received-list");
+    let View::Tickets(tickets) = &list.view else { unreachable!("the sample is a list of tickets") };
+    let card = |is_pending| ReceivedCard::new(tickets.orders[0].show.clone(), "/passes/pass_7/x".to_owned(), is_pending);
+    list.details.ticket.passes.received = vec![card(true), card(false)];
     add_organiser_pages(samples);
 }
 

@@ -128,3 +128,5 @@ email-returned-subject = Ihre Rückgabe für { $show }, { $date }
 email-returned-head = Ihre Rückgabe ist bestätigt
 email-returned-text = Sie haben Karten aus Ihrer Bestellung { $order } zurückgegeben. Die zurückgegebenen Karten gelten nicht mehr.
 email-tickets-left-sent = Ihre Bestellung enthält weiterhin gültige Karten. Karten, die Sie weitergegeben haben, stehen nicht in dieser E-Mail.
+pass-received-list = An Sie gesendete Karten
+pass-received-list-pending = Noch nicht angenommen

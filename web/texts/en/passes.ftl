@@ -128,3 +128,5 @@ email-returned-subject = Your return for { $show }, { $date }
 email-returned-head = Your return is confirmed
 email-returned-text = You have returned tickets from your order { $order }. The returned tickets are no longer valid.
 email-tickets-left-sent = Your order still has valid tickets. Those that you have sent to other people are not shown here.
+pass-received-list = Tickets sent to you
+pass-received-list-pending = Not accepted yet

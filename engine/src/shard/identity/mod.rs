@@ -120,15 +120,16 @@ impl Shard {
             PeopleQuery::Traces(user) => {
                 return self.find_user_showtimes(people.with_merged_guests(user).collect(), None, BTreeSet::new());
             }
-            PeopleQuery::Orders(address) => {
-                let orders = self.orders_of_address(address).take(200);
-                PeopleAnswer::Orders(
-                    orders.map(|it| (it.clone(), self.link_generation(it.order).unwrap_or_default())).collect(),
-                )
-            }
+            PeopleQuery::Orders(address) => PeopleAnswer::Orders(self.linked_orders_of(address)),
             PeopleQuery::Unforgotten(ref organisations) => {
                 PeopleAnswer::Unforgotten(self.showtimes_pending_erasure(organisations))
             }
         }))
+    }
+
+    /// The newest orders of an address, each with its link generation.
+    pub(super) fn linked_orders_of(&self, address: crate::ExactAddress) -> Vec<(crate::OrderView, u8)> {
+        let orders = self.orders_of_address(address).take(200);
+        orders.map(|it| (it.clone(), self.link_generation(it.order).unwrap_or_default())).collect()
     }
 }

@@ -133,7 +133,12 @@ impl Shard {
         let found = counters.filter_map(|counter| self.orders.get(counter).zip(self.passes.lines.get(counter)));
         found.flat_map(move |(&OrderView { order, showtime, .. }, all)| {
             let theirs = all.transfers.iter().filter(move |transfer| ExactAddress::of(&transfer.email) == address);
-            theirs.map(move |transfer| ReceivedTransfer { showtime, order, transfer: transfer.clone() })
+            let is_cancelled = self.showtimes[&showtime].require_not_cancelled().is_err();
+            theirs.map(move |transfer| {
+                let is_current = all.live_transfers(transfer.spot).any(|live| live.number == transfer.number)
+                    && (is_cancelled || all.line(transfer.spot).is_some_and(|line| !line.is_void));
+                ReceivedTransfer { showtime, order, transfer: transfer.clone(), is_current }
+            })
         })
     }
 

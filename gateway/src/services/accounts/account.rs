@@ -3,16 +3,17 @@
 use super::service::AccountService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation;
-use crate::services::sessions::account_store::{ShardResponses, extract_number, parse_link_token};
+use crate::services::sessions::account_store::{extract_number, parse_link_token};
 use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::language_code;
 use crate::tokens::Caller;
 use std::cmp::Reverse;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Account, AccountChange, AccountPreferences, AddressKey, AddressStep, Denial, ExactAddress, OrderView, PeopleAnswer,
-    PeopleQuery, Purpose,
+    Account, AccountChange, AccountPreferences, AddressKey, AddressRecords, AddressStep, Denial, ExactAddress, OrderView,
+    Purpose, ReceivedTransfer,
 };
+use vestibule_notifications::links::received_pass_path;
 use vestibule_web::Language;
 
 /// An order of an account.
@@ -20,6 +21,16 @@ pub(crate) struct AccountOrderEntry {
     pub(crate) order: OrderView,
     /// The ticket link code, as emailed to the buyer. Set only for orders matched by email address alone.
     pub(crate) code: Option<String>,
+}
+
+/// The tickets of an account's confirmed email address.
+#[derive(Default)]
+pub(crate) struct AddressTickets {
+    pub(crate) orders: Vec<AccountOrderEntry>,
+    /// The tickets that others have sent, each with the path of its page.
+    pub(crate) received: Vec<(ReceivedTransfer, String)>,
+    /// Whether all groups responded.
+    pub(crate) is_complete: bool,
 }
 
 impl AccountService {
@@ -146,29 +157,27 @@ impl AccountService {
         Ok(())
     }
 
-    /// The orders placed with the caller's confirmed email address, and whether all groups responded.
-    pub(crate) async fn list_orders_by_email(
-        &self,
-        caller: Caller,
-    ) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
+    /// The orders placed with the caller's confirmed email address, and the tickets sent to it. Each group is asked once.
+    pub(crate) async fn list_tickets_by_email(&self, caller: Caller) -> Result<AddressTickets, ServiceError> {
         let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
         self.sessions.merge_guests(user, &account).await;
-        let Some(email) = account.confirmed() else { return Ok((Vec::new(), true)) };
-        let ShardResponses { answers, is_complete } = self
-            .sessions
-            .query_identity_shards(&PeopleQuery::Orders(ExactAddress::of(email)), Consistency::AppliedMin(0))
-            .await?;
-        let mut orders = Vec::new();
-        for (_, answer) in answers {
-            let PeopleAnswer::Orders(found) = answer else { continue };
-            for (order, generation) in found {
-                orders.push(AccountOrderEntry {
-                    code: Some(self.ctx.link_key().await?.code(order.order, generation)),
-                    order,
-                });
+        let mut found = AddressTickets { is_complete: true, ..AddressTickets::default() };
+        let Some(email) = account.confirmed() else { return Ok(found) };
+        let (groups, address) = (self.ctx.all_groups().await?.collect(), ExactAddress::of(email));
+        for (_, records) in self.query_address_records(groups, address, Consistency::AppliedMin(0)).await {
+            found.is_complete &= records.is_ok();
+            let AddressRecords { orders, transfers, .. } = records.unwrap_or_default();
+            for (order, generation) in orders {
+                let code = Some(self.ctx.link_key().await?.code(order.order, generation));
+                found.orders.push(AccountOrderEntry { code, order });
+            }
+            for received in transfers.into_iter().filter(|received| received.is_current) {
+                let token = self.ctx.link_key().await?.transfer_token(received.order, &received.transfer);
+                let path = received_pass_path(received.order, received.transfer.spot, &token);
+                found.received.push((received, path));
             }
         }
-        Ok((orders, is_complete))
+        Ok(found)
     }
 
     /// Loads the buyer name and showtime of an account's order.
@@ -182,8 +191,8 @@ impl AccountService {
     /// The orders placed by the caller or with their confirmed email address, newest first, and whether the list is
     /// complete.
     pub(crate) async fn list_own_orders(&self, caller: Caller) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
-        let ((mut orders, has_all), (own, has_own)) =
-            (self.list_orders_by_email(caller).await?, self.ctx.get_buyer_holdings(caller).await?);
+        let (AddressTickets { mut orders, is_complete: has_all, .. }, (own, has_own)) =
+            (self.list_tickets_by_email(caller).await?, self.ctx.get_buyer_holdings(caller).await?);
         orders.retain(|found| own.orders.iter().all(|order| order.order != found.order.order));
         orders.extend(own.orders.into_iter().map(|order| AccountOrderEntry { order, code: None }));
         orders.sort_by_key(|found| Reverse((found.order.placed_at, found.order.order)));

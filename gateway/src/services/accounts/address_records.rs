@@ -9,7 +9,7 @@ use crate::tokens::Caller;
 use futures::stream::{self, StreamExt};
 use std::sync::Arc;
 use vestibule_api::rights::Scope;
-use vestibule_cluster::CallError;
+use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     AddressRecords, ExactAddress, GroupId, LeaveWaitlist, ReceivedTransfer, RequestId, ShardCommand, WaitlistEntry,
 };
@@ -48,7 +48,7 @@ impl AccountService {
 
     async fn load_records(&self, groups: Vec<GroupId>, address: ExactAddress) -> Result<PersonalRecords, ServiceError> {
         let mut all = PersonalRecords::default();
-        for (_, records) in self.query_address_records(groups, address).await {
+        for (_, records) in self.query_address_records(groups, address, Consistency::Linearizable).await {
             let records = records?;
             for entry in records.entries {
                 let showtime = self.ctx.cache.showtime(entry.view.showtime).await?;
@@ -67,15 +67,16 @@ impl AccountService {
         &self,
         groups: Vec<GroupId>,
         address: ExactAddress,
+        consistency: Consistency,
     ) -> Vec<(GroupId, Result<AddressRecords, CallError>)> {
-        let query = |group| async move { (group, self.ctx.cluster.address_records(group, address).await) };
+        let query = |group| async move { (group, self.ctx.cluster.address_records(group, address, consistency).await) };
         stream::iter(groups).map(query).buffered(GROUP_CONCURRENCY).collect().await
     }
 
     /// Ends the waitlist entries of an address, so that a closed account gets no offers. An entry in an unavailable
     /// group remains until its sale closes.
     pub(super) async fn end_waitlist_entries(&self, address: ExactAddress) -> Result<(), ServiceError> {
-        for (group, records) in self.query_address_records(self.ctx.all_groups().await?.collect(), address).await {
+        for (group, records) in self.query_address_records(self.ctx.all_groups().await?.collect(), address, Consistency::Linearizable).await {
             for entry in records.unwrap_or_default().entries {
                 let leave = LeaveWaitlist { entry: entry.view.entry, user: entry.view.user };
                 self.ctx

@@ -1,6 +1,6 @@
 //! Optional data about transferring and returning tickets.
 
-use crate::views::{Forms, Moment, Money, SeatName};
+use crate::views::{Forms, Moment, Money, SeatName, Show};
 use serde::Serialize;
 
 /// The values of [`PassDetails::done`].
@@ -39,6 +39,27 @@ pub struct PassDetails {
     pub refusal: Option<&'static str>,
     /// The page to show for [`View::Place`](crate::View::Place).
     pub page: Option<PassPage>,
+    /// For the list of all tickets: those that others have sent to the visitor.
+    pub received: Vec<ReceivedCard>,
+}
+
+/// A received ticket in a list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct ReceivedCard {
+    /// Event, time and venue.
+    pub show: Show,
+    /// The path of the ticket's page.
+    pub path: String,
+    /// Whether the visitor has yet to accept.
+    pub is_pending: bool,
+}
+
+impl ReceivedCard {
+    /// A ticket for `show`, whose page is at `path`.
+    pub const fn new(show: Show, path: String, is_pending: bool) -> Self {
+        Self { show, path, is_pending }
+    }
 }
 
 /// The state of one ticket.
