@@ -439,3 +439,18 @@ pub struct RefundPasses {
     /// At most 200 characters.
     pub reason: String,
 }
+
+/// The places of these lines.
+impl FromIterator<SpotId> for crate::Places {
+fn from_iter<I: IntoIterator<Item = SpotId>>(spots: I) -> Self {
+    let mut places = Self::default();
+    for spot in spots.into_iter().collect::<std::collections::BTreeSet<_>>() {
+        match (spot.as_standing(), places.areas.last_mut()) {
+            (Some((area, _)), Some((last, count))) if area == *last => *count += 1,
+            (Some((area, _)), _) => places.areas.push((area, 1)),
+            (None, _) => places.seats.extend(spot.as_seat()),
+        }
+    }
+    places
+}
+}

@@ -34,6 +34,8 @@ export-guests-order = Bestellung
 export-guests-last-name = Nachname
 export-guests-wheelchair-spaces = Rollstuhlplätze
 export-guests-order-number = Bestellnummer
+export-guests-sent = Weitergegebene Karten
+export-guests-sent-seats = Weitergegebene Plätze
 
 ## Figures
 

@@ -34,6 +34,8 @@ export-guests-order = Order
 export-guests-last-name = Last name
 export-guests-wheelchair-spaces = Wheelchair spaces
 export-guests-order-number = Order number
+export-guests-sent = Tickets sent to others
+export-guests-sent-seats = Seats sent to others
 
 ## Figures
 

@@ -124,19 +124,6 @@ impl Passes {
     }
 }
 
-/// The places of these lines.
-fn places_of(spots: impl IntoIterator<Item = SpotId>) -> Places {
-    let mut places = Places::default();
-    for spot in spots.into_iter().collect::<BTreeSet<_>>() {
-        match (spot.as_standing(), places.areas.last_mut()) {
-            (Some((area, _)), Some((last, count))) if area == *last => *count += 1,
-            (Some((area, _)), _) => places.areas.push((area, 1)),
-            (None, _) => places.seats.extend(spot.as_seat()),
-        }
-    }
-    places
-}
-
 fn count_in(places: &Places, area: AreaId) -> u32 {
     places.areas.iter().find(|it| it.0 == area).map_or(0, |it| it.1)
 }
@@ -193,7 +180,7 @@ impl Shard {
         let order = self.order(id).ok()?;
         let (showtime, all) = (self.showtimes.get(&order.showtime)?, self.lines_of(order));
         let view = |line: &StoredLine| {
-            let (category, _) = showtime.categories_of(&places_of([line.spot])).next()?;
+            let (category, _) = showtime.categories_of(&Places::from_iter([line.spot])).next()?;
             Some(OrderLine {
                 spot: line.spot,
                 category,

@@ -1,10 +1,10 @@
 //! `SetReturnTerms`, `ReturnPasses` and `RefundPasses`: refunds of particular passes.
 
-use super::{StoredLines, places_of};
+use super::StoredLines;
 use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;
 use crate::{
-    Event, Money, OrderId, OrderState, OrderView, Outcome, PassHolder, PassRefusal, RefundPasses, Refusal,
+    Event, Money, OrderId, OrderState, OrderView, Outcome, PassHolder, PassRefusal, Places, RefundPasses, Refusal,
     ReturnPasses, ReturnTerms, SetReturnTerms, ShowtimeId, SpotId,
 };
 use std::collections::BTreeSet;
@@ -44,7 +44,7 @@ impl Shard {
             return Err(PassRefusal::ReturnsClosed);
         }
         let showtime = &self.showtimes[&order.showtime];
-        if terms.only_with_waitlist && !showtime.categories_of(&places_of([spot])).all(|it| showtime.is_wanted(it.0)) {
+        if terms.only_with_waitlist && !showtime.categories_of(&Places::from_iter([spot])).all(|it| showtime.is_wanted(it.0)) {
             return Err(PassRefusal::NobodyWaiting);
         }
         Ok(())
@@ -88,7 +88,7 @@ impl Shard {
         reason: &str,
         events: &mut Events,
     ) -> Result<(Outcome, Money), Refusal> {
-        let refund = self.refund_of_places(self.order(id)?, places_of(spots.iter().copied()))?;
+        let refund = self.refund_of_places(self.order(id)?, spots.iter().copied().collect())?;
         let amount = refund.amount;
         Ok((self.apply_refund(id, refund, Some(spots), reason, events), amount))
     }

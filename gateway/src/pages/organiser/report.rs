@@ -99,9 +99,7 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
     let (now, heading) = (app.ctx.clock.now(), app.ctx.organisation_name(guests.showtime.info.organisation).await);
     // Drawing the plan and sorting the list take long, and would hold up other requests.
     let (_, blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
-    let sent = with_retry(|| app.passes.count_sent_passes(caller, id)).await?;
-    let sent =
-        guests.list.iter().take(PRINTED_MAX).map(|guest| sent.get(&guest.order).map_or(0, |count| *count as u64));
+    let sent = guests.list.iter().take(PRINTED_MAX).map(|guest| u64::from(quantity(&guest.sent)));
     visit.details.organiser.guest_list.sent = sent.collect();
     let work = move || (guest_list(&guests, &states, now), guest_highlights(&guests), reserved_seats(blocks, &guests));
     let view;

@@ -9,13 +9,15 @@ use crate::common::spreadsheet::{Cell, Table, headers};
 use crate::common::validation::order_number;
 use crate::services::inventory::seat_notation::format_places;
 use crate::tokens::Caller;
+use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp as Instant};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, Places, SEAT_WHEELCHAIR, SalesView, ShardAnswer,
+    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, PassHolder, Places, SEAT_WHEELCHAIR, SalesView, ShardAnswer,
     ShardQuery, ShowtimeId, Timestamp, plain,
 };
 use vestibule_web::Language;
@@ -28,6 +30,8 @@ const GUESTS_MAX: usize = 50_000;
 const QUERIES_MAX: usize = 500;
 /// The page size for reading orders.
 const PAGE_LEN: u32 = 1_000;
+/// How many orders are queried for their transfers concurrently.
+const CONCURRENCY: usize = 16;
 
 /// Sales for one day, channel and category, excluding refunded seats.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -67,6 +71,8 @@ pub(crate) struct Guest {
     pub(crate) name: Option<String>,
     pub(crate) email: String,
     pub(crate) places: Places,
+    /// The places whose valid tickets the buyer has sent to others. They must not be admitted by the buyer's name.
+    pub(crate) sent: Places,
 }
 
 /// A showtime's guests, sorted by last name, or by email address where the name is missing.
@@ -179,6 +185,7 @@ impl BackOfficeService {
                 name,
                 email: order.email,
                 places: order.places,
+                sent: Places::default(),
             }));
             is_complete = next.is_none() && list.len() <= GUESTS_MAX;
             if next.is_none() || list.len() >= GUESTS_MAX {
@@ -187,6 +194,8 @@ impl BackOfficeService {
             filter.before = next;
         }
         list.truncate(GUESTS_MAX);
+        let mut sent = self.find_sent_places(id).await?;
+        list.iter_mut().for_each(|guest| guest.sent = sent.remove(&guest.order).unwrap_or_default());
         // Sorted outside the async workers: a long list would hold up other requests.
         let list = self.ctx.file_pool.run(move || {
             list.sort_by_cached_key(|guest| {
@@ -198,6 +207,17 @@ impl BackOfficeService {
         });
         let list = list.await?;
         Ok(ShowtimeGuestList { showtime, cached_event, list, is_complete })
+    }
+
+    /// For each order with transfers, the places of the valid passes that the buyer no longer has.
+    async fn find_sent_places(&self, id: ShowtimeId) -> Result<BTreeMap<OrderId, Places>, ServiceError> {
+        let read = |order| async move {
+            let lines = self.ctx.cluster.order_lines(order).await?.map(|it| it.lines).unwrap_or_default();
+            let sent = lines.iter().filter(|line| line.state.is_valid() && !line.shows_code_to(PassHolder::Buyer));
+            Ok((order, sent.map(|line| line.spot).collect()))
+        };
+        let orders = self.ctx.cluster.orders_with_transfers(id).await?;
+        stream::iter(orders).take(GUESTS_MAX).map(read).buffered(CONCURRENCY).try_collect().await
     }
 }
 
@@ -230,10 +250,12 @@ impl ShowtimeGuestList {
                 ),
                 Cell::Number(wheelchairs(&guest.places).into()),
                 Cell::Text(order_number(guest.order)),
+ Cell::Number(quantity(&guest.sent).into()),
+ Cell::Text(format_places(&guest.sent, &self.showtime.layout).join("; ")),
             ]
         });
         let heads =
-            headers("guests", "name email seats people order last-name wheelchair-spaces order-number", language);
+            headers("guests", "name email seats people order last-name wheelchair-spaces order-number sent sent-seats", language);
         Table { heads, rows: rows.collect(), language }
     }
 }

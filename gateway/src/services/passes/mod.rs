@@ -1,7 +1,6 @@
 //! Pass transfers and returns.
 
 pub(super) mod access;
-mod guest_list;
 pub(super) mod returns;
 mod service;
 mod transfers;
