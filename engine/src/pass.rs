@@ -247,7 +247,7 @@ pub enum ScanVerdict {
     Valid,
     /// The holder is already inside.
     AlreadyUsed,
-    /// There is no check-in to end or to undo.
+    /// There is no check-in to end or to undo, or the repeated check-in has been undone.
     NotInside,
     /// The pass was refunded, returned or withdrawn.
     Void,
@@ -269,7 +269,7 @@ pub enum ScanVerdict {
 pub struct ScanResult {
     /// The decision.
     pub verdict: ScanVerdict,
-    /// For [`AlreadyUsed`](ScanVerdict::AlreadyUsed), the earlier check-in.
+    /// For [`AlreadyUsed`](ScanVerdict::AlreadyUsed) and [`Replaced`](ScanVerdict::Replaced), the current check-in.
     pub earlier: Option<CheckIn>,
 }
 
@@ -442,15 +442,15 @@ pub struct RefundPasses {
 
 /// The places of these lines.
 impl FromIterator<SpotId> for crate::Places {
-fn from_iter<I: IntoIterator<Item = SpotId>>(spots: I) -> Self {
-    let mut places = Self::default();
-    for spot in spots.into_iter().collect::<std::collections::BTreeSet<_>>() {
-        match (spot.as_standing(), places.areas.last_mut()) {
-            (Some((area, _)), Some((last, count))) if area == *last => *count += 1,
-            (Some((area, _)), _) => places.areas.push((area, 1)),
-            (None, _) => places.seats.extend(spot.as_seat()),
+    fn from_iter<I: IntoIterator<Item = SpotId>>(spots: I) -> Self {
+        let mut places = Self::default();
+        for spot in spots.into_iter().collect::<std::collections::BTreeSet<_>>() {
+            match (spot.as_standing(), places.areas.last_mut()) {
+                (Some((area, _)), Some((last, count))) if area == *last => *count += 1,
+                (Some((area, _)), _) => places.areas.push((area, 1)),
+                (None, _) => places.seats.extend(spot.as_seat()),
+            }
         }
+        places
     }
-    places
-}
 }

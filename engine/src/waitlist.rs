@@ -26,7 +26,8 @@ pub struct SetWaitlistTerms {
 }
 
 /// Joins a waitlist and stores where to send the offer. The contact is removed when the entry ends. Repeating the same
-/// request replaces the contact. Returns [`Outcome::Waitlisted`](crate::Outcome::Waitlisted).
+/// request replaces the contact. An email address has one entry per showtime. Returns
+/// [`Outcome::Waitlisted`](crate::Outcome::Waitlisted).
 ///
 /// While buyers wait in the queue, it is refused with [`WaitlistNotOpen`](crate::Refusal::WaitlistNotOpen) until the
 /// showtime has sold out, because offers take precedence over the queue.

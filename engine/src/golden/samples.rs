@@ -187,7 +187,7 @@ pub(super) fn outcomes() -> Vec<Outcome> {
                 language: LanguageCode::USUAL,
                 state: PassTransferState::Cancelled,
                 sent_at: AT,
- changed_at: AT,
+                changed_at: AT,
             }),
         },
     ]

@@ -110,7 +110,7 @@ impl Shard {
             }
             ShardQuery::WaitlistOffers(after) => ShardAnswer::WaitlistOffers(self.waitlist_offers(*after)),
             ShardQuery::AddressRecords(address) => ShardAnswer::AddressRecords(crate::AddressRecords {
- orders: self.linked_orders_of(*address),
+                orders: self.linked_orders_of(*address),
                 entries: self.entries_of_address(*address).map(|(_, entry)| entry).take(ORDERS_MAX).collect(),
                 transfers: self.transfers_to(*address).take(ORDERS_MAX).collect(),
             }),

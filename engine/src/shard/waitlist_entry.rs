@@ -97,6 +97,10 @@ impl Shard {
     pub(super) fn enter_waitlist(&mut self, args: &EnterWaitlist, events: &mut Events) -> Result<Outcome, Refusal> {
         args.contact.as_ref().map_or(Ok(()), check_contact)?;
         let (id, user) = (args.request.showtime, args.request.user);
+        let address = args.contact.as_ref().and_then(|contact| contact.email.as_deref()).map(ExactAddress::of);
+        if address.is_some_and(|address| self.has_other_entry(id, user, address)) {
+            return Err(Refusal::AlreadyExists);
+        }
         let is_open = self.showtime(id).is_ok() && self.is_waitlist_open(id);
         let outcome = self.join_waitlist(&args.request, is_open, events)?;
 
@@ -111,6 +115,12 @@ impl Shard {
             records.contacts.insert(counter, (self.state.now, contact.clone()));
         }
         Ok(outcome)
+    }
+
+    /// Whether another buyer's entry for the showtime has this address. Each unused duplicate would block a seat.
+    fn has_other_entry(&self, id: ShowtimeId, user: UserId, address: ExactAddress) -> bool {
+        let counters = self.waitlist_records.by_address.range((address.0, 0)..=(address.0, u64::MAX));
+        counters.filter_map(|it| self.entries.get(it.1)).any(|entry| entry.showtime == id && entry.user != user)
     }
 
     /// How long an offer made now stands.

@@ -22,6 +22,10 @@ struct Pass {
     check_ins: u32,
     /// The nonces of all recorded check-ins.
     nonces: BTreeSet<u64>,
+    latest_nonce: u64,
+    undone: BTreeSet<u64>,
+    /// The nonces of offline check-ins that would have been refused.
+    conflicts: BTreeSet<u64>,
 }
 
 impl Pass {
@@ -33,9 +37,12 @@ impl Pass {
             ScanAction::In if self.is_void => return Err("a refunded pass was admitted"),
             ScanAction::In if self.is_inside => return Err("a second person was admitted"),
             ScanAction::In if !self.nonces.insert(scan.nonce) => return Err("a repeated scan was recorded again"),
-            ScanAction::In => self.check_ins += 1,
+            ScanAction::In => (self.check_ins, self.latest_nonce) = (self.check_ins + 1, scan.nonce),
             _ if !self.is_inside => return Err("a check-in that does not exist was ended"),
-            ScanAction::Undo(_) => self.check_ins -= 1,
+            ScanAction::Undo(_) => {
+                self.check_ins -= 1;
+                self.undone.insert(self.latest_nonce);
+            }
             ScanAction::Out => {}
         }
         self.is_inside = scan.action == ScanAction::In;
@@ -61,9 +68,11 @@ impl Passes {
         }
         match (&**command, outcome) {
             (_, Outcome::Scanned { results }) => {
-                for (scan, result) in scans.iter().zip(results).filter(|(scan, _)| scan.action == ScanAction::In) {
+                for (scan, result) in scans.iter().zip(results) {
                     let pass = self.passes.entry((scan.order, scan.spot)).or_default();
-                    if (result.verdict == ScanVerdict::Valid) != pass.nonces.contains(&scan.nonce) {
+                    pass.conflicts.retain(|nonce| scan.action != ScanAction::Undo(Some(*nonce)));
+                    let stands = pass.nonces.contains(&scan.nonce) && !pass.undone.contains(&scan.nonce);
+                    if scan.action == ScanAction::In && (result.verdict == ScanVerdict::Valid) != stands {
                         return Err(format!("the verdict {:?} on {scan:?} contradicts the log", result.verdict));
                     }
                 }
@@ -89,6 +98,9 @@ impl Passes {
                 let scan = scans.iter().find(|it| it.nonce == scan.nonce).ok_or("no door sent this scan")?;
                 self.passes.entry((*order, *spot)).or_default().record(scan)?;
             }
+            Event::PassScanned { order, spot, scan, .. } => {
+                self.passes.entry((*order, *spot)).or_default().conflicts.insert(scan.nonce);
+            }
             &Event::PassTransferChanged { order, spot, state, .. } => {
                 let (pass, is_sent) =
                     (self.passes.entry((order, spot)).or_default(), state == PassTransferState::Pending);
@@ -103,7 +115,8 @@ impl Passes {
             }
             Event::PassesReturned { order, spots, .. } => {
                 for pass in spots.iter().filter_map(|spot| self.passes.get(&(*order, *spot))) {
-                    if pass.check_ins > 0 || pass.is_pending || pass.is_given_away || pass.is_void {
+                    let is_used = pass.check_ins > 0 || !pass.conflicts.is_empty();
+                    if is_used || pass.is_pending || pass.is_given_away || pass.is_void {
                         return Err("a used, transferred or refunded pass was returned");
                     }
                 }

@@ -117,7 +117,7 @@ impl Buyer {
             self.client.shard(group, ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms })).await;
         }
         let command = if self.dice.percent(50) {
-            let (language, email) = (LanguageCode::USUAL, Some("ann@example.org".to_owned()));
+            let (language, email) = (LanguageCode::USUAL, Some(format!("{}@example.org", request.user.0 % 16)));
             let contact = Contact { language, email, phone: None, push: None, place_code: String::new() };
             ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact: Some(contact) }))
         } else {

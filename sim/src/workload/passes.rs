@@ -27,14 +27,16 @@ impl Buyer {
         let scan = self.scan(order, &line, ScanAction::In);
         let rival = match self.dice.within(0..=9) {
             0..=3 => return self.transfer_pass(order, &line).await,
-            4..=6 => give_back,
+            4..=6 => give_back.clone(),
             7 => refund,
             _ => self.scan(order, &line, ScanAction::In),
         };
         self.race(order, scan.clone(), rival).await;
         let action = *self.dice.pick(&[ScanAction::In, ScanAction::Out, ScanAction::Undo(None)]);
+        let next = self.scan(order, &line, action);
+        self.client.shard(group, next).await;
         // A door that missed the verdict repeats its scan under a new request id.
-        let last = if self.dice.percent(30) { scan } else { self.scan(order, &line, action) };
+        let last = if self.dice.percent(50) { scan } else { give_back };
         self.client.shard(group, last).await;
     }
 

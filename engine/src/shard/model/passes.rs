@@ -129,7 +129,10 @@ impl Model {
         };
         let terms = self.passes.return_terms.get(&order.showtime);
         let has_begun = show.notifications.start.as_ref().is_some_and(|it| it.starts_at <= self.now);
+        let is_its_conflict =
+            |(at, it): &(ShowtimeId, ScanConflict)| (*at, it.order, it.spot) == (order.showtime, id, spot);
         line.return_refusal = self.why_not_given_away(order, &line, PassHolder::Buyer).or(match terms {
+            _ if self.passes.conflicts.iter().any(is_its_conflict) => Some(PassRefusal::Used),
             None => Some(PassRefusal::ReturnsNotAllowed),
             Some(terms) if terms.until <= self.now || has_begun => Some(PassRefusal::ReturnsClosed),
             Some(terms) if terms.only_with_waitlist && !self.is_wanted(order.showtime, category) => {
@@ -236,8 +239,10 @@ impl Model {
         let found = self.order_index(order).ok().map(|index| &self.orders[index]);
         let is_here = found.is_some_and(|it| it.showtime == showtime);
         let is_recent = |it: &&(Scan, CheckIn)| (it.0.nonce, it.0.action) == (nonce, action);
-        if is_here && self.scans_of(order, spot).iter().rev().take(8).any(is_recent) {
-            return valid;
+        let recorded = self.scans_of(order, spot);
+        if let Some(age) = recorded.iter().rev().take(8).position(is_recent).filter(|_| is_here) {
+            let is_undone = age > 0 && matches!(recorded[recorded.len() - age].0.action, ScanAction::Undo(_));
+            return if is_undone { ScanResult { verdict: ScanVerdict::NotInside, earlier: None } } else { valid };
         }
         let line = found.and_then(|found| self.line(found, spot));
         let (is_in, inside) = (action == ScanAction::In, line.as_ref().and_then(|it| it.inside.clone()));
@@ -258,7 +263,10 @@ impl Model {
                 (_, None) => ScanVerdict::NotInside,
             },
         };
-        let result = ScanResult { verdict, earlier: inside.filter(|_| verdict == ScanVerdict::AlreadyUsed) };
+        let result = ScanResult {
+            verdict,
+            earlier: inside.filter(|_| matches!(verdict, ScanVerdict::AlreadyUsed | ScanVerdict::Replaced)),
+        };
         let check_in = CheckIn { door: door.into(), at: offline_at.unwrap_or(self.now).min(self.now), nonce };
         if verdict == ScanVerdict::Valid {
             self.passes.scans.push((scan, check_in.clone()));
@@ -284,7 +292,8 @@ impl Model {
         let TransferPass { order: id, spot, from, email, language } = args.clone();
         let all = self.passes.transfers.entry(id).or_default();
         let (number, state) = (all.len() as u32, PassTransferState::Pending);
-        let transfer = PassTransfer { number, spot, from, email, language, state, sent_at: self.now, changed_at: self.now };
+        let transfer =
+            PassTransfer { number, spot, from, email, language, state, sent_at: self.now, changed_at: self.now };
         all.push(transfer.clone());
         self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot, transfer: number, state });
         Ok(Outcome::PassTransfer { transfer: Box::new(transfer) })

@@ -205,6 +205,12 @@ impl Model {
         args.contact.as_ref().map_or(Ok(()), super::notifications::check_contact)?;
         let (id, user) = (args.request.showtime, args.request.user);
         self.show(id)?;
+        let address = |contact: &Contact| contact.email.as_deref().map(ExactAddress::of);
+        let others = self.entries.iter().filter(|entry| entry.showtime == id && entry.user != user);
+        let mut taken = others.filter_map(|entry| address(&entry.contact.as_ref()?.1));
+        if args.contact.as_ref().and_then(address).is_some_and(|own| taken.any(|it| it == own)) {
+            return Err(Refusal::AlreadyExists);
+        }
         let view = self.showtime_view(id);
         let is_sold_out = view.availability.iter().all(|counts| counts.available + counts.held == 0);
         let nobody_waits = self.shows[&id].waiting().is_empty() && self.shows[&id].requeued_tickets().is_empty();

@@ -1,8 +1,8 @@
 //! The invariants of order lines.
 
-use super::{StoredLine, StoredLines, places_of};
+use super::{StoredLine, StoredLines};
 use crate::shard::Shard;
-use crate::{OrderView, PassHolder, PassTransferState, ShowtimeId, TRANSFERS_PER_PASS_MAX};
+use crate::{OrderView, PassHolder, PassTransferState, Places, ShowtimeId, TRANSFERS_PER_PASS_MAX};
 use std::collections::BTreeMap;
 
 impl Shard {
@@ -31,7 +31,8 @@ impl Shard {
     }
 
     fn audit_lines(&self, order: &OrderView, all: &StoredLines) -> Result<(), &'static str> {
-        let places = |is_void| places_of(all.lines.iter().filter(|it| it.is_void == is_void).map(|it| it.spot));
+        let places =
+            |is_void| all.lines.iter().filter(|it| it.is_void == is_void).map(|it| it.spot).collect::<Places>();
         let refunded = self.refunded.get(order.order.counter()).cloned().unwrap_or_default();
         if !all.lines.is_sorted_by(|a, b| a.spot < b.spot) || places(false) != order.places || places(true) != refunded
         {

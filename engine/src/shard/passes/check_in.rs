@@ -43,7 +43,7 @@ const fn result(verdict: ScanVerdict) -> ScanResult {
 enum Decision {
     Record,
     /// The scan was recorded before.
-    Repeated,
+    Repeated(ScanVerdict),
     Refuse(ScanResult),
 }
 
@@ -84,7 +84,7 @@ impl Shard {
                 self.apply_scan(id, scan, &check_in);
                 result(ScanVerdict::Valid)
             }
-            Decision::Repeated => return result(ScanVerdict::Valid),
+            Decision::Repeated(verdict) => return result(verdict),
             Decision::Refuse(result) if scan.action == ScanAction::In && scan.offline_at.is_some() => {
                 let attendance = self.attendance_mut(id);
                 attendance.door_mut(door).conflicts += 1;
@@ -114,12 +114,14 @@ impl Shard {
         // Level 1 did not record refunded places, so a signed code may name a line that is gone.
         let Some(line) = all.line(scan.spot) else { return refuse(ScanVerdict::Void) };
         let is_inside_by = |nonce| line.inside.as_ref().is_some_and(|it| it.nonce == nonce);
-        if line.scans.contains(&(scan.nonce, scan.action)) || scan.action == ScanAction::In && is_inside_by(scan.nonce)
-        {
-            return Decision::Repeated;
+        if let Some(index) = line.scans.iter().position(|it| *it == (scan.nonce, scan.action)) {
+            // A door that retries a check-in must not admit its guest after the check-in was undone.
+            let is_undone = matches!(line.scans.get(index + 1), Some((_, ScanAction::Undo(_))));
+            return Decision::Repeated(if is_undone { ScanVerdict::NotInside } else { ScanVerdict::Valid });
         }
         if let Some(verdict) = self.invalid_because(order, &all, line, scan) {
-            return refuse(verdict);
+            let earlier = line.inside.clone().filter(|_| verdict == ScanVerdict::Replaced);
+            return Decision::Refuse(ScanResult { verdict, earlier });
         }
         match (scan.action, &line.inside) {
             (ScanAction::In, None) | (ScanAction::Out | ScanAction::Undo(None), Some(_)) => Decision::Record,

@@ -37,6 +37,10 @@ impl Shard {
 
     pub(super) fn check_return(&self, order: &OrderView, all: &StoredLines, spot: SpotId) -> Result<(), PassRefusal> {
         self.check_disposable(order, all, spot, PassHolder::Buyer)?;
+        // A conflict is a guest whom an offline door has admitted.
+        if self.passes.conflicts.with_prefix(&[order.showtime.0, order.order.0, u64::from(spot.0)]).next().is_some() {
+            return Err(PassRefusal::Used);
+        }
         let terms = self.return_terms(order.showtime).ok_or(PassRefusal::ReturnsNotAllowed)?;
         // The showtime may have been moved to before the deadline.
         let until = self.notifications.start_of(order.showtime).map_or(terms.until, |start| start.min(terms.until));
@@ -44,7 +48,9 @@ impl Shard {
             return Err(PassRefusal::ReturnsClosed);
         }
         let showtime = &self.showtimes[&order.showtime];
-        if terms.only_with_waitlist && !showtime.categories_of(&Places::from_iter([spot])).all(|it| showtime.is_wanted(it.0)) {
+        if terms.only_with_waitlist
+            && !showtime.categories_of(&Places::from_iter([spot])).all(|it| showtime.is_wanted(it.0))
+        {
             return Err(PassRefusal::NobodyWaiting);
         }
         Ok(())

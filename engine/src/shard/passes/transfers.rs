@@ -60,7 +60,16 @@ impl Shard {
 
         let (number, state, sent_at) = (all.transfers.len() as u32, PassTransferState::Pending, self.state.now);
         let TransferPass { spot, from, language, .. } = *args;
-        let transfer = PassTransfer { number, spot, from, email: args.email.clone(), language, state, sent_at, changed_at: sent_at };
+        let transfer = PassTransfer {
+            number,
+            spot,
+            from,
+            email: args.email.clone(),
+            language,
+            state,
+            sent_at,
+            changed_at: sent_at,
+        };
         self.lines_mut(args.order).transfers.push(transfer);
         if args.email != ERASED_ADDRESS {
             self.passes.recipients.insert((ExactAddress::of(&args.email).0, args.order.counter()));

@@ -84,6 +84,7 @@ fn first_scan_in_the_log_is_admitted() {
         6s south scan o1 A1 n7             => Valid
         6s north scan o1 A2 n8 gen=any     => Valid
         7s north scan o1 A2 n9 undo        => Valid
+        7s north scan o1 A2 n8 gen=any     => NotInside
         7s north scan o9 A1 n10            => Unknown
         7s north scan o1 A2 n11 gen=2      => Unknown
         7s org sale passthrough showtime=2 => created 2
@@ -143,6 +144,7 @@ fn transfer_voids_the_old_code_at_once() {
         5s org show lines                     => A1 Valid g4, A2 Valid g1, t0 Cancelled bob@b.example, t1 Accepted cat@b.example, t2 Accepted dan@b.example
         6s north scan o1 A1 n3 gen=3          => Replaced
         6s north scan o1 A1 n4 gen=4          => Valid
+        6s south scan o1 A1 n5 gen=3          => Replaced at north 6s
         6s dan give o1 A1 eve@b.example as=t2 => refused: the ticket has been scanned
     "#]]);
 }
@@ -232,6 +234,24 @@ fn return_needs_terms_and_an_unused_pass() {
 }
 
 #[test]
+fn pass_admitted_offline_by_an_old_code_is_not_returned() {
+    check(expect![[r#"
+        0s org raise 4                    => done
+        0s org sale passthrough           => created 1
+        1s ann hold A1 A2                 => h1 of ann: A1 A2, 10000 until 301s
+        1s ann order h1                   => o1 pendingPayment until 601s: A1 A2, 10000
+        1s ann pay o1 p1 ok 10000         => o1 completed: A1 A2, 10000, captured 10000
+        2s org returns 60s                => done
+        3s ann give o1 A1 bob@b.example   => t0 Pending
+        3s ann takeback o1 t0             => t0 Cancelled
+        4s north scan o1 A1 n1 offline=2s => Replaced
+        5s ann giveback o1 A1             => refused: the ticket has been scanned
+        6s north scan o1 A1 n2 undo of=n1 => Valid
+        6s ann giveback o1 A1             => o1 completed: A2, 10000, captured 10000, due 5000
+    "#]]);
+}
+
+#[test]
 fn standing_places_keep_their_ids() {
     check(expect![[r#"
         0s org raise 4             => done
@@ -267,6 +287,7 @@ fn waitlist_does_not_overtake_the_queue() {
         2s ann pay o1 p1 ok 10000                               => o1 completed: A1 A2, 10000, captured 10000
         3s cat enter 1                                          => w1 with 0 ahead
         3s dan enter 1                                          => w2 with 1 ahead
+        3s eve enter 1 mail=dan                                 => refused: the resource already exists with different content
         3s org offers 90s                                       => done
         3s org returns 900s waitlist                            => done
         4s ann giveback o1 A1                                   => o1 completed: A2, 10000, captured 10000, due 5000

@@ -73,7 +73,7 @@ fn set_transfer_deadline() -> Entry {
                 row!(SetTransferDeadline, "WrongOrderState", "5s eve cancel o1", |_ask| {}),
             ]
         },
-        weight: 10,
+        weight: 60,
         may_have_effect: |model, _| waiting_order(model).is_some(),
         generate: |dice, model, of| {
             let order = waiting_order(model).filter(|_| !dice.one_in(4)).unwrap_or(of.order.0);

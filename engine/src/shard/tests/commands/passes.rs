@@ -117,7 +117,8 @@ fn enter_waitlist() -> Entry {
         verb: "enter",
         read: |Line { words, who, user, showtime, .. }| {
             let (quantity, category) = (words[0].parse().unwrap(), value_of(words, "category").map(str::to_owned));
-            enter(JoinWaitlist { showtime, user, quantity, category, together: false }, &format!("{who}@b.example"))
+            let email = format!("{}@b.example", value_of(words, "mail").unwrap_or(who));
+            enter(JoinWaitlist { showtime, user, quantity, category, together: false }, &email)
         },
         samples: vec![(9_941, enter(request(USER), "a@b.example"))],
         valid_cases: vec![(enter(request(user_id("fay")), "a@b.example"), |world| {
@@ -155,6 +156,7 @@ fn enter_waitlist() -> Entry {
             let request = JoinWaitlist { showtime, user, quantity, category, together };
             match dice.one_in(5) {
                 true => ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact: None })),
+                false if dice.one_in(2) => enter(request, &format!("{}@b.example", user.0)),
                 false => enter(request, some_address(dice)),
             }
         },
@@ -345,7 +347,7 @@ fn return_passes() -> Entry {
                 row!(ReturnPasses, "Pass", "5s org returns", |_ask| {}),
             ]
         },
-        weight: 50,
+        weight: 80,
         may_have_effect: |model, show| has_passes(model, show) && !model.passes.return_terms.is_empty(),
         generate: |dice, model, of| {
             let (order, _, line) = some_line(dice, model, of);

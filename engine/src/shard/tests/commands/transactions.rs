@@ -304,7 +304,7 @@ fn offer_transfer() -> Entry {
                 row!(OfferTransfer, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
             ]
         },
-        weight: 8,
+        weight: 14,
         may_have_effect: |_, _| true,
         generate: |dice, model, of| {
             let until = model.now + Millis(dice.pick(&[500, 20_000, 700_000, 1 << 40]));
