@@ -1,12 +1,12 @@
 // Decides scans: by the server while it answers in time, and otherwise on the device. Offline scans are stored and later
 // synced under their original nonces, so a scan whose answer was lost is not counted twice.
 
-import { decodeCode, OfflineList } from "./offline-list.js";
+import { decodeCode, identify, OfflineList } from "./offline-list.js";
 
 /** @typedef {{door: string, nonce: string, action: "in" | "out" | "undo", code?: string, passId?: string, undoNonce?: string, offlineAt?: string}} Scan */
 /** @typedef {{result: string, pass?: {passId: string, seat: string, category: string} | null, firstDoor?: string | null, firstAt?: string | null}} Result */
 /** @typedef {Result & {nonce: string, door: string, at: string}} Conflict */
-/** @typedef {{code: string, nonce: string, isInside: boolean, door?: string | null, at?: string | null, syncedAt: number | null}} Mark */
+/** @typedef {{pass: string, generation: number, code: string, nonce: string, isInside?: boolean, isVoid?: boolean, door?: string | null, at?: string | null, syncedAt: number | null}} Mark */
 
 const SCAN_TIMEOUT_MS = 2500;
 const SYNC_TIMEOUT_MS = 20_000;
@@ -113,17 +113,19 @@ export class Door {
    */
   async scan(wish) {
     const scan = { ...wish, door: this.name, nonce: newNonce() };
+    const id = identify(scan.code);
     /** @type {Mark | undefined} */
-    const mark = scan.code ? await this.store.get("marks", scan.code) : undefined;
-    // A scan must not overtake an unsynced scan of the same code.
+    const mark = id ? await this.store.get("marks", id.pass) : undefined;
+    // A scan must not overtake an unsynced scan of the same pass.
     const isOfflineFirst = scan.code && this.list?.keys && (this.state === "offline" || mark?.syncedAt === null);
     const answer = isOfflineFirst ? null : await this.call("/checkins", scan, SCAN_TIMEOUT_MS);
     if (!answer) return { scan, result: await this.scanOffline(scan, mark), isOffline: true };
     /** @type {Result} */
     const result = answer.ok ? answer.body : { result: "failed" };
-    if (scan.code && ["valid", "alreadyUsed"].includes(result.result)) {
-      const at = result.firstAt ?? new Date().toISOString();
-      const known = { code: scan.code, nonce: scan.nonce, isInside: scan.action === "in", door: result.firstDoor ?? scan.door, at, syncedAt: Date.now() };
+    if (id && ["valid", "alreadyUsed", "replaced", "void"].includes(result.result)) {
+      const visit = { isInside: scan.action === "in", door: result.firstDoor ?? scan.door, at: result.firstAt ?? new Date().toISOString() };
+      const learned = { void: { isVoid: true }, replaced: { generation: Math.max(id.generation + 1, mark?.generation ?? 0) } }[result.result] ?? { ...id, ...visit };
+      const known = { ...id, ...mark, ...learned, code: scan.code, nonce: scan.nonce, syncedAt: Date.now() };
       // The server has recorded the scan, so a storage failure must not hide its verdict.
       await this.store.write((table) => {
         table("marks").put(known);
@@ -141,11 +143,14 @@ export class Door {
     const { result, isInside } = await this.list.check(code);
     // The holder of a pass that became void inside the venue can still leave.
     if (result !== "valid" && (action === "in" || !["void", "unpaid", "canceled"].includes(result))) return { result };
+    const id = /** @type {NonNullable<ReturnType<typeof identify>>} */ (identify(code));
+    if (mark && id.generation < mark.generation) return { result: "replaced" };
+    if (action === "in" && mark?.isVoid) return { result: "void" };
     if (action === "in" && (mark?.isInside ?? isInside)) return { result: "alreadyUsed", firstDoor: mark?.door, firstAt: mark?.at };
     const at = new Date().toISOString();
     await this.store.write((table) => {
       table("queue").add({ scan: { ...scan, offlineAt: at } });
-      table("marks").put({ code, nonce, isInside: action === "in", door, at, syncedAt: null });
+      table("marks").put({ ...mark, ...id, code, nonce, isInside: action === "in", door, at, syncedAt: null });
     });
     await this.refreshStatus();
     return { result: "valid" };
@@ -185,7 +190,7 @@ export class Door {
       table("queue").delete(position);
       if (scan.action === "in" && result.result !== "valid") table("conflicts").put({ ...result, nonce: scan.nonce, door: scan.door, at: scan.offlineAt });
       if (scan.undoNonce) table("conflicts").delete(scan.undoNonce);
-      const mark = table("marks").get(scan.code);
+      const mark = table("marks").get(identify(scan.code)?.pass ?? "");
       mark.onsuccess = () => mark.result?.nonce === scan.nonce && table("marks").put({ ...mark.result, syncedAt: Date.now() });
     }));
     return true;
@@ -201,11 +206,11 @@ export class Door {
     await this.store.write((table) => {
       if (!known) table("settings").put(answer.body, "list");
       table("settings").put(began, "listAt");
-      // The list replaces older marks that contradict it, as after a check-out at another door.
+      // The list replaces older marks. Those of guests who are still inside stay, because they have the door and the time.
       const marks = table("marks").getAll();
       marks.onsuccess = () => marks.result.forEach((/** @type {Mark} */ mark) => {
         const bytes = mark.syncedAt !== null && mark.syncedAt < began - LIST_LAG_MS && decodeCode(mark.code);
-        if (bytes && list.find(bytes).isInside !== mark.isInside) table("marks").delete(mark.code);
+        if (bytes && !(mark.isInside && list.find(bytes).isInside)) table("marks").delete(mark.pass);
       });
     });
     [this.list, this.listTag, this.listAt] = [list, answer.tag, began];

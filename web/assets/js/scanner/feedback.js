@@ -1,4 +1,11 @@
-// Sound and vibration: one high tone and a short buzz for a valid ticket, two low tones and a long buzz otherwise.
+// Sound and vibration. An admission, an exit and a refusal can be told apart without looking.
+
+/** @type {Record<"yes" | "left" | "no", {buzz: number[], type: OscillatorType, hertz: number[], seconds: number}>} */
+const SIGNALS = {
+  yes: { buzz: [60], type: "sine", hertz: [1320], seconds: 0.12 },
+  left: { buzz: [60, 90, 60], type: "sine", hertz: [660, 440], seconds: 0.1 },
+  no: { buzz: [500], type: "square", hertz: [220, 220], seconds: 0.2 },
+};
 
 /** @type {AudioContext | undefined} */
 let audio;
@@ -9,14 +16,15 @@ export function unlockSound() {
   audio.resume().catch(() => {});
 }
 
-/** @param {boolean} isValid @param {boolean} withSound */
-export function signal(isValid, withSound) {
-  navigator.vibrate?.(isValid ? 60 : 500);
+/** @param {keyof typeof SIGNALS} kind @param {boolean} withSound */
+export function signal(kind, withSound) {
+  const { buzz, type, hertz, seconds } = SIGNALS[kind];
+  navigator.vibrate?.(buzz);
   if (!withSound || !audio) return;
-  for (const delay of isValid ? [0] : [0, 0.3]) {
-    const tone = new OscillatorNode(audio, { type: isValid ? "sine" : "square", frequency: isValid ? 1320 : 220 });
+  for (const [index, frequency] of hertz.entries()) {
+    const [tone, start] = [new OscillatorNode(audio, { type, frequency }), audio.currentTime + index * seconds * 1.5];
     tone.connect(new GainNode(audio, { gain: 0.4 })).connect(audio.destination);
-    tone.start(audio.currentTime + delay);
-    tone.stop(audio.currentTime + delay + (isValid ? 0.12 : 0.2));
+    tone.start(start);
+    tone.stop(start + seconds);
   }
 }

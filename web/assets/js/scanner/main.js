@@ -97,7 +97,7 @@ function hideVerdict() {
 function showVerdict(action, { result, pass, firstDoor, firstAt }, isOffline) {
   const isValid = result === "valid";
   const isUndecided = ["unchecked", "failed"].includes(result);
-  const tone = isValid ? "yes" : result === "alreadyUsed" ? "again" : "no";
+  const tone = isValid ? action === "in" ? "yes" : "left" : result === "alreadyUsed" ? "again" : "no";
   const since = firstDoor && firstAt ? text("since", { door: firstDoor, time: clock(firstAt) }) : "";
   element("verdict").hidden = false;
   element("verdict").dataset.result = result;
@@ -105,7 +105,7 @@ function showVerdict(action, { result, pass, firstDoor, firstAt }, isOffline) {
   element("verdict-title").textContent = text(isValid ? `valid-${action}` : tone === "again" ? "used" : isUndecided ? "undecided" : "refused");
   element("verdict-reason").textContent = tone === "no" ? text(`reason-${result}`) : since;
   element("verdict-place").textContent = pass ? `${pass.seat} · ${pass.category}` : isOffline && !isUndecided ? text("checked-offline") : "";
-  signal(isValid, isPressed("sound"));
+  signal(tone === "again" ? "no" : tone, isPressed("sound"));
   clearTimeout(hideTimer);
   if (isValid) hideTimer = setTimeout(hideVerdict, VALID_SHOWN_MS);
 }

@@ -25,6 +25,12 @@ export function decodeCode(code) {
   return bytes[0] === 1 ? bytes : null;
 }
 
+/** Identifies the pass that a code claims to belong to. All codes of one pass share `pass`. @param {string | undefined} code */
+export function identify(code) {
+  const bytes = decodeCode(code ?? "");
+  return bytes && { pass: bytes.slice(2, 22).join(), generation: new DataView(bytes.buffer).getUint16(22) };
+}
+
 /** Maps "order:spot" to a pass's packed generation and state. @param {string} base64 */
 function decodePasses(base64) {
   const bytes = toBytes(base64);

@@ -2,7 +2,7 @@
 //
 // - `settings`: the API key, the door's name and the offline list, by name.
 // - `queue`: scans that are not synced yet, oldest first.
-// - `marks`: what this device knows about who is inside, by code.
+// - `marks`: what this device knows about each pass that it has scanned.
 // - `conflicts`: synced check-ins that the server would have refused, by nonce.
 
 /** @typedef {"settings" | "queue" | "marks" | "conflicts"} Table */
@@ -22,7 +22,7 @@ export class Store {
     request.onupgradeneeded = () => {
       request.result.createObjectStore("settings");
       request.result.createObjectStore("queue", { keyPath: "position", autoIncrement: true });
-      request.result.createObjectStore("marks", { keyPath: "code" });
+      request.result.createObjectStore("marks", { keyPath: "pass" });
       request.result.createObjectStore("conflicts", { keyPath: "nonce" });
     };
     return new Store(await settled(request));
