@@ -343,7 +343,10 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
 
 impl PrivateData {
     fn passes(order: OrderId, spots: &[SpotId]) -> Self {
-        Self { pass_ids: spots.iter().map(|&spot| PassId::new(order, spot).to_string()).collect(), ..Self::order(order) }
+        Self {
+            pass_ids: spots.iter().map(|&spot| PassId::new(order, spot).to_string()).collect(),
+            ..Self::order(order)
+        }
     }
 
     fn hold(hold: HoldId) -> Self {

@@ -51,7 +51,8 @@ pub enum ScanActionName {
 }
 
 /// The decision on a scan. Only `valid` admits. `alreadyUsed`: the holder is inside. `notInside`: there is no check-in
-/// to end or undo. `void`: refunded or returned. `replaced`: the old code of a transferred pass. `canceled`: the
+/// to end or undo, or the repeated check-in was undone.
+/// `void`: refunded or returned. `replaced`: the old code of a transferred pass. `canceled`: the
 /// showtime is cancelled. `notFound`: the order is unknown, as after a restore. `invalidSignature`: the text is not a
 /// code of this site.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
@@ -93,7 +94,7 @@ pub struct ScanResultBody {
     pub result: ScanVerdictName,
     /// `null` unless the pass belongs to this showtime.
     pub pass: Option<ScannedPassBody>,
-    /// For `alreadyUsed`, the door of the earlier check-in.
+    /// For `alreadyUsed` and `replaced`, the door of the current check-in.
     pub first_door: Option<String>,
     /// For `alreadyUsed`, the time of the earlier check-in.
     pub first_at: Option<Time>,
@@ -195,16 +196,16 @@ pub struct FoundPassList {
     pub items: Vec<FoundPassBody>,
 }
 
-/// A valid pass that was found by its buyer's name or email address.
+/// A valid pass that was found by its buyer's name or email address, or by its recipient's whole address.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct FoundPassBody {
     pub pass: ScannedPassBody,
     /// The buyer's name, if it was given.
     pub name: Option<String>,
-    /// The buyer's email address.
+    /// The buyer's or recipient's email address.
     pub email: String,
-    /// Whether the buyer has sent the pass to somebody else, and so may no longer use it.
+    /// Whether this person has sent the pass to somebody else, and so may no longer use it.
     pub transferred: bool,
     /// Whether the holder is inside.
     pub inside: bool,

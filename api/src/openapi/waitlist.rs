@@ -16,8 +16,9 @@ fn waitlist() -> Vec<Call> {
     vec![
         call("joinWaitlist", "POST /showtimes/{showtime}/waitlist", "Joins the waitlist.")
             .about(
-                "A buyer has one entry per showtime. Repeating the same request keeps the position and replaces the \
-                 contact details. While people wait in the queue, the waitlist opens only once the showtime has sold \
+                "A buyer, and an email address, has one entry per showtime. Repeating the same request keeps the \
+                 position and replaces the contact details. \
+                 While people wait in the queue, the waitlist opens only once the showtime has sold \
                  out. A request that available seats satisfy is refused.",
             )
             .takes_idempotency_key()

@@ -4,8 +4,8 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::{Consistency, QueryError};
 use vestibule_engine::{
-    AddressRecords, ExactAddress, GroupId, OfferId, PeopleAnswer, PeopleQuery, Shard, ShardAnswer, ShardQuery, ShowtimeId, UserId,
-    WaitlistEntry, WaitlistOffers, WaitlistStatus,
+    AddressRecords, ExactAddress, GroupId, OfferId, PeopleAnswer, PeopleQuery, Shard, ShardAnswer, ShardQuery,
+    ShowtimeId, UserId, WaitlistEntry, WaitlistOffers, WaitlistStatus,
 };
 
 impl ClusterCalls {

@@ -4,7 +4,7 @@ use super::view_models::{moment, money, seat_sort_key};
 use crate::cache::Layout;
 use crate::http::extract::Query;
 use vestibule_api::Code;
-use vestibule_engine::{OrderLine, OrderLines, PassHolder, PassTransfer, PassTransferState};
+use vestibule_engine::{ERASED_ADDRESS, OrderLine, OrderLines, PassHolder, PassTransfer, PassTransferState};
 use vestibule_notifications::passes::{OrderPass, Spot};
 use vestibule_notifications::seats;
 use vestibule_web::views::{PASS_CONFIRMATIONS, PassRow};
@@ -26,6 +26,7 @@ fn row(spot: Spot, line: Option<&OrderLine>, sent: Option<&PassTransfer>, layout
     let Some(line) = line else { return row };
     (row.is_valid, row.is_used) = (line.state.is_valid(), line.is_used);
     row.sent_to = sent.filter(|_| row.is_valid).map(|transfer| transfer.email.clone());
+    row.is_recipient_erased = row.sent_to.as_deref() == Some(ERASED_ADDRESS);
     row.is_pending = sent.is_some_and(|transfer| transfer.state == PassTransferState::Pending);
     row
 }

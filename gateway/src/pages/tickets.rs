@@ -106,7 +106,10 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         is_complete &= showtime.status().await.is_ok();
         visit.add_schedule_change(&showtime, cached_event.as_deref());
         let is_pending = ticket.transfer.state == PassTransferState::Pending;
-        cards.push((showtime.starts_at(), ReceivedCard::new(show(&showtime, cached_event.as_deref()), path, is_pending)));
+        cards.push((
+            showtime.starts_at(),
+            ReceivedCard::new(show(&showtime, cached_event.as_deref()), path, is_pending),
+        ));
         cached_events.extend(cached_event);
     }
     cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));

@@ -123,6 +123,18 @@ async fn giver_never_sees_the_new_code() {
     for file in ["passes.pdf", "passes.pdf?gift=1"] {
         assert_eq!(ann.open(&format!("{link}/{file}")).await.status, 409);
     }
+    let page = ann.open(&link).await;
+    assert!(page.contains("no tickets left") && !page.contains("data-print"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn door_staff_find_a_recipient_by_address() {
+    let fixture = RelayFixture::open().await;
+    accepted(&fixture).await;
+    for (text, expected) in [("Bob@example.org", "bob@example.org false"), ("ann@", "ann@example.org true")] {
+        let found = fixture.read(&format!("/showtimes/{}/passes?q={text}", fixture.showtime)).await;
+        assert_eq!(lines(&found["items"], &["/email", "/transferred"]), [expected]);
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -212,6 +224,8 @@ async fn erased_recipient_keeps_the_ticket_and_gets_no_email() {
     assert!(fixture.staff("POST", "/erasures", json!({"email": BOB})).await.status.is_success());
     let is_erased = async || fixture.passes_of(&order).await[0]["transfer"]["email"] != BOB;
     fixture.until("the address is erased", is_erased).await;
+    let mut staff = signed_in(&fixture.world, ORGANISATION).await;
+    assert!(staff.open(&format!("/organiser/orders/{}", order.id)).await.contains("whose address has been erased"));
     assert_eq!(entry_codes(Browser::new(&fixture.world).open(&link).await), 1);
     fixture.refund(&order, json!({})).await;
     let [only] = fixture.expect_emails().await;

@@ -56,6 +56,9 @@ async fn offer_is_bought_from_its_email_on_another_device() {
     laptop.submit(&form, &request("typo@example.org")).await;
     laptop.submit(&form, &[("email", BOB)]).await;
     assert_contains_all(&laptop.page.html, &["on the waitlist", "2 tickets", BOB, "first entry that they fit"]);
+    let mut second = Browser::new(world);
+    second.open(&form).await;
+    assert!(second.submit(&form, &request(BOB)).await.contains("already on the waitlist"), "{}", second.page.html);
 
     fixture.refund(&order, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
     let email = offer_to(&fixture, BOB).await;

@@ -10,8 +10,9 @@ use super::routing::{ReadBatch, route};
 use tokio::sync::mpsc::Sender;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    BoughtView, Cancellation, Event, EventRecord, Gap, HoldAnswer, HoldView, LineState, News, OrderFilter, OrderLines, OrderState, OrderView,
-    OutboxMessage, PassHolder, PassTransfer, PaymentOutcome, ShardAnswer, ShardQuery, ShowtimeId, Timestamp,
+    BoughtView, Cancellation, Event, EventRecord, Gap, HoldAnswer, HoldView, LineState, News, OrderFilter, OrderLines,
+    OrderState, OrderView, OutboxMessage, PassHolder, PassTransfer, PaymentOutcome, ShardAnswer, ShardQuery,
+    ShowtimeId, Timestamp,
 };
 
 /// The maximum number of synthetic events per order.
@@ -71,7 +72,7 @@ async fn catch_up_on_offers(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch
             let (entry, Some((hold, at))) = (offer.view.entry, offer.view.hold.zip(offer.offered_at)) else { continue };
             let (answer, _) = cluster.ask_shard(group, &ShardQuery::Hold(hold), Consistency::Linearizable).await?;
             let ShardAnswer::Hold(HoldAnswer::Live(held)) = answer else { continue };
-            let HoldView { showtime, user, places, expires_at, .. } = held;
+            let HoldView { showtime, user, places, expires_at, .. } = *held;
             let event = Event::WaitlistOffered { entry, user, hold, places, expires_at };
             let mut missed = MissedEvents::new(target, gap, showtime);
             missed.add(Some((at, event)), |_| OFFER_PARTS + entry.counter()).await;

@@ -2,6 +2,7 @@
 
 order = Bestellung
 order-paid-title = Ihre Karten
+order-no-codes-head = Sie haben in dieser Bestellung keine Karten mehr
 order-paid-head = Wir sehen uns am { $day }
 order-can = Was Sie tun können
 order-show = Zeigen Sie am Einlass diese Codes, auf dem Handy oder auf Papier. Wir schicken keine E-Mail: Bitte bewahren Sie den Link unten auf.
@@ -63,7 +64,7 @@ link-picture = QR-Code mit dem Link zu Ihren Karten
 link-share = Link senden oder kopieren
 link-copied = Link kopiert
 link-code = Oder geben Sie { $code } unter „Meine Karten“ ein.
-link-secret = Wer den Link hat, kann Ihre Karten benutzen, weitergeben oder zurückgeben.
+link-secret = Wer den Link hat, kann Ihre Karten benutzen und verwalten.
 link-lost = Ist der Link in falsche Hände geraten?
 link-lost-what = Der alte Link funktioniert dann nicht mehr, auch nicht auf Ihrem Handy. Die Einlasscodes bleiben gleich: Falls jemand sie kopiert haben könnte, sagen Sie bitte der Kasse Bescheid.
 link-renew = Link ersetzen

@@ -7,6 +7,7 @@ pass-send-email = E-Mail-Adresse der anderen Person
 pass-send-warning = Ihr Einlasscode für diese Karte wird sofort ungültig, auch auf Papier. Bis die Karte angenommen ist, können Sie sie zurückholen.
 pass-send-button = Karte senden
 pass-sent-pending = An { $email } gesendet. Noch nicht angenommen.
+pass-sent-erased = An eine Person weitergegeben, deren Adresse gelöscht wurde.
 pass-sent-accepted = Von { $email } angenommen.
 pass-take-back = Zurückholen
 pass-scanned = Am Einlass gescannt

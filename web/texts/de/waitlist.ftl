@@ -26,6 +26,7 @@ waitlist-request-together = nebeneinander
 waitlist-notified = Wir schreiben an { $ways }, sobald wir Plätze für Sie haben. Sie können diese Seite schließen.
 waitlist-first-fit = Freie Plätze gehen an den ersten Eintrag, zu dem sie passen. Wer weniger Plätze oder einen anderen Preis wünscht, kann deshalb vor Ihnen ein Angebot erhalten. Ihr Eintrag endet mit dem Verkauf.
 waitlist-exists = Sie haben bereits einen Eintrag. Für andere Plätze verlassen Sie die Warteliste und tragen sich neu ein.
+waitlist-address-taken = Diese E-Mail-Adresse steht für diese Vorstellung schon auf der Warteliste. Wir schreiben Ihnen, sobald wir Plätze haben.
 waitlist-paused = Der Veranstalter hat die Warteliste pausiert. Sie behalten Ihre Position, aber derzeit gibt es keine Angebote.
 waitlist-change-contact = Kontaktdaten ändern
 waitlist-leave = Warteliste verlassen

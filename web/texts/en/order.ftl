@@ -2,6 +2,7 @@
 
 order = Order
 order-paid-title = Your tickets
+order-no-codes-head = You have no tickets left in this order
 order-paid-head = See you on { $day }
 order-can = What you can do
 order-show = At the door, show these codes on your phone or on paper. We do not send an email, so keep the link below.
@@ -63,7 +64,7 @@ link-picture = QR code of the link to your tickets
 link-share = Send or copy the link
 link-copied = Link copied
 link-code = Or type { $code } under “My tickets”.
-link-secret = Anyone who has the link can use, send or return your tickets.
+link-secret = Anyone who has the link can use and manage your tickets.
 link-lost = Did the wrong person get the link?
 link-lost-what = The old link stops working, on your own phone too. The entry codes stay the same: if someone may have copied them, tell the box office.
 link-renew = Replace the link

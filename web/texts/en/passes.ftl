@@ -7,6 +7,7 @@ pass-send-email = Your friend’s email address
 pass-send-warning = Your entry code for this ticket stops working at once, also on paper. You can take the ticket back until your friend accepts it.
 pass-send-button = Send ticket
 pass-sent-pending = Sent to { $email }. Not accepted yet.
+pass-sent-erased = Sent to somebody whose address has been erased.
 pass-sent-accepted = Accepted by { $email }.
 pass-take-back = Take back
 pass-scanned = Scanned at the door

@@ -10,8 +10,8 @@ use crate::tokens::Caller;
 use std::cmp::Reverse;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Account, AccountChange, AccountPreferences, AddressKey, AddressRecords, AddressStep, Denial, ExactAddress, OrderView,
-    Purpose, ReceivedTransfer,
+    Account, AccountChange, AccountPreferences, AddressKey, AddressRecords, AddressStep, Denial, ExactAddress,
+    OrderView, Purpose, ReceivedTransfer,
 };
 use vestibule_notifications::links::received_pass_path;
 use vestibule_web::Language;

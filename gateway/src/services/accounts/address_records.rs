@@ -76,7 +76,9 @@ impl AccountService {
     /// Ends the waitlist entries of an address, so that a closed account gets no offers. An entry in an unavailable
     /// group remains until its sale closes.
     pub(super) async fn end_waitlist_entries(&self, address: ExactAddress) -> Result<(), ServiceError> {
-        for (group, records) in self.query_address_records(self.ctx.all_groups().await?.collect(), address, Consistency::Linearizable).await {
+        for (group, records) in
+            self.query_address_records(self.ctx.all_groups().await?.collect(), address, Consistency::Linearizable).await
+        {
             for entry in records.unwrap_or_default().entries {
                 let leave = LeaveWaitlist { entry: entry.view.entry, user: entry.view.user };
                 self.ctx

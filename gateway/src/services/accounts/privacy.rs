@@ -156,7 +156,9 @@ impl AccountService {
             self.sessions.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
         let with_orders = answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new()));
         let mut groups: BTreeSet<GroupId> = with_orders.map(|(group, _)| group).collect();
-        for (group, records) in self.query_address_records(self.ctx.all_groups().await?.collect(), address, Consistency::Linearizable).await {
+        for (group, records) in
+            self.query_address_records(self.ctx.all_groups().await?.collect(), address, Consistency::Linearizable).await
+        {
             is_complete &= records.is_ok();
             groups.extend(records.is_ok_and(|it| !it.entries.is_empty() || !it.transfers.is_empty()).then_some(group));
         }

@@ -17,8 +17,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, PassHolder, Places, SEAT_WHEELCHAIR, SalesView, ShardAnswer,
-    ShardQuery, ShowtimeId, Timestamp, plain,
+    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, PassHolder, Places, SEAT_WHEELCHAIR, SalesView,
+    ShardAnswer, ShardQuery, ShowtimeId, Timestamp, plain,
 };
 use vestibule_web::Language;
 
@@ -250,12 +250,15 @@ impl ShowtimeGuestList {
                 ),
                 Cell::Number(wheelchairs(&guest.places).into()),
                 Cell::Text(order_number(guest.order)),
- Cell::Number(quantity(&guest.sent).into()),
- Cell::Text(format_places(&guest.sent, &self.showtime.layout).join("; ")),
+                Cell::Number(quantity(&guest.sent).into()),
+                Cell::Text(format_places(&guest.sent, &self.showtime.layout).join("; ")),
             ]
         });
-        let heads =
-            headers("guests", "name email seats people order last-name wheelchair-spaces order-number sent sent-seats", language);
+        let heads = headers(
+            "guests",
+            "name email seats people order last-name wheelchair-spaces order-number sent sent-seats",
+            language,
+        );
         Table { heads, rows: rows.collect(), language }
     }
 }

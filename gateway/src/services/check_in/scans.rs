@@ -7,11 +7,11 @@ use crate::common::error::{ServiceError, out_of_bounds, unexpected};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::bodies::check_in::{ScanActionName, ScanInput, ScanVerdictName};
-use vestibule_api::rights::Scope;
 use vestibule_api::pass_id::PassId;
+use vestibule_api::rights::Scope;
 use vestibule_engine::{
-    CheckIn, OrderId, Outcome, RecordScans, SCANS_MAX, Scan, ScanAction, ScanResult, ScanVerdict, ShardCommand,
-    ShowtimeId, SpotId, fingerprint,
+    CheckIn, OrderId, Outcome, RecordScans, SCANS_MAX, Scan, ScanAction, ScanResult, ShardCommand, ShowtimeId, SpotId,
+    fingerprint,
 };
 use vestibule_notifications::pass_verifier::PassVerifier;
 
@@ -147,7 +147,8 @@ fn verify_scan(verifier: &PassVerifier, input: &ScanInput) -> Result<Option<Veri
             showtime: Some(code.showtime),
         })),
         (None, Some(id)) => {
-            let PassId { order, spot, .. } = id.parse().map_err(|()| out_of_bounds("passId", "expected the id of a pass"))?;
+            let PassId { order, spot, .. } =
+                id.parse().map_err(|()| out_of_bounds("passId", "expected the id of a pass"))?;
             Ok(Some(VerifiedScan { scan: scan(order, spot, None), showtime: None }))
         }
         _ => Err(ServiceError::Malformed("exactly one of code and passId is required".to_owned()).for_field("code")),

@@ -5,7 +5,8 @@ use super::service::CheckInService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::tokens::Caller;
-use vestibule_engine::{BoughtView, OrderFilter, OrderState, PassHolder, ShowtimeId};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{BoughtView, ExactAddress, OrderFilter, OrderState, PassHolder, ShowtimeId};
 
 const TEXT_LEN_MIN: usize = 2;
 const TEXT_LEN_MAX: usize = 254;
@@ -14,18 +15,19 @@ const ORDERS_MAX: usize = 20;
 /// The maximum number of queries per showtime. Each query scans a bounded number of orders.
 const QUERIES_MAX: usize = 500;
 
-/// A valid pass with its buyer.
+/// A valid pass with its buyer or recipient.
 pub(crate) struct FoundPass {
     pub(crate) place: PassPlace,
     pub(crate) name: Option<String>,
     pub(crate) email: String,
-    /// Whether the buyer has sent the pass to somebody else.
+    /// Whether this person has sent the pass to somebody else.
     pub(crate) is_transferred: bool,
     pub(crate) is_inside: bool,
 }
 
 impl CheckInService {
-    /// Finds the valid passes of buyers whose name or email address contains `text`.
+    /// Finds the valid passes of buyers whose name or email address contains `text`, and those that were
+    /// transferred to the address `text`.
     pub(crate) async fn search_passes(
         &self,
         caller: Caller,
@@ -38,6 +40,9 @@ impl CheckInService {
         }
         let (mut found, mut orders_left) = (Vec::new(), ORDERS_MAX);
         for showtime in &showtimes {
+            if text.contains('@') {
+                found.extend(self.find_received_passes(showtime, text).await?);
+            }
             let orders = self.search_paid_orders(showtime, text, orders_left).await?;
             orders_left = orders_left.saturating_sub(orders.len());
             for BoughtView { order, name, .. } in orders {
@@ -52,6 +57,26 @@ impl CheckInService {
                     })
                 }));
             }
+        }
+        Ok(found)
+    }
+
+    async fn find_received_passes(&self, showtime: &Showtime, email: &str) -> Result<Vec<FoundPass>, ServiceError> {
+        let (cluster, address) = (&self.ctx.cluster, ExactAddress::of(email));
+        let records = cluster.address_records(showtime.group(), address, Consistency::Linearizable).await?;
+        let received = records.transfers.into_iter().filter(|it| it.showtime == showtime.id() && it.is_current);
+        let mut found = Vec::new();
+        for it in received.take(ORDERS_MAX) {
+            let (holder, all) = (PassHolder::Recipient(it.transfer.number), cluster.order_lines(it.order).await?);
+            let mut lines = all.iter().flat_map(|all| &all.lines);
+            let Some(line) = lines.find(|line| line.holder == holder && line.state.is_valid()) else { continue };
+            found.extend(PassPlace::new(&showtime.layout, it.order, line.spot).map(|place| FoundPass {
+                place,
+                name: None,
+                email: it.transfer.email,
+                is_transferred: !line.shows_code_to(holder),
+                is_inside: line.inside.is_some(),
+            }));
         }
         Ok(found)
     }

@@ -11,8 +11,8 @@ use futures::FutureExt;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Denial, EnterWaitlist, JoinWaitlist, LeaveWaitlist, Millis, OfferId, Outcome, Refusal,
-    RequestId, ShardCommand, ShowtimeId, UserId, WaitlistEntry,
+    Denial, EnterWaitlist, JoinWaitlist, LeaveWaitlist, Millis, OfferId, Outcome, Refusal, RequestId, ShardCommand,
+    ShowtimeId, UserId, WaitlistEntry,
 };
 use vestibule_notifications::OfferLink;
 use vestibule_web::Language;

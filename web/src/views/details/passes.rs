@@ -82,6 +82,8 @@ pub struct PassRow {
     pub inside: Option<(String, Moment)>,
     /// The address that the ticket was sent to.
     pub sent_to: Option<String>,
+    /// Whether that address has been erased.
+    pub is_recipient_erased: bool,
     /// Whether the recipient has yet to accept.
     pub is_pending: bool,
     /// Whether the visitor can send the ticket.
