@@ -4,7 +4,8 @@ use super::details::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment};
 use vestibule_web::View;
 use vestibule_web::views::{
-    Forms, OrderNoteView, PASS_CONFIRMATIONS, PASS_REFUSALS, PassDetails, PassPage, PassRow, ReceivedCard, SeatName,
+    Forms, OrderNoteView, OrderState, PASS_CONFIRMATIONS, PASS_REFUSALS, PassDetails, PassPage, PassRow, PassState,
+    ReceivedCard, SeatName,
 };
 
 fn row(seat: &str) -> PassRow {
@@ -43,6 +44,14 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         add(samples, "order-tickets-linked", done, vec![row("7"), scanned("9")]).done = Some(done);
     }
     add(samples, "order-tickets-used", "pending", vec![sent("7", true)]);
+    let mut erased = sent("9", false);
+    erased.is_recipient_erased = true;
+    add(samples, "order-tickets-linked", "all-sent", vec![sent("7", true), erased]);
+    if let Some(Sample { view: View::Order(order), .. }) = samples.last_mut()
+        && let OrderState::Paid { passes } = &mut order.state
+    {
+        passes.iter_mut().for_each(|pass| pass.state = PassState::Used);
+    }
     add(samples, "place", "send", vec![row("7")]).page = Some(PassPage::Send { forms: Forms::default() });
     for refusal in PASS_REFUSALS {
         let passes = add(samples, "place", refusal, vec![sent("7", false)]);

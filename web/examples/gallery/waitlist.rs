@@ -55,6 +55,9 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     let join = |prices| WaitlistPage::Join { prices, quantity_max: 6, offer_seconds: 43_200 };
     let request = forms(&[("quantity", "2"), ("together", "1"), ("email", "ann@example.org")]);
     add(samples, "join", join(prices()), request.clone(), true);
+    let mut taken = request.clone();
+    taken.wrong.insert("entry".to_owned(), "exists");
+    add(samples, "join-taken", join(prices()), taken, true);
     let mut refused = request.clone();
     refused.wrong.insert("seats".to_owned(), "available");
     add(samples, "join-refused", join(prices()[..1].to_vec()), refused, false);
