@@ -5,6 +5,7 @@
 //! nodes' reports with the desired state, `advice` suggests improvements, and `nodes` calls individual nodes.
 
 mod advice;
+mod backup;
 mod health;
 mod nodes;
 

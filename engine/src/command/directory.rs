@@ -98,6 +98,8 @@ pub enum DirectoryCommand {
     KeepGroup(KeepGroup),
     /// See [`StaffCommand`].
     Staff(Box<StaffCommand>),
+    /// See [`RecordBackup`](crate::RecordBackup).
+    RecordBackup(crate::RecordBackup),
 }
 
 impl DirectoryCommand {
@@ -112,6 +114,7 @@ impl DirectoryCommand {
             | Self::SetPlacement(_)
             | Self::RetireNode(_)
             | Self::SetLimits(_)
+            | Self::RecordBackup(_)
             | Self::RaiseLevel(_)
             | Self::RotateTokenKey(_)
             | Self::PutSignIn(_) => true,
@@ -192,6 +195,7 @@ impl DirectoryCommand {
             | Self::PlanGroups(_)
             | Self::Staff(_)
             | Self::KeepGroup(_) => Needs::level(3),
+            Self::RecordBackup(_) => Needs::level(4),
             _ => Needs::level(1),
         }
     }

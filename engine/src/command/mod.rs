@@ -4,6 +4,7 @@
 //! therefore produces an identical command. New ids are assigned when a command is applied.
 
 mod amend;
+mod backup;
 mod directory;
 mod draft;
 mod group;
@@ -15,6 +16,7 @@ mod scaling;
 mod shard;
 
 pub use amend::*;
+pub use backup::*;
 pub use directory::*;
 pub use draft::*;
 pub use group::*;

@@ -6,6 +6,7 @@
 
 mod accessible;
 mod amend;
+mod backup;
 mod catalogue;
 mod draft;
 mod event;
@@ -59,6 +60,8 @@ pub struct Directory {
     reserved_groups: BTreeMap<GroupId, crate::GroupReservation>,
     /// The new showtime id of each draft that was published in a different group.
     renamed: BTreeMap<ShowtimeId, ShowtimeId>,
+    /// When the last successful backup of this cluster began.
+    last_backup: Option<Timestamp>,
     keys: Vec<TokenKey>,
     /// The version of the token keys. It is 0 until keys are installed, and is incremented on every change.
     keys_version: u64,
@@ -166,6 +169,7 @@ impl Directory {
             groups_planned: None,
             reserved_groups: BTreeMap::new(),
             renamed: BTreeMap::new(),
+            last_backup: None,
             keys: Vec::new(),
             keys_version: 0,
             pass_keys: BTreeMap::new(),
@@ -264,6 +268,7 @@ impl Directory {
             DirectoryCommand::MoveShowtime(args) => self.move_showtime(args, events),
             DirectoryCommand::ChangeProfile(args) => self.change_profile(args),
             DirectoryCommand::PutSetting(args) => self.put_setting(args),
+            DirectoryCommand::RecordBackup(args) => Ok(self.record_backup(args)),
             DirectoryCommand::PlanGroups(args) => self.plan_groups(args),
             DirectoryCommand::KeepGroup(args) => self.keep_group(args),
             DirectoryCommand::Staff(args) => self.change_staff(args, events),

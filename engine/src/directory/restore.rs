@@ -25,6 +25,8 @@ impl Directory {
         let nodes = std::mem::take(&mut self.nodes).into_keys().map(Dirty::Node);
         let placements = std::mem::take(&mut self.placements).into_keys().map(Dirty::Placement);
         self.dirty.extend(nodes.chain(placements));
+        // The new cluster has no backup of its own yet.
+        self.dirty.extend(self.last_backup.take().map(|_| Dirty::LastBackup));
         if last_showtime > self.counters.showtime {
             self.counters.showtime = last_showtime;
             self.dirty.insert(Dirty::Cluster);

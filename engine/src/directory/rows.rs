@@ -50,6 +50,8 @@ const TABLE_MOVES: u8 = 0x1f;
 const TABLE_PROFILES: [u8; 3] = [0x20, 0x21, 0x22];
 /// The settings of each organisation.
 const TABLE_SETTINGS: u8 = 0x23;
+/// The time of the last successful backup, in a single row.
+const TABLE_LAST_BACKUP: u8 = 0x2c;
 /// The target number of groups. This single row exists only while groups are being added.
 const TABLE_GROUPS_PLANNED: u8 = 0x24;
 /// Group reservations.
@@ -82,6 +84,7 @@ pub(super) enum Dirty {
     Move(ShowtimeId),
     Profile(ProfileOf),
     Settings(OrganisationId),
+    LastBackup,
     GroupsPlanned,
     ReservedGroup(GroupId),
     Renamed(ShowtimeId),
@@ -234,6 +237,7 @@ impl Directory {
             Dirty::Original(id) => put_or_remove(TABLE_ORIGINALS, id.0, self.originals.get(&id), rows),
             Dirty::Move(id) => put_or_remove(TABLE_MOVES, id.0, self.moves.get(&id), rows),
             Dirty::Settings(id) => put_or_remove(TABLE_SETTINGS, id.0, self.settings.get(&id), rows),
+            Dirty::LastBackup => put_or_remove(TABLE_LAST_BACKUP, 0, self.last_backup.as_ref(), rows),
             Dirty::GroupsPlanned => put_or_remove(TABLE_GROUPS_PLANNED, 0, self.groups_planned.as_ref(), rows),
             Dirty::ReservedGroup(id) => {
                 put_or_remove(TABLE_RESERVED_GROUPS, u64::from(id.0), self.reserved_groups.get(&id), rows)
@@ -281,6 +285,7 @@ impl Directory {
         self.profiles.keys().for_each(|&of| self.write_row(Dirty::Profile(of), rows));
         self.settings.keys().for_each(|&id| self.write_row(Dirty::Settings(id), rows));
         self.roster.write_all(rows);
+        self.write_row(Dirty::LastBackup, rows);
         self.write_row(Dirty::GroupsPlanned, rows);
         self.reserved_groups.keys().for_each(|&id| self.write_row(Dirty::ReservedGroup(id), rows));
         self.renamed.keys().for_each(|&id| self.write_row(Dirty::Renamed(id), rows));
@@ -383,6 +388,10 @@ impl Directory {
             TABLE_SETTINGS => {
                 let [id] = row.key_parts()?;
                 self.settings.insert(OrganisationId(id), row.decode()?);
+            }
+            TABLE_LAST_BACKUP => {
+                let [0] = row.key_parts()? else { return Err(row.corrupt("unexpected key for the last backup")) };
+                self.last_backup = Some(row.decode()?);
             }
             TABLE_GROUPS_PLANNED => {
                 let [0] = row.key_parts()? else {

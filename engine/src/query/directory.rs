@@ -107,6 +107,8 @@ pub enum DirectoryQuery {
     Company(ShowtimeId),
     /// A query for teams, signing keys or erasures: [`DirectoryAnswer::Staff`].
     Staff(crate::StaffQuery),
+    /// When the last successful backup began: [`DirectoryAnswer::LastBackup`].
+    LastBackup,
 }
 
 impl DirectoryQuery {
@@ -223,6 +225,8 @@ pub enum DirectoryAnswer {
     Company(Option<GroupOccupancy>),
     /// The answer to [`DirectoryQuery::Staff`].
     Staff(crate::StaffAnswer),
+    /// The answer to [`DirectoryQuery::LastBackup`].
+    LastBackup(Option<Timestamp>),
 }
 
 /// The shard groups of a cluster.

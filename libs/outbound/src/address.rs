@@ -43,6 +43,12 @@ impl Address {
         }
     }
 
+    /// Like [`of_operator`](Self::of_operator), for an operator who has explicitly allowed plain `http` to any host.
+    pub fn of_operator_allowing_http(url: &str) -> Result<Self, BadAddress> {
+        let uri = parse_url(url)?;
+        if uri.scheme_str() == Some("http") { Ok(Self { uri, is_trusted: true }) } else { Self::of_operator(url) }
+    }
+
     /// Validates a URL entered by an organiser. A host name is checked at request time, because DNS records can change.
     pub fn of_organiser(url: &str) -> Result<Self, BadAddress> {
         let uri = parse_url(url)?;
@@ -92,6 +98,12 @@ fn ip_literal(uri: &Uri) -> Option<IpAddr> {
 mod tests {
     use super::*;
     use BadAddress::{Malformed, NotHttps, NotPublic};
+
+    #[test]
+    fn operators_can_allow_plain_http() {
+        assert!(Address::of_operator_allowing_http("http://minio.example:9000/").is_ok());
+        assert_eq!(Address::of_operator_allowing_http("ftp://minio.example/"), Err(NotHttps));
+    }
 
     #[test]
     fn only_operators_may_use_private_hosts() {

@@ -10,6 +10,8 @@ use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
 use hyper_util::client::legacy::Client;
 use hyper_util::client::legacy::connect::HttpConnector;
 use hyper_util::rt::{TokioExecutor, TokioTimer};
+use rustls::pki_types::CertificateDer;
+use rustls::pki_types::pem::PemObject;
 use rustls::{ClientConfig, RootCertStore};
 use std::error::Error;
 use std::net::IpAddr;
@@ -31,6 +33,7 @@ pub struct Outbound {
     /// A separate pool, so that an organiser's request never reuses a connection opened for an operator's URL.
     trusted: Pool,
     public: Pool,
+    timeout: Duration,
 }
 
 /// An HTTP response of any status. Redirects are returned, not followed.
@@ -55,7 +58,7 @@ pub enum OutboundError {
     /// The connection could not be established or was lost.
     #[error("it cannot be reached: {0}")]
     Unreachable(String),
-    /// The request exceeded [`REQUEST_TIMEOUT`].
+    /// The request exceeded its timeout, which is [`REQUEST_TIMEOUT`] by default.
     #[error("it did not answer in time")]
     TimedOut,
     /// The body is longer than the limit, which is [`ANSWER_LEN_MAX`] by default.
@@ -71,6 +74,19 @@ impl Outbound {
     /// trust store.
     pub fn new() -> Self {
         Self::with_roots(RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() }, is_public)
+    }
+
+    /// Creates a client that trusts only the CA certificates in `pem`. Returns `None` if it has no valid certificate.
+    pub fn with_ca(pem: &[u8]) -> Option<Self> {
+        let mut roots = RootCertStore::empty();
+        let (added, _) = roots.add_parsable_certificates(CertificateDer::pem_slice_iter(pem).map_while(Result::ok));
+        (added > 0).then(|| Self::with_roots(roots, is_public))
+    }
+
+    /// Replaces [`REQUEST_TIMEOUT`], for large transfers.
+    #[must_use]
+    pub fn with_timeout(self, timeout: Duration) -> Self {
+        Self { timeout, ..self }
     }
 
     fn with_roots(roots: RootCertStore, is_public: fn(IpAddr) -> bool) -> Self {
@@ -90,7 +106,7 @@ impl Outbound {
                 .pool_max_idle_per_host(IDLE_MAX)
                 .build(connector.wrap_connector(plain))
         };
-        Self { trusted: pool(|_| true), public: pool(is_public) }
+        Self { trusted: pool(|_| true), public: pool(is_public), timeout: REQUEST_TIMEOUT }
     }
 
     /// Sends a GET request.
@@ -130,7 +146,7 @@ impl Outbound {
                 Err(error) => Err(from_root_cause(&*error)),
             }
         };
-        tokio::time::timeout(REQUEST_TIMEOUT, call).await.unwrap_or(Err(OutboundError::TimedOut))
+        tokio::time::timeout(self.timeout, call).await.unwrap_or(Err(OutboundError::TimedOut))
     }
 }
 

@@ -11,7 +11,7 @@
 //! organiser's URL is therefore resolved once, every resulting IP address must be public, and the connection uses
 //! exactly those addresses.
 //!
-//! Redirects are never followed. Requests time out after 15 seconds, and responses are limited to 64 KiB.
+//! Redirects are never followed. By default, requests time out after 15 seconds, and responses are limited to 64 KiB.
 //!
 //! Modules: `public_ip` classifies IP addresses, `address` validates URLs, `resolver` does DNS lookups, and `client`
 //! sends requests.

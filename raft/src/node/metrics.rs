@@ -6,7 +6,7 @@
 use crate::checkpoint::Checkpoints;
 use crate::group::{Group, Groups};
 use crate::host::access_service::STALENESS_MAX;
-use crate::host::desired_placement::read_desired_placement;
+use crate::host::desired_placement::{query_local_directory, read_desired_placement};
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::reporter::UNREACHABLE_AFTER;
 use crate::instruments::{Instruments, PROPOSAL_RESULTS};
@@ -25,7 +25,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::tls::CertificateMetrics;
-use vestibule_engine::GroupId;
+use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId};
 use vestibule_proto::v1::MemoryState;
 use vestibule_sync::distribution::Distribution;
 
@@ -171,6 +171,7 @@ impl Collector for MetricSources {
         let mut scrape = Scrape(encoder);
         self.encode_log(&mut scrape)?;
         self.encode_work(&mut scrape)?;
+        self.encode_backup(&mut scrape)?;
         self.encode_memory(&mut scrape)?;
         self.encode_groups(&mut scrape)
     }
@@ -220,6 +221,16 @@ impl MetricSources {
             "Whether replicated entries are rejected for lack of disk space",
             i64::from(self.wal.is_out_of_room()),
         )
+    }
+
+    fn encode_backup(&self, scrape: &mut Scrape<'_>) -> fmt::Result {
+        let directory = self.groups.get(GroupId::DIRECTORY).ok();
+        let seconds = match directory.and_then(|it| query_local_directory(&it.state, &DirectoryQuery::LastBackup)) {
+            Some(DirectoryAnswer::LastBackup(Some(at))) => at.0 / 1_000,
+            _ => 0,
+        };
+        let help = "Unix time at which the cluster's last successful backup began, or 0 if it has none";
+        scrape.gauge("last_backup_timestamp_seconds", help, signed(seconds))
     }
 
     fn encode_work(&self, scrape: &mut Scrape<'_>) -> fmt::Result {

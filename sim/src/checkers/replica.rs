@@ -96,6 +96,7 @@ fn contains_record(answer: &DirectoryAnswer) -> bool {
         | DirectoryAnswer::Profiles(_)
         | DirectoryAnswer::Level(_)
         | DirectoryAnswer::Settings(_)
+        | DirectoryAnswer::LastBackup(_)
         | DirectoryAnswer::Starts(_)
         | DirectoryAnswer::Staff(_)
         | DirectoryAnswer::Showtimes(_)

@@ -19,6 +19,8 @@ const BY_OTHERS: &[&str] = &[
     "ParkRefund",
     // Sent by nodes as time passes.
     "Tick",
+    // Sent by `ctl backup`.
+    "RecordBackup",
     // Sent by gateways at start-up.
     "PutTokenKeys",
     // Sent by gateways when a pass is requested.

@@ -66,6 +66,8 @@ pub struct Model {
     bounds: Bounds,
     pub(super) now: Timestamp,
     pub(super) groups: u32,
+    /// When each recorded backup began.
+    backups: Vec<Timestamp>,
     /// The most recently requested group count.
     planned: u32,
     /// Every reservation or release of a group, newest last.
@@ -167,6 +169,7 @@ impl Model {
             bounds,
             now: Timestamp(0),
             groups: 0,
+            backups: Vec::new(),
             planned: 0,
             reservations: Vec::new(),
             renamed: Vec::new(),
@@ -229,11 +232,18 @@ impl Model {
             Self::execute_overlap,
             Self::execute_amend,
             Self::execute_settings,
+            Self::execute_backup,
             Self::execute_groups,
             Self::execute_staff,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))
+    }
+
+    fn execute_backup(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        let DirectoryCommand::RecordBackup(args) = command else { return Ok(None) };
+        self.backups.push(args.begun_at.min(self.now));
+        Ok(Some(Outcome::Done))
     }
 
     /// Records an event and links it to the one before.
@@ -252,6 +262,7 @@ impl Model {
     fn refound(&mut self, last_showtime: u64) {
         self.nodes.clear();
         self.placements.clear();
+        self.backups.clear();
         self.last_showtime_number = self.last_showtime_number.max(last_showtime);
     }
 }

@@ -109,6 +109,21 @@ fn restore_clears_nodes_and_never_reuses_ids() {
 }
 
 #[test]
+fn latest_backup_time_is_kept_until_a_restore() {
+    check(expect![[r#"
+        0s show backup => none
+        5s backup 3s   => done
+        5s backup 2s   => done
+        5s restart     => restarted
+        5s show backup => 3s
+        6s backup 9s   => done
+        6s show backup => 6s
+        6s refound 0   => another cluster
+        6s show backup => none
+    "#]]);
+}
+
+#[test]
 fn pass_keys_are_permanent() {
     check(expect![[r#"
         0s stamp           => refused: keys is out of bounds: 0 is not between 1 and 16

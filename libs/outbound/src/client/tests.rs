@@ -12,6 +12,7 @@ use tokio_rustls::TlsAcceptor;
 struct Server {
     url: String,
     roots: RootCertStore,
+    pem: String,
     /// The request received on each connection; empty if the handshake failed.
     requests: mpsc::Receiver<String>,
 }
@@ -47,7 +48,7 @@ async fn server(answer: impl Into<String>) -> Server {
             open.push(stream);
         }
     });
-    Server { url, roots, requests }
+    Server { url, roots, pem: made.cert.pem(), requests }
 }
 
 fn ok(len: usize) -> String {
@@ -121,4 +122,12 @@ async fn unfinished_response_times_out() {
     };
     let (answer, ()) = tokio::join!(client.get(&address), skip);
     assert_eq!((answer.err(), began.elapsed().as_secs()), (Some(OutboundError::TimedOut), REQUEST_TIMEOUT.as_secs()));
+}
+
+#[tokio::test]
+async fn private_ca_is_trusted_if_given() {
+    let server = server(ok(2)).await;
+    let client = Outbound::with_ca(server.pem.as_bytes()).unwrap();
+    assert_eq!(client.get(&Address::of_operator(&server.url).unwrap()).await.unwrap().status, 200);
+    assert!(Outbound::with_ca(b"no certificate").is_none());
 }

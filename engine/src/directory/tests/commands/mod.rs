@@ -25,6 +25,7 @@ macro_rules! row {
 
 mod amend;
 mod any;
+mod backup;
 mod catalogue;
 mod cluster;
 mod group;
@@ -72,6 +73,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         identity::entries(),
         amend::entries(),
         settings::entries(),
+        backup::entries(),
         scaling::entries(),
         staff::entries(),
     ];
