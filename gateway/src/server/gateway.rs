@@ -275,7 +275,7 @@ fn organiser_user_id(name: &str) -> UserId {
     derive_user_id(&format!("organizer\0{name}"))
 }
 
-fn admin_user_id() -> UserId {
+pub(super) fn admin_user_id() -> UserId {
     derive_user_id("admin")
 }
 

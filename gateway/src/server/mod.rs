@@ -14,6 +14,7 @@ mod gateway;
 mod header_limits;
 mod identity;
 mod load_shed;
+mod organisations;
 mod rate_limit;
 mod request_id;
 mod reserved_slots;

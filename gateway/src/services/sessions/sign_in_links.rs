@@ -32,17 +32,19 @@ const OPERATOR_SESSION_TTL: Duration = Duration::from_secs(24 * 60 * 60);
 const STORED_TTL_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60 - 60);
 
 impl SessionService {
+    pub(crate) async fn find_organisation(&self, name: &str) -> Result<Option<OrganisationId>, ServiceError> {
+        let answer = self.ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::Linearizable).await?;
+        let DirectoryAnswer::Organisations(organisations) = answer else { return Ok(None) };
+        Ok(organisations.iter().find(|organisation| organisation.name == name).map(|found| found.organisation))
+    }
+
     pub(crate) async fn find_or_create_organisation(
         &self,
         name: &str,
         by: UserId,
     ) -> Result<OrganisationId, ServiceError> {
-        let query = DirectoryQuery::Organisations;
-        let answer = self.ctx.cluster.ask_directory(&query, Consistency::Linearizable).await?;
-        if let DirectoryAnswer::Organisations(organisations) = answer
-            && let Some(found) = organisations.iter().find(|organisation| organisation.name == name)
-        {
-            return Ok(found.organisation);
+        if let Some(found) = self.find_organisation(name).await? {
+            return Ok(found);
         }
         // Concurrent calls use the same request id, so they make one organisation.
         let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: name.to_owned() });

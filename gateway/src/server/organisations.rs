@@ -1,0 +1,51 @@
+//! [`Gateway`] methods with which operators set up an organisation.
+
+use super::gateway::{Gateway, GatewayError, admin_user_id};
+use crate::common::error::out_of_bounds;
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation;
+use crate::tokens::{Caller, Grant, Staff};
+use vestibule_api::rights::Scopes;
+use vestibule_engine::{MemberRole, OrganisationId, Role};
+use vestibule_web::Language;
+
+impl Gateway {
+    /// Looks an organisation up by its exact name.
+    pub async fn find_organisation(&self, name: &str) -> Result<Option<OrganisationId>, GatewayError> {
+        Ok(self.app.sessions.find_organisation(name).await?)
+    }
+
+    /// Creates the organisation called `name` unless it exists, and emails `admin` an invitation to be its admin.
+    /// `language` is the language code of the email, such as `en`.
+    ///
+    /// Requires an operator certificate if the nodes use mTLS. If the invitation fails, the organisation remains, and
+    /// the call can be repeated.
+    pub async fn create_organisation(
+        &self,
+        name: &str,
+        admin: &str,
+        language: &str,
+    ) -> Result<OrganisationId, GatewayError> {
+        self.require_operator()?;
+        validation::parse_email(admin)?;
+        let language = Language::from_code(language).filter(|language| Language::OFFERED.contains(language));
+        let language = language.ok_or_else(|| out_of_bounds("language", "expected en or de"))?;
+
+        let (service, key) = (&self.app.organisations, IdempotencyKey::new(None));
+        let operator = Caller {
+            staff: Some(Staff::AllOrganisations),
+            scopes: Scopes::of(MemberRole::Admin),
+            ..Caller::without_staff_role(
+                admin_user_id(),
+                Grant::Access { role: Role::Admin, organisation: None },
+                false,
+            )
+        };
+        let organisation = service.create_organisation(operator, name, &key).await?;
+        let invited = service.invite_member(operator, organisation, (admin, MemberRole::Admin), language, &key).await;
+        invited.map(|_| organisation).map_err(GatewayError::from).map_err(|GatewayError { code, detail }| {
+            let detail = format!("{name:?} exists as {organisation}, but inviting its admin failed: {detail}");
+            GatewayError { code, detail }
+        })
+    }
+}
