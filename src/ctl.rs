@@ -1,6 +1,6 @@
 //! `vestibule ctl`: commands for operators.
 
-use crate::cli::{AdminArgs, CtlCommand, Nodes};
+use crate::cli::{AdminArgs, CtlCommand, Nodes, OrganisationsCommand};
 use crate::cluster_admin;
 use crate::sale::put_on_sale;
 use crate::{backup, certs, draw, gateway, metrics, restore, security, verify};
@@ -27,6 +27,20 @@ async fn with_gateway<T>(
     })
 }
 
+/// Runs `action`, which creates the organisation `name` if needed, and warns if it did: the name may be a typo.
+async fn warn_if_created<T>(
+    gateway: &Gateway,
+    name: &str,
+    action: impl Future<Output = Result<T, GatewayError>>,
+) -> Result<T, GatewayError> {
+    let is_new = gateway.find_organisation(name).await?.is_none();
+    let result = action.await?;
+    if is_new {
+        eprintln!("warning: created the organisation {name:?}, because none had this name. It has no members.");
+    }
+    Ok(result)
+}
+
 pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
     match command {
         CtlCommand::Status { nodes, wait, json } => cluster_admin::status(nodes, wait, json).await,
@@ -39,10 +53,29 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         CtlCommand::Transfer { nodes, group, to, json } => cluster_admin::transfer(nodes, group, to, json).await,
         CtlCommand::Groups { nodes, count, until } => cluster_admin::groups(nodes, count, until).await,
         CtlCommand::Rebalance { nodes, until } => cluster_admin::rebalance(nodes, until).await,
+        CtlCommand::Organisations(OrganisationsCommand::Create { nodes, name, admin, language, json }) => {
+            let create = async |gateway: Gateway| {
+                let is_new = gateway.find_organisation(&name).await?.is_none();
+                Ok((gateway.create_organisation(&name, &admin, &language).await?, is_new))
+            };
+            let (id, is_new) = with_gateway(&nodes, create).await?;
+            if json {
+                println!(
+                    "{}",
+                    serde_json::json!({ "organisationId": id.to_string(), "name": name, "created": is_new })
+                );
+            } else {
+                let state = if is_new { "was created" } else { "exists already" };
+                println!("{name:?} ({id}) {state}. {admin} is invited as its admin.");
+            }
+            Ok(ExitCode::SUCCESS)
+        }
         CtlCommand::Token { nodes, organisation, admin } => {
             let token = with_gateway(&nodes, async |gateway| match admin {
                 true => gateway.admin_token().await,
-                false => Ok(gateway.organizer_token(&organisation).await?.token),
+                false => {
+                    Ok(warn_if_created(&gateway, &organisation, gateway.organizer_token(&organisation)).await?.token)
+                }
             });
             println!("{}", token.await?);
             Ok(ExitCode::SUCCESS)
@@ -52,7 +85,10 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
                 let gateway = gateway.with_public_url(public_url.as_deref().unwrap_or(LOCAL_GATEWAY))?;
                 match admin {
                     true => gateway.admin_sign_in_link(SIGN_IN_LINK_TTL).await,
-                    false => gateway.sign_in_link(&organisation, SIGN_IN_LINK_TTL).await,
+                    false => {
+                        warn_if_created(&gateway, &organisation, gateway.sign_in_link(&organisation, SIGN_IN_LINK_TTL))
+                            .await
+                    }
                 }
             });
             println!("{}", link.await?);
@@ -65,7 +101,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::Health { url, timeout } => metrics::health(&url, Duration::from_secs(timeout)).await,
-        CtlCommand::Backup(args) => backup::take(&args).await,
+        CtlCommand::Backup(args) => backup::Job::new(&args)?.run().await,
         CtlCommand::RotateKeys(args) => {
             println!("{}", with_gateway(&args.nodes, async |gateway| args.run(&gateway).await).await?);
             Ok(ExitCode::SUCCESS)
@@ -79,7 +115,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
             lines.await?.iter().for_each(|line| println!("{line}"));
             Ok(ExitCode::SUCCESS)
         }
-        CtlCommand::VerifyBackup { file, json } => backup::verify(&file, json),
+        CtlCommand::VerifyBackup { file, source, json } => backup::verify(&file, &source, json).await,
         CtlCommand::Restore(args) => restore::restore(args).await,
         CtlCommand::Recover(args) => crate::recover::run(&args).await,
         CtlCommand::Certs(args) if args.keep_renewing => certs::keep_renewing(&args).await,

@@ -22,11 +22,14 @@ impl SignInArgs {
     pub(crate) fn configure(&self, gateway: Gateway) -> anyhow::Result<Gateway> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let gateway = gateway.with_password_threads(self.password_threads.map_or(cores / 4, usize::from));
-        let Some(path) = &self.sign_in else { return Ok(gateway) };
-        let read = || anyhow::Ok(vestibule_auth::provider::read(&std::fs::read_to_string(path)?)?);
-        Ok(gateway.with_sign_in_providers(
-            read().with_context(|| format!("the sign-in settings in {} cannot be used", path.display()))?,
-        ))
+        Ok(gateway.with_sign_in_providers(self.providers()?))
+    }
+
+    /// The identity providers of the settings. Without settings there are none.
+    pub(crate) fn providers(&self) -> anyhow::Result<Vec<vestibule_auth::provider::Provider>> {
+        let Some(path) = &self.sign_in else { return Ok(Vec::new()) };
+        let read = || anyhow::Ok(vestibule_auth::provider::read(&crate::config::read_settings(path)?)?);
+        read().with_context(|| format!("the sign-in settings in {} cannot be used", path.display()))
     }
 }
 
@@ -68,16 +71,22 @@ fn read_erasures(path: &Path) -> anyhow::Result<String> {
     read().with_context(|| format!("cannot read {}", path.display()))
 }
 
-/// Stores erasures in a restored node's data directory, for replay after startup.
-pub(crate) fn store_pending_erasures(from: Option<&Path>, data: &Path) -> anyhow::Result<()> {
-    let Some(from) = from else {
+/// Stores erasures in a restored node's data directory, for replay after startup: those in the file `from`, and those
+/// `stored` beside the backup.
+pub(crate) fn store_pending_erasures(from: Option<&Path>, stored: Option<String>, data: &Path) -> anyhow::Result<()> {
+    let given = from.map(read_erasures).transpose()?;
+    if given.is_none() {
+        let since = if stored.is_some() { "the newest backup in this directory" } else { "this backup" };
         eprintln!(
-            "warning: personal data erased since this backup has been restored. \
+            "warning: personal data erased since {since} has been restored. \
              Pass --erasures, or run `ctl erasures --repeat` later."
         );
+    }
+    let all: String = stored.into_iter().chain(given).collect();
+    if all.is_empty() {
         return Ok(());
-    };
-    std::fs::write(data.join(ERASURES_FILE), read_erasures(from)?).context("cannot write the erasures")
+    }
+    std::fs::write(data.join(ERASURES_FILE), all).context("cannot write the erasures")
 }
 
 /// Runs forever: replays erasures after a restore, creates the operator key, and rotates keys older than `key_days`.

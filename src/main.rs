@@ -1,6 +1,7 @@
 //! The `vestibule` binary: parses the command line and wires the crates together.
 //!
-//! - [`cli`] defines the command line, and [`limits`] applies the gateway's rate limit and CORS options.
+//! - [`cli`] defines the command line, [`config`] adds the configuration file to it, and [`check_config`] checks both.
+//! - [`limits`] applies the gateway's rate limit and CORS options.
 //! - [`node`], [`gateway`] and [`relay`] run the parts of a cluster as separate processes. [`demo`] runs them all in
 //!   one.
 //! - [`ctl`] dispatches operator commands, such as [`backup`], [`verify`], [`certs`] and [`sale`].
@@ -16,8 +17,10 @@ mod backup;
 mod capacity;
 mod cert_reload;
 mod certs;
+mod check_config;
 mod cli;
 mod cluster_admin;
+mod config;
 mod ctl;
 mod demo;
 mod demo_details;
@@ -41,8 +44,9 @@ mod security;
 mod shutdown;
 mod verify;
 
-use clap::Parser;
+use anyhow::Context;
 use cli::{Cli, Command, LogFormat, VERSION};
+use config::Invocation;
 use rustix::fs::Mode;
 use std::io::IsTerminal;
 use std::process::ExitCode;
@@ -56,36 +60,32 @@ fn main() -> ExitCode {
     vestibule_raft::set_reported_version(VERSION);
     // Keep data, backups and keys owner-only, even in files that libraries create.
     rustix::process::umask(Mode::RWXG | Mode::RWXO);
-    let cli = Cli::parse();
-    if let Err(error) = start_logging(cli.log(), cli.log_format) {
-        eprintln!("vestibule: {error}");
-        return ExitCode::from(2);
-    }
-    let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
-        Ok(runtime) => runtime,
+    let invocation = Invocation::new(std::env::args_os());
+    let cli = match invocation.parse().and_then(|cli| start_logging(cli.log(), cli.log_format).map(|()| cli)) {
+        Ok(cli) => cli,
         Err(error) => {
-            eprintln!("vestibule: {error}");
-            return ExitCode::FAILURE;
+            print::error(&error, invocation.log_format());
+            return ExitCode::from(2);
         }
     };
-    let command = cli.command.unwrap_or_else(|| match Cli::parse_from(["vestibule", "demo"]).command {
-        Some(command) => command,
-        None => unreachable!("`demo` was named"),
-    });
-    let done = runtime.block_on(run(command));
-    // Background tasks have nothing left to do.
-    runtime.shutdown_background();
-    match done {
-        Ok(code) => code,
-        Err(error) => {
-            eprintln!("vestibule: {error:#}");
-            ExitCode::FAILURE
-        }
-    }
+    let log_format = cli.log_format;
+    run_to_end(cli).unwrap_or_else(|error| {
+        print::error(&error, log_format);
+        ExitCode::FAILURE
+    })
 }
 
-async fn run(command: Command) -> anyhow::Result<ExitCode> {
-    match command {
+fn run_to_end(cli: Cli) -> anyhow::Result<ExitCode> {
+    let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
+    let done = runtime.block_on(run(cli));
+    // Background tasks have nothing left to do.
+    runtime.shutdown_background();
+    done
+}
+
+async fn run(cli: Cli) -> anyhow::Result<ExitCode> {
+    match cli.command.context("no command is given")? {
+        Command::CheckConfig(args) => check_config::run(&args, cli.config.as_deref()),
         Command::Demo(args) => demo::run(args).await,
         Command::Node(args) => node::run(args).await,
         Command::Gateway(args) => gateway::run(args).await,

@@ -143,7 +143,7 @@ pub(crate) async fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
     TcpListener::bind(address).await.with_context(|| format!("cannot listen on {address}"))
 }
 
-fn config(args: &NodeArgs) -> NodeConfig {
+pub(crate) fn config(args: &NodeArgs) -> NodeConfig {
     let address = args.advertise.clone();
     let mut config = match &args.peers {
         Some(peers) => NodeConfig::new(args.id, &args.cluster, peers.0.clone(), args.groups),

@@ -1,25 +1,18 @@
 //! Configures a gateway's payment providers: accounts from a settings file, the sandbox, or none.
 
 use crate::cli::{GatewayArgs, PaymentsFile, is_private};
+use crate::config::read_settings;
 use anyhow::Context;
-use std::io::Read;
 use std::sync::Arc;
 use vestibule_gateway::Gateway;
 use vestibule_outbound::Outbound;
 use vestibule_payments::{Accounts, Transport, settings};
 
-/// The maximum size of the settings file, in bytes: enough for thousands of accounts.
-const FILE_LEN_MAX: u64 = 1 << 20;
-
 /// The accounts of the settings file. Without a file there are none.
 pub(crate) fn load_accounts(file: &PaymentsFile) -> anyhow::Result<Accounts> {
     let Some(path) = &file.payments else { return Ok(Accounts::default()) };
-    let read = || {
-        let mut text = String::new();
-        std::fs::File::open(path)?.take(FILE_LEN_MAX + 1).read_to_string(&mut text)?;
-        anyhow::ensure!(text.len() as u64 <= FILE_LEN_MAX, "it is longer than {FILE_LEN_MAX} bytes");
-        Ok(settings::read(&text, &(Arc::new(Outbound::new()) as Arc<dyn Transport>))?)
-    };
+    let read =
+        || anyhow::Ok(settings::read(&read_settings(path)?, &(Arc::new(Outbound::new()) as Arc<dyn Transport>))?);
     read().with_context(|| format!("the payment settings in {} cannot be used", path.display()))
 }
 

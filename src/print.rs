@@ -1,4 +1,4 @@
-//! Printing to standard output without panicking on a broken pipe.
+//! Printing to standard output without panicking on a broken pipe, and printing a fatal error.
 
 /// Replaces the standard `println!`, which panics on a broken pipe, as when piped to `head`.
 macro_rules! println {
@@ -17,6 +17,7 @@ macro_rules! print {
     };
 }
 
+use crate::cli::LogFormat;
 use std::fmt::Arguments;
 use std::io::{self, ErrorKind, Write};
 
@@ -30,4 +31,30 @@ pub(crate) fn print(what: Arguments<'_>) {
         }
         _ => {}
     }
+}
+
+/// Prints the error that ends the process, in the format of the logs. No log filter applies to it. Clap's help, and its
+/// usage errors in plain text, end the process here.
+pub(crate) fn error(error: &anyhow::Error, format: LogFormat) {
+    let message = match error.downcast_ref::<clap::Error>() {
+        Some(usage) if format == LogFormat::Text || !usage.use_stderr() => usage.exit(),
+        Some(usage) => summarise(usage),
+        None => format!("{error:#}"),
+    };
+    match format {
+        LogFormat::Text => eprintln!("vestibule: {message}"),
+        LogFormat::Json => {
+            let (timestamp, fields) =
+                (format!("{:.6}", jiff::Timestamp::now()), serde_json::json!({ "message": message }));
+            let line = serde_json::json!({ "timestamp": timestamp, "level": "ERROR", "fields": fields, "target": "vestibule" });
+            eprintln!("{line}");
+        }
+    }
+}
+
+/// The first paragraph of a usage error, as one line.
+pub(crate) fn summarise(usage: &clap::Error) -> String {
+    let text = usage.to_string();
+    let first = text.trim_start_matches("error: ").split("\n\n").next().unwrap_or_default();
+    first.split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -1,13 +1,13 @@
 //! `vestibule relay`: the outbox worker, which delivers emails, webhooks and broker events. The demo runs one too.
 
 use crate::cli::{RelayArgs, RelayFile, WebhookHosts};
+use crate::config::read_settings;
 use crate::shutdown::shutdown_signal;
 use crate::{metrics, security};
 use anyhow::{Context, ensure};
 use axum::Router;
 use axum::extract::State;
 use axum::routing::get;
-use std::io::Read;
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -15,9 +15,6 @@ use vestibule_cluster::GrpcCluster;
 use vestibule_notifications::{CachedReader, Composer, Mailbox, PrivateHostAllowlist};
 use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
 use vestibule_relay::{Bounces, Outlets, Relay, Settings};
-
-/// The maximum size of the settings file, in bytes.
-const FILE_LEN_MAX: u64 = 1 << 20;
 
 impl WebhookHosts {
     pub(crate) fn allowed_hosts(&self) -> PrivateHostAllowlist {
@@ -32,12 +29,7 @@ impl RelayFile {
 
     pub(crate) fn settings(&self) -> anyhow::Result<Settings> {
         let Some(path) = &self.relay else { return Ok(Settings::default()) };
-        let read = || {
-            let mut text = String::new();
-            std::fs::File::open(path)?.take(FILE_LEN_MAX + 1).read_to_string(&mut text)?;
-            ensure!(text.len() as u64 <= FILE_LEN_MAX, "it is longer than {FILE_LEN_MAX} bytes");
-            Ok(Settings::read(&text)?)
-        };
+        let read = || anyhow::Ok(Settings::read(&read_settings(path)?)?);
         read().with_context(|| self.error_context())
     }
 }
@@ -79,17 +71,26 @@ impl RunningRelay {
     }
 }
 
-pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
-    let cluster = security::cluster(&args.nodes)?;
-    cluster.tell_of_isolation();
-    cluster.shuffle(SystemIds.draw() as u64);
-    let running = RunningRelay::new(cluster, &args.public_url, &args.file, args.hosts.allowed_hosts(), None)?;
-    let asked_to_stop = shutdown_signal()?;
+/// Checks the options and settings, and connects to nothing yet.
+pub(crate) fn prepare(args: &RelayArgs) -> anyhow::Result<(Arc<GrpcCluster>, Arc<RunningRelay>)> {
     if let Some(address) = args.metrics {
         ensure!(
             address.ip().is_loopback() || args.insecure_metrics,
             "--metrics {address} can be reached from other machines, in plain text: allow that with --insecure-metrics"
         );
+    }
+    let cluster = security::cluster(&args.nodes)?;
+    let running =
+        RunningRelay::new(Arc::clone(&cluster), &args.public_url, &args.file, args.hosts.allowed_hosts(), None)?;
+    Ok((cluster, running))
+}
+
+pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
+    let (cluster, running) = prepare(&args)?;
+    cluster.tell_of_isolation();
+    cluster.shuffle(SystemIds.draw() as u64);
+    let asked_to_stop = shutdown_signal()?;
+    if let Some(address) = args.metrics {
         let listener =
             tokio::net::TcpListener::bind(address).await.with_context(|| format!("cannot listen on {address}"))?;
         tokio::spawn(metrics::serve_router(listener, router(Arc::clone(&running))));

@@ -1,6 +1,6 @@
 //! `vestibule ctl restore`: create a new cluster from a backup.
 
-use crate::backup::{open, read, sync_parent, with_suffix};
+use crate::backup::{Input, sync_parent, with_suffix};
 use crate::cli::RestoreArgs;
 use anyhow::{Context, ensure};
 use std::io;
@@ -15,7 +15,9 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
     let (data, from) = (&args.data, &args.from);
     let is_free = std::fs::read_dir(data).map_or(true, |mut entries| entries.next().is_none());
     ensure!(is_free, "{} is not empty: a new node needs a directory of its own", data.display());
-    let verified = read(from)?;
+    let input = Input::open(from, &args.source).await?;
+    let verified = input.verify()?;
+    let stored_erasures = input.erasures(&verified.head).await?;
     ensure!(
         verified.head.cluster != args.cluster,
         "the backup is of a cluster called {:?}: the new one needs another name, so that nodes of the two never talk",
@@ -40,9 +42,9 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
         store: directory.checkpoint_store()?,
         owner: directory.owner(),
     };
-    backup::restore(open(from)?, &verified, &config, seams).await.with_context(|| format!("{}", from.display()))?;
+    backup::restore(input.reader()?, &verified, &config, seams).await.with_context(|| format!("{}", from.display()))?;
     drop(directory);
-    crate::identity::store_pending_erasures(args.erasures.as_deref(), &draft)?;
+    crate::identity::store_pending_erasures(args.erasures.as_deref(), stored_erasures, &draft)?;
     // The rename replaces an empty directory.
     std::fs::rename(&draft, data).with_context(|| format!("cannot rename it to {}", data.display()))?;
     sync_parent(data)?;

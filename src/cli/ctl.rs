@@ -1,9 +1,10 @@
 //! Subcommands of `vestibule ctl`.
 
 use super::addresses::address;
-use super::backup::{BackupArgs, RecoverArgs};
+use super::backup::{BackupArgs, RecoverArgs, SourceArgs};
 use super::certs::CertsArgs;
 use super::connection::Nodes;
+use super::organisations::OrganisationsCommand;
 use super::restore::RestoreArgs;
 use super::sale::SaleArgs;
 use clap::{Args, Subcommand};
@@ -95,8 +96,11 @@ pub(crate) enum CtlCommand {
         #[command(flatten)]
         until: WaitArgs,
     },
-    /// Prints an access token for an organiser. The organisation is created if needed. Anybody who reaches the nodes
-    /// can do this.
+    /// Manages organisations.
+    #[command(subcommand)]
+    Organisations(OrganisationsCommand),
+    /// Prints an access token for an organiser. An unknown organisation is created, with a warning. Anybody who reaches
+    /// the nodes can do this.
     Token {
         #[command(flatten)]
         nodes: Nodes,
@@ -135,12 +139,15 @@ pub(crate) enum CtlCommand {
     Backup(BackupArgs),
     /// Rotates the token signing keys. Requires an operator certificate.
     RotateKeys(RotateArgs),
-    /// Lists the erasures of the last 400 days, as tombstones that name no person. Store them separately from backups.
+    /// Lists the erasures of the last 400 days, as tombstones that name no person.
     Erasures(ErasuresArgs),
     /// Reads a whole backup, and checks everything in it.
     VerifyBackup {
-        /// The backup.
+        /// The backup: a file, `s3://BUCKET/KEY`, or `-` for standard input. With a trailing slash, the newest backup in
+        /// that directory.
         file: PathBuf,
+        #[command(flatten)]
+        source: SourceArgs,
         /// Print one line of JSON.
         #[arg(long)]
         json: bool,

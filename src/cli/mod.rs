@@ -4,32 +4,37 @@ mod addresses;
 mod backup;
 mod capacity;
 mod certs;
+mod check_config;
 mod connection;
 mod ctl;
 mod demo;
 mod draw;
 mod gateway;
 mod node;
+mod organisations;
 mod plan;
 mod relay;
 mod restore;
 mod sale;
 
-pub(crate) use backup::{BackupArgs, RecoverArgs};
+pub(crate) use backup::{BackupArgs, RecoverArgs, S3Args, SourceArgs, StorageArgs};
 pub(crate) use capacity::CapacityArgs;
 pub(crate) use certs::{CertifiedNode, CertsArgs};
+pub(crate) use check_config::CheckConfigArgs;
 pub(crate) use connection::{Nodes, SecurityArgs};
 pub(crate) use ctl::{CtlCommand, ErasuresArgs, RotateArgs, WaitArgs};
 pub(crate) use demo::DemoArgs;
 pub(crate) use draw::DrawCommand;
 pub(crate) use gateway::{AdminArgs, GatewayArgs, LimitArgs, PaymentsFile, PublicUrl, SignInArgs, is_private};
 pub(crate) use node::NodeArgs;
+pub(crate) use organisations::OrganisationsCommand;
 pub(crate) use plan::PlanCommand;
 pub(crate) use relay::{RelayArgs, RelayFile, WebhookHosts};
 pub(crate) use restore::RestoreArgs;
 pub(crate) use sale::SaleArgs;
 
 use clap::{Parser, Subcommand, ValueEnum};
+use std::path::PathBuf;
 use vestibule_client::rush::{AbsenceArgs, RedirectArgs, RushArgs};
 
 /// The package version, with the commit where the build knows it: see `build.rs`.
@@ -42,6 +47,9 @@ pub(crate) struct Cli {
     /// The command; without one, `demo` with its defaults.
     #[command(subcommand)]
     pub(crate) command: Option<Command>,
+    /// TOML file with options for any command. Options and variables override it. See `docs/operations/configure.md`.
+    #[arg(long, global = true, env = "VESTIBULE_CONFIG", value_name = "FILE")]
+    pub(crate) config: Option<PathBuf>,
     /// Which log lines to print, as in `info,vestibule_raft=debug` [default: `warn,vestibule=info,openraft=off`, and
     /// only warnings in a demo].
     #[arg(long, global = true, env = "VESTIBULE_LOG")]
@@ -83,6 +91,8 @@ pub(crate) enum Command {
     Gateway(GatewayArgs),
     /// Runs a relay, the outbox worker that delivers emails, webhooks and broker events.
     Relay(RelayArgs),
+    /// Checks the configuration, with its certificates and secrets, and starts nothing. Exits with 2 if it is invalid.
+    CheckConfig(CheckConfigArgs),
     /// Runs a load test against a showtime, then checks that sales and payments are consistent.
     Rush {
         #[command(flatten)]

@@ -6,9 +6,11 @@ use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
-    /// The backup.
+    /// The backup: a file, `s3://BUCKET/KEY`, or `-` for standard input.
     #[arg(long)]
     pub(crate) from: PathBuf,
+    #[command(flatten)]
+    pub(crate) source: super::backup::SourceArgs,
     /// Node id in the new cluster.
     #[arg(long, env = "VESTIBULE_NODE_ID", value_parser = clap::value_parser!(u64).range(1..))]
     pub(crate) id: u64,

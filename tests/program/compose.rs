@@ -85,13 +85,13 @@ fn all_options_and_variables_exist_in_the_binary() {
         for (variable, value) in environment(service) {
             // `VESTIBULE_URL` is for `ctl sell`, which users may run in this service.
             let is_known =
-                help.contains(&format!("[env: {variable}=")) || (command[0] == "ctl" && variable == "VESTIBULE_URL");
+                help.contains(&format!("[env: {variable}]")) || (command[0] == "ctl" && variable == "VESTIBULE_URL");
             assert!(is_known, "{name}: {variable} is unknown");
             assert!(value.is_string(), "{name}: {variable} is not text");
         }
     }
     let sell = help(&["ctl".to_owned(), "sell".to_owned()]);
-    assert!(sell.contains("[env: VESTIBULE_URL="));
+    assert!(sell.contains("[env: VESTIBULE_URL]"));
 }
 
 #[test]

@@ -4,11 +4,13 @@
 mod support;
 
 mod backup;
+mod backup_storage;
 #[cfg(feature = "brokers")]
 mod brokers;
 mod cluster;
 mod compatibility;
 mod compose;
+mod config;
 mod demo;
 mod diagnostics;
 mod disk_full;
@@ -20,6 +22,7 @@ mod metrics;
 mod money;
 mod openapi_fuzz;
 mod operator;
+mod organisations;
 mod proxy;
 mod reference;
 mod relay;

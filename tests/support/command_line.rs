@@ -55,7 +55,7 @@ fn resolve_alias(program: &Path, command: &str, flag: &str) -> Option<String> {
     Some(format!("--{name}"))
 }
 
-/// The `--help` of a subcommand. The environment is cleared, because clap prints the values of variables.
+/// The `--help` of a subcommand. The environment is cleared, because released programs print the values of variables.
 pub(crate) fn help_text(program: &Path, path: &[&str]) -> String {
     let output = Command::new(program).args(path).arg("--help").env_clear().output().expect("the program runs");
     assert!(output.status.success(), "{path:?}: {output:?}");

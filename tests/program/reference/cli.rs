@@ -9,7 +9,7 @@ use std::path::Path;
 fn page_is_current() {
     let mut page = Page::new("Command line");
     page.text(
-        "This page lists the `--help` of every command. The logging options of `vestibule` apply to all commands. \
+        "This page lists the `--help` of every command. The options of `vestibule` itself apply to all commands. \
          [Configuration](configuration.md) describes the environment variables and settings files.",
     );
     for command in commands() {

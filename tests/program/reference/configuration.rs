@@ -32,7 +32,8 @@ fn page_is_current() {
     page.text(
         "Vestibule is configured with [command line options](cli.md), environment variables, and TOML files for \
          [payments](#payments-file), [sign-in](#sign-in-file) and [relays](#relay-file). An option overrides its \
-         variable. An unknown key in a file is an error.",
+         variable. One [configuration file](../operations/configure.md) can hold all of them. An unknown key in a \
+         file is an error.",
     );
     page.text("## Environment variables");
     let rows = variables().into_iter().map(|(Argument { variable, signature, default, description }, names)| {

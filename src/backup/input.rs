@@ -1,0 +1,95 @@
+//! Opens a stored backup for `verify-backup` and `restore`.
+
+use super::catalogue;
+use super::files::{self, read_from_start};
+use super::store::{Location, Store, copy_to_scratch};
+use crate::cli::{SourceArgs, StorageArgs};
+use anyhow::{Context, bail, ensure};
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::io::{self, BufRead, Read};
+use std::path::{Path, PathBuf};
+use vestibule_age::Identity;
+use vestibule_raft::data::backup::{BackupHead, Verified};
+
+/// The maximum size of one list of erasures, in bytes: enough for millions.
+const ERASURES_LEN_MAX: u64 = 256 << 20;
+
+/// A backup that can be read more than once. An encrypted one is decrypted in memory as it is read.
+pub(crate) struct Input {
+    path: PathBuf,
+    file: File,
+    /// Where the backup came from, unless that was standard input.
+    store: Option<Store>,
+    storage: StorageArgs,
+    identities: Vec<Identity>,
+}
+
+impl Input {
+    pub(crate) async fn open(path: &Path, source: &SourceArgs) -> anyhow::Result<Self> {
+        let read_keys = |path: &PathBuf| {
+            let read = || anyhow::Ok(Identity::parse_file(&std::fs::read_to_string(path)?)?);
+            read().context("cannot read the file in --identity")
+        };
+        let identities = source.identity.as_ref().map(read_keys).transpose()?.unwrap_or_default();
+        let storage = source.storage.clone();
+        let (file, store) = match Location::parse(path, &storage.s3)? {
+            Location::Stream => (copy_to_scratch(io::stdin(), &storage).context("cannot read standard input")?, None),
+            Location::File(store, name) => (store.open(&name, &storage).await?, Some(store)),
+            // All nodes must be restored from the same backup, and a newer one could appear between them.
+            Location::Directory(store) => match catalogue::newest_backup(&store).await? {
+                Some(newest) => bail!("name one backup instead of a directory; the newest is {}", newest.display()),
+                None => bail!("{} has no backup", path.display()),
+            },
+        };
+        Ok(Self { path: path.to_owned(), file, store, storage, identities })
+    }
+
+    /// Reads the whole backup, and checks everything in it.
+    pub(crate) fn verify(&self) -> anyhow::Result<Verified> {
+        files::verify(self.reader()?, &self.path)
+    }
+
+    /// Reads the backup from its start. Earlier readers must not be used afterwards.
+    pub(crate) fn reader(&self) -> anyhow::Result<Box<dyn Read>> {
+        self.decrypt(&self.file).with_context(|| format!("cannot read {}", self.path.display()))
+    }
+
+    /// The erasures that this and later backups of the cluster stored in the same directory. `None` if there is no such
+    /// list, as for a backup with a name of the operator's choice.
+    pub(crate) async fn erasures(&self, head: &BackupHead) -> anyhow::Result<Option<String>> {
+        let Some(store) = &self.store else { return Ok(None) };
+        let entries = match catalogue::list(store).await {
+            Ok(entries) => entries,
+            // The operator may have permission to read only this one file.
+            Err(error) => {
+                eprintln!("warning: cannot look for later erasures: {error:#}");
+                return Ok(None);
+            }
+        };
+        // Every list is read, because a cluster drops a tombstone after 400 days.
+        let mut all = None::<BTreeSet<String>>;
+        for entry in entries.iter().filter(|entry| entry.has_erasures_for(head)) {
+            let name = PathBuf::from(entry.name());
+            let file = store.open(&name, &self.storage).await?;
+            let read = || {
+                let text = io::read_to_string(self.decrypt(&file)?.take(ERASURES_LEN_MAX + 1))?;
+                ensure!(text.len() as u64 <= ERASURES_LEN_MAX, "it is longer than {ERASURES_LEN_MAX} bytes");
+                Ok(text)
+            };
+            let text =
+                read().with_context(|| format!("cannot read the erasures in {}", store.path(&name).display()))?;
+            all.get_or_insert_default().extend(text.lines().map(|line| format!("{line}\n")));
+        }
+        Ok(all.map(String::from_iter))
+    }
+
+    fn decrypt(&self, file: &File) -> anyhow::Result<Box<dyn Read>> {
+        let mut content = read_from_start(file)?;
+        if !content.fill_buf()?.starts_with(vestibule_age::MAGIC.as_bytes()) {
+            return Ok(Box::new(content));
+        }
+        ensure!(!self.identities.is_empty(), "it is encrypted: pass the private key with --identity");
+        Ok(Box::new(vestibule_age::decrypt(content, &self.identities)?))
+    }
+}

@@ -1,0 +1,172 @@
+//! Where backups are kept: a local directory, or a prefix in an S3 bucket.
+
+use super::files::{create_private_file, publish, scratch_file};
+use crate::cli::{S3Args, StorageArgs};
+use anyhow::{Context, bail, ensure};
+use std::fs::File;
+use std::io::{self, Read};
+use std::os::unix::ffi::OsStrExt;
+use std::path::{Path, PathBuf};
+use vestibule_s3::{Bucket, Settings};
+
+/// The meaning of a path on the command line.
+pub(super) enum Location {
+    /// `-`: standard input or output.
+    Stream,
+    /// A file with this name in a store.
+    File(Store, PathBuf),
+    /// A path that ends with a slash.
+    Directory(Store),
+}
+
+impl Location {
+    pub(super) fn parse(path: &Path, s3: &S3Args) -> anyhow::Result<Self> {
+        let text = path.to_string_lossy();
+        if ["-", "/dev/stdin", "/dev/stdout"].contains(&&*text) {
+            return Ok(Self::Stream);
+        }
+        if let Some(url) = text.strip_prefix("s3://") {
+            let (bucket, key) = url.split_once('/').unwrap_or((url, ""));
+            let (prefix, name) = key.split_at(key.rfind('/').map_or(0, |slash| slash + 1));
+            let (url, prefix) = (format!("s3://{bucket}/{prefix}"), prefix.to_owned());
+            let store = Store::S3 { bucket: Box::new(Bucket::new(bucket, s3.settings()?)?), prefix, url };
+            return Ok(if name.is_empty() { Self::Directory(store) } else { Self::File(store, name.into()) });
+        }
+        ensure!(!text.contains("://"), "unsupported location {text}: expected a path, `-` or s3://BUCKET/KEY");
+        match (path.parent(), path.file_name()) {
+            (Some(parent), Some(name)) if !path.as_os_str().as_bytes().ends_with(b"/") => {
+                Ok(Self::File(Store::Local(parent.to_owned()), name.into()))
+            }
+            _ => Ok(Self::Directory(Store::Local(path.to_owned()))),
+        }
+    }
+}
+
+impl S3Args {
+    fn settings(&self) -> anyhow::Result<Settings> {
+        // Manifests often set a variable to the empty string instead of leaving it out.
+        let given = |value: &Option<String>| value.clone().filter(|value| !value.is_empty());
+        let (Some(id), Some(secret)) = (given(&self.s3_access_key_id), given(&self.s3_secret_access_key)) else {
+            bail!("S3 needs an access key: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+        };
+        let mut settings = Settings::default();
+        (settings.access_key_id, settings.secret_access_key) = (id, secret);
+        (settings.endpoint, settings.session_token) = (given(&self.s3_endpoint), given(&self.s3_session_token));
+        (settings.region, settings.allows_http) = (self.s3_region.clone(), self.s3_allow_http);
+        let read = |path: &PathBuf| std::fs::read(path).with_context(|| format!("cannot read {}", path.display()));
+        settings.ca = self.s3_ca.as_ref().map(read).transpose()?;
+        Ok(settings)
+    }
+}
+
+pub(super) enum Store {
+    /// A directory. The empty path is the working directory.
+    Local(PathBuf),
+    /// The objects whose keys begin with `prefix`, which is empty or ends with a slash.
+    S3 { bucket: Box<Bucket>, prefix: String, url: String },
+}
+
+impl Store {
+    /// The path or URL of a file, in the form that the command line accepts.
+    pub(super) fn path(&self, name: &Path) -> PathBuf {
+        match self {
+            Self::Local(directory) => directory.join(name),
+            Self::S3 { url, .. } => key(url, name).into(),
+        }
+    }
+
+    /// Creates the directory if it is local and missing. Its parent must exist, so an unmounted volume is noticed.
+    pub(super) fn create(&self) -> anyhow::Result<()> {
+        match self {
+            Self::Local(directory) if !directory.is_dir() => {
+                std::fs::create_dir(directory).with_context(|| format!("cannot create {}", directory.display()))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) async fn require_absent(&self, name: &Path) -> anyhow::Result<()> {
+        let path = self.path(name);
+        let exists = match self {
+            Self::Local(_) => {
+                ensure!(!path.is_dir(), "{} is a directory: end --out with a slash", path.display());
+                path.exists()
+            }
+            Self::S3 { bucket, prefix, .. } => {
+                let exists = bucket.contains(&key(prefix, name)).await;
+                exists.with_context(|| format!("cannot check whether {} exists", path.display()))?
+            }
+        };
+        ensure!(!exists, "{} exists already", path.display());
+        Ok(())
+    }
+
+    /// Stores a file, which appears only once it is complete.
+    pub(super) async fn put(&self, name: &Path, mut content: impl Read) -> anyhow::Result<()> {
+        let path = self.path(name);
+        let stored = match self {
+            Self::Local(_) => {
+                let write = async |draft: &Path| {
+                    let mut file = create_private_file(draft)?;
+                    io::copy(&mut content, &mut file)?;
+                    anyhow::Ok(file.sync_all()?)
+                };
+                publish(&path, write).await
+            }
+            Self::S3 { bucket, prefix, .. } => bucket.put(&key(prefix, name), content).await.map_err(Into::into),
+        };
+        stored.with_context(|| format!("cannot store {}", path.display()))
+    }
+
+    /// Opens a file so that it can be read more than once. A pipe or an S3 object is copied to a scratch file.
+    pub(super) async fn open(&self, name: &Path, storage: &StorageArgs) -> anyhow::Result<File> {
+        let path = self.path(name);
+        let opened = async {
+            match self {
+                Self::Local(_) if path.is_file() => Ok(File::open(&path)?),
+                Self::Local(_) => copy_to_scratch(File::open(&path)?, storage),
+                Self::S3 { bucket, prefix, .. } => {
+                    let file = scratch_file(storage)?;
+                    bucket.get(&key(prefix, name), &file).await?;
+                    Ok(file)
+                }
+            }
+        };
+        opened.await.with_context(|| format!("cannot read {}", path.display()))
+    }
+
+    /// The names of the files, without those in subdirectories.
+    pub(super) async fn list(&self) -> anyhow::Result<Vec<String>> {
+        let listed = async {
+            match self {
+                Self::Local(directory) => std::fs::read_dir(Path::new(".").join(directory))?
+                    .map(|entry| anyhow::Ok(entry?.file_name().to_string_lossy().into_owned()))
+                    .collect(),
+                Self::S3 { bucket, prefix, .. } => anyhow::Ok(bucket.list(prefix).await?),
+            }
+        };
+        listed.await.with_context(|| format!("cannot list {}", self.path(Path::new("")).display()))
+    }
+
+    pub(super) async fn delete(&self, name: &Path) -> anyhow::Result<()> {
+        let deleted = match self {
+            Self::Local(_) => match std::fs::remove_file(self.path(name)) {
+                // Another backup command may be deleting the same files.
+                Err(error) if error.kind() != io::ErrorKind::NotFound => Err(anyhow::Error::from(error)),
+                _ => Ok(()),
+            },
+            Self::S3 { bucket, prefix, .. } => bucket.delete(&key(prefix, name)).await.map_err(Into::into),
+        };
+        deleted.with_context(|| format!("cannot delete {}", self.path(name).display()))
+    }
+}
+
+fn key(prefix: &str, name: &Path) -> String {
+    format!("{prefix}{}", name.display())
+}
+
+pub(super) fn copy_to_scratch(mut content: impl Read, storage: &StorageArgs) -> anyhow::Result<File> {
+    let mut file = scratch_file(storage)?;
+    io::copy(&mut content, &mut file)?;
+    Ok(file)
+}

@@ -1,0 +1,89 @@
+//! `vestibule check-config`: runs a process's startup checks without starting it. It reads certificates and secrets, but
+//! opens no data directory, port or connection.
+
+use crate::cli::{CheckConfigArgs, Command, CtlCommand, GatewayArgs, NodeArgs, PaymentsFile, SignInArgs};
+use crate::config::{ConfigFile, Invocation};
+use crate::security::Security;
+use crate::{backup, gateway, limits, payments, relay, security};
+use anyhow::{Context, anyhow, ensure};
+use std::ffi::OsString;
+use std::path::Path;
+use std::process::ExitCode;
+use tracing_subscriber::EnvFilter;
+use vestibule_gateway::GatewayConfig;
+
+/// The commands that are checked if the file has a section for them. Others usually get arguments when they are run.
+const SERVICES: [&[&str]; 4] = [&["node"], &["gateway"], &["relay"], &["ctl", "backup"]];
+
+/// Prints one line for each check, and exits with 2 if any has failed.
+pub(crate) fn run(args: &CheckConfigArgs, config: Option<&Path>) -> anyhow::Result<ExitCode> {
+    let results = run_checks(&args.command, config).unwrap_or_else(|error| vec![("file".to_owned(), Err(error))]);
+    for (name, result) in &results {
+        match result {
+            Ok(()) => println!("{name}: ok"),
+            Err(error) => println!("{name}: {error:#}"),
+        }
+    }
+    Ok(if results.iter().all(|(_, result)| result.is_ok()) { ExitCode::SUCCESS } else { ExitCode::from(2) })
+}
+
+fn run_checks(words: &[OsString], config: Option<&Path>) -> anyhow::Result<Vec<(String, anyhow::Result<()>)>> {
+    if let Some(name) = words.first() {
+        let invocation = Invocation::new([&["vestibule".into()], words].concat());
+        let file = invocation.config_path().map(AsRef::as_ref).or(config).map(ConfigFile::load).transpose()?;
+        return Ok(vec![(name.display().to_string(), check(&invocation, file.as_ref()))]);
+    }
+    let file = ConfigFile::load(config.context("name a file with --config, or a command to check")?)?;
+    let mut results = vec![("file".to_owned(), Ok(()))];
+    if let payments @ Some(_) = file.settings_path("payments") {
+        results.push(("payments".to_owned(), payments::load_accounts(&PaymentsFile { payments }).map(drop)));
+    }
+    if let sign_in @ Some(_) = file.settings_path("sign_in") {
+        results.push(("sign_in".to_owned(), SignInArgs { sign_in, password_threads: None }.providers().map(drop)));
+    }
+    for service in SERVICES.into_iter().filter(|service| file.has_section(service)) {
+        results.push((service.join(" "), check(&Invocation::new([&["vestibule"], service].concat()), Some(&file))));
+    }
+    Ok(results)
+}
+
+fn check(invocation: &Invocation, file: Option<&ConfigFile>) -> anyhow::Result<()> {
+    let cli = invocation.parse_with(file).map_err(|error| match error.downcast::<clap::Error>() {
+        Ok(help) if !help.use_stderr() => help.exit(),
+        Ok(usage) => anyhow!(crate::print::summarise(&usage)),
+        Err(other) => other,
+    })?;
+    EnvFilter::try_new(cli.log()).context("invalid log filter")?;
+    match &cli.command {
+        Some(Command::Node(args)) => check_node(args),
+        Some(Command::Gateway(args)) => check_gateway(args),
+        Some(Command::Relay(args)) => relay::prepare(args).map(drop),
+        Some(Command::Ctl(CtlCommand::Backup(args))) => backup::Job::new(args).map(drop),
+        _ => Ok(()),
+    }
+}
+
+fn check_node(args: &NodeArgs) -> anyhow::Result<()> {
+    let security = Security::new(&args.security)?;
+    security.check_listen(args.listen)?;
+    let may_be_remote = args.insecure_metrics || args.security.insecure_plaintext;
+    ensure!(
+        may_be_remote || args.metrics.is_none_or(|address| address.ip().is_loopback()),
+        "--metrics can be reached from other machines, in plain text: allow that with --insecure-metrics"
+    );
+    let mut config = crate::node::config(args);
+    config.tls = security.tls().cloned();
+    config.check()?;
+    let mut options = vestibule_raft::node::NodeOptions::default();
+    options.zone.clone_from(&args.zone);
+    options.check()?;
+    security.check_connect(config.peers.values().chain(&config.join).chain([&config.address]))
+}
+
+fn check_gateway(args: &GatewayArgs) -> anyhow::Result<()> {
+    let (cluster, accounts) = (security::cluster(&args.nodes)?, payments::load_accounts(&args.accounts)?);
+    let gateway = gateway::connect_with(cluster, GatewayConfig::default(), &args.nodes, &args.admin)?;
+    let gateway = limits::apply_limits(payments::configure(gateway, accounts, args)?, &args.limits)?;
+    gateway::set_public_url(gateway, &args.public_url, args.http)?.with_drand(&args.drand_urls)?;
+    args.sign_in.providers().map(drop)
+}
