@@ -339,6 +339,15 @@ impl GroupState {
         Ok(Outcome::Done)
     }
 
+    /// Raises the level of a restored group, whose history id is assigned later: see [`begin_history`].
+    pub(crate) fn raise_restored(&mut self, to: Level) {
+        // The level row is valid only after a header.
+        self.advance(self.now);
+        let raised = self.raised.get_or_insert(LevelRecord { level: 1, histories: vec![(1, 0)] });
+        raised.level = raised.level.max(to);
+        self.raised_dirty = true;
+    }
+
     pub(crate) fn register_sink(&mut self, args: &RegisterSink) -> Result<Outcome, Refusal> {
         check_sink(&args.sink)?;
         if !self.journal.sinks.contains_key(&args.sink) && self.journal.sinks.len() >= SINKS_MAX {

@@ -123,7 +123,9 @@ impl DirectoryCommand {
             }
             // Gateways may create the first key.
             Self::PutPassKeys(args) => args.keys.iter().any(|key| key.number > 1),
-            Self::Staff(args) => matches!(**args, StaffCommand::PutOperatorKey(..) | StaffCommand::TurnKeys(_)),
+            Self::Staff(args) => {
+                matches!(**args, StaffCommand::PutOperatorKey(..) | StaffCommand::TurnKeys(_) | StaffCommand::Resume(_))
+            }
             Self::Tick
             | Self::PutTokenKeys(_)
             | Self::CreateOrganisation(_)
@@ -193,9 +195,9 @@ impl DirectoryCommand {
             | Self::ChangeProfile(_)
             | Self::PutSetting(_)
             | Self::PlanGroups(_)
-            | Self::Staff(_)
             | Self::KeepGroup(_) => Needs::level(3),
             Self::RecordBackup(_) => Needs::level(4),
+            Self::Staff(args) => Needs::level(args.level()),
             _ => Needs::level(1),
         }
     }

@@ -2,8 +2,27 @@
 
 use super::Directory;
 use super::rows::Dirty;
+use crate::RestoreStatus;
+
+/// The first level whose gateways and relays respect a [`RestoreStatus`].
+const PAUSE_LEVEL: crate::Level = 4;
 
 impl Directory {
+    /// Distrusts everything that may have been revoked or done after the backup. This is not a replicated command.
+    ///
+    /// - The token keys are retired: they verify only guest tokens and codes. Every node must compute the same state,
+    ///   so no key is generated here. The first gateway installs new ones, as in a new cluster.
+    /// - Sign-in links, operator sessions and invitations end, and API keys are suspended.
+    /// - Refunds and email are paused.
+    /// - The level is raised far enough that nodes refuse the gateways and relays which would ignore the pause.
+    pub fn secure_restored(&mut self, status: RestoreStatus) {
+        self.roster.secure_restored(std::mem::take(&mut self.keys), status);
+        self.keys_version = 0;
+        self.dirty.insert(Dirty::Cluster);
+        self.dirty.extend(std::mem::take(&mut self.sign_ins).into_keys().map(Dirty::SignIn));
+        self.state.raise_restored(PAUSE_LEVEL);
+    }
+
     /// Skips `count` ids of each kind, which the old cluster may have assigned after the backup. Existing tokens and
     /// links must not come to refer to something else. This is not a replicated command.
     pub fn skip_ids(&mut self, count: u64) {

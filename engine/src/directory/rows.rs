@@ -408,7 +408,7 @@ impl Directory {
                 let [id] = row.key_parts()?;
                 self.renamed.insert(ShowtimeId(id), row.decode()?);
             }
-            _ if crate::identity::roster::TABLES.contains(&table) => self.roster.load(table, row)?,
+            _ if crate::identity::roster::has_table(table) => self.roster.load(table, row)?,
             TABLE_MOVES => {
                 let [id] = row.key_parts()?;
                 self.moves.insert(ShowtimeId(id), row.decode()?);

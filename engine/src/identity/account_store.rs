@@ -132,6 +132,15 @@ impl AccountStore {
         AddressRecord { newcomer: record.newcomer.filter(|(_, end)| now < *end), ..record }
     }
 
+    /// Ends the sessions and single-use links of all accounts.
+    pub(crate) fn end_all_sessions(&mut self) {
+        for key in self.accounts.rows.keys().copied().collect::<Vec<_>>() {
+            if let Some(account) = self.accounts.stored(key) {
+                self.accounts.put(key, Some(&Account { sessions: Vec::new(), links: Vec::new(), ..account }));
+            }
+        }
+    }
+
     /// Executes a command, if it is about accounts.
     pub(crate) fn execute(
         &mut self,

@@ -5,7 +5,7 @@
 //! Gateways verify passwords and signatures. The engine only enforces uniqueness and single use.
 //!
 //! The types are in `account`, `eligibility`, `team` and `keys`. The state is in `account_store` with `changes`, and in
-//! `roster` with `audit_log`.
+//! `roster` with `audit_log` and `restore`.
 
 mod account;
 pub(crate) mod account_store;
@@ -13,6 +13,7 @@ mod audit_log;
 mod changes;
 mod eligibility;
 mod keys;
+pub(crate) mod restore;
 pub(crate) mod roster;
 mod team;
 #[cfg(test)]
@@ -21,6 +22,7 @@ pub(crate) mod tests;
 pub use account::*;
 pub use eligibility::*;
 pub use keys::*;
+pub use restore::{PausedActivity, RestoreStatus, UnmatchedPayment};
 pub use team::*;
 
 #[doc(hidden)]

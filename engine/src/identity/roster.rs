@@ -1,6 +1,7 @@
 //! The directory's identity state: teams, audit logs, signing keys and erasure tombstones.
 
 use super::audit_log::AuditLog;
+use super::restore::{self, RestoreRecords};
 use super::*;
 use crate::group_state::{check_email, check_text};
 use crate::row::{CorruptRow, Row, RowWriter};
@@ -12,7 +13,11 @@ use std::ops::Bound;
 const TABLE_COMMON: u8 = 0x27;
 const TABLE_TEAMS: u8 = 0x28;
 const TABLE_ERASURES: u8 = 0x2b;
-pub(crate) const TABLES: std::ops::RangeInclusive<u8> = TABLE_COMMON..=TABLE_ERASURES;
+
+/// Whether the roster stores its rows in this table.
+pub(crate) fn has_table(table: u8) -> bool {
+    (TABLE_COMMON..=TABLE_ERASURES).contains(&table) || restore::TABLES.contains(&table)
+}
 
 /// How long an erasure tombstone is retained.
 const ERASURE_TTL: Millis = Millis::from_secs(400 * 24 * 60 * 60);
@@ -49,6 +54,7 @@ pub(crate) struct Roster {
     pending_erasures: BTreeSet<[u64; 3]>,
     /// An index of team memberships by user. Derived.
     memberships: BTreeSet<(UserId, OrganisationId)>,
+    restore: RestoreRecords,
 }
 
 /// The action and detail that a change writes to the audit log.
@@ -78,6 +84,26 @@ impl Roster {
         self.common.get(&[]).cloned().unwrap_or_default()
     }
 
+    /// Distrusts the credentials of a backup: retires the token `keys` and the operator keys, withdraws invitations and
+    /// suspends API keys.
+    pub(crate) fn secure_restored(&mut self, keys: Vec<TokenKey>, status: RestoreStatus) {
+        let (mut common, until) = (self.common(), status.complete_until);
+        common.former.extend(keys.into_iter().map(|key| FormerKey { key, trusted_until: until }));
+        common.former.iter_mut().for_each(|former| former.trusted_until = former.trusted_until.min(until));
+        common.former.drain(..common.former.len().saturating_sub(RETAINED_MAX));
+        // The expired operator keys stay listed, because without any the gateways' keys could sign operator tokens.
+        for key in &mut common.operators {
+            key.trusted_until = Some(key.trusted_until.unwrap_or(until).min(until));
+        }
+        self.common.insert([], Common { operator: None, ..common });
+        for organisation in self.teams.keys().copied().collect::<Vec<_>>() {
+            self.teams.get_mut(organisation).into_iter().for_each(|team| team.invitations.clear());
+        }
+        let teams = self.teams.iter();
+        let keys = teams.flat_map(|(&[organisation], team)| team.keys.keys().map(move |&key| [organisation, key]));
+        self.restore.begin(status, keys);
+    }
+
     /// Executes a command. After [`TurnKeys`] the caller installs the new keys.
     pub(crate) fn execute(
         &mut self,
@@ -86,11 +112,23 @@ impl Roster {
     ) -> Result<Outcome, Refusal> {
         let now = context.now;
         let (common, version) = match command {
-            StaffCommand::Team(organisation, ..) if !(context.has_organisation)(*organisation) => {
+            StaffCommand::Team(organisation, ..) | StaffCommand::RecordUnmatchedPayment(organisation, _)
+                if !(context.has_organisation)(*organisation) =>
+            {
                 return Err(Refusal::NoSuchOrganisation);
             }
             StaffCommand::Team(organisation, by, change) => return self.change_team(*organisation, by, change, now),
             &StaffCommand::NoteErasure(erasure, at, is_done) => return self.record_erasure(erasure, at, is_done, now),
+            &StaffCommand::Resume(activity) => {
+                self.restore.resume(activity);
+                return Ok(Outcome::Done);
+            }
+            StaffCommand::RecordUnmatchedPayment(organisation, payment) => {
+                return self.restore.record_payment(*organisation, payment);
+            }
+            &StaffCommand::ResolveUnmatchedPayment(organisation, id) => {
+                return self.restore.resolve_payment(organisation, id);
+            }
             StaffCommand::FixAccountGroups => {
                 let common = self.common();
                 let groups = [common.account_groups, context.groups].into_iter().find(|groups| *groups > 0);
@@ -207,11 +245,19 @@ impl Roster {
         team.invitations.retain(|_, invitation| now < invitation.ends_at);
         let has_admin = |team: &Team| team.members.values().any(|member| member.rank == MemberRole::Admin);
         team.check_actor(by, change)?;
-        let logged = team.change(by, change, now)?;
+        let mut logged = team.change(by, change, now)?;
         if before.is_some_and(has_admin) && !has_admin(&team) && !team.is_closed {
             return Err(Denial::LastAdmin.into());
         }
 
+        for key in self.restore.suspended_keys(organisation) {
+            match team.keys.get(&key) {
+                Some(_) if *change != TeamChange::ConfirmKey(key) => continue,
+                Some(confirmed) => logged = Some(("confirm-key", vec![confirmed.name.clone()])),
+                None => {}
+            }
+            self.restore.lift_suspension(organisation, key);
+        }
         before
             .into_iter()
             .flat_map(|team| team.members.keys())
@@ -246,6 +292,7 @@ impl Roster {
             StaffQuery::Team(organisation) => StaffAnswer::Team(Box::new(team(*organisation).clone())),
             &StaffQuery::Excerpt(organisation, user, key) => {
                 let Team { members, keys, retention_months, is_closed, .. } = team(organisation);
+                let key = key.filter(|&key| !self.restore.is_suspended(organisation, key));
                 StaffAnswer::Team(Box::new(Team {
                     members: user.and_then(|user| Some((user, members.get(&user)?.clone()))).into_iter().collect(),
                     invitations: BTreeMap::new(),
@@ -282,6 +329,13 @@ impl Roster {
                         .collect(),
                 )
             }
+            StaffQuery::Restore => StaffAnswer::Restore(self.restore.status()),
+            &StaffQuery::SuspendedKeys(organisation) => {
+                StaffAnswer::SuspendedKeys(self.restore.suspended_keys(organisation))
+            }
+            &StaffQuery::UnmatchedPayments(organisation) => {
+                StaffAnswer::UnmatchedPayments(self.restore.open_payments(organisation))
+            }
             &StaffQuery::Erasures(after, only_undone) => {
                 let rest = (
                     after.map_or(Bound::Unbounded, |(at, erasure)| Bound::Excluded(erasure_key(at, erasure))),
@@ -301,6 +355,7 @@ impl Roster {
         self.teams.write_all(TABLE_TEAMS, rows);
         self.audit_log.write_all(rows);
         self.erasures.write_all(TABLE_ERASURES, rows);
+        self.restore.write_all(rows);
     }
 
     pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -308,6 +363,7 @@ impl Roster {
         self.teams.write_dirty(TABLE_TEAMS, rows);
         self.audit_log.write_dirty(rows);
         self.erasures.write_dirty(TABLE_ERASURES, rows);
+        self.restore.write_dirty(rows);
     }
 
     pub(crate) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
@@ -325,6 +381,7 @@ impl Roster {
                 self.pending_erasures.extend((!self.erasures[&key].1).then_some(key));
                 Ok(())
             }
+            _ if restore::TABLES.contains(&table) => self.restore.load(table, row),
             _ => self.audit_log.load(table, row),
         }
     }
@@ -339,7 +396,7 @@ impl Team {
         let may = match change {
             TeamChange::Invite(..) | TeamChange::SetRank(..) => rank == Some(MemberRole::Admin),
             TeamChange::Remove(other) if other != user => rank == Some(MemberRole::Admin),
-            TeamChange::AddKey(..) => rank.is_some(),
+            TeamChange::AddKey(..) | TeamChange::ConfirmKey(_) => rank.is_some(),
             _ => true,
         };
         if may { Ok(()) } else { Err(Refusal::NoSuchUser) }
@@ -424,6 +481,7 @@ impl Team {
             TeamChange::RemoveKey(id) => {
                 logged("remove-key", &[&self.keys.remove(id).ok_or(Refusal::NoSuchUser)?.name])
             }
+            TeamChange::ConfirmKey(id) => self.keys.get(id).map(|_| None).ok_or(Refusal::NoSuchUser)?,
             TeamChange::UseKey(id) => {
                 self.keys.get_mut(id).ok_or(Refusal::NoSuchUser)?.used_at = Some(now);
                 None

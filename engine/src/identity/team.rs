@@ -3,7 +3,9 @@
 //! Only admins may invite, change roles and remove other members, and the last admin cannot leave. An invitation is
 //! valid once, for one address, and only while its author is an admin.
 
-use super::{ExactAddress, Fingerprint, KeySet, OperatorKey, TurnKeys};
+use super::{
+    ExactAddress, Fingerprint, KeySet, OperatorKey, PausedActivity, RestoreStatus, TurnKeys, UnmatchedPayment,
+};
 use crate::{LanguageCode, Millis, OrganisationId, ShowtimeId, Timestamp, TokenKey, UserId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -188,6 +190,8 @@ pub enum TeamChange {
     /// Completes the audit entry with this number. `Some` marks it as done and adds subjects; `None` removes it because
     /// the action did not happen. A completed entry never changes.
     Conclude(u64, Option<Vec<String>>),
+    /// Confirms an API key that a restore has suspended. Confirming an active key changes nothing.
+    ConfirmKey(u64),
 }
 
 /// A tombstone for erased personal data. It contains no plain address, and lets a restored cluster repeat the erasure.
@@ -199,7 +203,7 @@ pub enum Erasure {
     Account(UserId),
 }
 
-/// A directory command for teams, signing keys or erasures.
+/// A directory command for teams, signing keys, erasures or a restore.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -217,9 +221,29 @@ pub enum StaffCommand {
     PutOperatorKey(TokenKey, OperatorKey),
     /// See [`TurnKeys`].
     TurnKeys(TurnKeys),
+    /// Resumes an activity that a restore has paused.
+    Resume(PausedActivity),
+    /// Records an unmatched payment of an organisation. Returns [`Stored`](crate::Outcome::Stored) with a version such as
+    /// [`UnmatchedPayment::NEW`].
+    RecordUnmatchedPayment(OrganisationId, UnmatchedPayment),
+    /// Marks the unmatched payment with this [id](UnmatchedPayment::id) as dealt with.
+    ResolveUnmatchedPayment(OrganisationId, u64),
 }
 
-/// A directory query for teams, signing keys or erasures.
+impl StaffCommand {
+    /// The level that introduced the command.
+    pub(crate) fn level(&self) -> crate::Level {
+        match self {
+            Self::Resume(_)
+            | Self::RecordUnmatchedPayment(..)
+            | Self::ResolveUnmatchedPayment(..)
+            | Self::Team(_, _, TeamChange::ConfirmKey(_)) => 4,
+            _ => 3,
+        }
+    }
+}
+
+/// A directory query for teams, signing keys, erasures or a restore.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -234,7 +258,7 @@ pub enum StaffQuery {
     OperatorSession(Fingerprint),
     /// A team.
     Team(OrganisationId),
-    /// A team reduced to this member and this API key, without invitations.
+    /// A team reduced to this member and this API key, without invitations. A suspended key is left out.
     Excerpt(OrganisationId, Option<UserId>, Option<u64>),
     /// The organisations that a user is a member of.
     Memberships(UserId),
@@ -256,6 +280,12 @@ pub enum StaffQuery {
     Houses,
     /// Up to 1,000 erasures after the cursor. The flag selects only unfinished ones.
     Erasures(Option<(Timestamp, Erasure)>, bool),
+    /// The latest restore.
+    Restore,
+    /// An organisation's suspended API keys.
+    SuspendedKeys(OrganisationId),
+    /// Up to 200 of an organisation's unresolved unmatched payments.
+    UnmatchedPayments(OrganisationId),
 }
 
 /// A summary of a team.
@@ -295,4 +325,10 @@ pub enum StaffAnswer {
     Houses(BTreeMap<OrganisationId, TeamSummary>),
     /// Erasures, oldest first.
     Erasures(Vec<(Timestamp, Erasure)>),
+    /// `None` if the cluster was not restored from a backup.
+    Restore(Option<RestoreStatus>),
+    /// The ids of the keys.
+    SuspendedKeys(Vec<u64>),
+    /// The payments, in order of id.
+    UnmatchedPayments(Vec<UnmatchedPayment>),
 }

@@ -3,6 +3,7 @@
 
 mod accounts;
 mod golden;
+mod restore;
 mod teams;
 
 use crate::*;
@@ -25,6 +26,11 @@ pub(crate) fn registration(number: u128, email: &str) -> Registration {
         origin: Origin::Typed(email.into(), password(1)),
         session: session(1),
     }
+}
+
+pub(crate) fn unmatched_payment() -> UnmatchedPayment {
+    let (account, reference, amount) = ("a".into(), "r".into(), Money { amount: 5, currency: Currency(*b"EUR") });
+    UnmatchedPayment { account, reference, order: OrderId(7), amount, begun_at: Timestamp(3) }
 }
 
 pub(crate) fn api_key(ends_at: Timestamp) -> ApiKey {
@@ -109,6 +115,7 @@ fn global_keys_and_roles_are_operator_only() {
         (staff(StaffCommand::TurnKeys(key_rotation(0, None))), true),
         (staff(StaffCommand::PutOperatorKey(private, public)), true),
         (DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version, add: None, retire: None }), true),
+        (staff(StaffCommand::Resume(PausedActivity::Refunds)), true),
         (grant(None), true),
         (revoke(None), true),
         (grant(Some(org)), false),

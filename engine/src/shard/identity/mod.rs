@@ -84,6 +84,12 @@ impl IdentityState {
 }
 
 impl Shard {
+    /// Ends all sessions and single-use links in a group restored from a backup, because any of them may have ended
+    /// since. This is not a replicated command.
+    pub fn end_all_sessions(&mut self) {
+        self.identity.register.end_all_sessions();
+    }
+
     pub(super) fn execute_identity_command(
         &mut self,
         command: &PeopleCommand,

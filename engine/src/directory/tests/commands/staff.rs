@@ -1,7 +1,7 @@
 //! The command that changes teams and keys.
 
 use super::*;
-use crate::identity::tests::{api_key, key_rotation};
+use crate::identity::tests::{api_key, key_rotation, unmatched_payment};
 
 pub(super) fn entries() -> Vec<Entry> {
     let (erasure, begin) = (Erasure::Account(ADMIN), TeamChange::Begin("refund".into(), vec!["o1".into()]));
@@ -44,7 +44,7 @@ fn random_staff_command(dice: &mut SeededRng, model: &Model) -> DirectoryCommand
     let (id, user, rank) =
         (dice.below(2), UserId(dice.below(2).into()), dice.pick(&[MemberRole::Door, MemberRole::Admin]));
     let email = format!("u{id}@example.org");
-    let change = match dice.below(24) {
+    let change = match dice.below(26) {
         0 => return staff(StaffCommand::FixAccountGroups),
         1 => return staff(StaffCommand::NoteErasure(Erasure::Account(user), Timestamp(id), dice.one_in(2))),
         2 | 3 => {
@@ -61,6 +61,15 @@ fn random_staff_command(dice: &mut SeededRng, model: &Model) -> DirectoryCommand
         17 => TeamChange::RemoveKey(id),
         18 => TeamChange::SetClosed(dice.one_in(4)),
         19..22 => TeamChange::Begin("refund".into(), vec![id.to_string()]),
+        22 => TeamChange::ConfirmKey(id),
+        23 => {
+            let (organisation, payment) = (OrganisationId(1 + id), unmatched_payment());
+            return staff(match dice.below(3) {
+                0 => StaffCommand::Resume(PausedActivity::Email),
+                1 => StaffCommand::ResolveUnmatchedPayment(organisation, payment.id()),
+                _ => StaffCommand::RecordUnmatchedPayment(organisation, payment),
+            });
+        }
         _ => TeamChange::Conclude(dice.below(9), dice.pick(&[None, Some(vec![email])])),
     };
     let is_own = matches!(change, TeamChange::Accept(..)) || dice.one_in(5);
