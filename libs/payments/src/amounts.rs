@@ -10,7 +10,7 @@ pub(crate) fn digits(currency: Currency) -> u32 {
 }
 
 /// Formats an amount such as `95.50`, with the currency's number of decimals.
-pub(crate) fn decimal(money: Money) -> String {
+pub fn decimal(money: Money) -> String {
     let digits = digits(money.currency) as usize;
     let (unit, amount) = (10_u64.pow(digits as u32), money.amount.unsigned_abs());
     let sign = if money.amount < 0 { "-" } else { "" };

@@ -27,6 +27,7 @@ pub mod bank;
 mod compat;
 pub mod direct;
 pub mod mollie;
+mod movement;
 mod provider;
 mod rate_limit;
 pub mod sandbox;
@@ -34,7 +35,9 @@ pub mod settings;
 pub mod stripe;
 
 pub use accounts::{Account, Accounts};
+pub use amounts::decimal;
 pub use api_client::{Reply, Transport};
+pub use movement::{ListedReturn, Movements, TakenPayment};
 pub use provider::*;
 
 #[doc(hidden)]

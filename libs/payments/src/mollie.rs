@@ -4,15 +4,17 @@
 use crate::amounts::{decimal, from_decimal};
 use crate::api_client::{self, ApiClient, Call, Transport};
 use crate::bank::payout::PAYPAL_CHARGE_PREFIX;
+use crate::movement::{LIST_LEN_MAX, id_in, too_many};
 use crate::rate_limit::{Limits, RateLimiter};
 use crate::{
-    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Payment, Provider, ProviderError,
-    ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookEvent,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, ListedReturn, Movements, Payment,
+    Provider, ProviderError, ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, TakenPayment,
+    WebhookEvent,
 };
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::sync::Arc;
-use vestibule_engine::{Currency, Money, PaymentId, Timestamp};
+use vestibule_engine::{Currency, Money, OrganisationId, PaymentId, Timestamp};
 
 /// The base URL of Mollie's API.
 pub(crate) const URL: &str = "https://api.mollie.com";
@@ -20,6 +22,8 @@ pub(crate) const URL: &str = "https://api.mollie.com";
 /// The page size for list requests.
 const PAGE_LEN: u32 = 25;
 const PAGES_MAX: usize = 8;
+/// The largest page that Mollie returns.
+const PAGE_LEN_MAX: usize = 250;
 
 /// One account at Mollie.
 pub(crate) struct Mollie {
@@ -41,6 +45,11 @@ struct Resource {
     metadata: Value,
     reversed_at: Option<String>,
     #[serde(default)]
+    created_at: String,
+    /// The payment of a refund or chargeback.
+    #[serde(default)]
+    payment_id: String,
+    #[serde(default)]
     method: Value,
     #[serde(default, rename = "_links")]
     links: Value,
@@ -60,6 +69,11 @@ struct List {
     links: Value,
 }
 
+/// The query string of the next-page link. The rest is ignored, so that the API key is never sent to another host.
+fn next_query(links: &Value) -> Option<&str> {
+    Some(links["next"]["href"].as_str()?.split_once('?')?.1)
+}
+
 fn amount_json(money: Money) -> Value {
     json!({"currency": money.currency.to_string(), "value": decimal(money)})
 }
@@ -74,6 +88,17 @@ impl Resource {
     /// The id under which Vestibule requested this refund.
     fn own_id(&self) -> Option<PaymentId> {
         self.metadata["refund"].as_str()?.parse().ok()
+    }
+
+    fn begun_at(&self) -> Result<Timestamp, ProviderError> {
+        let at = self.created_at.parse::<jiff::Timestamp>().ok().and_then(|at| at.as_millisecond().try_into().ok());
+        at.map(Timestamp).ok_or_else(|| ProviderError::NoAnswer(format!("invalid time: {}", self.created_at)))
+    }
+
+    fn into_taken(self) -> Result<Option<TakenPayment>, ProviderError> {
+        let Some(order) = id_in(&self.metadata["order"]).filter(|_| self.status == "paid") else { return Ok(None) };
+        let (amount, begun_at, organisation) = (self.money()?, self.begun_at()?, id_in(&self.metadata["organisation"]));
+        Ok(Some(TakenPayment { organisation, ..TakenPayment::new(self.id, order, amount, begun_at) }))
     }
 
     fn into_refund(self) -> Result<Return, ProviderError> {
@@ -120,15 +145,81 @@ impl Mollie {
         Ok(Self { api: wire, methods, is_test: key.starts_with("test_") })
     }
 
+    async fn create_payment(
+        &self,
+        seller: Option<OrganisationId>,
+        begin: &BeginRequest,
+    ) -> Result<BeginOutcome, ProviderError> {
+        if begin.token.is_some() {
+            return Err(ProviderError::UnknownCard);
+        }
+        let mut body = json!({
+            "amount": amount_json(begin.amount),
+            "description": begin.title,
+            "redirectUrl": begin.return_url,
+            "method": self.methods,
+            "metadata": {"order": begin.order.to_string(), "payment": begin.payment.to_string()},
+        });
+        if let Some(seller) = seller {
+            body["metadata"]["organisation"] = seller.to_string().into();
+        }
+        // Mollie rejects a payment whose webhook URL it cannot reach. Without webhooks, gateways poll.
+        if begin.notice_url.starts_with("https:") || !self.api.base.starts_with("https:") {
+            body["webhookUrl"] = begin.notice_url.clone().into();
+        }
+        let key = Some(format!("{}-{}", begin.payment, begin.begun_at.0));
+        let made: Resource =
+            self.api.request(Call::post("begin", "/v2/payments".to_owned(), key, body.to_string())).await?;
+        api_client::checkout_redirect(made.id, made.links["checkout"]["href"].as_str().map(str::to_owned))
+    }
+
+    async fn get_taken(&self, reference: &str) -> Result<Option<TakenPayment>, ProviderError> {
+        let found = self.api.request_optional(Call::get("status", format!("/v2/payments/{reference}"))).await?;
+        found.map_or(Ok(None), Resource::into_taken)
+    }
+
+    async fn list_movements(&self, since: Timestamp) -> Result<Movements, ProviderError> {
+        let mut all = Movements::default();
+        for payment in self.list_since("payments", since).await? {
+            all.payments.extend(payment.into_taken()?);
+        }
+        for what in ["refunds", "chargebacks"] {
+            for found in self.list_since(what, since).await? {
+                let (of, begun_at) = (found.payment_id.clone(), found.begun_at()?);
+                let details = if what == "refunds" { found.into_refund() } else { found.into_chargeback() };
+                all.returns.push(ListedReturn::new(of, details?, begun_at));
+            }
+        }
+        Ok(all)
+    }
+
+    /// Mollie has no filter by time, but lists the newest first.
+    async fn list_since(&self, what: &'static str, since: Timestamp) -> Result<Vec<Resource>, ProviderError> {
+        let (mut all, mut query) = (Vec::new(), format!("limit={PAGE_LEN_MAX}"));
+        for _ in 0..LIST_LEN_MAX / PAGE_LEN_MAX {
+            let page: List = self.api.request(Call::get(what, format!("/v2/{what}?{query}"))).await?;
+            for found in page.lists.into_values().flatten() {
+                if found.begun_at()?.0 / 1_000 < since.0 / 1_000 {
+                    return Ok(all);
+                }
+                all.push(Resource { links: Value::Null, ..found });
+            }
+            match next_query(&page.links) {
+                Some(next) => next.clone_into(&mut query),
+                None => return Ok(all),
+            }
+        }
+        Err(too_many(what))
+    }
+
     async fn list(&self, what: &'static str, payment: &str) -> Result<Vec<Resource>, ProviderError> {
         let (mut all, mut query) = (Vec::new(), format!("limit={PAGE_LEN}"));
         for _ in 0..PAGES_MAX {
             let page: List =
                 self.api.request(Call::get(what, format!("/v2/payments/{payment}/{what}?{query}"))).await?;
             all.extend(page.lists.into_values().flatten());
-            // Use only the query string of the next-page link, so that the API key is never sent to another host.
-            match page.links["next"]["href"].as_str().and_then(|href| href.split_once('?')) {
-                Some((_, next)) => next.clone_into(&mut query),
+            match next_query(&page.links) {
+                Some(next) => next.clone_into(&mut query),
                 None => return Ok(all),
             }
         }
@@ -143,26 +234,19 @@ impl Provider for Mollie {
     }
 
     fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
-        Box::pin(async move {
-            if begin.token.is_some() {
-                return Err(ProviderError::UnknownCard);
-            }
-            let mut body = json!({
-                "amount": amount_json(begin.amount),
-                "description": begin.title,
-                "redirectUrl": begin.return_url,
-                "method": self.methods,
-                "metadata": {"order": begin.order.to_string(), "payment": begin.payment.to_string()},
-            });
-            // Mollie rejects a payment whose webhook URL it cannot reach. Without webhooks, gateways poll.
-            if begin.notice_url.starts_with("https:") || !self.api.base.starts_with("https:") {
-                body["webhookUrl"] = begin.notice_url.clone().into();
-            }
-            let key = Some(format!("{}-{}", begin.payment, begin.begun_at.0));
-            let made: Resource =
-                self.api.request(Call::post("begin", "/v2/payments".to_owned(), key, body.to_string())).await?;
-            api_client::checkout_redirect(made.id, made.links["checkout"]["href"].as_str().map(str::to_owned))
-        })
+        Box::pin(self.create_payment(None, begin))
+    }
+
+    fn begin_for<'a>(&'a self, seller: OrganisationId, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
+        Box::pin(self.create_payment(Some(seller), begin))
+    }
+
+    fn find_taken<'a>(&'a self, reference: &'a str) -> ProviderFuture<'a, Option<TakenPayment>> {
+        Box::pin(self.get_taken(reference))
+    }
+
+    fn movements(&self, since: Timestamp) -> ProviderFuture<'_, Option<Movements>> {
+        Box::pin(async move { self.list_movements(since).await.map(Some) })
     }
 
     fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {

@@ -1,7 +1,8 @@
 //! The payment provider interface.
 
+use crate::{Movements, TakenPayment};
 use futures::future::BoxFuture;
-use vestibule_engine::{Money, OrderId, PaymentId, Timestamp};
+use vestibule_engine::{Money, OrderId, OrganisationId, PaymentId, Timestamp};
 
 /// The future returned by a provider call.
 pub type ProviderFuture<'a, T> = BoxFuture<'a, Result<T, ProviderError>>;
@@ -47,6 +48,24 @@ pub trait Provider: Send + Sync + 'static {
     fn refund_failure_reason<'a>(&'a self, payment: &'a Payment, refund: PaymentId) -> ProviderFuture<'a, String> {
         let _ = (payment, refund);
         Box::pin(async { Ok(String::new()) })
+    }
+
+    /// Like [`begin`](Self::begin), but also stores the seller at the provider, for [`TakenPayment::organisation`].
+    fn begin_for<'a>(&'a self, seller: OrganisationId, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
+        let _ = seller;
+        self.begin(begin)
+    }
+
+    /// Looks up the payment that a webhook refers to. `None` unless Vestibule started it and it was paid.
+    fn find_taken<'a>(&'a self, reference: &'a str) -> ProviderFuture<'a, Option<TakenPayment>> {
+        let _ = reference;
+        Box::pin(async { Ok(None) })
+    }
+
+    /// Lists the money that has moved since a time. `None` if the provider cannot list it.
+    fn movements(&self, since: Timestamp) -> ProviderFuture<'_, Option<Movements>> {
+        let _ = since;
+        Box::pin(async { Ok(None) })
     }
 }
 

@@ -4,17 +4,19 @@
 //! to.
 
 mod amounts;
+mod movements;
 mod webhooks;
 
 use crate::api_client::{self, ApiClient, Call, Transport};
 use crate::rate_limit::{Limits, RateLimiter};
 use crate::{
-    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Payment, Provider, ProviderError,
-    ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookDetails, WebhookEvent,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Movements, Payment, Provider,
+    ProviderError, ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, TakenPayment, WebhookDetails,
+    WebhookEvent,
 };
 use serde::Deserialize;
 use std::sync::Arc;
-use vestibule_engine::{PaymentId, Timestamp};
+use vestibule_engine::{OrganisationId, PaymentId, Timestamp};
 
 /// The version of Stripe's API that this code was written for.
 pub const VERSION: &str = "2026-06-24.dahlia";
@@ -107,6 +109,46 @@ impl Stripe {
         let (headers, base, limiter) = (api_client::headers(key, &others)?, base.to_owned(), RateLimiter::new(limits));
         let wire = ApiClient { transport, base, headers, limiter, reason: error_reason };
         Ok(Self { api: wire, secrets, is_test: is_test_key(key) })
+    }
+
+    async fn create_payment(
+        &self,
+        seller: Option<OrganisationId>,
+        begin: &BeginRequest,
+    ) -> Result<BeginOutcome, ProviderError> {
+        if begin.token.is_some() {
+            return Err(ProviderError::UnknownCard);
+        }
+        let (order, payment) = (begin.order.to_string(), begin.payment.to_string());
+        let mut body = form(&[
+            ("mode", "payment"),
+            ("success_url", &begin.return_url),
+            ("cancel_url", &begin.return_url),
+            ("line_items[0][quantity]", "1"),
+            ("line_items[0][price_data][currency]", &begin.amount.currency.to_string().to_lowercase()),
+            ("line_items[0][price_data][unit_amount]", &amounts::to_stripe_charge(begin.amount)?.to_string()),
+            ("line_items[0][price_data][product_data][name]", &begin.title),
+            ("client_reference_id", &order),
+            ("expires_at", &(begin.begun_at.0 / 1_000 + SESSION_SECS).to_string()),
+            // Other methods can take two weeks, but seats are held for only minutes.
+            ("payment_method_types[0]", "card"),
+            // The description appears in payout reports.
+            ("payment_intent_data[description]", &format!("{order} {payment}")),
+            ("payment_intent_data[metadata][order]", &order),
+            ("payment_intent_data[metadata][payment]", &payment),
+            ("adaptive_pricing[enabled]", "false"),
+        ]);
+        // Without `customer_email`, Stripe's page asks the buyer for an address.
+        if is_accepted_email(&begin.email) {
+            body = format!("{body}&{}", form(&[("customer_email", &begin.email)]));
+        }
+        if let Some(seller) = seller {
+            body = format!("{body}&{}", form(&[("metadata[organisation]", &seller.to_string())]));
+        }
+        let key = Some(format!("{payment}-{}", begin.begun_at.0));
+        let session: Session =
+            self.api.request(Call::post("begin", "/v1/checkout/sessions".to_owned(), key, body)).await?;
+        api_client::checkout_redirect(session.id, session.url)
     }
 
     async fn list(&self, what: &'static str, charge: &str) -> Result<Vec<RefundOrDispute>, ProviderError> {
@@ -204,38 +246,19 @@ impl Provider for Stripe {
     }
 
     fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
-        Box::pin(async move {
-            if begin.token.is_some() {
-                return Err(ProviderError::UnknownCard);
-            }
-            let (order, payment) = (begin.order.to_string(), begin.payment.to_string());
-            let mut body = form(&[
-                ("mode", "payment"),
-                ("success_url", &begin.return_url),
-                ("cancel_url", &begin.return_url),
-                ("line_items[0][quantity]", "1"),
-                ("line_items[0][price_data][currency]", &begin.amount.currency.to_string().to_lowercase()),
-                ("line_items[0][price_data][unit_amount]", &amounts::to_stripe_charge(begin.amount)?.to_string()),
-                ("line_items[0][price_data][product_data][name]", &begin.title),
-                ("client_reference_id", &order),
-                ("expires_at", &(begin.begun_at.0 / 1_000 + SESSION_SECS).to_string()),
-                // Other methods can take two weeks, but seats are held for only minutes.
-                ("payment_method_types[0]", "card"),
-                // The description appears in payout reports.
-                ("payment_intent_data[description]", &format!("{order} {payment}")),
-                ("payment_intent_data[metadata][order]", &order),
-                ("payment_intent_data[metadata][payment]", &payment),
-                ("adaptive_pricing[enabled]", "false"),
-            ]);
-            // Without `customer_email`, Stripe's page asks the buyer for an address.
-            if is_accepted_email(&begin.email) {
-                body = format!("{body}&{}", form(&[("customer_email", &begin.email)]));
-            }
-            let key = Some(format!("{payment}-{}", begin.begun_at.0));
-            let session: Session =
-                self.api.request(Call::post("begin", "/v1/checkout/sessions".to_owned(), key, body)).await?;
-            api_client::checkout_redirect(session.id, session.url)
-        })
+        Box::pin(self.create_payment(None, begin))
+    }
+
+    fn begin_for<'a>(&'a self, seller: OrganisationId, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
+        Box::pin(self.create_payment(Some(seller), begin))
+    }
+
+    fn find_taken<'a>(&'a self, reference: &'a str) -> ProviderFuture<'a, Option<TakenPayment>> {
+        Box::pin(self.get_taken(reference))
+    }
+
+    fn movements(&self, since: Timestamp) -> ProviderFuture<'_, Option<Movements>> {
+        Box::pin(async move { self.list_movements(since).await.map(Some) })
     }
 
     fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {

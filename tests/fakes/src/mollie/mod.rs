@@ -18,6 +18,13 @@ const CURRENCIES: &str =
 pub(crate) fn answer(books: &mut Books, call: &Call<'_>) -> Answer {
     let (id, rest) = match &call.path[..] {
         ["v2", "payments"] if call.method == "POST" => return create(books, call),
+        ["v2", "payments"] => {
+            return list(books, call, books.payments.iter().rev().map(|it| objects::payment(books, it)).collect());
+        }
+        ["v2", "refunds"] => return list(books, call, outflows(&books.payments, |of| &of.refunds, objects::refund)),
+        ["v2", "chargebacks"] => {
+            return list(books, call, outflows(&books.payments, |of| &of.disputes, objects::chargeback));
+        }
         ["v2", "payments", id, rest @ ..] => (id, rest),
         _ => return Err(Refusal::new(404, "", "The resource does not exist.")),
     };
@@ -32,8 +39,12 @@ pub(crate) fn answer(books: &mut Books, call: &Call<'_>) -> Answer {
         }
         ("DELETE", []) => Err(invalid_field("", "The payment cannot be canceled.")),
         ("POST", ["refunds"]) => refund(books, call, index),
-        ("GET", ["refunds"]) => list(books, call, &payment.refunds, |it| objects::refund(payment, it)),
-        ("GET", ["chargebacks"]) => list(books, call, &payment.disputes, |it| objects::chargeback(payment, it)),
+        ("GET", ["refunds"]) => {
+            list(books, call, outflows(&books.payments[index..=index], |of| &of.refunds, objects::refund))
+        }
+        ("GET", ["chargebacks"]) => {
+            list(books, call, outflows(&books.payments[index..=index], |of| &of.disputes, objects::chargeback))
+        }
         _ => Err(Refusal::new(404, "", "The resource does not exist.")),
     }
 }
@@ -103,21 +114,32 @@ fn refund(books: &mut Books, call: &Call<'_>, index: usize) -> Answer {
     Ok((201, objects::refund(payment, &payment.refunds[place])))
 }
 
-/// A page of refunds or chargebacks, the newest first.
-fn list(books: &Books, call: &Call<'_>, outflows: &[Outflow], object: impl Fn(&Outflow) -> Value) -> Answer {
-    let all: Vec<&Outflow> = outflows.iter().rev().collect();
+/// The refunds or chargebacks of these payments, the newest first.
+fn outflows(
+    payments: &[Payment],
+    pick: fn(&Payment) -> &Vec<Outflow>,
+    object: fn(&Payment, &Outflow) -> Value,
+) -> Vec<Value> {
+    let mut all: Vec<_> = payments.iter().flat_map(|of| pick(of).iter().map(move |it| (of, it))).collect();
+    all.sort_by_key(|(_, it)| it.created_at);
+    all.into_iter().rev().map(|(of, it)| object(of, it)).collect()
+}
+
+/// The requested page of these resources.
+fn list(books: &Books, call: &Call<'_>, all: Vec<Value>) -> Answer {
     let (mut start, mut limit) = (0, 50_usize);
     for (name, value) in form_urlencoded::parse(call.query.as_bytes()) {
         let wrong = || Refusal::new(400, "", format!("The query parameter {name} is invalid."));
         match &*name {
-            "from" => start = all.iter().position(|it| it.id == value).ok_or_else(wrong)?,
+            "from" => start = all.iter().position(|it| it["id"] == *value).ok_or_else(wrong)?,
             "limit" => limit = value.parse().ok().filter(|limit| (1..=250).contains(limit)).ok_or_else(wrong)?,
             _ => return Err(wrong()),
         }
     }
-    let page: Vec<Value> = all.iter().skip(start).take(limit).map(|it| object(it)).collect();
+    let page: Vec<&Value> = all.iter().skip(start).take(limit).collect();
     let link = |place: usize| {
-        let href = format!("{}/{}?from={}&limit={limit}", books.base, call.path.join("/"), all.get(place)?.id);
+        let href =
+            format!("{}/{}?from={}&limit={limit}", books.base, call.path.join("/"), all.get(place)?["id"].as_str()?);
         Some(json!({"href": href, "type": "application/hal+json"}))
     };
     let links = json!({"previous": start.checked_sub(limit).and_then(link), "next": link(start + limit)});

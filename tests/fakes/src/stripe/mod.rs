@@ -21,6 +21,9 @@ pub(crate) fn answer(books: &mut Books, call: &Call<'_>) -> Answer {
     let form = Form::of(call)?;
     let body = match (call.method.as_str(), &call.path[..]) {
         ("POST", ["v1", "checkout", "sessions"]) => create(books, form),
+        ("GET", ["v1", "checkout", "sessions"]) => {
+            page(form, books.payments.iter().rev().map(|it| objects::session(books, it, false)).collect())
+        }
         ("GET", ["v1", "checkout", "sessions", id]) => retrieve(books, form, id),
         ("POST", ["v1", "checkout", "sessions", id, "expire"]) => expire(books, form, id),
         ("POST", ["v1", "refunds"]) => refund(books, form),
@@ -185,9 +188,7 @@ fn list(
     outflows: fn(&Payment) -> &Vec<Outflow>,
     object: fn(&Payment, &Outflow) -> Value,
 ) -> Result<Value, Refusal> {
-    let (only, after) = (form.text("payment_intent", 255)?, form.text("starting_after", 255)?);
-    let limit = form.number("limit")?.unwrap_or(10).clamp(1, 100) as usize;
-    form.reject_unknown()?;
+    let only = form.text("payment_intent", 255)?;
     let payments = match only {
         Some(id) => std::slice::from_ref(&books.payments[intent(books, &id)?]),
         None => &books.payments[..],
@@ -195,8 +196,16 @@ fn list(
     let mut all: Vec<_> = payments.iter().flat_map(|of| outflows(of).iter().map(move |it| (of, it))).collect();
     all.sort_by_key(|(_, it)| it.created_at);
     all.reverse();
-    let start = after.map_or(Some(0), |id| all.iter().position(|(_, it)| it.id == id).map(|place| place + 1));
+    page(form, all.into_iter().map(|(of, it)| object(of, it)).collect())
+}
+
+/// The requested page of these objects.
+fn page(mut form: Form, mut all: Vec<Value>) -> Result<Value, Refusal> {
+    let (after, since) = (form.text("starting_after", 255)?, form.number("created[gte]")?);
+    let limit = form.number("limit")?.unwrap_or(10).clamp(1, 100) as usize;
+    form.reject_unknown()?;
+    all.retain(|it| it["created"].as_i64() >= since);
+    let start = after.map_or(Some(0), |id| all.iter().position(|it| it["id"] == id).map(|place| place + 1));
     let rest = &all[start.ok_or_else(|| invalid("resource_missing", "No such object for starting_after."))?..];
-    let data: Vec<Value> = rest.iter().take(limit).map(|(of, it)| object(of, it)).collect();
-    Ok(json!({"object": "list", "data": data, "has_more": rest.len() > limit}))
+    Ok(json!({"object": "list", "data": rest[..limit.min(rest.len())], "has_more": rest.len() > limit}))
 }
