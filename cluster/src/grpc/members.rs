@@ -140,9 +140,10 @@ pub(crate) async fn poll_members(cluster: Weak<GrpcCluster>) {
         let Some(known) = cluster.upgrade() else { return };
         let (now, seeds) = (Instant::now(), known.seeds());
         asked.retain(|seed, _| seeds.contains(seed));
+        let identified = known.reachable_identities();
         let is_due = |seed: &String| {
             let last = asked.get(seed).map(|at| now.duration_since(*at));
-            last.is_none_or(|last| last >= MEMBERS_INTERVAL) || known.is_unreachable(seed)
+            last.is_none_or(|last| last >= MEMBERS_INTERVAL) || !identified.contains_key(seed)
         };
         let due: Vec<String> = seeds.into_iter().filter(is_due).collect();
         asked.extend(due.iter().map(|seed| (seed.clone(), now)));
@@ -154,6 +155,7 @@ pub(crate) async fn poll_members(cluster: Weak<GrpcCluster>) {
             Err(status) => known.record_failure(&seed, Unreached::of(&status), now),
         });
         join_all(asking).await;
+        known.detect_replacement();
         known.log_isolation();
         known.log_reachability();
         let pause = if known.known_isolation().is_some() { MEMBERS_RETRY } else { UNREACHABLE_RETRY };

@@ -4,6 +4,7 @@ mod group_backup;
 mod isolation;
 mod members;
 mod reachability;
+mod replacement;
 mod replica_reads;
 mod session;
 #[cfg(test)]
@@ -25,6 +26,7 @@ use group_backup::BACKUP_TIMEOUT;
 use isolation::IsolationLog;
 use members::poll_members;
 use reachability::NodeConnectionState;
+use replacement::KnownNodes;
 use replica_reads::ReadReplica;
 use session::SESSION_TIMEOUT;
 use std::collections::BTreeMap;
@@ -61,6 +63,9 @@ pub struct GrpcCluster {
     round_robin_counter: AtomicUsize,
     /// The reachability of each contacted node, by address.
     contacts: Mutex<BTreeMap<String, NodeConnectionState>>,
+    known_nodes: Mutex<KnownNodes>,
+    /// Announces that another cluster has replaced the known one.
+    replacements: watch::Sender<()>,
     isolation_log: Mutex<IsolationLog>,
     /// Whether unreachable nodes are logged.
     logs_reachability: AtomicBool,
@@ -108,6 +113,8 @@ impl GrpcCluster {
             read_replicas: Mutex::default(),
             round_robin_counter: AtomicUsize::new(0),
             contacts: Mutex::default(),
+            known_nodes: Mutex::default(),
+            replacements: watch::Sender::new(()),
             isolation_log: Mutex::default(),
             logs_reachability: AtomicBool::new(false),
         });

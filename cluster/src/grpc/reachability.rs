@@ -1,5 +1,6 @@
 //! Tracks which nodes a client can reach, and their clocks.
 
+use super::replacement::NodeIdentity;
 use crate::grpc::{GrpcCluster, lock};
 use crate::ids::NodeId;
 use crate::unreached::Unreached;
@@ -41,6 +42,8 @@ impl NodeReach {
 pub(crate) struct NodeConnectionState {
     node: NodeId,
     last_response: Option<Instant>,
+    /// From the node's last status. A failure clears it, because another node may answer at the address afterwards.
+    identity: Option<NodeIdentity>,
     /// The connection error and the start of the outage. A response clears it.
     failing: Option<(Unreached, Instant)>,
     /// The last clock sample, and when it was taken.
@@ -74,6 +77,8 @@ impl GrpcCluster {
         }
         let contact = contacts.entry(address.to_owned()).or_default();
         contact.node = status.node;
+        contact.identity =
+            Some(NodeIdentity { cluster: status.cluster.clone(), incarnation: status.incarnation.clone() });
         if status.now > 0 && took <= ROUND_TRIP_MAX {
             contact.clock = Some((Timestamp(status.now), begun + took / 2));
         }
@@ -85,6 +90,7 @@ impl GrpcCluster {
         let contact = contacts.entry(address.to_owned()).or_default();
         // A later response shows that the node is reachable.
         if contact.last_response.is_none_or(|received| received < begun) {
+            contact.identity = None;
             contact.failing = match contact.failing.take() {
                 // A connection often closes without a cause, so keep the earlier, more specific error.
                 Some(known) if why == Unreached::Closed => Some(known),
@@ -97,6 +103,12 @@ impl GrpcCluster {
     /// Whether the last calls to the node got no answer.
     pub(crate) fn is_unreachable(&self, address: &str) -> bool {
         lock(&self.contacts).get(address).is_some_and(|contact| contact.failing.is_some())
+    }
+
+    /// The nodes that have reported their status since their last failure.
+    pub(super) fn reachable_identities(&self) -> BTreeMap<String, NodeIdentity> {
+        let contacts = lock(&self.contacts);
+        contacts.iter().filter_map(|(address, it)| Some((address.clone(), it.identity.clone()?))).collect()
     }
 
     /// Each node's error, if all of them are unreachable.
