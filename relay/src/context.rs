@@ -4,12 +4,12 @@ use crate::metrics::Metrics;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::AtomicU32;
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
-use vestibule_cluster::ClusterCalls;
 use vestibule_cluster::seams::{Clock, IdSource};
+use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{Millis, Timestamp};
 
 /// The lease duration, which is also the failover delay after a relay crashes.
@@ -28,6 +28,9 @@ pub(crate) struct Context {
     pub(crate) leases: AtomicU32,
     /// When a failure was last logged for each sink.
     pub(crate) failure_logged_at: Mutex<BTreeMap<String, Instant>>,
+    /// Whether the directory last reported that email is not paused.
+    pub(crate) may_send_email: AtomicBool,
+    pub(crate) has_logged_pause: AtomicBool,
     /// The shutdown signal.
     pub(crate) stop: watch::Sender<bool>,
 }
@@ -52,6 +55,24 @@ impl Context {
         let may = all.get(sink).is_none_or(|last| last.elapsed() >= Duration::from_secs(60));
         all.extend(may.then(|| (sink.to_owned(), Instant::now())));
         may
+    }
+
+    /// Whether a restore has paused email. Only a restore starts a pause, so email that was allowed continues while the
+    /// directory is unavailable.
+    pub(crate) async fn is_email_paused(&self) -> Result<bool, CallError> {
+        let was_allowed = self.may_send_email.load(Ordering::Relaxed);
+        // An empty replica knows of no restore, so only a linearizable read can end a pause.
+        let consistency = if was_allowed { Consistency::AppliedMin(0) } else { Consistency::Linearizable };
+        let is_paused = match self.cluster.restore_status(consistency).await {
+            Ok(status) => status.is_some_and(|status| status.is_email_paused),
+            Err(_) if was_allowed => false,
+            Err(error) => return Err(error),
+        };
+        self.may_send_email.store(!is_paused, Ordering::Relaxed);
+        if is_paused && !self.has_logged_pause.swap(true, Ordering::Relaxed) {
+            tracing::warn!("email is paused after a restore: run `vestibule ctl resume email`");
+        }
+        Ok(is_paused)
     }
 
     /// Waits for the shutdown signal.

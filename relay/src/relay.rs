@@ -53,6 +53,8 @@ impl Relay {
             park_after,
             leases,
             failure_logged_at: Default::default(),
+            may_send_email: Default::default(),
+            has_logged_pause: Default::default(),
             stop,
         });
         Self { context, deliverers, groups: AtomicU32::new(0) }

@@ -78,4 +78,9 @@ pub mod sinks {
     pub const PUSH: &str = "push";
     /// Webhooks to the endpoints of all organisations.
     pub const WEBHOOKS: &str = "webhooks";
+
+    /// Whether a sink's messages go to people, who cannot discard duplicates as a program can.
+    pub fn reaches_people(sink: &str) -> bool {
+        [MAIL, MAIL_NEWS, MAIL_TURNS, MAIL_ACCOUNTS, SMS, PUSH].contains(&sink)
+    }
 }

@@ -9,6 +9,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout_at};
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{LeaseSink, Outcome, ShardCommand, Timestamp};
+use vestibule_notifications::sinks;
 
 /// How often an idle sink is polled. Events wake it immediately, but a watch can hang.
 const POLL_INTERVAL: Duration = Duration::from_secs(30);
@@ -16,6 +17,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(30);
 /// relay wins.
 const DELAY_PER_LEASE: Duration = Duration::from_millis(50);
 const ACQUIRE_DELAY_MAX: Duration = Duration::from_secs(1);
+/// How often a paused sink checks whether email was resumed.
+const PAUSE_POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Serves a sink until the relay stops.
 pub(crate) async fn serve_sink(target: GroupSink) {
@@ -68,6 +71,10 @@ async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
             seen = (sink.leased_until, Instant::now());
         }
         if sink.leased_until <= now || seen.1.elapsed() > LEASE_DURATION {
+            if sinks::reaches_people(target.deliverer.sink()) && context.is_email_paused().await? {
+                sleep(PAUSE_POLL_INTERVAL).await;
+                continue;
+            }
             sleep((DELAY_PER_LEASE * context.leases.load(Ordering::Relaxed)).min(ACQUIRE_DELAY_MAX)).await;
             if let Some(worker) = lease(target, LEASE_DURATION).await? {
                 return Ok(worker);
