@@ -185,6 +185,7 @@ codes! {
     503 NoLeader "no_leader" "The group has no leader just now. Nothing was done.";
     503 Overloaded "overloaded" "The server is overloaded. Nothing was done.";
     503 OutcomeUnknown "outcome_unknown" "The request may still succeed. Retry with the same idempotency key.";
+    503 KeySuspended "key_suspended" "The API key is suspended after a restore, until an admin confirms it. Keep the key, and retry.";
     503 ProviderUnavailable "provider_unavailable" "The payment provider cannot be reached just now. Nothing was charged.";
     503 DiskFull "disk_full" "A disk of the cluster is full.";
     503 ShortOfMemory "short_of_memory"

@@ -38,7 +38,8 @@ mod tokens;
 pub use common::config::{GatewayConfig, HeavyWork};
 pub use common::node_control::NodeControl;
 pub use routes::openapi;
-pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, rights, route_permissions, serve};
+pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, SuspendedKeys, rights, route_permissions, serve};
+pub use services::{ReconcileAction, ReconciledItem, Reconciliation};
 // Release ccc2cee exported `Right` and `Who` in a module named `rights`, too.
 pub use vestibule_api::rights::{self, Right, RoutePermission, Scope, Scopes, Who};
 pub use vestibule_notifications::{Mailbox, PrivateHostAllowlist};

@@ -193,6 +193,7 @@ fn page_details(old: Details) -> PageDetails {
         ticket: old.ticket,
         queue: old.line,
         waitlist: Default::default(),
+        suspended_keys: Vec::new(),
         draw: old.draw,
         seats: old.seats,
         pay: old.pay,
@@ -351,6 +352,7 @@ mod tests {
         for samples::Sample { name, view, frame, mut details } in samples::all(Language::English) {
             // The released struct has no fields for these.
             details.waitlist = Default::default();
+            details.suspended_keys.clear();
             details.organiser.check_in = Default::default();
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();

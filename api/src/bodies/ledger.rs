@@ -2,8 +2,9 @@
 
 use crate::money::MoneyBody;
 use crate::time::Time;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use vestibule_engine::UnmatchedPayment;
 
 #[doc(hidden)]
 pub use crate::compat::bodies_ledger::*;
@@ -72,12 +73,48 @@ pub struct BalanceBody {
     pub refund_due: Vec<MoneyBody>,
     /// The sums of the part payments, for each currency.
     pub unallocated: Vec<MoneyBody>,
+    /// Up to 200 unresolved payments whose records were lost in a restore from a backup.
+    pub unmatched_payments: Vec<UnmatchedPaymentBody>,
+}
+
+/// Money that a provider took, although no order has a record of it. Refund it in the provider's dashboard.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct UnmatchedPaymentBody {
+    pub id: String,
+    /// The number of the order that was paid. The order may not exist.
+    pub order_number: String,
+    /// The name of the provider account.
+    pub account: String,
+    /// The provider's id for the payment.
+    pub reference: String,
+    pub amount: MoneyBody,
+    pub begun_at: Time,
+}
+
+impl UnmatchedPaymentBody {
+    /// Describes a payment.
+    pub fn new(id: String, order_number: String, payment: UnmatchedPayment) -> Self {
+        let UnmatchedPayment { account, reference, amount, begun_at, .. } = payment;
+        Self { id, order_number, account, reference, amount: amount.into(), begun_at: Time(begun_at) }
+    }
+}
+
+/// The body of `POST /ledger/unmatched-payments/resolve`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ResolutionInput {
+    /// The `id` of the unmatched payment.
+    pub id: String,
 }
 
 impl BalanceBody {
     /// Creates a balance without debts.
     pub fn new(time_zone: String, currency: Option<String>) -> Self {
-        Self { time_zone, currency, debts: Vec::new(), refund_due: Vec::new(), unallocated: Vec::new() }
+        let (debts, refund_due, unallocated, unmatched_payments) = Default::default();
+        Self { time_zone, currency, debts, refund_due, unallocated, unmatched_payments }
     }
 }
 

@@ -1,6 +1,6 @@
 //! OpenAPI operations for accounts, teams, OAuth clients and sale entry rules.
 
-use super::call::{Call, Group, call, number, text};
+use super::call::{Call, Group, call, flag, number, text};
 use super::schemas::Schemas;
 use crate::bodies::accounts::*;
 use crate::bodies::address_records::{AccountExportBody, AddressRecordsBody};
@@ -205,7 +205,12 @@ fn teams() -> Vec<Call> {
             .takes::<ApiKeyInput>(json!({"name": "Shop", "scopes": ["buyers"], "expiresAt": "2027-06-30T00:00:00Z"}))
             .returns::<ApiKeyBody>(201, "The API key, whose secret is returned only once")
             .errors(&[Code::OutOfBounds]),
-        call("listApiKeys", "GET /api-keys", "Lists API keys.").returns::<ApiKeyList>(200, "The active keys"),
+        call("listApiKeys", "GET /api-keys", "Lists API keys.")
+            .query("suspended", flag(), "Only the keys that a restore has suspended, or only the others.")
+            .returns::<ApiKeyList>(200, "The keys that have not expired"),
+        call("confirmApiKey", "POST /api-keys/{key}/confirm", "Confirms an API key that a restore has suspended.")
+            .about("A backup also has the keys that were revoked after it was taken. Revoke those again instead.")
+            .returns_empty(204, "The key works"),
         call("getApiKey", "GET /api-keys/{key}", "Returns an API key.")
             .returns::<ApiKeyBody>(200, "The key without its secret"),
         call("removeApiKey", "DELETE /api-keys/{key}", "Revokes an API key.")

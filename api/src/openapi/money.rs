@@ -1,7 +1,7 @@
 //! OpenAPI operations for bank transfers, the ledger and provider webhooks.
 
 use super::call::{Call, Group, call, file, flag, number, one_of, text};
-use crate::bodies::ledger::{BalanceBody, LedgerBody, PayoutBody};
+use crate::bodies::ledger::{BalanceBody, LedgerBody, PayoutBody, ResolutionInput};
 use crate::bodies::money::{
     ArrivedInput, OwnRefundInput, ReversalInput, SandboxBody, SandboxInput, TransactionList, TransferTermsBody,
     TransferTermsInput,
@@ -130,6 +130,15 @@ fn accounting() -> Vec<Call> {
         call("getBalance", "GET /ledger/balance", "Lists your refunds due and part payments, in all currencies.")
             .about("Also returns your time zone and currency, which `changeSeller` sets.")
             .returns::<BalanceBody>(200, "The balance"),
+        call(
+            "resolveUnmatchedPayment",
+            "POST /ledger/unmatched-payments/resolve",
+            "Marks an unmatched payment as resolved.",
+        )
+        .about("No money moves. Repeating the request changes nothing.")
+        .takes::<ResolutionInput>(json!({"id": "5f3a9c01d2e4b687"}))
+        .returns_empty(204, "The balance no longer lists the payment")
+        .errors(&[Code::OutOfBounds]),
         call("comparePayout", "POST /payouts", "Compares a provider's payout list with the ledger, line by line.")
             .about("Send the file as the raw body: a payout CSV from Stripe or Mollie. Nothing is changed.")
             .takes_as("application/octet-stream", file, Value::Null)

@@ -13,6 +13,7 @@ pub const GENERAL: &[Code] = &[
     Code::NoLeader,
     Code::OutcomeUnknown,
     Code::Upgrading,
+    Code::KeySuspended,
     Code::DiskFull,
     Code::ShortOfMemory,
     Code::AtCapacity,

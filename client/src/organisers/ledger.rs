@@ -22,6 +22,12 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get("/ledger/balance").token(token)).await
     }
 
+    /// Marks an unmatched payment of the [`balance`](Self::balance) as resolved. No money moves.
+    pub async fn resolve_unmatched_payment(&self, token: &Token, id: &str) -> Result<(), Error> {
+        let call = Call::post("/ledger/unmatched-payments/resolve").token(token);
+        self.send(call.json(&serde_json::json!({"id": id}))).await.map(drop)
+    }
+
     /// Compares a Stripe or Mollie payout list (CSV) with the ledger, without changing anything. Other files fail with
     /// `unreadable_file`.
     pub async fn compare_payout(&self, token: &Token, file: Bytes) -> Result<Payout, Error> {

@@ -75,6 +75,28 @@ pub struct Balance {
     pub refund_due: Vec<Money>,
     /// The sums of the part payments, for each currency.
     pub unallocated: Vec<Money>,
+    /// Up to 200 unresolved payments whose records were lost in a restore from a backup.
+    pub unmatched_payments: Vec<UnmatchedPayment>,
+}
+
+/// Money that a provider took, although no order has a record of it.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct UnmatchedPayment {
+    /// The id with which it is resolved.
+    pub id: String,
+    /// The number of the order that was paid. The order may not exist.
+    pub order_number: String,
+    /// The name of the provider account.
+    pub account: String,
+    /// The provider's id for the payment.
+    pub reference: String,
+    /// The amount.
+    pub amount: Money,
+    /// When the payment began.
+    #[serde(with = "time::serde::rfc3339")]
+    pub begun_at: OffsetDateTime,
 }
 
 /// What one order is owed in one currency.

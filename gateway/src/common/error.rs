@@ -39,6 +39,9 @@ pub(crate) enum ServiceError {
     WeakPassword(#[from] vestibule_auth::password::Weakness),
     #[error("there is no such API key")]
     NoSuchKey,
+    /// A temporary error, because clients such as door scanners discard a key that is refused.
+    #[error("this API key is suspended after a restore from a backup: an admin of the organisation must confirm it")]
+    KeySuspended,
     /// An error with an OAuth 2 error code.
     #[error("{1}")]
     OAuth(Code, &'static str),
@@ -242,6 +245,7 @@ impl ServiceError {
             Self::SignInAgain => Code::SignInAgain,
             Self::WeakPassword(_) => Code::WeakPassword,
             Self::NoSuchKey => Code::NoSuchKey,
+            Self::KeySuspended => Code::KeySuspended,
             Self::OAuth(code, _) => *code,
             Self::Busy(_) => Code::Overloaded,
             Self::Throttled(_) => Code::TooManyTries,

@@ -201,6 +201,7 @@ table! {
     POST "/organiser/money/statement" Organisation(Money, "statement") => organiser::finance::statement::load;
     POST "/organiser/money/lines" Organisation(Money, "statement") => organiser::finance::statement_lines::assign;
     POST "/organiser/money/undo" Organisation(Money, "statement-undo") => organiser::finance::statement_lines::undo;
+    POST "/organiser/money/unmatched" Organisation(Money, "resolve-payment") => organiser::finance::ledger::resolve_unmatched;
     POST "/organiser/money/payout" Organisation(Money) => organiser::finance::payout::compare;
     GET "/organiser/figures" Organisation(Reports) => organiser::demand::compare;
     GET "/organiser/showtimes/{showtime}/figures" Organisation(Reports) => organiser::demand::show_one;

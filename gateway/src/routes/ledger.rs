@@ -3,7 +3,7 @@
 use super::reports::{export_response, parse_format, slug};
 use crate::common::spreadsheet::export_text;
 use crate::common::validation::order_number;
-use crate::http::extract::{Query, read_body};
+use crate::http::extract::{Body, Query, read_body};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
@@ -18,6 +18,7 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::ledger::{
     BalanceBody, DebtBody, LedgerBody, LedgerLineBody, LedgerSums, PayoutBody, PayoutLineBody, PayoutSums,
+    ResolutionInput, UnmatchedPaymentBody,
 };
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
@@ -47,6 +48,9 @@ pub(super) async fn balance(State(app): State<Arc<AppState>>, caller: Caller) ->
     let zone = app.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned());
     let currency = app.ctx.organisation_currency(organisation).await?.map(|currency| currency.to_string());
     let (debts, mut body) = (app.back_office.list_debts(caller).await?, BalanceBody::new(zone, currency));
+    for (id, payment) in app.back_office.list_unmatched_payments(caller).await? {
+        body.unmatched_payments.push(UnmatchedPaymentBody::new(id, order_number(payment.order), payment));
+    }
     let render = move || {
         for sums in debt_totals(&debts) {
             body.refund_due.extend((sums.refund_due.amount > 0).then(|| MoneyBody::from(sums.refund_due)));
@@ -64,6 +68,16 @@ pub(super) async fn balance(State(app): State<Arc<AppState>>, caller: Caller) ->
         json(StatusCode::OK, &body)
     };
     app.ctx.file_pool.run(render).await?
+}
+
+/// `POST /ledger/unmatched-payments/resolve`
+pub(super) async fn resolve_unmatched(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    Body(input): Body<ResolutionInput>,
+) -> Result<StatusCode, Problem> {
+    app.back_office.resolve_unmatched_payment(caller, &input.id).await?;
+    Ok(StatusCode::NO_CONTENT)
 }
 
 fn body(ledger: &Ledger) -> LedgerBody {

@@ -95,6 +95,7 @@ table! {
     POST "/api-keys" Organisation(Team) => teams::add_key;
     GET "/api-keys" Organisation(Team) => teams::keys;
     GET "/api-keys/{key}" Organisation(Team) => teams::show_key;
+    POST "/api-keys/{key}/confirm" Organisation(Team) => teams::confirm_key;
     DELETE "/api-keys/{key}" Organisation(Team) => teams::remove_key;
     POST "/buyers" Organisation(Buyers) => teams::create_buyer_token;
     GET "/audit-log" Organisation(Audit) => teams::list_audit_log;
@@ -219,6 +220,7 @@ table! {
     POST "/sandbox/payments/{reference}" Anybody => payments::simulate_payment;
     GET "/ledger" Organisation(Money) => ledger::show;
     GET "/ledger/balance" Organisation(Money) => ledger::balance;
+    POST "/ledger/unmatched-payments/resolve" Organisation(Money, "resolve-payment") => ledger::resolve_unmatched;
     POST "/statements" Organisation(Money, "statement") => statements::import;
     POST "/payouts" Organisation(Money) => ledger::compare_payout;
     GET "/orders/{order}/passes.pdf" OwnerOrOrganisation(Orders) => emails::pdf;

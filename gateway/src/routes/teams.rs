@@ -171,12 +171,27 @@ pub(super) async fn add_key(
 }
 
 /// `GET /api-keys`
-pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let (organisation, keys) = (caller.organiser()?.organisation()?, app.organisations.get_team(caller).await?.keys);
+pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
+    let (organisation, mut keys) =
+        (caller.organiser()?.organisation()?, app.organisations.get_team(caller).await?.keys);
+    if let Some(wanted) = query.parsed::<bool>("suspended")? {
+        let suspended = app.organisations.list_suspended_keys(caller).await?;
+        keys.retain(|&id, _| suspended.contains(&KeyId(organisation, id)) == wanted);
+    }
     json(
         StatusCode::OK,
         &ApiKeyList { items: keys.into_iter().map(|(id, key)| key_body((KeyId(organisation, id), key))).collect() },
     )
+}
+
+/// `POST /api-keys/{id}/confirm`
+pub(super) async fn confirm_key(
+    State(app): State<Arc<AppState>>,
+    Path(name): Path<String>,
+    caller: Caller,
+    _: NoBody,
+) -> HandlerResult {
+    Ok(app.organisations.confirm_api_key(caller, &name).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
 }
 
 /// `GET /api-keys/{id}`

@@ -87,6 +87,8 @@ pub(crate) use passes::access::PassAccess;
 pub(crate) use passes::returns::{ReturnQuote, ReturnTermsChange, parse_pass_ids};
 pub(crate) use payments::card_payments::CardPaymentResult;
 pub(crate) use payments::hosted_payments::{HostedPayment, PROVIDER_WEBHOOK_PATH, PaymentStage, return_path};
+pub(crate) use payments::provider_comparison::compare_with_providers;
+pub use payments::provider_comparison::{ReconcileAction, ReconciledItem, Reconciliation};
 pub(crate) use payments::refund_routing::NextRefundStatus;
 pub(crate) use payments::refunds::{RefundPreview, RefundSelection, refundable_amount};
 pub(crate) use payments::reversals::is_staff_entry;

@@ -162,7 +162,7 @@ impl Tokens {
             set = self.fetch_key_set(Consistency::Linearizable).await?;
         }
         if set.keys.is_empty() {
-            set = self.install().await?;
+            self.install(&mut set).await?;
         }
         // Levels never decrease, so the previous token format is safe if this query fails.
         if self.level.load(Ordering::Relaxed) < ISSUERS_LEVEL
@@ -185,19 +185,19 @@ impl Tokens {
         Ok(ring)
     }
 
-    /// Installs the first keys, unless another gateway has been faster.
-    async fn install(&self) -> Result<KeySet, ServiceError> {
+    /// Installs keys in a new or restored cluster, unless another gateway has been faster, and adds them to `set`.
+    async fn install(&self, set: &mut KeySet) -> Result<(), ServiceError> {
         let now = self.clock.now();
-        let keys = match &self.config.first_token_keys {
+        // A restore has retired the configured keys, which must not become valid again.
+        let keys = match self.config.first_token_keys.as_ref().filter(|_| set.former.is_empty()) {
             Some(keys) => keys.clone(),
             None => self.pool.run(move || generate_keys(now)).await?.map_err(ServiceError::internal)?,
         };
         let command = DirectoryCommand::PutTokenKeys(PutTokenKeys { keys });
         match self.cluster.directory(RequestId(self.ids.draw()), command).await?.outcome()? {
             Outcome::TokenKeys { keys, version } => {
-                let mut set = initial_key_set(keys);
-                set.version = version;
-                Ok(set)
+                (set.keys, set.version) = (keys, version);
+                Ok(())
             }
             other => Err(ServiceError::internal(format!("unexpected outcome of installing token keys: {other:?}"))),
         }

@@ -52,6 +52,7 @@ mod refund_sync;
 mod refunds;
 mod reserved_seats;
 mod response_cache;
+mod restore;
 mod returns;
 mod sandbox;
 mod seat_selection;

@@ -14,9 +14,9 @@ const SUCCESS_KEYS: &str =
     "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody";
 const ERROR_KEYS: &str = "short long common credentials password code passkey often in-use last-way last-admin member exists full \
     no-mail has-shows name provider within-year showtimes months count codes invitation used entry";
-const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key retention close reopen venue event \
+const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key confirm-key retention close reopen venue event \
     draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
-    cancel-order bank statement statement-undo reversal sync seller mail webhook entry erase something-new";
+    cancel-order bank statement statement-undo reversal sync resolve-payment seller mail webhook entry erase something-new";
 const SCOPES: [&str; 13] = [
     "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid",
     "scan",
@@ -139,6 +139,9 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     let (keys, scopes) = (vec![key(None), key(Some(moment(OPENING)))], SCOPES.map(|scope| (scope, false)).to_vec());
     let made = Some(("key_13".to_owned(), format!("vst_{}", "k7Qm2".repeat(14))));
     add(samples, "keys", Topic::Keys { keys, scopes: scopes.clone(), made }, &[]);
+    let keys = vec![key(None), KeyRow { id: "key_14".to_owned(), ..key(None) }];
+    add(samples, "keys-suspended", Topic::Keys { keys, scopes: scopes.clone(), made: None }, &[]);
+    samples.last_mut().expect("a sample was just added").details.suspended_keys = vec!["key_13".to_owned()];
     add(samples, "keys-none", Topic::Keys { keys: Vec::new(), scopes, made: None }, &[]);
     let unlimited = AuditEntryRow { detail: vec!["0".to_owned()], ..audit_entry("retention") };
     let audit_entries = ACTIONS.split(' ').map(audit_entry).chain([unlimited]).collect();

@@ -6,7 +6,7 @@ use vestibule_web::View;
 use vestibule_web::views::{
     Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderFinances, OrderState, OrderStatusView,
     Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutPage, PayoutRow, SandboxPage, StatementPage,
-    StatementPreview, StatementQuestion, StatementRow, StatementRowNote, Unreadable,
+    StatementPreview, StatementQuestion, StatementRow, StatementRowNote, UnmatchedPaymentRow, Unreadable,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
@@ -177,6 +177,15 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
     for (name, view) in all {
         page(samples, "office-report", &format!("money-{name}"), "/organiser/money", View::Money(view));
     }
+    let finance = &mut copy_sample(samples, "money-books", "restored").details.organiser.finance;
+    finance.are_refunds_paused = true;
+    finance.unmatched_payments = vec![UnmatchedPaymentRow {
+        id: "5f3a9c01d2e4b687".to_owned(),
+        order_number: "4-0267".to_owned(),
+        reference: format!("cs_live_{}", "a1Qm2".repeat(11)),
+        at: moment(OPENING),
+        amount: euros(144),
+    }];
     let sample = copy_sample(samples, "money-books", "settings");
     let finance = &mut sample.details.organiser.finance;
     finance.outstanding = vec![Outstanding::new(euros(432), euros(72))];

@@ -46,6 +46,10 @@ finance-more = { $count ->
     [one] { $count } weitere Zeile wird nicht angezeigt.
    *[other] { $count } weitere Zeilen werden nicht angezeigt.
 }
+finance-refunds-paused = Erstattungen sind angehalten, weil das System aus einer Sicherung wiederhergestellt wurde. Sie werden ausgeführt, sobald Ihr Betreiber sie freigibt. Bitte zahlen Sie sie nicht selbst aus.
+finance-unmatched = Nicht zugeordnete Zahlungen
+finance-unmatched-text = Ihr Zahlungsanbieter hat diese Zahlungen eingezogen, aber ihre Daten gingen bei der Wiederherstellung aus einer Sicherung verloren. Es gibt dafür keine gültigen Tickets. Suchen Sie jede Zahlung im Dashboard Ihres Anbieters, erstatten Sie sie dort und informieren Sie die Person, die gezahlt hat.
+finance-unmatched-resolve = Als erledigt markieren
 finance-owing = Offene Erstattungen und Teilzahlungen
 finance-total-refund_due = Noch zu erstatten, insgesamt:
 finance-total-unallocated = Nicht zugeordnete Teilzahlungen, insgesamt:

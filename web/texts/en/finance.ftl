@@ -46,6 +46,10 @@ finance-more = { $count ->
     [one] { $count } more line is not shown.
    *[other] { $count } more lines are not shown.
 }
+finance-refunds-paused = Refunds are paused because the system was restored from a backup. They are sent once your operator resumes them. Please do not pay them yourself.
+finance-unmatched = Unmatched payments
+finance-unmatched-text = Your payment provider took these payments, but their records were lost when the system was restored from a backup. The buyers have no valid tickets for them. Find each payment in your provider’s dashboard, refund it there, and tell the buyer.
+finance-unmatched-resolve = Mark as resolved
 finance-owing = Open refunds and part payments
 finance-total-refund_due = Refunds due in total:
 finance-total-unallocated = Unallocated part payments in total:

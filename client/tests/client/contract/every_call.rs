@@ -402,6 +402,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         ledger(token, &LedgerFilter::default());
         ledger(token, &span);
         balance(token);
+        resolve_unmatched_payment(token, "5f3a9c01d2e4b687");
         ledger_file(token, &span, FileFormat::Xlsx);
         compare_payout(token, Bytes::from_static(b"file"));
     }

@@ -102,6 +102,15 @@ pub(crate) async fn change_keys(caller: Caller, visit: Visit, form: Form) -> Pag
             _ => visit.redirect_to(&format!("{KEYS}?done=removed")),
         };
     }
+    if form.text("do") == "confirm" {
+        for id in form.all("id") {
+            match with_retry(|| app.organisations.confirm_api_key(caller, &id)).await {
+                Err(problem) if problem.code() != Code::NoSuchKey => return Err(problem),
+                _ => {}
+            }
+        }
+        return visit.redirect_to(&format!("{KEYS}?done=saved"));
+    }
     let made = async {
         let new = parse_new_key(&form)?;
         with_retry(|| app.organisations.create_api_key(caller, new.clone(), &form.key)).await
@@ -150,6 +159,9 @@ async fn render_keys(
     };
     let mut keys: Vec<_> = team.keys.into_iter().map(row).collect();
     keys.sort_by_cached_key(|key| key.name.to_lowercase());
+    let suspended = with_retry(|| visit.app.organisations.list_suspended_keys(caller)).await?;
+    let suspended = suspended.iter().map(ToString::to_string);
+    visit.details.suspended_keys = suspended.filter(|id| keys.iter().any(|key| key.id == *id)).collect();
     let offered = Scope::all().filter(|scope| *scope != Scope::Team).map(Scope::as_str);
     let scopes = offered.map(|name| (name, ticked.iter().any(|it| it == name))).collect();
     let end = time_zones::day(Timestamp(visit.app.ctx.clock.now().0 + DEFAULT_KEY_TTL_MS), &TimeZone::UTC);

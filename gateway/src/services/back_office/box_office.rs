@@ -258,7 +258,8 @@ impl BackOfficeService {
 /// Parses an order id, with or without its prefix, or an order number as printed on tickets: `1-0042`.
 pub(crate) fn parse_order_id(text: &str) -> Option<OrderId> {
     if let Some((group, counter)) = text.split_once('-') {
-        return Some(OrderId::new(GroupId(group.parse().ok()?), counter.parse::<u32>().ok()?.into()));
+        let (group, counter) = (GroupId(group.parse().ok()?), counter.parse().ok()?);
+        return Some(OrderId::new(group, counter)).filter(|id| id.counter() == counter);
     }
     let text = text.to_lowercase();
     text.parse().or_else(|_| format!("order_{text}").parse()).ok()

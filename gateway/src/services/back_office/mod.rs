@@ -10,5 +10,6 @@ pub(super) mod revenue_report;
 pub(super) mod sales_report;
 mod service;
 pub(super) mod totals;
+mod unmatched_payments;
 
 pub(crate) use service::BackOfficeService;

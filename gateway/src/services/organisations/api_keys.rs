@@ -5,13 +5,13 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::services::sessions::account_store::{encode_token, is_refusal};
-use crate::services::sessions::api_key_auth::KeyId;
+use crate::services::sessions::api_key_auth::{KeyId, is_scanner_key};
 use crate::services::sessions::authentication::API_KEY_PREFIX;
 use crate::tokens::{AuthSource, Caller, Grant};
 use sha2::{Digest, Sha256};
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{
-    ApiKey, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp, UserId, fingerprint,
+    Actor, ApiKey, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp, UserId, fingerprint,
 };
 use vestibule_outbound::Address;
 /// The lifetime of the link that hands a buyer over from a shop.
@@ -96,6 +96,41 @@ impl OrganisationService {
     pub(crate) async fn revoke_api_key(&self, caller: Caller, name: &str) -> Result<(), ServiceError> {
         let removed = self.change_team(caller, TeamChange::RemoveKey(self.get_api_key(caller, name).await?.0.1)).await;
         removed.map_err(|error| if is_refusal(&error, Refusal::NoSuchUser) { ServiceError::NoSuchKey } else { error })
+    }
+
+    /// The keys of the caller's organisation that a restore has suspended.
+    pub(crate) async fn list_suspended_keys(&self, caller: Caller) -> Result<Vec<KeyId>, ServiceError> {
+        let organisation = caller.require_scope(Scope::Team)?.organisation()?;
+        let ids = self.ctx.cluster.suspended_keys(organisation).await?;
+        Ok(ids.into_iter().map(|id| KeyId(organisation, id)).collect())
+    }
+
+    /// Makes a suspended key valid again. An active key stays as it is.
+    pub(crate) async fn confirm_api_key(&self, caller: Caller, name: &str) -> Result<(), ServiceError> {
+        let done = self.change_team(caller, TeamChange::ConfirmKey(self.get_api_key(caller, name).await?.0.1)).await;
+        done.map_err(|error| if is_refusal(&error, Refusal::NoSuchUser) { ServiceError::NoSuchKey } else { error })
+    }
+
+    /// The suspended keys of all organisations that have not expired, each with whether it belongs to a scanner.
+    pub(crate) async fn list_all_suspended_keys(&self) -> Result<Vec<(KeyId, bool)>, ServiceError> {
+        let (mut all, now) = (Vec::new(), self.ctx.clock.now());
+        for organisation in self.list_team_summaries().await?.into_keys() {
+            let suspended = self.ctx.cluster.suspended_keys(organisation).await?;
+            if !suspended.is_empty() {
+                let keys = self.ctx.cluster.team(organisation).await?.keys.into_iter();
+                let keys = keys.filter(|(id, key)| suspended.contains(id) && now < key.ends_at);
+                all.extend(keys.map(|(id, key)| (KeyId(organisation, id), is_scanner_key(&key))));
+            }
+        }
+        Ok(all)
+    }
+
+    /// Confirms a key for an operator. A key that was removed meanwhile stays removed.
+    pub(crate) async fn confirm_key_as_operator(&self, KeyId(organisation, id): KeyId) -> Result<(), ServiceError> {
+        match self.send_team_change(organisation, Actor::Operator, TeamChange::ConfirmKey(id)).await {
+            Err(error) if is_refusal(&error, Refusal::NoSuchUser) => Ok(()),
+            confirmed => confirmed,
+        }
     }
 
     /// Returns the buyer that the organisation's shop identifies as `subject`, and a URL that signs a browser in as

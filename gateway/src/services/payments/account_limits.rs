@@ -14,12 +14,16 @@ const REFUND_CONCURRENCY: usize = 8;
 const FAILURES_MAX: u32 = 5;
 /// The interval between probes while the breaker is open.
 const PROBE_INTERVAL: Duration = Duration::from_secs(3);
+/// Anyone can send a webhook about an unknown payment, so such lookups use only a small part of the provider's limit.
+const LOOKUP_INTERVAL: Duration = Duration::from_millis(200);
+const LOOKUP_WAIT_MAX: Duration = Duration::from_secs(2);
 
 /// One account's limits. Buyers' own requests are exempt, but their results count towards the breaker.
 pub(super) struct AccountLimits {
     payments: Arc<Semaphore>,
     refunds: Arc<Semaphore>,
     breaker: Mutex<Breaker>,
+    next_lookup_at: Mutex<Instant>,
 }
 
 #[derive(Default)]
@@ -34,7 +38,7 @@ struct Breaker {
 impl Default for AccountLimits {
     fn default() -> Self {
         let [payments, refunds] = [PAYMENT_CONCURRENCY, REFUND_CONCURRENCY].map(|len| Arc::new(Semaphore::new(len)));
-        Self { payments, refunds, breaker: Mutex::default() }
+        Self { payments, refunds, breaker: Mutex::default(), next_lookup_at: Mutex::new(Instant::now()) }
     }
 }
 
@@ -47,6 +51,21 @@ impl AccountLimits {
         }
         drop(payment);
         Arc::clone(&self.refunds).acquire_owned().await.ok()
+    }
+
+    /// Waits until an unknown payment may be looked up. Returns `false` at once if too many lookups are waiting.
+    pub(super) async fn await_lookup_slot(&self) -> bool {
+        let slot = {
+            let (now, mut next) = (Instant::now(), self.next_lookup_at.lock());
+            let slot = now.max(*next);
+            if slot > now + LOOKUP_WAIT_MAX {
+                return false;
+            }
+            *next = slot + LOOKUP_INTERVAL;
+            slot
+        };
+        tokio::time::sleep_until(slot).await;
+        true
     }
 
     /// Whether a background call may start. An open breaker allows one probe per interval.

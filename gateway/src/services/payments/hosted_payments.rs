@@ -124,8 +124,9 @@ impl PaymentService {
         let account = self.payment_account_by_name(&open.way).ok_or(ServiceError::ProviderUnavailable)?;
         let cached_event = self.ctx.cached_event(loaded.showtime.info.event).await?;
         let begin = self.hosted_page_request(&loaded.order, open, &cached_event.event.details.title, &account);
+        let seller = loaded.showtime.info.organisation;
         let error = match self
-            .await_provider(&account, self.ctx.config.provider_timeout(), account.provider.begin(&begin))
+            .await_provider(&account, self.ctx.config.provider_timeout(), account.provider.begin_for(seller, &begin))
             .await
         {
             Ok(BeginOutcome::Away { reference, url }) => {

@@ -7,10 +7,12 @@
 use super::card_payments::payment_id;
 use super::payment_polling::PollAction;
 use super::provider_state::PollTrigger;
+use super::providers::find_payment;
 use super::service::PaymentService;
+use super::unmatched_payments::UnmatchedPayments;
 use crate::common::error::ServiceError;
 use futures::stream::{self, StreamExt};
-use vestibule_engine::{GroupId, OrderId, Transaction, TransactionKind, TransactionState};
+use vestibule_engine::{GroupId, OrderId, TransactionState};
 use vestibule_payments::{Account, ReturnState, WebhookDetails, WebhookEvent};
 
 /// How many groups are queried concurrently.
@@ -49,22 +51,17 @@ impl PaymentService {
             Some(order) => Some(order),
             None => self.find_order_by_reference(&reference).await?,
         };
-        // The account may also receive payments unrelated to Vestibule.
-        let Some(order) = order else { return Ok(()) };
+        let unknown = || Box::pin(UnmatchedPayments(self).check_webhook(account, &reference));
+        let Some(order) = order else { return unknown().await };
         let trigger = PollTrigger::Webhook { reference: payment_id(order, &reference), of_returns };
         if !self.providers.await_poll_slot(order, trigger).await {
             return Ok(());
         }
         let (view, timeout) = match self.get_order_transactions(order).await {
-            Err(error) if !error.is_server_error() => return Ok(()),
+            Err(error) if !error.is_server_error() => return unknown().await,
             view => (view?, self.ctx.config.provider_timeout()),
         };
-        let is_meant = |it: &&Transaction| {
-            it.kind == TransactionKind::Payment
-                && it.way == account.name
-                && [&it.reference, &it.charge].contains(&&reference)
-        };
-        let Some(payment) = view.dealings.transactions.iter().find(is_meant) else { return Ok(()) };
+        let Some(payment) = find_payment(&view, account, &reference) else { return unknown().await };
         if payment.state != TransactionState::Done {
             return self.poll_payment(&view, payment.id, PollAction::Check, timeout).await.map(drop);
         }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
     MoneyView, NoteTransaction, OrderId, OrganisationId, Outcome, PaymentId, RequestId, ShardCommand, Transaction,
+    TransactionKind,
 };
 use vestibule_payments::{Account, Accounts, Capabilities, Payment, ProviderError, ProviderFuture};
 
@@ -14,6 +15,15 @@ pub(super) fn provider_payment(view: &MoneyView, id: PaymentId) -> Payment {
     let known = view.dealings.get(id);
     let (reference, charge) = known.map(|it| (it.reference.clone(), it.charge.clone())).unwrap_or_default();
     Payment { order: view.order.order, id, amount: known.map_or(view.order.total, |it| it.amount), reference, charge }
+}
+
+/// An order's payment with this payment id or charge id at the provider.
+pub(super) fn find_payment<'a>(view: &'a MoneyView, account: &Account, reference: &str) -> Option<&'a Transaction> {
+    view.dealings.transactions.iter().find(|it| {
+        it.kind == TransactionKind::Payment
+            && it.way == account.name
+            && [&*it.reference, &*it.charge].contains(&reference)
+    })
 }
 
 impl PaymentService {

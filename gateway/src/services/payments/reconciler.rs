@@ -142,6 +142,8 @@ impl Reconciler<'_> {
     }
 
     async fn shard_groups(&self) -> BTreeSet<GroupId> {
+        // Refunds can continue through an outage of the directory only if it has reported that they are not paused.
+        let _ = self.payments.restore.cached().await;
         match self.ctx.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::AppliedMin(0)).await {
             Ok(DirectoryAnswer::Groups(groups)) => groups.iter().map(|record| record.group).collect(),
             _ => BTreeSet::new(),
@@ -169,6 +171,12 @@ impl Reconciler<'_> {
     /// Starts a job for everything that is due in a source. Acting on an order needs a linearizable read.
     async fn read_source(&self, source: Source, jobs: &JobSender) -> Result<(), ServiceError> {
         match source {
+            Source::Queue(queue) if queue.is_refund && self.payments.restore.are_refunds_paused().await? => {
+                if self.payments.providers.may_warn() {
+                    tracing::warn!("refunds are paused after a restore: run `vestibule ctl reconcile`");
+                }
+                Ok(())
+            }
             Source::Queue(queue) => {
                 let mut after = None;
                 loop {

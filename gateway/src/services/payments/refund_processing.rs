@@ -2,7 +2,7 @@
 
 use super::poll_schedule;
 use super::providers::provider_payment;
-use super::refund_routing::{OFFSET_METHOD, RefundRoute, successful_payments};
+use super::refund_routing::{OFFSET_METHOD, RefundRoute, Withdrawn, successful_payments};
 use super::service::PaymentService;
 use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::ServiceError;
@@ -14,6 +14,9 @@ use vestibule_engine::{
     RecordRefund, RequestId, ShardCommand, SwapMemo, Transaction, TransactionKind,
 };
 use vestibule_payments::{Cause, ProviderError, ProviderRefundRequest, Return, ReturnState};
+
+/// The failure reason of a refund that was not sent. The next attempt sets the buyer's money off against it.
+const SUPERSEDED: &str = "Not sent: the buyer has received money since the backup";
 
 impl PaymentService {
     /// Takes the next step of a due refund. Before a new request, it reads what the provider has already returned.
@@ -91,6 +94,11 @@ impl PaymentService {
             if !open.reference.is_empty() {
                 return Ok(Some(ReconcileOutcome::Unanswered));
             }
+            if Box::pin(self.is_superseded(view, &open)).await? {
+                let (reference, cause, amount) = (String::new(), Cause::Refund(id), open.amount);
+                let failed = Return { reference, cause, amount, state: ReturnState::Failed };
+                return self.record_refund_status(view, &open, failed, Some(SUPERSEDED.to_owned())).await;
+            }
         }
         match self.await_provider(&account, PROVIDER_CALL_MAX, account.provider.refund(&repay)).await {
             Ok(made) => self.record_refund_status(view, &open, made, None).await,
@@ -123,6 +131,16 @@ impl PaymentService {
             }
             Err(_) => Ok(Some(ReconcileOutcome::Unanswered)),
         }
+    }
+
+    /// Whether the buyer has received money since a backup in which `refund` was open. The lost cluster may have paid it
+    /// under another id, or staff in the provider's dashboard.
+    async fn is_superseded(&self, view: &MoneyView, refund: &Transaction) -> Result<bool, ServiceError> {
+        if self.restore.cached().await?.is_none_or(|restore| restore.last_command_at < refund.begun_at) {
+            return Ok(false);
+        }
+        let withdrawn = Withdrawn::of(&self.sync_returns(view, PROVIDER_CALL_MAX).await?, refund.amount.currency);
+        Ok(withdrawn.not_offset > 0 || withdrawn.pending > 0)
     }
 
     /// Records the provider's status of a refund that we issued, if the status changed. `refusal` is the

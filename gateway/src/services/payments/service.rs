@@ -1,6 +1,7 @@
 //! The state and dependencies of [`PaymentService`].
 
 use super::provider_state::PaymentProviderState;
+use super::restore_state::RestoreState;
 use crate::services::context::Context;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
@@ -14,6 +15,7 @@ pub(crate) struct PaymentService {
     /// Limits concurrent background payment tasks.
     pub(super) payment_task_permits: Arc<Semaphore>,
     pub(super) providers: PaymentProviderState,
+    pub(crate) restore: RestoreState,
 }
 
 impl PaymentService {
@@ -22,6 +24,7 @@ impl PaymentService {
             ctx: Arc::clone(ctx),
             payment_task_permits: Arc::new(Semaphore::new(PAYMENT_TASKS_MAX)),
             providers: PaymentProviderState::default(),
+            restore: RestoreState::new(ctx),
         })
     }
 }

@@ -9,6 +9,7 @@ use futures::future::BoxFuture;
 use sha2::{Digest, Sha256};
 use std::fmt;
 use vestibule_api::rights::{Scope, Scopes};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{Actor, ApiKey, Millis, OrganisationId, Role, StaffCommand, TeamChange, UserId, fingerprint};
 
 /// The minimum interval between updates of a key's last-used time.
@@ -98,7 +99,7 @@ impl SessionService {
         })
     }
 
-    /// An API key that has neither expired nor been revoked. A scanner's key is always cached, so that most scans do
+    /// An API key that has neither expired nor been revoked or suspended. A scanner's key is always cached, so that most scans do
     /// not wait for the directory.
     pub(in crate::services) async fn get_active_api_key(
         &self,
@@ -109,6 +110,16 @@ impl SessionService {
         let is_scanner =
             || self.teams.get_stale(&subset).is_some_and(|team| team.keys.get(&id).is_some_and(is_scanner_key));
         let team = self.get_team_subset(subset, bypass_cache && !is_scanner()).await?;
-        team.keys.get(&id).filter(|key| self.ctx.clock.now() < key.ends_at).cloned().ok_or(TokenError::Revoked.into())
+        let is_current = |key: &ApiKey| self.ctx.clock.now() < key.ends_at;
+        match team.keys.get(&id) {
+            Some(key) if is_current(key) => Ok(key.clone()),
+            // The subset leaves suspended keys out, but the whole team has them.
+            None if self.ctx.cluster.restore_status(Consistency::AppliedMin(0)).await?.is_some()
+                && self.ctx.cluster.team(organisation).await?.keys.get(&id).is_some_and(is_current) =>
+            {
+                Err(ServiceError::KeySuspended)
+            }
+            _ => Err(TokenError::Revoked.into()),
+        }
     }
 }

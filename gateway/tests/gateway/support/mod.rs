@@ -8,6 +8,7 @@ pub mod nodes;
 pub mod notifications;
 pub mod openapi_validation;
 pub mod passes;
+pub mod restore;
 pub mod shop;
 
 use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};

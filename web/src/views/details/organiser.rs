@@ -4,7 +4,7 @@ use super::{
     CheckInDetails, Comparison, DedicatedGroupView, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, Outstanding,
     RevenueTables, SeatQuestion, SeatsUndo, ShowtimeStatsView, StatementDetails,
 };
-use crate::views::{AuditEntryRow, Forms, Moment, OrderFinances, ShowtimeListRow};
+use crate::views::{AuditEntryRow, Forms, Moment, Money, OrderFinances, ShowtimeListRow};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -173,6 +173,25 @@ pub struct FinanceDetails {
     pub time_zones: Vec<String>,
     /// The currencies that the organisation can choose from.
     pub currencies: Vec<&'static str>,
+    /// Whether a restore has paused refunds.
+    pub are_refunds_paused: bool,
+    /// The payments that no order has a record of.
+    pub unmatched_payments: Vec<UnmatchedPaymentRow>,
+}
+
+/// A payment that no order has a record of.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct UnmatchedPaymentRow {
+    /// The id that resolves it.
+    pub id: String,
+    /// The number of the order that it paid for.
+    pub order_number: String,
+    /// The provider's id.
+    pub reference: String,
+    /// When it began.
+    pub at: Moment,
+    /// The amount.
+    pub amount: Money,
 }
 
 /// Optional data for the statistics pages.

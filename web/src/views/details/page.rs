@@ -22,6 +22,8 @@ pub struct PageDetails {
     pub queue: QueuePageDetails,
     /// For the waitlist pages, and for the pages that refer to a waitlist.
     pub waitlist: WaitlistDetails,
+    /// For the API key page: the ids of the keys that a restore has suspended.
+    pub suspended_keys: Vec<String>,
     /// For the draw page.
     pub draw: DrawDetails,
     /// For the seat selection page.

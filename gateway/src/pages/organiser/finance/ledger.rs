@@ -24,7 +24,7 @@ use vestibule_cluster::Consistency;
 use vestibule_engine::{BY_TRANSFER, LedgerLine};
 use vestibule_payments::bank::statement::{BadFile, LINES_MAX};
 use vestibule_web::View;
-use vestibule_web::views::{LedgerPart, MoneyPage, MoneyRow, OwingRow, Unreadable};
+use vestibule_web::views::{LedgerPart, MoneyPage, MoneyRow, OwingRow, UnmatchedPaymentRow, Unreadable};
 
 pub(super) const PATH: &str = "/organiser/money";
 /// Maximum number of ledger entries shown, and of debts.
@@ -77,6 +77,12 @@ pub(crate) async fn save_settings(caller: Caller, visit: Visit, form: Form) -> R
     }
     with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await?;
     visit.redirect(&format!("{PATH}?done=accounting#accounting"), None, None)
+}
+
+/// `POST /organiser/money/unmatched`
+pub(crate) async fn resolve_unmatched(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    with_retry(|| visit.app.back_office.resolve_unmatched_payment(caller, form.text("id"))).await?;
+    visit.redirect(&format!("{PATH}#unmatched"), None, None)
 }
 
 /// Renders the page after a rejected upload. `of` names the form that submitted the file.
@@ -157,7 +163,16 @@ async fn render_ledger(
         OwingRow { order: order_id_and_number(it.order), email: it.email, amount: money(it.amount), state }
     });
     let account = app.payments.payment_account_name(organisation);
+    let unmatched = with_retry(|| app.back_office.list_unmatched_payments(caller)).await?;
     let finance = &mut visit.details.organiser.finance;
+    finance.are_refunds_paused = with_retry(|| app.payments.restore.are_refunds_paused()).await?;
+    finance.unmatched_payments.extend(unmatched.into_iter().map(|(id, payment)| UnmatchedPaymentRow {
+        id,
+        order_number: order_id_and_number(payment.order).1,
+        at: moment(payment.begun_at, ledger.as_ref().map(|ledger| &*ledger.zone)),
+        amount: money(payment.amount),
+        reference: payment.reference,
+    }));
     finance.time_zones.clone_from(&ZONES);
     finance.currencies = vestibule_api::money::currencies().collect();
     let is_right = forms.wrong.is_empty() && unreadable.is_none();

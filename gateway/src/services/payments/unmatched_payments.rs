@@ -1,0 +1,87 @@
+//! Payments that a provider took although no order has a record of them, because a restore has lost it.
+
+use super::providers::find_payment;
+use super::service::PaymentService;
+use crate::common::error::ServiceError;
+use vestibule_cluster::CallError;
+use vestibule_engine::{
+    MoneyView, OrderId, OrganisationId, Outcome, Refusal, RequestId, StaffCommand, UnmatchedPayment,
+};
+use vestibule_payments::{Account, TakenPayment};
+
+pub(super) struct UnmatchedPayments<'a>(pub(super) &'a PaymentService);
+
+/// The result of recording an unmatched payment.
+pub(super) struct Recorded {
+    /// The organisation whose finance page shows it.
+    pub(super) seller: Option<OrganisationId>,
+    pub(super) is_resolved: bool,
+}
+
+impl UnmatchedPayments<'_> {
+    /// Handles a webhook about a payment that was not found. Unless the cluster was restored, the payment belongs to
+    /// another system that uses the same account.
+    pub(super) async fn check_webhook(self, account: &Account, reference: &str) -> Result<(), ServiceError> {
+        let payments = self.0;
+        if payments.restore.cached().await?.is_none() {
+            return Ok(());
+        }
+        if !payments.providers.limits(&account.name).await_lookup_slot().await {
+            return Err(ServiceError::ProviderUnavailable);
+        }
+        let (timeout, call) = (payments.ctx.config.provider_timeout() / 2, account.provider.find_taken(reference));
+        let found = payments.await_provider(account, timeout, call).await;
+        let Some(taken) = found.map_err(|_| ServiceError::ProviderUnavailable)? else { return Ok(()) };
+        // Only the provider's answer is trusted to name the order.
+        let view = self.find_order(taken.order).await?;
+        if view.as_ref().is_none_or(|view| find_payment(view, account, &taken.reference).is_none()) {
+            self.record(account, &taken, view.as_ref()).await?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn find_order(&self, id: OrderId) -> Result<Option<MoneyView>, ServiceError> {
+        match self.0.get_order_transactions(id).await {
+            Err(error) if error.is_not_found() => Ok(None),
+            view => view.map(Some),
+        }
+    }
+
+    /// Logs a payment and stores it for its seller. `order` is the order that it names, if that exists.
+    pub(super) async fn record(
+        &self,
+        account: &Account,
+        taken: &TakenPayment,
+        order: Option<&MoneyView>,
+    ) -> Result<Recorded, ServiceError> {
+        let ctx = &self.0.ctx;
+        let named = match (taken.organisation, order) {
+            (None, Some(view)) => Some(ctx.order_organisation(view).await?),
+            (named, _) => named,
+        };
+        // The owner of an account can write any metadata, and must not reach another organisation's page with it.
+        let seller = named.filter(|&seller| self.0.payment_account_name(seller).as_ref() == Some(&account.name));
+        let (mut recorded, mut is_new) = (Recorded { seller: None, is_resolved: false }, true);
+        if let Some(organisation) = seller {
+            let TakenPayment { reference, order, amount, begun_at, .. } = taken.clone();
+            let payment = UnmatchedPayment { account: account.name.clone(), reference, order, amount, begun_at };
+            let command = StaffCommand::RecordUnmatchedPayment(organisation, payment);
+            match ctx.cluster.staff(RequestId(ctx.ids.draw()), command).await {
+                Ok(Outcome::Stored { version }) => {
+                    is_new = version == UnmatchedPayment::NEW;
+                    recorded = Recorded { seller, is_resolved: version == UnmatchedPayment::RESOLVED };
+                }
+                Ok(other) => return Err(crate::common::error::unexpected(&other)),
+                // The organisation was created after the backup.
+                Err(CallError::Refused { refusal: Refusal::NoSuchOrganisation, .. }) => {}
+                Err(error) => return Err(error.into()),
+            }
+        }
+        if is_new {
+            let (account, reference, order) = (&account.name, &taken.reference, taken.order);
+            let amount = format!("{} {}", vestibule_payments::decimal(taken.amount), taken.amount.currency);
+            tracing::warn!(account, reference, %order, amount, "unmatched payment: no order has a record of it");
+        }
+        Ok(recorded)
+    }
+}
