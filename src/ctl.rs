@@ -117,6 +117,15 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::VerifyBackup { file, source, json } => backup::verify(&file, &source, json).await,
         CtlCommand::Restore(args) => restore::restore(args).await,
+        CtlCommand::Reconcile(args) => {
+            let accounts = args.load_accounts()?;
+            let compare = async |gateway: Gateway| args.compare(&gateway.with_accounts(accounts)?).await;
+            args.report(with_gateway(&args.nodes, compare).await?)
+        }
+        CtlCommand::Resume(args) => {
+            println!("{}", with_gateway(&args.nodes, async |gateway| args.run(&gateway).await).await?);
+            Ok(ExitCode::SUCCESS)
+        }
         CtlCommand::Recover(args) => crate::recover::run(&args).await,
         CtlCommand::Certs(args) if args.keep_renewing => certs::keep_renewing(&args).await,
         CtlCommand::Certs(args) => certs::issue(&args),

@@ -2,7 +2,7 @@
 
 use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl};
 use crate::limits::apply_limits;
-use crate::shutdown::shutdown_signal;
+use crate::replacement::serve_until_shutdown;
 use crate::{open_files, payments, security};
 use anyhow::Context;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -73,14 +73,18 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     let cluster = security::cluster(&args.nodes)?;
     cluster.tell_of_isolation();
     cluster.shuffle(SystemIds.draw() as u64);
-    let gateway = connect_with(cluster, config, &args.nodes, &args.admin)?;
-    let gateway = apply_limits(payments::configure(gateway, accounts, &args)?, &args.limits)?;
-    let gateway = args.sign_in.configure(gateway.with_webhook_hosts(args.hosts.allowed_hosts()))?;
-    let asked_to_stop = shutdown_signal()?;
-    let listener = listen(args.http)?;
-    let gateway = set_public_url(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
-    tracing::info!(http = %args.http, "the gateway is up");
-    serve(listener, gateway, asked_to_stop).await;
+    let run_once = async |stop| {
+        let gateway = connect_with(cluster.clone(), config.clone(), &args.nodes, &args.admin)?;
+        let gateway = apply_limits(payments::configure(gateway, accounts.clone(), &args)?, &args.limits)?;
+        let gateway = args.sign_in.configure(gateway.with_webhook_hosts(args.hosts.allowed_hosts()))?;
+        let listener = listen(args.http)?;
+        let gateway =
+            set_public_url(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
+        tracing::info!(http = %args.http, "the gateway is up");
+        serve(listener, gateway, stop).await;
+        Ok(())
+    };
+    serve_until_shutdown(&cluster, run_once).await?;
     Ok(ExitCode::SUCCESS)
 }
 

@@ -2,7 +2,7 @@
 
 use crate::cli::{RelayArgs, RelayFile, WebhookHosts};
 use crate::config::read_settings;
-use crate::shutdown::shutdown_signal;
+use crate::replacement::serve_until_shutdown;
 use crate::{metrics, security};
 use anyhow::{Context, ensure};
 use axum::Router;
@@ -11,6 +11,7 @@ use axum::routing::get;
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
+use tokio::task::JoinSet;
 use vestibule_cluster::GrpcCluster;
 use vestibule_notifications::{CachedReader, Composer, Mailbox, PrivateHostAllowlist};
 use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
@@ -80,23 +81,33 @@ pub(crate) fn prepare(args: &RelayArgs) -> anyhow::Result<(Arc<GrpcCluster>, Arc
         );
     }
     let cluster = security::cluster(&args.nodes)?;
-    let running =
-        RunningRelay::new(Arc::clone(&cluster), &args.public_url, &args.file, args.hosts.allowed_hosts(), None)?;
+    let running = build(&cluster, args)?;
     Ok((cluster, running))
+}
+
+fn build(cluster: &Arc<GrpcCluster>, args: &RelayArgs) -> anyhow::Result<Arc<RunningRelay>> {
+    RunningRelay::new(Arc::clone(cluster), &args.public_url, &args.file, args.hosts.allowed_hosts(), None)
 }
 
 pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
     let (cluster, running) = prepare(&args)?;
     cluster.tell_of_isolation();
     cluster.shuffle(SystemIds.draw() as u64);
-    let asked_to_stop = shutdown_signal()?;
-    if let Some(address) = args.metrics {
-        let listener =
-            tokio::net::TcpListener::bind(address).await.with_context(|| format!("cannot listen on {address}"))?;
-        tokio::spawn(metrics::serve_router(listener, router(Arc::clone(&running))));
-    }
-    tracing::info!(sinks = running.relay.sinks().join(", "), "the relay is up");
-    running.run(asked_to_stop).await;
+    let mut first = Some(running);
+    let run_once = async |stop| {
+        let running = first.take().map_or_else(|| build(&cluster, &args), Ok)?;
+        let mut metrics_server = JoinSet::new();
+        if let Some(address) = args.metrics {
+            let listener =
+                tokio::net::TcpListener::bind(address).await.with_context(|| format!("cannot listen on {address}"))?;
+            metrics_server.spawn(metrics::serve_router(listener, router(Arc::clone(&running))));
+        }
+        tracing::info!(sinks = running.relay.sinks().join(", "), "the relay is up");
+        running.run(stop).await;
+        metrics_server.shutdown().await;
+        Ok(())
+    };
+    serve_until_shutdown(&cluster, run_once).await?;
     Ok(ExitCode::SUCCESS)
 }
 

@@ -56,5 +56,9 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
         verified.head.groups,
         verified.head.groups
     );
+    eprintln!(
+        "note: the restored cluster has new signing keys and no sessions. Its API keys are suspended, and refunds and \
+         email are paused. Once it runs, use `ctl reconcile` and `ctl resume`."
+    );
     Ok(ExitCode::SUCCESS)
 }

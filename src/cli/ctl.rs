@@ -5,7 +5,7 @@ use super::backup::{BackupArgs, RecoverArgs, SourceArgs};
 use super::certs::CertsArgs;
 use super::connection::Nodes;
 use super::organisations::OrganisationsCommand;
-use super::restore::RestoreArgs;
+use super::restore::{ReconcileArgs, RestoreArgs, ResumeArgs};
 use super::sale::SaleArgs;
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
@@ -154,6 +154,11 @@ pub(crate) enum CtlCommand {
     },
     /// Prepares the data directory of one node of a new cluster from a backup.
     Restore(RestoreArgs),
+    /// Lists what the payment providers took and refunded since a restored backup, and what to do about each. Moves no
+    /// money.
+    Reconcile(ReconcileArgs),
+    /// Resumes what a restore has paused or suspended. Requires an operator certificate.
+    Resume(ResumeArgs),
     /// Writes a backup from the data of stopped nodes, after the other nodes are permanently lost. The data is not
     /// modified.
     Recover(RecoverArgs),

@@ -30,7 +30,7 @@ pub(crate) use node::NodeArgs;
 pub(crate) use organisations::OrganisationsCommand;
 pub(crate) use plan::PlanCommand;
 pub(crate) use relay::{RelayArgs, RelayFile, WebhookHosts};
-pub(crate) use restore::RestoreArgs;
+pub(crate) use restore::{ReconcileArgs, RestoreArgs, Resumable, ResumeArgs};
 pub(crate) use sale::SaleArgs;
 
 use clap::{Parser, Subcommand, ValueEnum};

@@ -1,7 +1,9 @@
-//! Options of `vestibule ctl restore`.
+//! Options of `vestibule ctl restore`, `reconcile` and `resume`.
 
 use super::addresses::Peers;
-use clap::Args;
+use super::connection::Nodes;
+use super::gateway::PaymentsFile;
+use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 
 #[derive(Debug, Args)]
@@ -26,4 +28,38 @@ pub(crate) struct RestoreArgs {
     /// Name of the new cluster. It must differ from that of the cluster in the backup.
     #[arg(long, env = "VESTIBULE_CLUSTER")]
     pub(crate) cluster: String,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ReconcileArgs {
+    #[command(flatten)]
+    pub(crate) nodes: Nodes,
+    #[command(flatten)]
+    pub(crate) accounts: PaymentsFile,
+    /// Start of the period, such as `2027-01-31T18:00:00Z` [default: shortly before the restored backup].
+    #[arg(long, value_name = "TIME")]
+    pub(crate) since: Option<jiff::Timestamp>,
+    /// Print one line of JSON.
+    #[arg(long)]
+    pub(crate) json: bool,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ResumeArgs {
+    #[command(flatten)]
+    pub(crate) nodes: Nodes,
+    /// What to resume. Without it, the command only shows what is paused.
+    pub(crate) what: Vec<Resumable>,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+pub(crate) enum Resumable {
+    /// Refunds through payment providers.
+    Refunds,
+    /// Emails, text messages and push notifications.
+    Email,
+    /// The API keys of all door scanners, including any that were revoked after the backup.
+    Scanners,
+    /// All API keys, including any that were revoked after the backup.
+    ApiKeys,
 }

@@ -79,9 +79,9 @@ fn long_backup_taken_during_a_sale_can_be_restored() {
     // Take the backup during a load test.
     let rush = old.start_rush(&busy, "300", &["--concurrency", "30", "--seed", "41"]);
     let sold_of = |cluster: &Cluster, showtime: &str| {
-        runtime.block_on(async {
-            client(cluster).report(&Token::new(token.clone()), &showtime.into()).await.expect("a report")
-        })
+        // A restore ends the old cluster's staff tokens.
+        let token = Token::new(cluster.token());
+        runtime.block_on(async { client(cluster).report(&token, &showtime.into()).await.expect("a report") })
     };
     eventually("the rush is under way", || (seats_sold(&sold_of(&old, &busy)) > 10).then_some(()));
     let sold_before = seats_sold(&sold_of(&old, &busy));

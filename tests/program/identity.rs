@@ -97,7 +97,7 @@ fn restored_cluster_reapplies_later_erasures() {
 
     let names_her = |cluster: &Cluster| {
         eventually("the restored cluster's gateway listens", || TcpStream::connect(cluster.http_address()).ok());
-        cluster.call(&staff, "GET", &order, &Value::Null).to_string().contains("ann@")
+        cluster.call(&cluster.token(), "GET", &order, &Value::Null).to_string().contains("ann@")
     };
     let reported = Cluster::restore_with(backup.as_ref(), "second", 1, &["--erasures", &list]);
     eventually("the erasure is applied again after the restore", || (!names_her(&reported)).then_some(()));

@@ -27,5 +27,6 @@ mod proxy;
 mod reference;
 mod relay;
 mod released_data;
+mod restore;
 mod tls;
 mod verify_data;

@@ -5,6 +5,7 @@
 pub(crate) mod command_line;
 pub(crate) mod relay;
 pub(crate) mod released;
+mod replacement;
 
 use serde_json::Value;
 use std::io::{BufRead, BufReader, Read, Write};

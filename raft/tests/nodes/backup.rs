@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::net::TcpListener;
 use tokio_stream::wrappers::TcpListenerStream;
-use vestibule_cluster::{Cluster, Consistency, GrpcCluster, Position};
+use vestibule_cluster::{Cluster, ClusterCalls, Consistency, GrpcCluster, Position};
 use vestibule_engine::{
     CreateOrganisation, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, RegisterSink,
     RequestId, Shard, ShardCommand, Timestamp, UserId,
@@ -68,8 +68,8 @@ impl TestCluster {
         let data = open(root, self.name, id);
         let listener = TcpListener::bind(&self.addresses[&id]).await.expect("the port is free");
         let config = config(self.name, id, &self.addresses);
-        // At level 1 nothing changes the state by itself, so the states of two clusters can be compared.
-        let version = Version { level: 1, ..Version::default() };
+        // At level 1 nothing changes the state by itself, so it can be compared with the backup.
+        let version = if self.name == "old" { Version { level: 1, ..Version::default() } } else { Version::default() };
         let started = Node::start_as(version, config, seams(&data), TcpListenerStream::new(listener)).await;
         self.running.insert(id, (started.expect("the node starts"), data));
     }
@@ -163,6 +163,19 @@ async fn restore(root: &Path, file: &[u8], verified: &Verified, nodes: &TestClus
     }
 }
 
+/// The groups in a stopped node's data directory.
+async fn read_stopped_node(data: &Path, head: &BackupHead) -> Verified {
+    let scratch = tempfile::tempdir().expect("a temporary directory");
+    let survivor = backup::Survivor::open(data, scratch.path()).await.expect("the data can be opened");
+    let mut writer = BackupWriter::new(Vec::new(), head).expect("writing to memory succeeds");
+    for group in (0..=GROUPS).map(GroupId) {
+        let recovered = survivor.recover(group).await.expect("the data can be read").expect("the node has the group");
+        recovered.write(&mut writer).expect("writing to memory succeeds");
+    }
+    survivor.close().await.expect("the copy closes");
+    backup::verify(&*writer.finish().expect("writing to memory succeeds")).expect("the data verifies")
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn restored_cluster_matches_backup() {
     let root = tempfile::tempdir().expect("a temporary directory");
@@ -190,14 +203,22 @@ async fn restored_cluster_matches_backup() {
 
     let mut new = TestCluster::prepare("new").await;
     restore(root.path(), &file, &verified, &new).await;
+    // Started nodes raise their level, so compare before. The directory differs, because a restore secures it.
+    let shard_digests = |backup: &Verified| backup.groups[1..].iter().map(|it| it.end.digest).collect::<Vec<_>>();
+    for id in 1..=3 {
+        let stored = read_stopped_node(&root.path().join(format!("new-{id}")), &verified.head).await;
+        assert_eq!(shard_digests(&stored), shard_digests(&verified), "node {id}");
+    }
     for id in 1..=3 {
         new.start(root.path(), id).await;
     }
     assert_eq!(new.organisations().await, 40);
-    // The directory's state differs, because it registers its own nodes.
-    for group in &verified.groups[1..] {
-        assert_eq!(new.digests(group.head.group), vec![group.end.digest; 3], "{}", group.head.group);
+    let calls = ClusterCalls::new(new.cluster.clone(), Arc::new(()), TIMEOUT, TIMEOUT);
+    for group in (1..=GROUPS).map(GroupId) {
+        eventually("all nodes agree on the restored shard", async || new.agreed_digest(group)).await;
     }
+    let status = calls.restore_status(Consistency::Linearizable).await.expect("an answer comes");
+    assert!(status.is_some_and(|it| it.are_refunds_paused && it.is_email_paused), "{status:?}");
     for (node, _) in new.running.values() {
         for group in (0..=GROUPS).map(GroupId) {
             node.state(group).expect("the node hosts the group").audit().expect("the audit is clean");

@@ -23,12 +23,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read};
 use vestibule_cluster::placement::first_voters;
 use vestibule_engine::{
-    CorruptRow, Directory, GroupId, Row, Sequence, Shard, ShardAnswer, ShardQuery, ShowtimeId, StateMachine,
-    begin_history, codec,
+    CorruptRow, Directory, GroupId, RestoreStatus, Row, Sequence, Shard, ShardAnswer, ShardQuery, ShowtimeId,
+    StateMachine, Timestamp, begin_history, codec,
 };
 
 /// How many rows are written at a time.
 const PAGE_LEN: usize = 256;
+/// More entries than a group writes in a month at a thousand per second.
+const SKIPPED_LOG_ENTRIES: u64 = 1 << 32;
 
 /// A verified group of a backup.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,6 +42,8 @@ pub struct VerifiedGroup {
     /// The sequence of its last event.
     pub last_sequence: Sequence,
     showtimes: Vec<ShowtimeId>,
+    /// The time of its last command.
+    log_time: Timestamp,
 }
 
 /// A backup that was read completely, with every group loaded and audited.
@@ -52,6 +56,13 @@ pub struct Verified {
 }
 
 impl Verified {
+    /// The status with which a cluster restored from this backup starts.
+    pub fn restore_status(&self) -> RestoreStatus {
+        let last_command_at = self.groups.iter().map(|group| group.log_time).max().unwrap_or_default();
+        // A backup that was recovered from stopped nodes is written long after their last command.
+        RestoreStatus::new(self.head.begun_at.min(last_command_at), last_command_at)
+    }
+
     /// The highest counter in the ids of all showtimes.
     fn last_showtime(&self) -> u64 {
         let showtimes = self.groups.iter().flat_map(|group| &group.showtimes);
@@ -125,7 +136,13 @@ pub fn verify<R: Read>(input: R) -> Result<Verified, BackupError> {
             return Err(unsound("its state does not match its digest".to_owned()));
         }
         let showtimes = showtimes(&*machine, head.group).map_err(unsound)?;
-        groups.push(VerifiedGroup { head, end, last_sequence: machine.last_sequence(), showtimes });
+        groups.push(VerifiedGroup {
+            head,
+            end,
+            last_sequence: machine.last_sequence(),
+            showtimes,
+            log_time: machine.now(),
+        });
     }
     Ok(Verified { head: reader.head().clone(), groups })
 }
@@ -143,15 +160,18 @@ pub enum RestoreError {
 
 /// The log position of a restored group's state, as if it were the first entry of a new log.
 ///
-/// Term 0 is before any election, so every leader of the new cluster comes later. The index continues from the backup,
-/// so that positions which clients remember are not ahead of the new group.
+/// Term 0 is before any election, so every leader of the new cluster comes later. The index skips the entries that the
+/// old cluster may have written after the backup. Gateways and buyers' tokens remember such indexes, and their reads
+/// would wait for the new group to reach them.
 fn restored_log_position(head: &GroupHead) -> LogPosition {
-    LogPosition { term: 0, node: 0, index: head.last.map_or(0, |last| last.index) }
+    LogPosition { term: 0, node: 0, index: head.last.map_or(0, |last| last.index) + SKIPPED_LOG_ENTRIES }
 }
 
 /// Prepares the data of one node of a new cluster: its log and its checkpoints, which must both be empty. `verified` is
 /// the result of [`verify`] for the same backup. Every node must be prepared with the same backup and the same
 /// `config.peers`.
+///
+/// The data distrusts the backup's credentials, and has refunds and email paused: see [`Directory::secure_restored`].
 pub async fn restore<R: Read>(
     input: R,
     verified: &Verified,
@@ -239,11 +259,13 @@ fn rows_for_new_cluster<R: Read>(
         Directory::load(group, &mut rows).map(|mut directory| {
             directory.refound(verified.last_showtime());
             directory.skip_ids(skipped);
+            directory.secure_restored(verified.restore_status());
             directory.rows()
         })
     } else {
         Shard::load(group, &mut rows).map(|mut shard| {
             shard.skip_orders(skipped);
+            shard.end_all_sessions();
             shard.rows()
         })
     };

@@ -1,0 +1,19 @@
+//! Restarts a gateway or relay within its process when a restored cluster replaces the one that it was serving.
+
+use crate::shutdown::shutdown_signal;
+use futures::FutureExt;
+use futures::future::{BoxFuture, select};
+use vestibule_cluster::GrpcCluster;
+
+/// Runs `serve` until a shutdown signal. If another cluster takes over the nodes' addresses, the future given to `serve`
+/// completes too, and `serve` runs again. It must rebuild everything that caches the cluster's data.
+pub(crate) async fn serve_until_shutdown(
+    cluster: &GrpcCluster,
+    mut serve: impl AsyncFnMut(BoxFuture<'static, ()>) -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    let shutdown = shutdown_signal()?.boxed().shared();
+    while shutdown.clone().now_or_never().is_none() {
+        serve(select(shutdown.clone(), cluster.replaced().boxed()).map(drop).boxed()).await?;
+    }
+    Ok(())
+}
