@@ -23,6 +23,12 @@ impl ClusterCalls {
         }
     }
 
+    /// The record of a showtime in any state (linearizable read).
+    pub async fn showtime_record(&self, id: ShowtimeId) -> Result<Option<Box<ShowtimeRecord>>, CallError> {
+        let answer = self.ask_directory(&DirectoryQuery::Showtime(id), Consistency::Linearizable).await?;
+        Ok(if let DirectoryAnswer::Showtime(record) = answer { record } else { None })
+    }
+
     /// The draft with this id (linearizable read). `None` if the node is too old for the query.
     pub async fn draft(&self, id: ShowtimeId) -> Result<Option<Box<DraftRecord>>, CallError> {
         let query = DirectoryQuery::Draft(id);

@@ -524,3 +524,45 @@ async fn tickets_are_mailed_though_their_events_were_dropped() {
     fixture.sold("B-1").await;
     let [_] = fixture.expect_emails().await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn showtime_published_and_rescheduled_without_a_relay_notifies_holders_later() {
+    let mut fixture = RelayFixture::open().await;
+    fixture.kill_relay().await;
+    let showtime = fixture.world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    bought(&fixture, &showtime, "Stalls-A-1", "Ann", "en").await;
+    change(&fixture, &showtime, "move", json!({"startsAt": "2026-12-27T18:30:00Z", "reason": "Illness"})).await;
+
+    fixture.start_relay("").await;
+    let emails: [_; 2] = fixture.expect_emails().await;
+    let moved = emails.iter().find(|email| email.subject.contains("New date")).expect("an email announces the date");
+    assert_contains_all(&moved.text, &["27 December", "Reason: Illness"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn organiser_pages_warn_while_email_waits_for_a_relay() {
+    let mut fixture = RelayFixture::open().await;
+    let console = format!("/organiser/showtimes/{}", fixture.showtime);
+    let warnings = async |fixture: &RelayFixture| {
+        let (mut office, mut count) = (signed_in(&fixture.world, ORGANISATION).await, 0);
+        for path in ["/organiser", &console, &format!("{console}/change")] {
+            count += usize::from(office.open(path).await.contains("Emails are not being sent at the moment"));
+        }
+        count
+    };
+    fixture.settle().await;
+    fixture.world.advance(10 * MINUTE).await;
+    assert_eq!(warnings(&fixture).await, 0, "an idle relay holds no lease");
+
+    fixture.kill_relay().await;
+    fixture.sold("A-1").await;
+    fixture.world.advance(MINUTE).await;
+    assert_eq!(warnings(&fixture).await, 0, "a relay may just be restarting");
+    fixture.world.advance(2 * MINUTE).await;
+    assert_eq!(warnings(&fixture).await, 3);
+
+    fixture.start_relay("").await;
+    let [_] = fixture.expect_emails().await;
+    fixture.world.advance(10 * SECOND).await;
+    assert_eq!(warnings(&fixture).await, 0);
+}

@@ -43,6 +43,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for (what, mail, sms) in [("mail", true, false), ("sms", false, true), ("both", true, true)] {
         add_variant(samples, "queue-waiting", what).channels = enabled_channels(mail, sms);
     }
+    add_variant(samples, "organiser-evenings", "mail-stalled").channels.is_mail_stalled = true;
     let order = samples
         .iter()
         .find(|it| matches!(&it.view, View::HouseOrder(order) if order.left.is_some()))

@@ -17,6 +17,8 @@ pub struct EnabledChannels {
     pub webhooks: bool,
     /// Whether email goes to the demo mailbox.
     pub mailbox: bool,
+    /// Whether email is waiting because no relay is running.
+    pub is_mail_stalled: bool,
 }
 
 /// An email or webhook page.

@@ -126,6 +126,7 @@ async fn render_page(
         app.inventory.list_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
     visit.details.organiser.console.payments_max =
         app.payments.provider_capabilities(showtime.info.organisation).per_minute;
+    visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
     visit.details.organiser.console.successor = successor.map(|successor| successor.to_string());
     (visit.details.form.version, visit.details.form.conflicts) = (seen, conflicts);
     let status = match (&refused, form) {

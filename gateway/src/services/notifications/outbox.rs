@@ -9,11 +9,13 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{AskErrand, GroupId, Outcome, RelayJob, Sequence, ShardCommand};
+use vestibule_engine::{AskErrand, GroupId, Millis, Outcome, RelayJob, Sequence, ShardCommand, SinkView};
 use vestibule_notifications::{Composer, OrganisationSettings, sinks};
 use vestibule_web::views::EnabledChannels;
 
 const RELAY_CAPABILITIES_TTL: Duration = Duration::from_secs(5);
+/// A running relay takes a sink's lease within seconds, so a longer wait without a lease means that none is running.
+const STALLED_AFTER: Millis = Millis::from_secs(2 * 60);
 
 impl NotificationService {
     pub(in crate::services) fn email_composer(&self) -> Composer {
@@ -49,6 +51,10 @@ impl NotificationService {
         let mut relayed = EnabledChannels::default();
         (relayed.mail, relayed.sms, relayed.push) = (has(sinks::MAIL), has(sinks::SMS), has(sinks::PUSH));
         (relayed.webhooks, relayed.mailbox) = (has(sinks::WEBHOOKS), self.mailbox.get().is_some());
+        let now = self.ctx.clock.now();
+        let is_stalled =
+            |sink: &SinkView| sink.leased_until < now && sink.waits_since.is_some_and(|at| at + STALLED_AFTER < now);
+        relayed.is_mail_stalled = view.sinks.iter().any(|sink| sink.sink == sinks::MAIL && is_stalled(sink));
         self.relay_capabilities.lock().insert(group, (relayed, Instant::now()));
         Ok(relayed)
     }

@@ -2,6 +2,7 @@
 
 use super::service::SalesService;
 use crate::cache::{CachedEvent, Showtime};
+use crate::common::effects;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_name;
@@ -10,10 +11,10 @@ use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::time::time_text;
-use vestibule_cluster::Consistency;
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     CancelShowtime, DirectoryCommand, Money, MoveShowtime, QueueState, RefundProgress, Refusal, SalePatch, SetPrices,
-    ShardCommand, ShowtimeId, Timestamp, UserId,
+    SetStart, ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
 /// A new start time for a showtime.
@@ -24,6 +25,17 @@ pub(crate) struct RescheduleRequest {
     pub(crate) reason: String,
     /// Whether the new time may overlap another showtime at the venue.
     pub(crate) alongside: bool,
+}
+
+/// Copies a showtime's current start time to its shard. Relays copy every start time, but a shard notifies ticket
+/// holders only of a change from a time that it knew, and no relay may have run since the showtime was published.
+async fn sync_start_time(cluster: &ClusterCalls, showtime: ShowtimeId) -> Result<(), ServiceError> {
+    let record = cluster.showtime_record(showtime).await?.ok_or_else(no_such_showtime)?;
+    let start = SetStart { showtime, starts_at: record.starts_at, version: record.version };
+    // This changes nothing for the organiser, so it must not count in the audit log entry of a refused move.
+    let (sent, _) = effects::track(cluster.tell_shard(showtime.group(), ShardCommand::SetStart(start))).await;
+    sent?.outcome()?;
+    Ok(())
 }
 
 impl SalesService {
@@ -170,6 +182,7 @@ impl SalesService {
         let may_overlap = alongside || !others.is_empty() && self.are_all_cancelled(others).await?;
         let ask = MoveShowtime { by: organiser.user, showtime: id, starts_at, reason, may_overlap };
         let request = key.request_id(&*self.ctx.ids, organiser.user);
+        sync_start_time(&self.ctx.cluster, id).await?;
         let applied = self.ctx.cluster.directory(request, DirectoryCommand::MoveShowtime(ask.clone())).await?;
         if applied.result == Err(Refusal::VenueTaken) {
             return Err(match self.venue_conflict_error(showtime.info.venue, &[starts_at]).await {
@@ -186,6 +199,7 @@ impl SalesService {
         for old in self.ctx.list_replaced_showtimes(id).await? {
             let ask = MoveShowtime { showtime: old.id(), may_overlap: true, ..ask.clone() };
             let request = key.step(&old.id().to_string()).request_id(&*self.ctx.ids, organiser.user);
+            sync_start_time(&self.ctx.cluster, old.id()).await?;
             let moved = self.ctx.cluster.directory(request, DirectoryCommand::MoveShowtime(ask)).await?;
             let index = moved.into_write_result(None, |_| Ok(()))?.index;
             self.ctx.event_cache.evict(old.info.event);
