@@ -156,10 +156,10 @@ fn showtimes() -> Vec<Call> {
             .returns::<OwnGroupBody>(200, "The showtime's group"),
         call("chooseOwnGroup", "POST /showtimes/{showtime}/group", "Assigns or releases a dedicated Raft group.")
             .about(
-                "If another group is less loaded, the showtime moves there and gets a new id. Its old page \
-                 redirects to the new one, and access codes must be recreated. A showtime can move only \
-                 while it has no queue tickets, holds or orders. If the response is lost, retry with the \
-                 same idempotency key, because the sale may stay closed until the retry completes.",
+                "If another group is less loaded, the showtime moves there and gets a new id. Requests to \
+                 the old id are served by the new one, and API keys and access codes stay valid. A showtime \
+                 can move only while it has no queue tickets, holds or orders. An interrupted move finishes \
+                 by itself, and the sale is closed until then.",
             )
             .takes_idempotency_key()
             .takes::<OwnGroupInput>(json!({"own": true}))

@@ -1,5 +1,6 @@
 //! Loads events with their showtimes, and caches them for pages.
 
+use super::forwards::relocated_from;
 use crate::common::error::{ServiceError, no_such_event};
 use crate::common::single_flight::SingleFlight;
 use lru::LruCache;
@@ -150,8 +151,8 @@ async fn load_entry(
     Ok(CachedEvent { event, showtimes, seller, venues: found, profiles })
 }
 
-/// Reads an event and its showtimes, sorted by start time, omitting those still being provisioned. An event with only
-/// drafts is found only if `is_own` accepts its organisation.
+/// Reads an event and its showtimes, sorted by start time, omitting former ids and showtimes that are still being
+/// provisioned. An event with only drafts is found only if `is_own` accepts its organisation.
 pub(crate) async fn read_event(
     cluster: &ClusterCalls,
     id: EventId,
@@ -189,6 +190,8 @@ async fn read_event_at(
         return Err(no_such_event());
     }
     showtimes.retain(|showtime| showtime.state != ShowtimeState::Provisioning);
+    let former_ids: BTreeSet<_> = showtimes.iter().filter_map(relocated_from).collect();
+    showtimes.retain(|showtime| !former_ids.contains(&showtime.showtime));
     Ok((event, showtimes))
 }
 

@@ -4,13 +4,14 @@
 //!
 //! Start at `showtime_cache`, which holds each `showtime` and `layout`. A `feed` follows one group's event log and
 //! updates the `seats`, which `broadcast` sends to live streams. `catalogue` serves searches. Pages use `event_cache`,
-//! `summaries` and `pictures`.
+//! `summaries` and `pictures`. `forwards` maps the former ids of showtimes to their current ones.
 
 mod broadcast;
 mod catalogue;
 mod event_cache;
 mod events;
 mod feed;
+mod forwards;
 mod holders;
 mod layout;
 mod pages;
@@ -24,6 +25,7 @@ mod summaries;
 pub(crate) use broadcast::StatusEvent;
 pub(crate) use catalogue::{CatalogueCache, DateOptions, EventsFound};
 pub(crate) use event_cache::{CachedEvent, EventCache, read_event};
+pub(crate) use forwards::{ForwardCache, mark_as_relocated, relocated_from};
 pub(crate) use layout::Layout;
 pub(crate) use pages::{PageBody, PageCache};
 pub(crate) use pictures::{CachedPicture, PictureCache, PictureName};

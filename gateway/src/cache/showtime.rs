@@ -7,6 +7,7 @@ pub(super) use mutable_details::initial_terms;
 use self::mutable_details::MutableDetails;
 use super::broadcast::Broadcasters;
 use super::events::GroupEvents;
+use super::forwards::relocated_from;
 use super::layout::Layout;
 use super::read_your_writes::{AWAIT_MAX, OwnWrites, SeatWrite};
 use super::seats::{RenderedSeats, Seats};
@@ -26,8 +27,8 @@ use vestibule_api::media::Media;
 use vestibule_api::since::Since;
 use vestibule_cluster::{ClusterCalls, Consistency, Position};
 use vestibule_engine::{
-    Currency, EventId, EventRecord, GroupId, Money, OrganisationId, SeatsView, Sequence, ShardAnswer, ShardQuery,
-    ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
+    Currency, EventId, EventRecord, GroupId, Money, OrganisationId, QueueState, SeatsView, Sequence, ShardAnswer,
+    ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
 };
 
 /// Stale-while-revalidate: during a refresh, the old status is served for up to this multiple of its TTL.
@@ -46,6 +47,8 @@ pub(crate) struct ShowtimeInfo {
     pub(crate) venue: VenueId,
     pub(crate) seat_map_version: u32,
     pub(crate) currency: Currency,
+    /// The id that the showtime had before it moved to a dedicated group.
+    pub(crate) relocated_from: Option<ShowtimeId>,
 }
 
 impl From<&ShowtimeRecord> for ShowtimeInfo {
@@ -57,6 +60,7 @@ impl From<&ShowtimeRecord> for ShowtimeInfo {
             venue: record.venue,
             seat_map_version: record.seat_map_version,
             currency: record.prices.first().map_or(Currency(*b"XXX"), |price| price.currency),
+            relocated_from: relocated_from(record),
         }
     }
 }
@@ -182,12 +186,13 @@ impl Showtime {
         }
     }
 
-    /// The cached status body, if it is fresh.
-    pub(crate) fn cached_status(&self) -> Option<SharedBody> {
+    /// The cached status body, if it is fresh. The status of a closed sale is returned only if `may_be_closed` agrees.
+    pub(crate) fn cached_status(&self, may_be_closed: impl FnOnce() -> bool) -> Option<SharedBody> {
         let index_min = *self.index_min.lock();
         let status = self.status.lock();
         let is_fresh = |it: &&Status| it.index >= index_min && it.fetched_at.elapsed() < self.config.status_age_max;
-        status.as_ref().filter(is_fresh).map(|status| status.body.clone())
+        let status = status.as_ref().filter(is_fresh)?;
+        (status.view.state != QueueState::Closed || may_be_closed()).then(|| status.body.clone())
     }
 
     /// Fetches the status with a linearizable read.

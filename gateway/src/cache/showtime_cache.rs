@@ -2,6 +2,7 @@
 
 use super::events::GroupEvents;
 use super::feed::Feed;
+use super::forwards::HOPS_MAX;
 use super::holders::HolderCache;
 use super::layout::Layout;
 use super::read_your_writes::SeatWrite;
@@ -91,6 +92,21 @@ impl ShowtimeCache {
         };
         showtime.refresh_schedule_if_stale().await;
         Ok(showtime)
+    }
+
+    /// The ids that a showtime had before its relocations, newest first. Empty if there is no such showtime.
+    pub(crate) async fn former_ids(self: &Arc<Self>, mut id: ShowtimeId) -> Result<Vec<ShowtimeId>, ServiceError> {
+        let mut ids = Vec::new();
+        while ids.len() < HOPS_MAX {
+            let former = match self.showtime(id).await {
+                Err(error) if error.is_not_found() => None,
+                showtime => showtime?.info.relocated_from,
+            };
+            let Some(former) = former else { break };
+            ids.push(former);
+            id = former;
+        }
+        Ok(ids)
     }
 
     /// Returns a showtime only if it is cached. Its schedule may be stale.

@@ -3,6 +3,7 @@
 use super::problem::Problem;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::AppState;
+use axum::extract::rejection::RawPathParamsRejection;
 use axum::extract::{FromRequest, FromRequestParts, RawPathParams, Request};
 use bytes::Bytes;
 use http::header;
@@ -14,7 +15,37 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::ids::PathId;
 use vestibule_api::time::parse_time;
-use vestibule_engine::Timestamp;
+use vestibule_engine::{ShowtimeId, Timestamp};
+
+/// A request extension: the current id of the showtime that the path names by a former id.
+#[derive(Clone)]
+pub(super) struct ForwardedShowtime(pub(super) ShowtimeId);
+
+/// The path parameters, in which a former showtime id is replaced by the current one.
+pub(crate) struct PathParams {
+    raw: RawPathParams,
+    showtime: Option<String>,
+}
+
+impl<S: Send + Sync> FromRequestParts<S> for PathParams {
+    type Rejection = RawPathParamsRejection;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, RawPathParamsRejection> {
+        let raw = RawPathParams::from_request_parts(parts, state).await?;
+        let showtime = parts.extensions.get::<ForwardedShowtime>().map(|forwarded| forwarded.0.to_string());
+        Ok(Self { raw, showtime })
+    }
+}
+
+impl PathParams {
+    /// The names and values.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.raw.iter().map(|(name, value)| match &self.showtime {
+            Some(current) if name == ShowtimeId::PARAM => (name, current.as_str()),
+            _ => (name, value),
+        })
+    }
+}
 
 /// An id in the path. A malformed id gives 404.
 pub(crate) struct Id<T>(pub(crate) T);
@@ -24,7 +55,7 @@ impl<T: FromStr + PathId, S: Send + Sync> FromRequestParts<S> for Id<T> {
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
         let absent = || Problem::new(T::ABSENT, "not found: the id in the path is malformed");
-        let params = RawPathParams::from_request_parts(parts, state).await.map_err(|_| absent())?;
+        let params = PathParams::from_request_parts(parts, state).await.map_err(|_| absent())?;
         let text = params.iter().find(|&(name, _)| name == T::PARAM).map(|(_, value)| value);
         text.and_then(|text| text.parse().ok()).map(Self).ok_or_else(absent)
     }

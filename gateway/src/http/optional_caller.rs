@@ -1,10 +1,11 @@
 //! Optional authentication on public routes, used for presence tracking.
 
+use super::extract::PathParams;
 use super::extract::Query;
 use crate::presence::PresenceGuard;
 use crate::services::AppState;
 use crate::tokens::Caller;
-use axum::extract::{FromRequestParts, RawPathParams};
+use axum::extract::FromRequestParts;
 use http::request::Parts;
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -49,7 +50,7 @@ impl FromRequestParts<Arc<AppState>> for StreamCaller {
         };
         // The stream is public, so it opens with an invalid token too.
         let verified = app.ctx.tokens.verify(token).await;
-        let (Ok(verified), Ok(params)) = (verified, RawPathParams::from_request_parts(parts, app).await) else {
+        let (Ok(verified), Ok(params)) = (verified, PathParams::from_request_parts(parts, app).await) else {
             return Ok(Self(OptionalCaller(None)));
         };
         Ok(Self(OptionalCaller(super::session::resolve_owner(app, verified.caller, &params).await.ok())))

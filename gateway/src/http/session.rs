@@ -16,12 +16,13 @@
 //! On HTTPS the names have the `__Host-` prefix, so that no other host can set them. Cookies are ignored if the request
 //! has a bearer token.
 
+use super::extract::PathParams;
 use super::problem::Problem;
 use crate::common::error::ServiceError;
 use crate::common::site::Site;
 use crate::services::AppState;
 use crate::tokens::{AuthSource, Caller, Grant, Verified};
-use axum::extract::{FromRequestParts, RawPathParams};
+use axum::extract::FromRequestParts;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use cookie::{Cookie, SameSite};
@@ -102,7 +103,7 @@ impl Session {
     }
 
     /// The caller, for a request with these path parameters.
-    pub(crate) async fn caller(&self, app: &AppState, params: &RawPathParams) -> Result<Option<Caller>, Problem> {
+    pub(crate) async fn caller(&self, app: &AppState, params: &PathParams) -> Result<Option<Caller>, Problem> {
         if !self.places.is_empty()
             && let Some(showtime) = showtime_of(app, params).await?
             && let Some(verified) = self.place(app, showtime).await?
@@ -124,7 +125,7 @@ async fn verify_cookie(app: &AppState, token: &str, is_change: bool) -> Result<O
 }
 
 /// The resource that a path refers to. The last parameter wins, since a ticket follows its showtime.
-fn path_resource(params: &RawPathParams) -> Option<ResourceId> {
+fn path_resource(params: &PathParams) -> Option<ResourceId> {
     let resource = |(name, value): (&str, &str)| match name {
         "showtime" => value.parse().ok().map(ResourceId::Showtime),
         "ticket" => value.parse::<TicketId>().ok().map(ResourceId::Ticket),
@@ -137,7 +138,7 @@ fn path_resource(params: &RawPathParams) -> Option<ResourceId> {
 }
 
 /// The showtime of the resource in the path.
-pub(crate) async fn showtime_of(app: &AppState, params: &RawPathParams) -> Result<Option<ShowtimeId>, ServiceError> {
+pub(crate) async fn showtime_of(app: &AppState, params: &PathParams) -> Result<Option<ShowtimeId>, ServiceError> {
     match path_resource(params) {
         Some(ResourceId::Showtime(showtime) | ResourceId::Ticket(TicketId { showtime, .. })) => Ok(Some(showtime)),
         Some(ResourceId::Hold(hold)) => app.checkout.showtime_of_hold(hold).await,
@@ -147,7 +148,7 @@ pub(crate) async fn showtime_of(app: &AppState, params: &RawPathParams) -> Resul
 }
 
 /// Resolves the user id under which the caller owns the resource in the path. It may be that of a merged guest.
-pub(super) async fn resolve_owner(app: &AppState, caller: Caller, params: &RawPathParams) -> Result<Caller, Problem> {
+pub(super) async fn resolve_owner(app: &AppState, caller: Caller, params: &PathParams) -> Result<Caller, Problem> {
     let resource = if matches!(caller.via, AuthSource::Session(..)) { path_resource(params) } else { None };
     let Some(resource) = resource else { return Ok(caller) };
     Ok(Box::pin(app.sessions.resolve_acting_user(caller, resource)).await?)
@@ -168,7 +169,7 @@ impl FromRequestParts<Arc<AppState>> for Caller {
             if caller.via == AuthSource::Token {
                 return Ok(caller);
             }
-            let params = RawPathParams::from_request_parts(parts, app).await;
+            let params = PathParams::from_request_parts(parts, app).await;
             return resolve_owner(app, caller, &params.map_err(|error| Problem::malformed(error.body_text()))?).await;
         }
         let site = app.ctx.site();
@@ -179,7 +180,7 @@ impl FromRequestParts<Arc<AppState>> for Caller {
         if !parts.method.is_safe() {
             require_same_origin(&site, &parts.headers)?;
         }
-        let params = RawPathParams::from_request_parts(parts, app).await;
+        let params = PathParams::from_request_parts(parts, app).await;
         let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
         session.caller(app, &params).await?.ok_or_else(missing)
     }

@@ -1,12 +1,13 @@
 //! Route tables and authorisation. The router is built from the tables, so every route has an access rule. Organisation
 //! routes also name their required scope and audit log action.
 
+use super::extract::{ForwardedShowtime, Id, PathParams};
 use super::problem::Problem;
 use super::session;
 use crate::common::effects;
 use crate::services::AppState;
 use crate::tokens::{AuthSource, Caller};
-use axum::extract::{FromRequestParts, RawPathParams, Request, State};
+use axum::extract::{FromRequestParts, Request, State};
 use axum::handler::Handler;
 use axum::middleware::{self, Next};
 use axum::response::Response;
@@ -15,12 +16,15 @@ use futures::future::BoxFuture;
 use http::request::Parts;
 use std::sync::Arc;
 use vestibule_api::rights::{Scope, Who};
+use vestibule_engine::ShowtimeId;
 
 /// A route's required scope and audit log action.
 pub(crate) type ScopeRequirement = Option<(Scope, Option<&'static str>)>;
 
 /// Audited actions that send no command. A successful response means that they took effect.
 const STATELESS_ACTIONS: [&str; 2] = ["code", "link"];
+/// Audited actions on drafts, which have no sale to relocate.
+const DRAFT_ACTIONS: [&str; 2] = ["draft", "publish"];
 
 /// Makes a function that returns a router, and the list of its rights, from lines such as `GET "/events" Anybody =>
 /// events::list;` and `POST "/events" Organisation(Sales, "event") => events::create;`.
@@ -36,6 +40,7 @@ macro_rules! table {
         pub(crate) fn $router(app: &std::sync::Arc<$crate::services::AppState>) -> axum::Router<std::sync::Arc<$crate::services::AppState>> {
             axum::Router::new()$(.route(concat!($base, $path), $crate::http::table::guarded(
                 app,
+                $path,
                 ($crate::http::table::table!(@who $who), $crate::http::table::table!(@need $who $($($need)+)?)),
                 axum::routing::on(
                     axum::routing::MethodFilter::$method,
@@ -71,16 +76,45 @@ impl Handler<(), Arc<AppState>> for ErasedHandler {
     }
 }
 
-/// Adds the role check to a route. Ownership is checked where the resource is read.
+/// Adds the role check to a route, and forwards former showtime ids. Ownership is checked where the resource is read.
 pub(crate) fn guarded(
     app: &Arc<AppState>,
+    path: &str,
     (who, need): (Who, ScopeRequirement),
     route: MethodRouter<Arc<AppState>>,
 ) -> MethodRouter<Arc<AppState>> {
-    match who {
+    let route = match who {
         Who::Anybody | Who::Owner => route,
         _ => route.route_layer(middleware::from_fn_with_state((Arc::clone(app), who, need), guard)),
+    };
+    if path.contains("{showtime}") {
+        route.route_layer(middleware::from_fn_with_state(Arc::clone(app), forward))
+    } else {
+        route
     }
+}
+
+/// Serves a request that names a showtime by a former id as if it named the current one.
+async fn forward(State(app): State<Arc<AppState>>, request: Request, next: Next) -> Response {
+    let (mut parts, body) = request.into_parts();
+    if let Ok(Id(id)) = Id::<ShowtimeId>::from_request_parts(&mut parts, &app).await {
+        let current = app.ctx.forwards.resolve(id).await;
+        if current != id {
+            parts.extensions.insert(ForwardedShowtime(current));
+        }
+    }
+    next.run(Request::from_parts(parts, body)).await
+}
+
+/// Like [`forward`], but never stale, so that a change to a sale does not go to its former id.
+async fn forward_change(app: &Arc<AppState>, caller: Caller, parts: &mut Parts) -> Result<(), Problem> {
+    if let Ok(Id(id)) = Id::<ShowtimeId>::from_request_parts(parts, app).await {
+        let current = app.sales.resolve_for_change(caller, id).await?;
+        if current != id {
+            parts.extensions.insert(ForwardedShowtime(current));
+        }
+    }
+    Ok(())
 }
 
 async fn guard(
@@ -104,6 +138,10 @@ async fn guard(
         _ => caller.admin().map(|()| caller)?,
     };
     parts.extensions.insert(caller);
+    if matches!(need, Some((Scope::Sales, Some(action))) if !DRAFT_ACTIONS.contains(&action)) {
+        // Boxed, so that this future does not enlarge the future of every request.
+        Box::pin(forward_change(&app, caller, &mut parts)).await?;
+    }
     let action = need.and_then(|(_, action)| action);
     let audit_entry =
         if caller.organiser().is_ok() { begin_audit(&app, caller, action, &mut parts).await? } else { None };
@@ -125,7 +163,7 @@ async fn begin_audit(
     parts: &mut Parts,
 ) -> Result<Option<(vestibule_engine::OrganisationId, u64)>, Problem> {
     let params =
-        RawPathParams::from_request_parts(parts, app).await.map_err(|error| Problem::malformed(error.body_text()))?;
+        PathParams::from_request_parts(parts, app).await.map_err(|error| Problem::malformed(error.body_text()))?;
     app.sessions.check_api_key_showtime(caller, session::showtime_of(app, &params)).await?;
     let Some(action) = action else { return Ok(None) };
     let organisation = match caller.organiser()?.organisation() {

@@ -6,13 +6,14 @@ use super::queue_banner::load_queue_statuses;
 use super::saved_buyer::SavedBuyer;
 use crate::cache::PageBody;
 use crate::common::shared_body::SharedBody;
+use crate::http::extract::PathParams;
 use crate::http::negotiation::accepts_gzip;
 use crate::http::problem::{Problem, SILENT_SECONDS};
 use crate::http::session::{Session, require_same_origin};
 use crate::http::{language, session};
 use crate::services::AppState;
 use crate::tokens::Caller;
-use axum::extract::{FromRequestParts, RawPathParams};
+use axum::extract::FromRequestParts;
 use axum::response::{IntoResponse, Response};
 use futures::future::BoxFuture;
 use http::request::Parts;
@@ -142,7 +143,7 @@ impl FromRequestParts<Arc<AppState>> for Visit {
             if let Some(own) = session.own(app).await? {
                 cookies.extend(session::renew_cookie(app, &own).await?);
             }
-            let params = RawPathParams::from_request_parts(parts, app).await;
+            let params = PathParams::from_request_parts(parts, app).await;
             let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
             session.caller(app, &params).await?
         };

@@ -27,8 +27,12 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
         let error = || Problem::malformed(format!("state: unknown order state {text:?}")).with("field", "state");
         order_state(text).ok_or_else(error)
     });
+    let showtime = match query.parsed("showtimeId")? {
+        Some(id) => Some(app.ctx.forwards.resolve(id).await),
+        None => None,
+    };
     let search = OrderSearch {
-        showtime: query.parsed("showtimeId")?,
+        showtime,
         text: query.text("q").unwrap_or_default().to_owned(),
         state: state.transpose()?,
         limit: query.parsed("limit")?.unwrap_or(DEFAULT_PAGE_SIZE),

@@ -32,7 +32,9 @@ pub(super) async fn status(
 
 /// Like [`status`], but returns `None` unless the response can be served from the cache immediately.
 pub(crate) fn cached_status_response(app: &AppState, id: ShowtimeId, headers: &HeaderMap) -> Option<Response> {
-    app.ctx.cache.cached_showtime(id)?.cached_status()?.try_respond(headers, Media::Json.name(), CACHE_ONE_SECOND)
+    // A relocation closes the sale under its former id, which the router forwards.
+    let status = app.ctx.cache.cached_showtime(id)?.cached_status(|| app.ctx.forwards.is_unmoved(id))?;
+    status.try_respond(headers, Media::Json.name(), CACHE_ONE_SECOND)
 }
 
 /// `POST /showtimes/{id}/queue/entries`

@@ -90,7 +90,7 @@ pub(super) async fn compare(
     query: Query,
 ) -> Result<Response, Problem> {
     let (kind, organisation) = (parse_format(&query)?, caller.organiser()?.organisation()?);
-    let ids = match query.text("showtimeIds") {
+    let mut ids: Vec<ShowtimeId> = match query.text("showtimeIds") {
         Some(ids) => ids.split(',').map(|id| id.trim().parse()).collect::<Result<_, _>>().map_err(|_| {
             Problem::malformed("showtimeIds: expected comma-separated showtime ids").with("field", "showtimeIds")
         })?,
@@ -103,6 +103,9 @@ pub(super) async fn compare(
             .map(|(id, _)| id)
             .collect(),
     };
+    for id in ids.iter_mut().take(COMPARED_MAX) {
+        *id = app.ctx.forwards.resolve(*id).await;
+    }
     let found = app.back_office.compare_demand(caller, ids).await?;
     let Some(kind) = kind else {
         return json(StatusCode::OK, &FiguresList { items: found.iter().map(stats_body).collect() });

@@ -217,6 +217,12 @@ impl Gateway {
         self.app.queue.run_presence_reporter().await;
     }
 
+    /// Finishes interrupted moves of showtimes to dedicated groups. Never returns. [`serve`](crate::serve) runs this
+    /// task; callers that serve the [`router`](Self::router) themselves should run it too.
+    pub async fn finish_relocations(&self) {
+        self.app.sales.run_relocation_recovery().await;
+    }
+
     /// Starts to load the token keys, so that the first request need not wait for them. Retries until they are loaded.
     pub(crate) fn load_keys(&self) {
         let tokens = Arc::downgrade(&self.app.ctx.tokens);

@@ -129,15 +129,15 @@ terms-rush-others = { $count ->
     [one] Eine andere Vorstellung war schon dort und bleibt.
    *[other] { $count } andere Vorstellungen waren schon dort und bleiben.
 }
-terms-rush-moves = Seine Seite bekommt dafür eine neue Adresse. Die alte führt dorthin, aber Zugangscodes müssen neu erstellt werden.
+terms-rush-moves = Seine Seite bekommt dafür eine neue Adresse. Die alte Adresse und Ihre Zugangscodes gelten weiter.
 terms-rush-live = Dafür ist es zu spät: Es sind schon Käufer da.
-terms-rush-not-selling = Das geht nicht, solange der Verkauf pausiert oder beendet ist. Hat ein gescheiterter Versuch ihn beendet, öffnen Sie ihn auf der Seite Live wieder und versuchen Sie es erneut.
+terms-rush-not-selling = Das geht nicht, solange der Verkauf pausiert oder beendet ist.
 terms-rush-other-plan = Das geht nicht, weil sich der Saalplan seit der Veröffentlichung geändert hat.
 terms-rush-none-left = Im Moment ist kein Teil frei. Wer die Server betreibt, kann weitere hinzufügen.
 terms-rush-begin = Auf einen Ansturm vorbereiten
 terms-rush-stop = Wir erwarten keinen Ansturm mehr
 terms-rush-moved = Dieser Verkauf ist auf einen Ansturm vorbereitet.
-terms-rush-moved-next = Seine Seite hat eine neue Adresse, die alte führt dorthin. Wenn Sie Zugangscodes ausgegeben haben, erstellen Sie neue.
+terms-rush-moved-next = Seine Seite hat eine neue Adresse. Die alte Adresse und Ihre Zugangscodes gelten weiter.
 terms-rush-page = Die neue Seite öffnen
 terms-addresses = Limit pro E-Mail-Adresse
 terms-addresses-off = Das Platzlimit gilt pro Konto und Browser. Wer mehrere benutzt, kann mit derselben E-Mail-Adresse mehr kaufen.

@@ -126,15 +126,15 @@ terms-rush-others = { $count ->
     [one] One other show was there before, and stays.
    *[other] { $count } other shows were there before, and stay.
 }
-terms-rush-moves = Its page gets a new address for that. The old one leads there, but access codes have to be made again.
+terms-rush-moves = Its page gets a new address for that. The old address and your access codes keep working.
 terms-rush-live = It is too late for that: buyers have come already.
-terms-rush-not-selling = That is not possible while the sale is paused or closed. If an attempt that failed has closed it, reopen it on the Live page and try again.
+terms-rush-not-selling = That is not possible while the sale is paused or closed.
 terms-rush-other-plan = That is not possible, because the seating plan has changed since this sale was published.
 terms-rush-none-left = No share is free at the moment. The site operator can add more.
 terms-rush-begin = Prepare for a rush
 terms-rush-stop = We no longer expect a rush
 terms-rush-moved = This sale is prepared for a rush.
-terms-rush-moved-next = Its page has a new address, and the old one leads there. If you have given out access codes, make new ones.
+terms-rush-moved-next = Its page has a new address. The old address and your access codes keep working.
 terms-rush-page = Open its new page
 terms-addresses = Limit per email address
 terms-addresses-off = The seat limit applies per account and per browser. Someone who uses several can buy more with the same email address.

@@ -63,6 +63,8 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     background.spawn(async move { reconciler.reconcile_payments().await });
     let reporter = gateway.clone();
     background.spawn(async move { reporter.report_presence().await });
+    let relocator = gateway.clone();
+    background.spawn(async move { relocator.finish_relocations().await });
     let app = Arc::clone(&gateway.app);
     background.spawn(async move { app.accounts.run_data_retention().await });
     background.spawn(monitor_clock_skew(Arc::downgrade(&gateway.app.operations)));

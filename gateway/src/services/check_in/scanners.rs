@@ -64,9 +64,12 @@ impl CheckInService {
     pub(crate) async fn list_scanners(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<Scanner>, ServiceError> {
         let organisation = self.ctx.get_own_showtime(caller, id).await?.1.info.organisation;
         let (keys, now) = (self.ctx.cluster.team(organisation).await?.keys, self.ctx.clock.now());
+        let mut ids = self.ctx.cache.former_ids(id).await?;
+        ids.push(id);
         let mut scanners: Vec<_> = keys
             .into_iter()
-            .filter(|(_, key)| is_scanner_key(key) && key.showtimes == [id] && now < key.ends_at)
+            .filter(|(_, key)| is_scanner_key(key) && now < key.ends_at)
+            .filter(|(_, key)| ids.iter().any(|id| key.showtimes == [*id]))
             .map(|(number, key)| Scanner { id: KeyId(organisation, number), door: key.name, expires_at: key.ends_at })
             .collect();
         scanners.sort_by(|a, b| a.door.cmp(&b.door));

@@ -2,7 +2,7 @@
 
 use super::buyer_state_cache::BuyerStateCache;
 use super::due_groups::DueGroups;
-use crate::cache::{CatalogueCache, EventCache, ShowtimeCache, SummaryCache};
+use crate::cache::{CatalogueCache, EventCache, ForwardCache, ShowtimeCache, SummaryCache};
 use crate::common::blocking::BlockingPool;
 use crate::common::config::GatewayConfig;
 use crate::common::metrics::Metrics;
@@ -23,6 +23,7 @@ pub(crate) struct Context {
     pub(crate) metrics: Metrics,
     pub(crate) tokens: Arc<Tokens>,
     pub(crate) cache: Arc<ShowtimeCache>,
+    pub(crate) forwards: Arc<ForwardCache>,
     /// Runs latency-sensitive CPU work, such as signing.
     pub(crate) blocking_pool: BlockingPool,
     /// Processes organisers' imports and exports one at a time, because each takes seconds and a lot of memory.
@@ -60,6 +61,7 @@ impl Context {
         Arc::new(Self {
             tokens: Arc::new(tokens),
             cache: Arc::new(ShowtimeCache::new(cluster.clone(), Arc::clone(&config), metrics.clone())),
+            forwards: ForwardCache::new(cluster.clone()),
             file_pool: BlockingPool::serial(config.heavy_work),
             catalogue: CatalogueCache::new(cluster.clone()),
             event_cache: EventCache::default(),

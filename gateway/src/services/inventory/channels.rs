@@ -46,7 +46,7 @@ impl InventoryService {
             }
             return Err(ServiceError::CodeRequired);
         };
-        let opened = self.ctx.tokens.verify_channel_code(id, code).await?.map(|(channel, _)| channel);
+        let opened = self.verify_code(id, code).await?.map(|(channel, _)| channel);
         match opened {
             Some(opened) if named.is_none_or(|named| named == opened) => Ok(Some(Channel(opened))),
             _ => Err(ServiceError::NoSuchCode),
@@ -60,11 +60,24 @@ impl InventoryService {
         code: Option<&String>,
     ) -> Result<Option<Channel>, ServiceError> {
         let Some(code) = code else { return Ok(None) };
-        Ok(self.ctx.tokens.verify_channel_code(id, code).await?.map(|(channel, _)| Channel(channel)))
+        Ok(self.verify_code(id, code).await?.map(|(channel, _)| Channel(channel)))
     }
 
     pub(crate) async fn channel_code_expiry(&self, id: ShowtimeId, code: &str) -> Result<Timestamp, ServiceError> {
-        Ok(self.ctx.tokens.verify_channel_code(id, code).await?.ok_or(ServiceError::NoSuchCode)?.1)
+        Ok(self.verify_code(id, code).await?.ok_or(ServiceError::NoSuchCode)?.1)
+    }
+
+    /// The channel and expiry of a valid code, which may have been created for a former id of the showtime.
+    async fn verify_code(&self, id: ShowtimeId, code: &str) -> Result<Option<(String, Timestamp)>, ServiceError> {
+        if let Some(valid) = self.ctx.tokens.verify_channel_code(id, code).await? {
+            return Ok(Some(valid));
+        }
+        for former in self.ctx.cache.former_ids(id).await? {
+            if let Some(valid) = self.ctx.tokens.verify_channel_code(former, code).await? {
+                return Ok(Some(valid));
+            }
+        }
+        Ok(None)
     }
 
     /// The free seats of a channel.

@@ -272,7 +272,11 @@ impl SalesService {
             let request = step(RequestId(record.showtime.0.into()), "published");
             self.provision_showtime(request, record, &layout, accessible).await?;
         }
-        Ok(written.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime)))
+        let written = written.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime));
+        if written.value != id {
+            self.ctx.forwards.insert(id, written.value);
+        }
+        Ok(written)
     }
 
     /// Completes provisioning for all showtimes of an event, given the id of an already published draft.
@@ -281,15 +285,7 @@ impl SalesService {
         organiser: Organiser,
         id: ShowtimeId,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
-        let find = async |id| match self
-            .ctx
-            .cluster
-            .ask_directory(&DirectoryQuery::Showtime(id), Consistency::Linearizable)
-            .await?
-        {
-            DirectoryAnswer::Showtime(record) => Ok::<_, ServiceError>(record),
-            _ => Ok(None),
-        };
+        let find = |id| self.ctx.cluster.showtime_record(id);
         let record = match find(id).await? {
             Some(record) => record,
             // A showtime with a dedicated group may have a different id from its draft.

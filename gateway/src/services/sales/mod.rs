@@ -9,6 +9,7 @@ pub(super) mod expected_demand;
 pub(super) mod overlap;
 pub(super) mod provisioning;
 pub(super) mod queue_control;
+pub(super) mod relocation;
 pub(super) mod sale_settings;
 mod service;
 pub(super) mod showtime_changes;

@@ -90,12 +90,15 @@ impl SalesService {
         Ok(())
     }
 
-    /// The showtimes that `id` replaced, and the showtime that replaced `id`.
+    /// The showtimes that `id` replaced, and the showtime that replaced `id`. A relocation is no replacement.
     pub(crate) async fn get_showtime_replacements(
         &self,
         id: ShowtimeId,
     ) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), ServiceError> {
-        Ok(self.ctx.cluster.succession(id).await?)
+        let (mut replaced, successor) = self.ctx.cluster.succession(id).await?;
+        let former = self.ctx.cache.showtime(id).await?.info.relocated_from;
+        replaced.retain(|old| Some(*old) != former);
+        Ok((replaced, successor))
     }
 
     /// Fails if the sale has been replaced, and therefore must not reopen.

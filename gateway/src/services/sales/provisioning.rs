@@ -163,6 +163,18 @@ impl SalesService {
         layout: &Layout,
         accessible: Option<Option<u32>>,
     ) -> Result<(), ServiceError> {
+        self.create_in_shard(request, record, layout, accessible).await?;
+        self.activate_showtime(request, record).await
+    }
+
+    /// The steps of provisioning that precede activation. Idempotent.
+    pub(super) async fn create_in_shard(
+        &self,
+        request: RequestId,
+        record: &ShowtimeRecord,
+        layout: &Layout,
+        accessible: Option<Option<u32>>,
+    ) -> Result<(), ServiceError> {
         let showtime = record.showtime;
         let inheritance = self.ctx.cluster.inherit(showtime).await?;
         for &(old, index) in inheritance.ended() {
@@ -183,8 +195,16 @@ impl SalesService {
         for command in inheritance.blocks(showtime, &layout.map) {
             self.ctx.cluster.shard(showtime.group(), RequestId(self.ctx.ids.draw()), command).await?.outcome()?;
         }
-        self.init_accessible_hours(step(request, "accessible"), showtime, layout, accessible).await?;
-        // Activation is one-way, so a concurrent activation is harmless.
+        self.init_accessible_hours(step(request, "accessible"), showtime, layout, accessible).await
+    }
+
+    /// Makes a showtime visible. Activation is one-way, so a concurrent activation is harmless.
+    pub(super) async fn activate_showtime(
+        &self,
+        request: RequestId,
+        record: &ShowtimeRecord,
+    ) -> Result<(), ServiceError> {
+        let showtime = record.showtime;
         let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
         match self.ctx.cluster.directory(step(request, "activate"), activate).await?.outcome()? {
             Outcome::ShowtimeStored { .. } => {}

@@ -175,7 +175,7 @@ impl SessionService {
         }
     }
 
-    /// Rejects an API key that is restricted to other showtimes.
+    /// Rejects an API key that is restricted to other showtimes. A key may name a showtime by a former id.
     pub(crate) async fn check_api_key_showtime(
         &self,
         caller: Caller,
@@ -184,10 +184,16 @@ impl SessionService {
         let AuthSource::Key(id) = caller.via else { return Ok(()) };
         let team = self.get_team_subset(TeamSubsetKey::api_key(caller.organiser()?.organisation()?, id), false).await?;
         let only = &team.keys.get(&id).ok_or(TokenError::Revoked)?.showtimes;
-        match only.is_empty() || showtime.await?.is_some_and(|showtime| only.contains(&showtime)) {
-            true => Ok(()),
-            false => Err(ServiceError::WrongRole("this API key is restricted to specific showtimes")),
+        if only.is_empty() {
+            return Ok(());
         }
+        if let Some(showtime) = showtime.await?
+            && (only.contains(&showtime)
+                || self.ctx.cache.former_ids(showtime).await?.iter().any(|former| only.contains(former)))
+        {
+            return Ok(());
+        }
+        Err(ServiceError::WrongRole("this API key is restricted to specific showtimes"))
     }
 
     /// The caller's user id, session id and account, from a linearizable read.
