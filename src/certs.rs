@@ -3,6 +3,7 @@
 //! ```text
 //! ca.pem  ca.key            the CA; its key is needed only to sign certificates
 //! node-1.pem  node-1.key    node 1
+//! pod-0.pem  pod-0.key      the node named pod-0
 //! gateway.pem  gateway.key  gateways
 //! operator.pem  …           vestibule ctl
 //! ```
@@ -18,7 +19,7 @@ use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
 use std::path::Path;
 use std::process::ExitCode;
 use time::{Duration, OffsetDateTime};
-use vestibule_cluster::tls::{GATEWAY, NODE, OPERATOR, certificate_expiry, node_name};
+use vestibule_cluster::tls::{GATEWAY, NODE, OPERATOR, certificate_expiry};
 
 const CA_NAME: &str = "Vestibule cluster authority";
 const CA_VALIDITY_DAYS: i64 = 3_650;
@@ -42,16 +43,20 @@ pub(crate) async fn keep_renewing(args: &CertsArgs) -> anyhow::Result<ExitCode> 
 /// Issues the requested certificates and prints their paths.
 pub(crate) fn issue(args: &CertsArgs) -> anyhow::Result<ExitCode> {
     let directory = &args.directory;
+    let mut files = std::collections::BTreeSet::from(["ca"]);
+    for file in args.nodes.iter().map(|node| &node.file).chain(&args.gateways).chain(&args.operators) {
+        ensure!(files.insert(file), "{file}.pem would be written twice: choose another name");
+    }
     std::fs::create_dir_all(directory).with_context(|| format!("cannot make {}", directory.display()))?;
     let authority = directory.join("ca.pem");
     ensure!(!args.renew || authority.exists(), "there is no {}, so nothing can be renewed", authority.display());
     let validity = Validity { days: args.days, renew: args.renew || args.keep_renewing, only_due: args.keep_renewing };
     let authority = CertificateAuthority::open(directory, validity)?;
-    for CertifiedNode { id, hosts } in &args.nodes {
-        let mut names = vec![node_name(*id), NODE.to_owned()];
+    for CertifiedNode { file, identity, hosts } in &args.nodes {
+        let mut names = vec![identity.clone(), NODE.to_owned()];
         names.extend(hosts.iter().cloned());
         let usages = [ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
-        authority.sign(directory, &format!("node-{id}"), names, usages.into(), validity)?;
+        authority.sign(directory, file, names, usages.into(), validity)?;
     }
     let bearers = args.gateways.iter().map(|name| (name, GATEWAY));
     for (name, role) in bearers.chain(args.operators.iter().map(|name| (name, OPERATOR))) {

@@ -1,11 +1,10 @@
 //! `vestibule check-config`: runs a process's startup checks without starting it. It reads certificates and secrets, but
 //! opens no data directory, port or connection.
 
-use crate::cli::{CheckConfigArgs, Command, CtlCommand, GatewayArgs, NodeArgs, PaymentsFile, SignInArgs};
+use crate::cli::{CheckConfigArgs, Command, CtlCommand, GatewayArgs, PaymentsFile, SignInArgs};
 use crate::config::{ConfigFile, Invocation};
-use crate::security::Security;
-use crate::{backup, gateway, limits, payments, relay, security};
-use anyhow::{Context, anyhow, ensure};
+use crate::{backup, gateway, limits, node, payments, relay, security};
+use anyhow::{Context, anyhow};
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
@@ -55,29 +54,12 @@ fn check(invocation: &Invocation, file: Option<&ConfigFile>) -> anyhow::Result<(
     })?;
     EnvFilter::try_new(cli.log()).context("invalid log filter")?;
     match &cli.command {
-        Some(Command::Node(args)) => check_node(args),
+        Some(Command::Node(args)) => node::prepare(args).map(drop),
         Some(Command::Gateway(args)) => check_gateway(args),
         Some(Command::Relay(args)) => relay::prepare(args).map(drop),
         Some(Command::Ctl(CtlCommand::Backup(args))) => backup::Job::new(args).map(drop),
         _ => Ok(()),
     }
-}
-
-fn check_node(args: &NodeArgs) -> anyhow::Result<()> {
-    let security = Security::new(&args.security)?;
-    security.check_listen(args.listen)?;
-    let may_be_remote = args.insecure_metrics || args.security.insecure_plaintext;
-    ensure!(
-        may_be_remote || args.metrics.is_none_or(|address| address.ip().is_loopback()),
-        "--metrics can be reached from other machines, in plain text: allow that with --insecure-metrics"
-    );
-    let mut config = crate::node::config(args);
-    config.tls = security.tls().cloned();
-    config.check()?;
-    let mut options = vestibule_raft::node::NodeOptions::default();
-    options.zone.clone_from(&args.zone);
-    options.check()?;
-    security.check_connect(config.peers.values().chain(&config.join).chain([&config.address]))
 }
 
 fn check_gateway(args: &GatewayArgs) -> anyhow::Result<()> {

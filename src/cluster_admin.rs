@@ -1,282 +1,27 @@
-//! Cluster administration: `vestibule ctl status | add-node | drain | remove-node | transfer | groups | rebalance`.
+//! Cluster administration: `vestibule ctl init | add-node | drain | remove-node | transfer | groups | rebalance |
+//! finalize-upgrade`.
 
 use crate::cli::{Nodes, WaitArgs};
 use crate::security;
-use anyhow::{Context, bail};
+use anyhow::{Context, bail, ensure};
 use serde_json::{Value, json};
-use std::mem::{Discriminant, discriminant};
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use vestibule_cluster::admin::{
-    Admin, HealthIssue, LeaderReport, Overview, Rebalanced, is_short_of_memory, version, voters,
-};
-use vestibule_engine::{GroupId, GroupReservation, NodeRecord, NodeState, PlacementRecord, Timestamp};
-use vestibule_proto::v1::{GroupStatus, Move, StatusResponse};
+use vestibule_cluster::admin::{Admin, AdminError, HealthIssue, LeaderReport, Overview, Rebalanced, voters};
+use vestibule_engine::{GroupId, GroupReservation, NodeRecord, NodeState, Timestamp};
 use vestibule_raft::seams::SystemIds;
 
 /// How often the cluster is read while a command waits.
-const POLL_INTERVAL: Duration = Duration::from_millis(300);
+pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
 pub(crate) fn admin(nodes: &Nodes) -> anyhow::Result<Admin> {
     Ok(Admin::new(security::cluster(nodes)?, Arc::new(SystemIds)))
 }
 
-/// The maximum number of problems listed per kind, since every group may have one. The rest are only counted.
-const LISTED_MAX: usize = 8;
-
-/// `status` always retries for this long, the approximate duration of a leader election.
-const ELECTION_GRACE: Duration = Duration::from_secs(1);
-
-pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, json: bool) -> anyhow::Result<ExitCode> {
-    let admin = admin(&nodes)?;
-    let deadline = Instant::now() + Duration::from_secs(wait_seconds.unwrap_or(0).into()).max(ELECTION_GRACE);
-    let mut earlier = admin.quick_overview().await;
-    loop {
-        let overview = admin.quick_overview().await;
-        let faults = [overview.faults(), overview.behind(&earlier)].concat();
-        let is_healthy = faults.is_empty() && overview.reports.iter().all(|(_, report)| report.is_ok());
-        if is_healthy || Instant::now() >= deadline || (faults.is_empty() && wait_seconds.is_none()) {
-            if json {
-                println!("{}", status_json(&overview, &faults));
-            } else {
-                print_table(&overview, &faults);
-            }
-            return Ok(if is_healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE });
-        }
-        earlier = overview;
-        tokio::time::sleep(POLL_INTERVAL).await;
-    }
-}
-
-/// A group's history id as a string, because JavaScript numbers cannot hold 64 bits.
-fn history(status: &GroupStatus) -> Option<String> {
-    (status.history != 0).then(|| format!("{:016x}", status.history))
-}
-
-/// `leader` is the group's leader according to this node, or 0. A leader without a quorum may still report itself.
-fn group_json(status: &GroupStatus, leader: u64) -> Value {
-    let followers: Vec<Value> = status
-        .followers
-        .iter()
-        .map(|follower| {
-            json!({
-                "node": follower.node, "matchedIndex": follower.matched_index, "silentMs": follower.silent_ms,
-                "lag": status.last_log_index.saturating_sub(follower.matched_index),
-            })
-        })
-        .collect();
-    json!({
-        "group": status.group, "leader": leader, "term": status.term,
-        "lastLogIndex": status.last_log_index, "appliedIndex": status.applied_index,
-        "purgedIndex": status.purged_index, "checkpointedIndex": status.checkpointed_index,
-        "lastSequence": status.last_sequence, "voters": status.voters, "learners": status.learners,
-        "followers": followers, "level": status.level.max(1), "history": history(status),
-        "costMicros": status.cost_micros,
-    })
-}
-
-fn status_json(overview: &Overview, faults: &[HealthIssue]) -> Value {
-    let led = overview.led();
-    let group = |status: &GroupStatus| {
-        let is_led = led.get(&GroupId(status.group)).is_some_and(Option::is_some);
-        group_json(status, if is_led { status.leader } else { 0 })
-    };
-    let report = |(address, report): &(String, Result<StatusResponse, String>)| match report {
-        Err(error) => json!({ "address": address, "error": error }),
-        Ok(status) => json!({
-            "address": address, "node": status.node, "cluster": status.cluster, "incarnation": status.incarnation,
-            "clockAheadMs": status.clock_ahead_ms, "clockIsWild": status.clock_is_wild,
-            "diskFull": status.disk_full, "logSyncMicros": status.log_sync_micros, "version": version(status),
-            "levelMax": status.level_max.max(1), "clientsLevel": status.clients_level,
-            "certificateSecondsLeft": status.certificate_seconds_left,
-            "authoritySecondsLeft": status.authority_seconds_left,
-            "memoryUsedBytes": status.memory_used_bytes, "memoryLimitBytes": status.memory_limit_bytes,
-            "zone": zone(status), "groups": status.groups.iter().map(group).collect::<Vec<_>>(),
-        }),
-    };
-    let node = |record: &NodeRecord| json!({ "node": record.node.0, "address": record.address, "state": record.state.as_str() });
-    let placement = |record: &PlacementRecord| json!({ "group": record.group.0, "voters": voters(record) });
-    let moved = |it: &Move| json!({ "at": it.at, "group": it.group, "what": it.what, "why": it.why });
-    json!({
-        "nodes": overview.nodes.values().map(node).collect::<Vec<_>>(),
-        "placements": overview.placements.values().map(placement).collect::<Vec<_>>(),
-        "reports": overview.reports.iter().map(report).collect::<Vec<_>>(),
-        "callerCertificateSecondsLeft": overview.caller_certificates(),
-        "differences": faults.iter().map(ToString::to_string).collect::<Vec<_>>(),
-        "ending": overview.ending().iter().map(ToString::to_string).collect::<Vec<_>>(),
-        "filling": overview.filling().iter().map(ToString::to_string).collect::<Vec<_>>(),
-        "outdated": overview.outdated(),
-        "detours": overview.detours(),
-        "advice": overview.advice().iter().map(ToString::to_string).collect::<Vec<_>>(),
-        "moves": overview.moves().into_iter().map(moved).collect::<Vec<_>>(),
-    })
-}
-
-fn zone(status: &StatusResponse) -> Option<&str> {
-    Some(status.zone.as_str()).filter(|zone| !zone.is_empty())
-}
-
-/// Microseconds of processor time a second, as a share of one core.
-fn share_of_core(micros: u64) -> String {
-    format!("{:.1} %", micros as f64 / 10_000.0)
-}
-
-fn utc(at: Timestamp) -> String {
+pub(crate) fn utc(at: Timestamp) -> String {
     let at = i64::try_from(at.0 / 1_000).ok().and_then(|seconds| jiff::Timestamp::from_second(seconds).ok());
     at.map_or_else(|| "?".to_owned(), |at| at.to_string())
-}
-
-/// A node's memory use as a percentage, if reported.
-fn memory(status: &StatusResponse) -> String {
-    let (used, limit) = (status.memory_used_bytes, status.memory_limit_bytes);
-    let mark = if is_short_of_memory(status) { "!" } else { "" };
-    match limit / 100 {
-        0 => "?".to_owned(),
-        percent => format!("{} %{mark}", used / percent),
-    }
-}
-
-fn print_table(overview: &Overview, faults: &[HealthIssue]) {
-    // The column is there only if a node names a zone.
-    let zones_len = overview.answers().filter_map(zone).map(|zone| zone.len().max("zone".len())).max();
-    let in_column = |zone: &str| zones_len.map_or_else(String::new, |len| format!("{zone:<len$}  "));
-    println!(
-        "{:>5}  {:<24} {:<9} {:>6} {:>6} {:>10}  {:<5} {:>6}  {}version",
-        "node",
-        "address",
-        "state",
-        "groups",
-        "leads",
-        "clock",
-        "disk",
-        "memory",
-        in_column("zone")
-    );
-    for (address, report) in &overview.reports {
-        let record = overview.nodes.values().find(|record| record.address == *address);
-        let state = record.map_or("unknown", |record| record.state.as_str());
-        match report {
-            Err(error) => {
-                let node = record.map_or_else(|| "?".to_owned(), |record| record.node.0.to_string());
-                println!("{node:>5}  {address:<24} {state:<9} {error}");
-            }
-            Ok(status) => {
-                let leads = overview.leads(status.node);
-                let is_behind =
-                    |fault: &HealthIssue| matches!(fault, HealthIssue::Behind { node, .. } if *node == status.node);
-                let state = if faults.iter().any(is_behind) { "behind!" } else { state };
-                let clock = format!("{:+} ms{}", status.clock_ahead_ms, if status.clock_is_wild { "!" } else { "" });
-                let (node, hosts) = (status.node, status.groups.len());
-                let disk = if status.disk_full { "full!" } else { "ok" };
-                let (memory, zone, version) = (memory(status), in_column(&status.zone), version(status));
-                println!(
-                    "{node:>5}  {address:<24} {state:<9} {hosts:>6} {leads:>6} {clock:>10}  {disk:<5} {memory:>6}  {zone}{version}"
-                );
-            }
-        }
-    }
-    println!();
-    println!(
-        "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8}  {:<12} learners",
-        "group", "leader", "term", "log", "applied", "saved", "lag", "level", "cost", "voters"
-    );
-    let list = |nodes: &[u64]| nodes.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
-    for (group, led) in overview.led() {
-        let Some(led) = led else {
-            println!("{:>6} {:>7}", group.to_string(), "none");
-            continue;
-        };
-        let LeaderReport { leader, status } = led;
-        println!(
-            "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8}  {:<12} {}",
-            group.to_string(),
-            leader.node,
-            status.term,
-            status.last_log_index,
-            status.applied_index,
-            status.checkpointed_index,
-            led.lag(),
-            status.level.max(1),
-            share_of_core(status.cost_micros),
-            list(&status.voters),
-            list(&status.learners),
-        );
-    }
-    print_certificates(overview);
-    print_moves(overview);
-    let troubles = list_problems(overview, faults);
-    if !troubles.is_empty() {
-        println!();
-    }
-    for trouble in troubles {
-        println!("! {trouble}");
-    }
-    for trouble in overview.filling().into_iter().chain(overview.ending()) {
-        println!("- {trouble}");
-    }
-    for reason in overview.detours().into_iter().chain(overview.outdated()) {
-        println!("- {reason}");
-    }
-    for advice in overview.advice() {
-        println!("- {advice}");
-    }
-}
-
-fn print_moves(overview: &Overview) {
-    let moves = overview.moves();
-    if !moves.is_empty() {
-        println!("\nlast moves, the newest first");
-    }
-    for moved in moves.iter().take(LISTED_MAX) {
-        println!("{}  {}: {}", utc(Timestamp(moved.at)), moved.what, moved.why);
-    }
-}
-
-fn print_certificates(overview: &Overview) {
-    let nodes = overview.answers().filter_map(|it| Some((format!("node {}", it.node), it.certificate_seconds_left?)));
-    let callers = overview.caller_certificates().into_iter().map(|(bearer, left)| (bearer.to_owned(), left));
-    let authority = overview.answers().filter_map(|report| report.authority_seconds_left).min();
-    let all: Vec<_> = nodes.chain(callers).chain(authority.map(|left| ("the CA".to_owned(), left))).collect();
-    if !all.is_empty() {
-        println!("\ndays left  certificate of");
-    }
-    for (bearer, seconds_left) in all {
-        println!("{:>9}  {bearer}", seconds_left.max(0) / 86_400);
-    }
-}
-
-/// Lists problems, most urgent first: unreachable nodes, then individual problems.
-fn list_problems(overview: &Overview, faults: &[HealthIssue]) -> Vec<String> {
-    let (asked, answers) = (overview.reports.len(), overview.answers().count());
-    if answers == 0 {
-        return vec![format!("none of {asked} nodes answers: nothing is known of the groups")];
-    }
-    let led = overview.led();
-    let leaderless = led.values().filter(|led| led.is_none()).count();
-    let mut troubles = Vec::new();
-    if answers < asked {
-        let stand = match leaderless {
-            0 => "every group still has a leader".to_owned(),
-            _ => format!("{leaderless} of {} groups have no leader: requests that need one fail", led.len()),
-        };
-        troubles.push(format!("{} of {asked} nodes do not answer, and {stand}", asked - answers));
-    }
-    let mut kinds: Vec<(Discriminant<HealthIssue>, Vec<HealthIssue>)> = Vec::new();
-    for fault in faults.iter().cloned() {
-        let kind = discriminant(&fault);
-        match kinds.iter_mut().find(|(known, _)| *known == kind) {
-            Some((_, faults)) => faults.push(fault),
-            None => kinds.push((kind, vec![fault])),
-        }
-    }
-    for (_, faults) in kinds {
-        troubles.extend(faults.iter().take(LISTED_MAX).map(ToString::to_string));
-        if faults.len() > LISTED_MAX {
-            troubles.push(format!("… and {} more of the kind, all of which --json lists", faults.len() - LISTED_MAX));
-        }
-    }
-    troubles
 }
 
 /// Waits until the actual placement is the desired one, and `is_done` returns true.
@@ -318,6 +63,71 @@ fn is_drained(overview: &Overview, node: u64) -> bool {
     overview.led().values().all(|led| led.as_ref().is_some_and(is_free))
 }
 
+/// Repeats `attempt` until it succeeds or `deadline` has passed, and prints each new reason for waiting.
+async fn retry<T>(
+    until: WaitArgs,
+    deadline: Instant,
+    attempt: impl AsyncFn() -> anyhow::Result<T>,
+) -> anyhow::Result<T> {
+    let mut printed = String::new();
+    loop {
+        match attempt().await {
+            Err(error) if Instant::now() < deadline && !until.no_wait => {
+                if !until.json && error.to_string() != printed {
+                    printed = error.to_string();
+                    eprintln!("waiting: {printed}");
+                }
+            }
+            result => return result,
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
+
+pub(crate) async fn init(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCode> {
+    let (admin, deadline) = (admin(&nodes)?, Instant::now() + Duration::from_secs(until.timeout_seconds));
+    // The nodes may still be starting.
+    let is_new = retry(until, deadline, async || Ok(admin.init().await?)).await?;
+    let is_formed = async || {
+        let overview = admin.quick_overview().await;
+        let (led, level) = (overview.led(), overview.level());
+        let is_up = led.len() > 1 && led.values().all(|led| led.is_some_and(|led| led.status.level >= level));
+        // A founder can be replaced only once the metadata group has its name.
+        let has_names = async || Ok::<_, AdminError>(admin.node_names().await?.len() >= overview.present().len());
+        ensure!(is_up && (!is_new || has_names().await?), "the cluster is still being formed");
+        Ok(())
+    };
+    if !until.no_wait {
+        retry(until, deadline, is_formed).await?;
+    }
+    match (until.json, is_new) {
+        (true, _) => println!("{}", json!({ "created": is_new })),
+        (false, true) => println!("The cluster is initialised."),
+        (false, false) => println!("The cluster was already initialised."),
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+pub(crate) async fn finalize_upgrade(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCode> {
+    let (admin, deadline) = (admin(&nodes)?, Instant::now() + Duration::from_secs(until.timeout_seconds));
+    let level = retry(until, deadline, async || Ok(admin.finalize_upgrade().await?)).await?;
+    let is_raised = async || {
+        let overview = admin.quick_overview().await;
+        let is_done = overview.led().values().all(|led| led.is_some_and(|led| led.status.level >= level));
+        ensure!(is_done && overview.silence.is_none(), "not every group is at level {level} yet");
+        Ok(())
+    };
+    if !until.no_wait {
+        retry(until, deadline, is_raised).await?;
+    }
+    if until.json {
+        println!("{}", json!({ "level": level }));
+    } else {
+        println!("The cluster version is {level}.");
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
 pub(crate) async fn add_node(
     nodes: Nodes,
     id: u64,
@@ -341,8 +151,9 @@ pub(crate) async fn add_node(
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn drain(nodes: Nodes, id: u64, force: bool, until: WaitArgs) -> anyhow::Result<ExitCode> {
+pub(crate) async fn drain(nodes: Nodes, id: &str, force: bool, until: WaitArgs) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
+    let id = admin.resolve_node(id).await?;
     let record = admin.drain(id, force).await?;
     if !until.no_wait {
         wait_for_placement(&admin, until, |overview| is_drained(overview, id)).await?;
@@ -351,8 +162,9 @@ pub(crate) async fn drain(nodes: Nodes, id: u64, force: bool, until: WaitArgs) -
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn activate(nodes: Nodes, id: u64, until: WaitArgs) -> anyhow::Result<ExitCode> {
+pub(crate) async fn activate(nodes: Nodes, id: &str, until: WaitArgs) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
+    let id = admin.resolve_node(id).await?;
     let record = admin.activate(id).await?;
     if !until.no_wait {
         wait_for_placement(&admin, until, |_| true).await?;
@@ -361,8 +173,9 @@ pub(crate) async fn activate(nodes: Nodes, id: u64, until: WaitArgs) -> anyhow::
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn remove_node(nodes: Nodes, id: u64, force: bool, until: WaitArgs) -> anyhow::Result<ExitCode> {
+pub(crate) async fn remove_node(nodes: Nodes, id: &str, force: bool, until: WaitArgs) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
+    let id = admin.resolve_node(id).await?;
     let mut record = admin.remove_node(id, force).await?;
     if !until.no_wait {
         let is_removed =
@@ -377,8 +190,10 @@ pub(crate) async fn remove_node(nodes: Nodes, id: u64, force: bool, until: WaitA
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn transfer(nodes: Nodes, group: u32, to: u64, json: bool) -> anyhow::Result<ExitCode> {
-    admin(&nodes)?.transfer(GroupId(group), to).await?;
+pub(crate) async fn transfer(nodes: Nodes, group: u32, to: &str, json: bool) -> anyhow::Result<ExitCode> {
+    let admin = admin(&nodes)?;
+    let to = admin.resolve_node(to).await?;
+    admin.transfer(GroupId(group), to).await?;
     if json {
         println!("{}", json!({ "group": group, "leader": to }));
     } else {

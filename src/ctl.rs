@@ -1,9 +1,9 @@
 //! `vestibule ctl`: commands for operators.
 
 use crate::cli::{AdminArgs, CtlCommand, Nodes, OrganisationsCommand};
-use crate::cluster_admin;
 use crate::sale::put_on_sale;
 use crate::{backup, certs, draw, gateway, metrics, restore, security, verify};
+use crate::{cluster_admin, cluster_status};
 use std::process::ExitCode;
 use std::time::Duration;
 use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
@@ -43,14 +43,21 @@ async fn warn_if_created<T>(
 
 pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
     match command {
-        CtlCommand::Status { nodes, wait, json } => cluster_admin::status(nodes, wait, json).await,
+        CtlCommand::Status { nodes, wait, json } => cluster_status::status(nodes, wait, json).await,
+        CtlCommand::Init { nodes, until } => cluster_admin::init(nodes, until).await,
+        CtlCommand::OkToStop { nodes, stopping, wait, json } => {
+            cluster_status::ok_to_stop(nodes, &stopping, wait, json).await
+        }
+        CtlCommand::FinalizeUpgrade { nodes, until } => cluster_admin::finalize_upgrade(nodes, until).await,
         CtlCommand::AddNode { nodes, id, address, rebalance, until } => {
             cluster_admin::add_node(nodes, id, &address, rebalance, until).await
         }
-        CtlCommand::Drain { nodes, id, undo: true, until, .. } => cluster_admin::activate(nodes, id, until).await,
-        CtlCommand::Drain { nodes, id, force, until, .. } => cluster_admin::drain(nodes, id, force, until).await,
-        CtlCommand::RemoveNode { nodes, id, force, until } => cluster_admin::remove_node(nodes, id, force, until).await,
-        CtlCommand::Transfer { nodes, group, to, json } => cluster_admin::transfer(nodes, group, to, json).await,
+        CtlCommand::Drain { nodes, id, undo: true, until, .. } => cluster_admin::activate(nodes, &id, until).await,
+        CtlCommand::Drain { nodes, id, force, until, .. } => cluster_admin::drain(nodes, &id, force, until).await,
+        CtlCommand::RemoveNode { nodes, id, force, until } => {
+            cluster_admin::remove_node(nodes, &id, force, until).await
+        }
+        CtlCommand::Transfer { nodes, group, to, json } => cluster_admin::transfer(nodes, group, &to, json).await,
         CtlCommand::Groups { nodes, count, until } => cluster_admin::groups(nodes, count, until).await,
         CtlCommand::Rebalance { nodes, until } => cluster_admin::rebalance(nodes, until).await,
         CtlCommand::Organisations(OrganisationsCommand::Create { nodes, name, admin, language, json }) => {

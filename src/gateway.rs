@@ -1,13 +1,16 @@
 //! `vestibule gateway`: the HTTP edge of a cluster.
 
-use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl};
+use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl, VERSION};
 use crate::limits::apply_limits;
-use crate::replacement::serve_until_shutdown;
+use crate::replacement::{Stop, serve_until_shutdown};
+use crate::shutdown::shutdown_signal;
 use crate::{open_files, payments, security};
 use anyhow::Context;
+use futures::future::BoxFuture;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::process::ExitCode;
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::net::{TcpListener, TcpSocket};
 use vestibule_cluster::GrpcCluster;
 use vestibule_cluster::admin::Admin;
@@ -66,14 +69,26 @@ pub(crate) fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
     listening().with_context(|| format!("cannot listen on {address}"))
 }
 
+/// Fails the health checks, and waits until load balancers have noticed or a second signal arrives.
+async fn announce_shutdown(gateway: &Gateway, delay_seconds: u16) {
+    let asked_again = shutdown_signal();
+    gateway.begin_shutdown();
+    tracing::info!(delay_seconds, "the gateway is shutting down");
+    if let Ok(asked_again) = asked_again {
+        let _ = tokio::time::timeout(Duration::from_secs(delay_seconds.into()), asked_again).await;
+    }
+}
+
 pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     let (defaults, accounts) = (GatewayConfig::default(), payments::load_accounts(&args.accounts)?);
     let connections_max = open_files::connection_limit(args.limits.connections, defaults.connections_max)?;
-    let config = GatewayConfig { guests: !args.no_guests, connections_max, ..defaults };
+    let drain_timeout = Duration::from_secs(args.drain_timeout.into());
+    let config = GatewayConfig { guests: !args.no_guests, connections_max, drain_timeout, ..defaults };
     let cluster = security::cluster(&args.nodes)?;
+    cluster.identify_as("gateway", SystemIds.draw() as u32, VERSION);
     cluster.tell_of_isolation();
     cluster.shuffle(SystemIds.draw() as u64);
-    let run_once = async |stop| {
+    let run_once = async |stop: BoxFuture<'static, Stop>| {
         let gateway = connect_with(cluster.clone(), config.clone(), &args.nodes, &args.admin)?;
         let gateway = apply_limits(payments::configure(gateway, accounts.clone(), &args)?, &args.limits)?;
         let gateway = args.sign_in.configure(gateway.with_webhook_hosts(args.hosts.allowed_hosts()))?;
@@ -81,7 +96,13 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
         let gateway =
             set_public_url(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
         tracing::info!(http = %args.http, "the gateway is up");
-        serve(listener, gateway, stop).await;
+        let draining = gateway.clone();
+        let delayed = async {
+            if stop.await == Stop::Shutdown {
+                announce_shutdown(&draining, args.shutdown_delay).await;
+            }
+        };
+        serve(listener, gateway, delayed).await;
         Ok(())
     };
     serve_until_shutdown(&cluster, run_once).await?;

@@ -20,6 +20,7 @@ mod certs;
 mod check_config;
 mod cli;
 mod cluster_admin;
+mod cluster_status;
 mod config;
 mod ctl;
 mod demo;
@@ -28,6 +29,8 @@ mod demo_nodes;
 mod demo_shows;
 mod demo_waitlist;
 mod draw;
+mod enrolment;
+mod exit_code;
 mod gateway;
 mod identity;
 mod limits;
@@ -73,7 +76,7 @@ fn main() -> ExitCode {
     let log_format = cli.log_format;
     run_to_end(cli).unwrap_or_else(|error| {
         print::error(&error, log_format);
-        ExitCode::FAILURE
+        exit_code::of_error(&error)
     })
 }
 

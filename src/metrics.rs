@@ -1,4 +1,5 @@
-//! HTTP for monitoring a node or a relay: `GET /metrics`, `/health/live` and `/health/ready`.
+//! HTTP for monitoring a node or a relay: `GET /metrics`, `/health/live`, `/health/ready` and a node's
+//! `/health/caught-up`.
 
 use anyhow::{Context, ensure};
 use axum::Router;
@@ -16,7 +17,8 @@ use tokio::net::TcpListener;
 use vestibule_raft::node::metrics::NodeMetrics;
 
 /// Why a node that was just started is not ready.
-const STARTING_REASON: &str = "the node is loading its data, which can take a while";
+const STARTING_REASON: &str =
+    "the node is loading its data, which can take a while, or has none and waits for its cluster";
 /// The maximum response size for `ctl health`, in bytes.
 const RESPONSE_LEN_MAX: usize = 64 << 10;
 
@@ -26,7 +28,20 @@ pub(crate) type MetricsHandle = Arc<OnceLock<NodeMetrics>>;
 /// Serves the metrics of a node until the process ends. They contain nothing about buyers.
 pub(crate) async fn serve(listener: TcpListener, metrics: MetricsHandle) {
     let router = Router::new().route("/metrics", get(get_metrics)).route("/health/ready", get(ready));
-    serve_router(listener, router.with_state(metrics)).await;
+    // Once a node has caught up it stays so. Otherwise the failure of other nodes would make an orchestrator act on it.
+    let has_caught_up = Arc::new(OnceLock::new());
+    let caught_up = move |State(metrics): State<MetricsHandle>| async move {
+        let reason = match (has_caught_up.get(), metrics.get()) {
+            (Some(()), _) => None,
+            (None, Some(metrics)) => metrics.not_caught_up(),
+            (None, None) => Some(STARTING_REASON.to_owned()),
+        };
+        if reason.is_none() {
+            has_caught_up.get_or_init(|| ());
+        }
+        readiness(reason.as_deref())
+    };
+    serve_router(listener, router.route("/health/caught-up", get(caught_up)).with_state(metrics)).await;
 }
 
 /// Serves these routes, and `/health/live` beside them.

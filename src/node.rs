@@ -1,10 +1,12 @@
 //! `vestibule node`: one node of a cluster.
 
 use crate::cli::NodeArgs;
+use crate::enrolment::{identify, incoming};
+use crate::exit_code::{self, invalid_config};
 use crate::metrics;
 use crate::security::Security;
 use crate::shutdown::shutdown_signal;
-use anyhow::{Context, ensure};
+use anyhow::{Context, anyhow};
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::ExitCode;
@@ -29,6 +31,12 @@ pub(crate) struct RunningNode {
     _data: DataDir,
 }
 
+fn check(config: &NodeConfig, options: &NodeOptions, security: &Security) -> anyhow::Result<()> {
+    options.check()?;
+    config.check_for(options.name.as_deref())?;
+    security.check_connect(config.peers.values().chain(&config.join).chain([&config.address])).map_err(invalid_config)
+}
+
 /// Starts a node on `listener` over the data in `directory`.
 pub(crate) async fn start(
     config: NodeConfig,
@@ -41,9 +49,7 @@ pub(crate) async fn start(
     let config = NodeConfig { tls: security.tls().cloned(), ..config };
     let id = config.id;
     // Checked before the directory is marked as this node's.
-    config.check()?;
-    options.check()?;
-    security.check_connect(config.peers.values().chain(&config.join).chain([&config.address]))?;
+    check(&config, &options, security)?;
     let data = DataDir::open(directory, &config.cluster, id, &SystemIds)?;
     let store = match data.checkpoint_store() {
         Ok(store) => store,
@@ -62,11 +68,6 @@ pub(crate) async fn start(
     };
     // Keep the original socket, since a second start attempt may need it.
     let listener = listener.into_std()?;
-    // The server's settings do not apply to sockets that it is given, so they are set here. With Nagle's algorithm, a
-    // response may wait 40 ms for the acknowledgement of the one before.
-    let incoming = |listener: &std::net::TcpListener| -> anyhow::Result<TcpIncoming> {
-        Ok(TcpIncoming::from(TcpListener::from_std(listener.try_clone()?)?).with_nodelay(Some(true)))
-    };
     let begin =
         |seams: NodeSeams, incoming: TcpIncoming| Node::start_with(options.clone(), config.clone(), seams, incoming);
     let node = match begin(seams.clone(), incoming(&listener)?).await {
@@ -143,12 +144,15 @@ pub(crate) async fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
     TcpListener::bind(address).await.with_context(|| format!("cannot listen on {address}"))
 }
 
-pub(crate) fn config(args: &NodeArgs) -> NodeConfig {
+fn config(args: &NodeArgs) -> NodeConfig {
     let address = args.advertise.clone();
+    // A named node learns its id later.
+    let (id, join) = (args.id.unwrap_or(1), [&args.join.0[..], &args.seeds].concat());
     let mut config = match &args.peers {
-        Some(peers) => NodeConfig::new(args.id, &args.cluster, peers.0.clone(), args.groups),
-        None => NodeConfig::joining(args.id, &args.cluster, args.listen.to_string(), args.join.0.clone()),
+        Some(peers) => NodeConfig::new(id, &args.cluster, peers.0.clone(), args.groups),
+        None => NodeConfig::joining(id, &args.cluster, args.listen.to_string(), join),
     };
+    config.groups = args.groups;
     config.address = address.unwrap_or(config.address);
     args.sizes.apply(&mut config);
     config
@@ -176,56 +180,88 @@ fn memory(args: &NodeArgs) -> ProcessMemory {
     memory
 }
 
-pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
+/// Reports the first panic of any task, including openraft's own, so that the node never stays half alive. The threads
+/// of the log and the checkpoints are not tasks: they handle their panics themselves.
+fn watch_panics() -> tokio::sync::mpsc::Receiver<String> {
+    let ((report, panics), print) = (tokio::sync::mpsc::channel(1), std::panic::take_hook());
+    std::panic::set_hook(Box::new(move |panic| {
+        print(panic);
+        if tokio::task::try_id().is_some() {
+            let _ = report.try_send(format!("a task {panic}"));
+        }
+    }));
+    panics
+}
+
+/// Reads the certificates and checks the settings, without opening the data or a port.
+pub(crate) fn prepare(args: &NodeArgs) -> anyhow::Result<(Security, NodeConfig, NodeOptions)> {
     let security = Security::new(&args.security)?;
-    security.check_listen(args.listen)?;
+    security.check_listen(args.listen).map_err(invalid_config)?;
+    let may_be_remote = args.insecure_metrics || args.security.insecure_plaintext;
+    if let Some(address) = args.metrics.filter(|address| !may_be_remote && !address.ip().is_loopback()) {
+        return Err(invalid_config(anyhow!(
+            "metrics on {address} would be plain text beyond this machine: serve them on a loopback address, or give \
+             --insecure-metrics where everybody may read them"
+        )));
+    }
+    let mut options = options(memory(args), Duration::from_secs(60 * args.rebalance_freeze_minutes));
+    options.zone.clone_from(&args.zone);
+    options.pack_after = Duration::from_secs(args.compress_after_hours * 60 * 60);
+    options.name.clone_from(&args.name);
+    options.replace_dead_after = Some(Duration::from_secs(args.replace_dead_after.into())).filter(|it| !it.is_zero());
+    options.hold_cluster_version = args.hold_cluster_version;
+    let config = NodeConfig { tls: security.tls().cloned(), ..config(args) };
+    check(&config, &options, &security)?;
+    Ok((security, config, options))
+}
+
+pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
+    let (security, mut config, mut options) = prepare(&args)?;
     crate::open_files::raise_for_node();
     let listener = listen(args.listen).await?;
     let listens = listener.local_addr()?;
-    let metrics_listener = match args.metrics {
-        Some(address) => {
-            let may_be_read = address.ip().is_loopback() || args.insecure_metrics || args.security.insecure_plaintext;
-            ensure!(
-                may_be_read,
-                "metrics on {address} would be plain text beyond this machine: serve them on a loopback address, or \
-                 give --insecure-metrics where everybody may read them"
-            );
-            Some(listen(address).await?)
-        }
-        None => None,
-    };
     let metrics_handle = metrics::MetricsHandle::default();
-    if let Some(listener) = metrics_listener {
+    if let Some(address) = args.metrics {
         // Start early, so that readiness probes work during startup.
-        tokio::spawn(metrics::serve(listener, metrics_handle.clone()));
+        tokio::spawn(metrics::serve(listen(address).await?, metrics_handle.clone()));
     }
-    let mut options = options(memory(&args), Duration::from_secs(60 * args.rebalance_freeze_minutes));
-    options.zone.clone_from(&args.zone);
-    options.pack_after = Duration::from_secs(args.compress_after_hours * 60 * 60);
-    let running = start(config(&args), options, Arc::new(SystemClock), &args.data, listener, &security).await?;
-    let asked_to_stop = shutdown_signal()?;
-    metrics_handle.get_or_init(|| running.node.metrics());
     security.watch_certificates();
+    let listener = listener.into_std()?;
+    // As the first process of a container, a waiting node would ignore SIGTERM without a handler.
+    let mut early_stop = None;
+    if let Some(name) = &args.name {
+        let asked_to_stop = early_stop.insert(Box::pin(shutdown_signal()?));
+        tokio::select! {
+            plan = identify(name, &mut config, &args.data, &listener, &security) => options.init_plan = plan?,
+            () = asked_to_stop => return Ok(ExitCode::SUCCESS),
+        }
+    }
+    let (id, listener, mut panics) = (config.id, TcpListener::from_std(listener)?, watch_panics());
+    let running = start(config, options, Arc::new(SystemClock), &args.data, listener, &security).await?;
+    let asked_to_stop = early_stop.map_or_else(|| shutdown_signal().map(Box::pin), Ok)?;
+    metrics_handle.get_or_init(|| running.node.metrics());
     tokio::spawn(crate::identity::run_maintenance(listens, security.clone(), args.data.clone(), args.key_days));
     let recovery = &running.node.recovery;
     tracing::info!(
-        node = args.id,
+        node = id,
         listen = %args.listen,
         data = %args.data.display(),
         segments = recovery.segments,
         records = recovery.records,
         "the node has opened its data and is connecting to peers"
     );
-    tokio::select! {
-        () = asked_to_stop => {}
-        reason = running.node.failed() => {
-            // Exit without flushing or responding: the log alone determines what is durable.
-            tracing::error!(node = args.id, reason, "the node cannot go on");
-            eprintln!("vestibule: node {} cannot go on: {reason}", args.id);
-            return Ok(ExitCode::FAILURE);
-        }
+    let failure = tokio::select! {
+        () = asked_to_stop => None,
+        reason = running.node.failed() => Some(reason),
+        Some(reason) = panics.recv() => Some(reason),
+    };
+    if let Some(reason) = failure {
+        // Exit without flushing or responding: the log alone determines what is durable.
+        tracing::error!(node = id, reason, "the node cannot go on");
+        eprintln!("vestibule: node {id} cannot go on: {reason}");
+        return Ok(exit_code::of_expulsion(running.node.expulsion()));
     }
-    tracing::info!(node = args.id, "the node is shutting down");
+    tracing::info!(node = id, "the node is shutting down");
     running.node.shutdown().await?;
     Ok(ExitCode::SUCCESS)
 }

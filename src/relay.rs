@@ -8,6 +8,8 @@ use anyhow::{Context, ensure};
 use axum::Router;
 use axum::extract::State;
 use axum::routing::get;
+use futures::FutureExt;
+use futures::future::BoxFuture;
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -91,10 +93,11 @@ fn build(cluster: &Arc<GrpcCluster>, args: &RelayArgs) -> anyhow::Result<Arc<Run
 
 pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
     let (cluster, running) = prepare(&args)?;
+    cluster.identify_as("relay", SystemIds.draw() as u32, crate::cli::VERSION);
     cluster.tell_of_isolation();
     cluster.shuffle(SystemIds.draw() as u64);
     let mut first = Some(running);
-    let run_once = async |stop| {
+    let run_once = async |stop: BoxFuture<'static, _>| {
         let running = first.take().map_or_else(|| build(&cluster, &args), Ok)?;
         let mut metrics_server = JoinSet::new();
         if let Some(address) = args.metrics {
@@ -103,7 +106,7 @@ pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
             metrics_server.spawn(metrics::serve_router(listener, router(Arc::clone(&running))));
         }
         tracing::info!(sinks = running.relay.sinks().join(", "), "the relay is up");
-        running.run(stop).await;
+        running.run(stop.map(drop)).await;
         metrics_server.shutdown().await;
         Ok(())
     };

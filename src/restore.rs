@@ -6,7 +6,8 @@ use anyhow::{Context, ensure};
 use std::io;
 use std::process::ExitCode;
 use std::sync::Arc;
-use vestibule_raft::data::{DataDir, backup};
+use vestibule_proto::v1::{Founder, InitPlan};
+use vestibule_raft::data::{DataDir, backup, named};
 use vestibule_raft::node::{NodeConfig, NodeSeams};
 use vestibule_raft::seams::{SystemClock, SystemIds, TcpConnector, ThreadSpawner};
 
@@ -44,12 +45,19 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
     };
     backup::restore(input.reader()?, &verified, &config, seams).await.with_context(|| format!("{}", from.display()))?;
     drop(directory);
+    // A node that is started with `--name` has no `--peers`.
+    let founder = |(&node, address): (&u64, &String)| Founder { node, address: address.clone(), ..Founder::default() };
+    named::store_plan(
+        &draft,
+        &InitPlan { founders: config.peers.iter().map(founder).collect(), groups: config.groups },
+    )?;
     crate::identity::store_pending_erasures(args.erasures.as_deref(), stored_erasures, &draft)?;
     // The rename replaces an empty directory.
     std::fs::rename(&draft, data).with_context(|| format!("cannot rename it to {}", data.display()))?;
     sync_parent(data)?;
     println!(
-        "{} is node {} of cluster {:?} with {} groups. Start it with the same --id, --cluster, --peers and --groups {}.",
+        "{} is node {} of cluster {:?} with {} groups. Start it with the same --cluster, and either with --name and \
+         --seeds, or with the same --id, --peers and --groups {}.",
         data.display(),
         args.id,
         args.cluster,

@@ -3,15 +3,21 @@
 //! Most commands only change the desired state in the directory (the metadata group), and the controller then
 //! reconciles the nodes. A leadership transfer is the exception: the leader executes it at once. `health` compares the
 //! nodes' reports with the desired state, `advice` suggests improvements, and `nodes` calls individual nodes.
+//! `bootstrap` initialises a cluster and admits named nodes, `redundancy` says which nodes may stop, and `processes`
+//! covers gateways, relays and upgrades.
 
 mod advice;
 mod backup;
+mod bootstrap;
 mod health;
 mod nodes;
+mod processes;
+mod redundancy;
 
 pub use advice::Advice;
 pub use health::{HealthIssue, LeaderReport, is_short_of_memory, version, voters};
 pub use nodes::Nodes;
+pub use processes::{Processes, WaitingEmail};
 
 #[doc(hidden)]
 pub use crate::compat::admin::*;

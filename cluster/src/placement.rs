@@ -112,6 +112,11 @@ impl Zones {
         voters
     }
 
+    /// The `open` node that should take over a replica from a lost voter, beside the `remaining` ones.
+    pub fn substitute(&self, wanted: &Voters, open: &BTreeSet<NodeId>, remaining: &BTreeSet<NodeId>) -> Option<NodeId> {
+        self.least_loaded(&replica_counts(wanted, open), open, remaining)
+    }
+
     /// Replaces voters that are not active, and adds voters where there are too few. Only `open` nodes get new replicas.
     /// Returns the groups that change. A voter that no node can replace stays.
     pub fn repair(&self, wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {

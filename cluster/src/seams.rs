@@ -69,6 +69,12 @@ pub trait Connector: Send + Sync + 'static {
         self.channel(address)
     }
 
+    /// A channel to the node with this name. With TLS, the node's certificate must match the name.
+    fn channel_to_named_node(&self, name: &str, address: &str) -> io::Result<Channel> {
+        let _ = name;
+        self.channel(address)
+    }
+
     /// When this side's certificates expire; `None` without TLS.
     fn terms(&self) -> Option<CertificateExpiry> {
         None

@@ -6,6 +6,7 @@
 //! | Name | Holder | May |
 //! |---|---|---|
 //! | `node-3.vestibule` | node 3 | call and serve its peers as node 3 |
+//! | `pod-0.node.vestibule` | the node named `pod-0` | call and serve its peers under the id of that name |
 //! | `node.vestibule` | any node | serve gateways and tools, which connect by address and not by node id |
 //! | `gateway.vestibule` | a gateway | send commands and queries, watch; no command that changes the cluster itself |
 //! | `operator.vestibule` | `vestibule ctl`; also gateways for operators | act as a gateway, and manage the cluster |
@@ -45,6 +46,11 @@ pub const OPERATOR: &str = "operator.vestibule";
 /// The name that only this node's certificate has.
 pub fn node_name(node: NodeId) -> String {
     format!("node-{node}.vestibule")
+}
+
+/// The DNS name in the certificate of the node with this name.
+pub fn named_node(name: &str) -> String {
+    format!("{name}.{NODE}")
 }
 
 /// Whether a certificate is valid for this DNS name.

@@ -44,6 +44,10 @@ impl Unreached {
         match (status.code(), texts.pop()) {
             (Code::DeadlineExceeded, _) => Self::Silent,
             (Code::Cancelled, _) => Self::Closed,
+            // Such a node serves only the operations service.
+            (Code::Unimplemented, None) if status.message().is_empty() => Self::Other(
+                "the node has no data yet, and waits for its cluster or for `vestibule ctl init`".to_owned(),
+            ),
             // The last cause is the most precise.
             (_, Some(text)) => Self::Other(text),
             (_, None) => Self::Other(status.message().to_owned()),

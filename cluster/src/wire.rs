@@ -13,6 +13,9 @@ pub const LEVEL_KEY: &str = "vestibule-level-max";
 /// certificate from the TLS handshake may be outdated, because a connection can outlive a renewal.
 pub const CERTIFICATE_END_KEY: &str = "vestibule-certificate-end";
 
+/// Metadata of a status call by a gateway or relay: its role, instance id and version, separated by spaces.
+pub const PROCESS_KEY: &str = "vestibule-process";
+
 /// The newest level that the caller's program supports.
 pub fn level_of<T>(request: &Request<T>) -> Level {
     let said = request.metadata().get(LEVEL_KEY).and_then(|value| value.to_str().ok()?.parse().ok());

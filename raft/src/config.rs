@@ -13,7 +13,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::placement::GROUPS_MAX;
 use vestibule_cluster::tls::{self, Tls};
-use vestibule_engine::{LEVEL_MAX, Level};
+use vestibule_engine::{LEVEL_MAX, Level, check_node_name};
+use vestibule_proto::v1::InitPlan;
 pub use vestibule_sync::proposal_queue::Bounds;
 
 /// The longest that a snapshot may take: a day.
@@ -82,18 +83,39 @@ pub struct NodeOptions {
     pub calm: Duration,
     /// Showtimes and orders that are unchanged for this long are compressed.
     pub pack_after: Duration,
+    /// The node's stable name. Its certificate then binds to the name instead of the id.
+    pub name: Option<String>,
+    /// The plan by which this node founded its cluster. Other founders read it from this node.
+    pub init_plan: Option<InitPlan>,
+    /// After this long, the replicas of an unreachable node are rebuilt on other nodes. `None` disables this.
+    pub replace_dead_after: Option<Duration>,
+    /// Keeps the cluster version until an operator finalises an upgrade. Ignored while founding a cluster.
+    pub hold_cluster_version: bool,
 }
 
 impl Default for NodeOptions {
     fn default() -> Self {
         let (calm, pack_after) = (Duration::from_secs(5 * 60), crate::state::COMPRESS_AFTER);
-        Self { meter: Arc::new(Unmeasured), version: Version::default(), zone: None, calm, pack_after }
+        Self {
+            meter: Arc::new(Unmeasured),
+            version: Version::default(),
+            zone: None,
+            calm,
+            pack_after,
+            name: None,
+            init_plan: None,
+            replace_dead_after: Some(Duration::from_secs(5 * 60)),
+            hold_cluster_version: false,
+        }
     }
 }
 
 impl NodeOptions {
     /// Validates the settings.
     pub fn check(&self) -> Result<(), StartError> {
+        if let Some((name, Err(reason))) = self.name.as_ref().map(|name| (name, check_node_name(name))) {
+            return Err(StartError::Config(format!("invalid node name {name:?}: {reason}")));
+        }
         match &self.zone {
             Some(zone) if !is_valid_name(zone) || zone.len() > ZONE_LEN_MAX => Err(StartError::Config(format!(
                 "invalid zone {zone:?}: expected 1 to {ZONE_LEN_MAX} letters, digits, '-', '_' or '.'"
@@ -168,7 +190,13 @@ impl NodeConfig {
 
     /// Validates the settings.
     pub fn check(&self) -> Result<(), StartError> {
+        self.check_for(None)
+    }
+
+    /// Validates the settings of a node that may have a name.
+    pub fn check_for(&self, name: Option<&str>) -> Result<(), StartError> {
         let bad = |reason: String| Err(StartError::Config(reason));
+        let node = name.map_or_else(|| self.id.to_string(), str::to_owned);
         if !is_valid_name(&self.cluster) {
             return bad(format!("invalid cluster name {:?}: expected letters, digits, '-', '_' or '.'", self.cluster));
         }
@@ -178,15 +206,14 @@ impl NodeConfig {
         if !self.peers.is_empty() && !self.peers.contains_key(&self.id) {
             return bad(format!("node {} is not among the peers", self.id));
         }
-        check_address(&self.address).map_err(|reason| {
-            StartError::Config(format!("invalid advertised address of node {}: {reason}", self.id))
-        })?;
+        check_address(&self.address)
+            .map_err(|reason| StartError::Config(format!("invalid advertised address of node {node}: {reason}")))?;
         for address in self.peers.values().chain(&self.join) {
             check_address(address).map_err(|reason| StartError::Config(format!("invalid peer address: {reason}")))?;
         }
-        let names = [tls::NODE.to_owned(), tls::node_name(self.id)];
+        let names = [tls::NODE.to_owned(), name.map_or_else(|| tls::node_name(self.id), tls::named_node)];
         if let Some(missing) = names.iter().find(|name| self.tls.as_ref().is_some_and(|tls| !tls.is_named(name))) {
-            return bad(format!("the certificate of node {} does not name {missing}", self.id));
+            return bad(format!("the certificate of node {node} does not name {missing}"));
         }
         if self.groups == 0 || self.groups > GROUPS_MAX {
             return bad(format!("invalid number of groups {}: expected 1 to {GROUPS_MAX}", self.groups));

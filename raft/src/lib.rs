@@ -31,6 +31,7 @@ mod config;
 pub mod controller;
 #[expect(clippy::disallowed_methods, reason = "manages the real data directory")]
 pub mod data;
+mod expulsion;
 mod findings;
 pub mod group;
 mod host;

@@ -2,7 +2,7 @@
 
 pub use crate::names::{address, host_name};
 
-use crate::clock::SimClock;
+use crate::clock::{SimClock, SimIds};
 use crate::dice::Dice;
 use crate::disk::SimDisk;
 use crate::kind::Kind;
@@ -22,6 +22,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Notify;
 use vestibule_engine::{LEVEL_MAX, Level};
+use vestibule_raft::node::enrolment::Applicant;
 use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, StartError, Timing};
 use vestibule_raft::types::NodeId;
 use vestibule_raft::wal::{OpenError, Owner, Wal, WalConfig};
@@ -100,6 +101,11 @@ pub struct Machine {
     /// The newest level that the most recently started binary supports.
     pub running: Cell<Level>,
     options: NodeOptions,
+    /// The node's name, if nodes have names.
+    name: RefCell<Option<String>>,
+    replace_dead_after: Cell<Option<Duration>>,
+    /// The seeds through which the node must get its id before its first start.
+    enrols_at: RefCell<Option<Vec<String>>>,
     config: NodeConfig,
     incarnation: Cell<u128>,
     trace: Trace,
@@ -151,6 +157,9 @@ impl Machine {
             installed: Cell::new(installed),
             running: Cell::new(installed),
             options: node_options(id, options),
+            name: RefCell::default(),
+            replace_dead_after: Cell::default(),
+            enrols_at: RefCell::default(),
             config: config(id, options),
             incarnation: Cell::new(dice.wide()),
             trace: trace.clone(),
@@ -164,6 +173,38 @@ impl Machine {
             ended: RefCell::default(),
             losses: RefCell::default(),
         }
+    }
+
+    /// Applies a scenario's settings, before the first start.
+    pub(crate) fn configure(&self, replace_dead_after: Option<Duration>, has_name: bool) {
+        self.replace_dead_after.set(replace_dead_after);
+        self.name.replace(has_name.then(|| format!("pod-{}", self.id)));
+    }
+
+    /// Makes this spare machine the return of `former` with an empty volume. Returns `false` if nodes have no names.
+    pub(crate) fn take_name_of(&self, former: &Self, seeds: Vec<String>) -> bool {
+        let Some(name) = former.name.borrow().clone() else { return false };
+        self.name.replace(Some(name));
+        self.enrols_at.replace(Some(seeds));
+        true
+    }
+
+    /// Gets the node's id from the cluster, as the binary does with an empty data directory.
+    async fn enrol(&self) -> Result<(), StartError> {
+        let (Some(join), Some(name)) = (self.enrols_at.borrow().clone(), self.name.borrow().clone()) else {
+            return Ok(());
+        };
+        let applicant = Applicant {
+            config: NodeConfig { join, ..self.config.clone() },
+            name,
+            incarnation: self.incarnation.get(),
+            connector: Arc::new(SimConnector::new(self.trace.clone()).showing(self.certificate.clone())),
+            ids: Arc::new(SimIds::new(Dice::new(self.lives.get(), &host_name(self.id)))),
+        };
+        let id = applicant.enrol(net::listen(PORT, self.trace.clone(), self.certificate.clone()).await?).await.id;
+        self.enrols_at.take();
+        // Spare machines are used in the order of their numbers.
+        (id == self.id).then_some(()).ok_or_else(|| StartError::Config(format!("machine {} got the id {id}", self.id)))
     }
 
     /// The node, if it is running.
@@ -348,6 +389,7 @@ impl Machine {
     async fn try_start(&self) -> Result<Node, StartError> {
         let owner = self.owner();
         if !self.has_log.get() {
+            self.enrol().await?;
             Wal::create(&self.disk, owner).await?;
             self.has_log.set(true);
         }
@@ -362,6 +404,8 @@ impl Machine {
         let incoming = net::listen(PORT, self.trace.clone(), self.certificate.clone()).await?;
         let mut options = self.options.clone();
         (options.meter, options.version.level) = (Arc::new(self.memory.clone()), self.running.get());
+        options.name.clone_from(&self.name.borrow());
+        options.replace_dead_after = self.replace_dead_after.get().or(options.replace_dead_after);
         Node::start_with(options, self.config.clone(), seams, incoming).await
     }
 

@@ -24,6 +24,10 @@ pub(crate) struct Plan {
     pub(crate) is_thorough: bool,
     /// Whether organisers leave the sale alone once it is open.
     pub(crate) is_organiser_idle: bool,
+    /// After how long the cluster replaces a dead node's replicas, if not after the default time.
+    pub(crate) replace_dead_after: Option<Duration>,
+    /// Whether nodes have names, so that a node with empty disks replaces its former self without the operator.
+    pub(crate) has_names: bool,
 }
 
 impl Plan {
@@ -31,7 +35,16 @@ impl Plan {
     pub(crate) fn of(options: Options) -> Self {
         let has_lull = options.scenario.is_none() && options.seed % QUIET_PERIOD_EVERY == QUIET_PERIOD_EVERY - 1;
         let lull = if has_lull { QUIET_PERIOD } else { Duration::ZERO };
-        Self { sale: options.chaos, options, steps: Vec::new(), lull, is_thorough: true, is_organiser_idle: false }
+        Self {
+            sale: options.chaos,
+            options,
+            steps: Vec::new(),
+            lull,
+            is_thorough: true,
+            is_organiser_idle: false,
+            replace_dead_after: None,
+            has_names: false,
+        }
     }
 
     /// The named buyers who act in the scenario.

@@ -250,8 +250,13 @@ impl Plant {
         Ok(down)
     }
 
-    /// Asks the operator to replace a permanently failed node with a spare.
+    /// Replaces a permanently failed node with a spare. That takes the operator, unless nodes have names.
     fn replace(&mut self, node: NodeId) {
+        let seeds = self.members().into_iter().map(address).collect();
+        if self.spares().first().is_some_and(|spare| self.machines[spare].take_name_of(&self.machines[&node], seeds)) {
+            self.start_spare();
+            return;
+        }
         if let Some(spare) = self.start_spare() {
             self.operator.add(spare);
         }

@@ -120,6 +120,7 @@ impl World {
         let mut shop = Shop::new(History::new(trace.clone()));
         shop.is_organiser_idle = plan.is_organiser_idle;
         let mut plant = Plant::new(&options, &trace, &shop, dice.number());
+        plant.machines.values().for_each(|machine| machine.configure(plan.replace_dead_after, plan.has_names));
         let complaint = own.add_hosts(&mut plant, &options, &shop, &trace);
         let relays = Relays::new(&options, &mut plant, &shop.history);
         let director = Director::new(&plan, &mut plant, &shop, &trace);

@@ -43,6 +43,11 @@ impl FromStr for Addresses {
     }
 }
 
+/// Checks the name of a node.
+pub(super) fn node_name(text: &str) -> Result<String, String> {
+    vestibule_engine::check_node_name(text).map(|()| text.to_owned()).map_err(str::to_owned)
+}
+
 /// Checks the address of a node.
 pub(super) fn address(text: &str) -> Result<String, String> {
     let text = text.trim();

@@ -1,14 +1,17 @@
 //! Options of `vestibule ctl certs`.
 
+use super::addresses::node_name;
 use clap::Args;
 use std::path::PathBuf;
 use std::str::FromStr;
+use vestibule_cluster::tls;
 
 #[derive(Debug, Args)]
 pub(crate) struct CertsArgs {
     /// Directory for certificates and keys. Existing files are kept, and an existing CA signs new certificates.
     pub(crate) directory: PathBuf,
-    /// Node id, optionally with host names or addresses for other tools to verify: `1`, or `1=host,host`. Repeatable.
+    /// Node name or id, optionally with host names or addresses for other tools to verify: `pod-0`, `1`, or
+    /// `1=host,host`. Repeatable.
     #[arg(long = "node")]
     pub(crate) nodes: Vec<CertifiedNode>,
     /// Name of a certificate for gateways. Repeatable.
@@ -32,7 +35,10 @@ pub(crate) struct CertsArgs {
 /// A node that gets a certificate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct CertifiedNode {
-    pub(crate) id: u64,
+    /// The stem of its files.
+    pub(crate) file: String,
+    /// The DNS name that identifies it to its peers.
+    pub(crate) identity: String,
     pub(crate) hosts: Vec<String>,
 }
 
@@ -41,9 +47,16 @@ impl FromStr for CertifiedNode {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let (id, hosts) = text.split_once('=').unwrap_or((text, ""));
-        let id = id.trim().parse().ok().filter(|id| *id > 0);
-        let id = id.ok_or_else(|| format!("{text:?} does not begin with a node's number"))?;
+        let (file, identity) = match id.trim().parse() {
+            Ok(id @ 1..) => (format!("node-{id}"), tls::node_name(id)),
+            _ => {
+                let name = node_name(id.trim());
+                let name =
+                    name.map_err(|why| format!("{text:?} does not begin with a node's number or name: {why}"))?;
+                (name.clone(), tls::named_node(&name))
+            }
+        };
         let hosts = hosts.split(',').map(|host| host.trim().to_owned()).filter(|host| !host.is_empty()).collect();
-        Ok(Self { id, hosts })
+        Ok(Self { file, identity, hosts })
     }
 }

@@ -23,6 +23,34 @@ pub(crate) enum CtlCommand {
         #[arg(long)]
         json: bool,
     },
+    /// Founds a cluster on empty nodes that were started with `--name`. Changes nothing if the cluster exists.
+    Init {
+        #[command(flatten)]
+        nodes: Nodes,
+        #[command(flatten)]
+        until: WaitArgs,
+    },
+    /// Succeeds if every group keeps its quorum while these nodes are stopped.
+    OkToStop {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// Node names or ids.
+        #[arg(required = true, value_name = "NODE")]
+        stopping: Vec<String>,
+        /// Wait up to this many seconds until it is safe.
+        #[arg(long, value_name = "SECONDS", default_value_t = 0)]
+        wait: u32,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Raises the cluster version after an upgrade with `--hold-cluster-version`. Binaries can then not be rolled back.
+    FinalizeUpgrade {
+        #[command(flatten)]
+        nodes: Nodes,
+        #[command(flatten)]
+        until: WaitArgs,
+    },
     /// Adds a running node to the cluster.
     AddNode {
         #[command(flatten)]
@@ -43,8 +71,8 @@ pub(crate) enum CtlCommand {
     Drain {
         #[command(flatten)]
         nodes: Nodes,
-        /// Node id.
-        id: u64,
+        /// Node name or id.
+        id: String,
         /// Let the node take groups again. Its former groups come back with the next `ctl rebalance`.
         #[arg(long)]
         undo: bool,
@@ -58,8 +86,8 @@ pub(crate) enum CtlCommand {
     RemoveNode {
         #[command(flatten)]
         nodes: Nodes,
-        /// Node id.
-        id: u64,
+        /// Node name or id.
+        id: String,
         /// Proceed even if fewer active nodes remain than the replication factor.
         #[arg(long)]
         force: bool,
@@ -73,8 +101,8 @@ pub(crate) enum CtlCommand {
         /// The group: 3 or g3.
         #[arg(value_parser = parse_group)]
         group: u32,
-        /// Node id of the new leader.
-        to: u64,
+        /// Name or id of the new leader.
+        to: String,
         /// Print JSON.
         #[arg(long)]
         json: bool,

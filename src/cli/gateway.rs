@@ -14,6 +14,13 @@ pub(crate) struct GatewayArgs {
     pub(crate) http: SocketAddr,
     #[command(flatten)]
     pub(crate) nodes: Nodes,
+    /// Seconds for which the gateway keeps serving after SIGTERM while its health checks fail, so that a load balancer
+    /// stops sending requests. A second signal ends the delay.
+    #[arg(long, env = "VESTIBULE_SHUTDOWN_DELAY", value_name = "SECONDS", default_value_t = 0)]
+    pub(crate) shutdown_delay: u16,
+    /// Seconds that open requests then have to finish.
+    #[arg(long, env = "VESTIBULE_DRAIN_TIMEOUT", value_name = "SECONDS", default_value_t = 20)]
+    pub(crate) drain_timeout: u16,
     /// Reject guests, including those from other gateways, so that only registered users can buy.
     #[arg(long, env = "VESTIBULE_NO_GUESTS")]
     pub(crate) no_guests: bool,

@@ -1,6 +1,6 @@
 //! Options of `vestibule node`.
 
-use super::addresses::{Addresses, Peers, address};
+use super::addresses::{Addresses, Peers, address, node_name};
 use super::connection::SecurityArgs;
 use clap::Args;
 use std::net::SocketAddr;
@@ -11,9 +11,25 @@ const MEMORY_MIB_MAX: u64 = u64::MAX >> 20;
 
 #[derive(Debug, Args)]
 pub(crate) struct NodeArgs {
-    /// Node id, starting at 1 and unique in the cluster.
-    #[arg(long, env = "VESTIBULE_NODE_ID", value_parser = clap::value_parser!(u64).range(1..))]
-    pub(crate) id: u64,
+    /// Stable name of the node, such as that of its pod. The node gets its id from the cluster, and never founds a cluster
+    /// without `ctl init`. With an empty data directory, it replaces the name's former holder.
+    #[arg(long, env = "VESTIBULE_NODE_NAME", requires = "seeds", conflicts_with_all = ["id", "peers", "join"])]
+    #[arg(value_parser = node_name)]
+    pub(crate) name: Option<String>,
+    /// With `--name`, the advertised addresses of the cluster's first nodes: `host:port,…`. Use the same list on all nodes.
+    #[arg(long, env = "VESTIBULE_SEEDS", requires = "name", value_delimiter = ',', value_parser = address)]
+    pub(crate) seeds: Vec<String>,
+    /// Instead of `--name`, a fixed node id, starting at 1 and unique in the cluster.
+    #[arg(long, env = "VESTIBULE_NODE_ID", required_unless_present = "name")]
+    #[arg(value_parser = clap::value_parser!(u64).range(1..))]
+    pub(crate) id: Option<u64>,
+    /// Seconds after which the replicas of an unreachable node are rebuilt on other nodes; 0 disables this. Use the same
+    /// value on all nodes.
+    #[arg(long, env = "VESTIBULE_REPLACE_DEAD_AFTER", value_name = "SECONDS", default_value_t = 300)]
+    pub(crate) replace_dead_after: u32,
+    /// Keep the cluster version after an upgrade until `ctl finalize-upgrade`, so that binaries can be rolled back.
+    #[arg(long, env = "VESTIBULE_HOLD_CLUSTER_VERSION")]
+    pub(crate) hold_cluster_version: bool,
     /// Rotate the token signing keys after this many days; 0 disables rotation.
     #[arg(long, env = "VESTIBULE_KEY_DAYS", default_value_t = 60, value_name = "DAYS")]
     pub(crate) key_days: u16,
@@ -57,7 +73,8 @@ pub(crate) struct NodeArgs {
     /// rejects new venues, drafts and showtimes but keeps selling. Set this if several nodes share a machine.
     #[arg(long, env = "VESTIBULE_MEMORY_MIB", value_parser = clap::value_parser!(u64).range(1..=MEMORY_MIB_MAX))]
     pub(crate) memory_mib: Option<u64>,
-    /// Address on which to serve `/metrics`, `/health/live` and `/health/ready` over HTTP. Not served by default.
+    /// Address on which to serve `/metrics`, `/health/live`, `/health/ready` and `/health/caught-up` over HTTP. Not
+    /// served by default.
     #[arg(long, env = "VESTIBULE_METRICS")]
     pub(crate) metrics: Option<SocketAddr>,
     /// Allow `--metrics` on a non-loopback address, without TLS. Anyone who can reach the port can read the metrics.

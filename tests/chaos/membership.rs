@@ -36,7 +36,7 @@ pub(crate) fn voter_group_count(cluster: &Cluster, id: usize) -> usize {
 pub(crate) fn remove(cluster: &mut Cluster, id: usize) {
     let removed = run_ctl(cluster, &["remove-node", &id.to_string()]);
     assert_eq!(removed["state"], "removed", "{removed}");
-    assert!(!cluster.wait_for_node_exit(id).success(), "a removed node says that it cannot go on");
+    assert_eq!(cluster.wait_for_node_exit(id).code(), Some(3), "a removed node says that it cannot go on");
     assert_eq!(voter_group_count(cluster, id), 0);
 }
 
@@ -74,4 +74,33 @@ fn waiting_node_is_added_and_another_removed_under_load() {
     eprintln!("after {:?} node 2 is gone", began.elapsed());
     assert!(rush.is_running(), "the rush was over before the node was gone");
     clean_report(rush.finish());
+}
+
+#[test]
+fn dead_node_is_replaced_without_any_command() {
+    let _turn = run_serially();
+    let mut cluster = Cluster::start_named(5, &["--replace-dead-after", "3"]);
+    cluster.expect_ctl(&["init"]);
+    let mut rush = rush(&cluster, "64");
+    let dead = cluster.leader(0);
+    cluster.kill_node(dead);
+    assert!(rush.is_running(), "the rush was over before the node died");
+    eventually("every group has three live replicas again", || {
+        let overview = cluster.overview();
+        let reports = overview["reports"].as_array()?.iter();
+        let led = reports
+            .flat_map(|node| node["groups"].as_array().into_iter().flatten().filter(|it| it["leader"] == node["node"]));
+        let is_whole =
+            |group: &&Value| group["voters"].as_array().is_some_and(|it| it.len() == 3 && !it.contains(&dead.into()));
+        (led.filter(is_whole).count() as u64 == crate::support::GROUPS + 1).then_some(())
+    });
+    clean_report(rush.finish());
+    let (is_healthy, says) = cluster.try_ctl(&["status"]);
+    assert!(
+        !is_healthy && says.contains(&format!("ctl remove-node {dead}")) && !says.contains("under-replicated"),
+        "{says}"
+    );
+
+    cluster.start_node(dead);
+    eventually("the node has its share again", || (voter_group_count(&cluster, dead) >= 2).then_some(()));
 }

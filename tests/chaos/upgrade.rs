@@ -54,6 +54,44 @@ fn upgrade_from(release: released::Release) {
 }
 
 #[test]
+fn held_upgrade_can_be_rolled_back_until_it_is_finalised() {
+    let _turn = run_serially();
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let Some(old) = released::LAST.program(root.path()) else { return };
+    let mut cluster = Cluster::start_version(&old, 3, 0, &[]);
+    wait_for_level(&cluster);
+    cluster.token();
+    let restart = |cluster: &mut Cluster, id, program: &Path, args: &[&str]| {
+        cluster.stop_node(id);
+        cluster.use_program(program);
+        cluster.start_node_with(id, args);
+        cluster.wait_until_caught_up(id);
+    };
+    let (new, hold) = (Path::new(PROGRAM), ["--hold-cluster-version"]);
+    cluster.log_nodes("warn");
+    (1..=3).for_each(|id| restart(&mut cluster, id, new, &hold));
+    eventually("only the hold delays the upgrade", || {
+        let overview = cluster.overview();
+        let [only] = &overview["outdated"].as_array()?[..] else { return None };
+        only.as_str()?.contains("finalize-upgrade").then_some(())
+    });
+
+    restart(&mut cluster, 2, &old, &[]);
+    let (is_success, says) = cluster.try_ctl(&["finalize-upgrade", "--no-wait"]);
+    assert!(!is_success && says.contains("node 2 runs an older version"), "{says}");
+    restart(&mut cluster, 2, new, &hold);
+    assert!(cluster.expect_ctl(&["finalize-upgrade"]).contains(&format!("The cluster version is {LEVEL_MAX}.")));
+
+    // Both sides name an old process that is refused.
+    let output = cluster.ctl_of(&old, &["status"]).output().expect("the program runs");
+    let says = String::from_utf8_lossy(&output.stdout);
+    assert!(says.contains("this client supports only up to 3"), "{says}");
+    assert!(cluster.try_ctl(&["status"]).1.contains("a process at 127.0.0.1 is refused"));
+    let log = std::fs::read_to_string(cluster.node_log(1)).expect("the node's log");
+    assert!(log.contains("refusing a process of an older release"), "{log}");
+}
+
+#[test]
 fn checkpoints_transfer_between_versions_in_both_directions() {
     let _turn = run_serially();
     let root = tempfile::tempdir().expect("a temporary directory");
@@ -119,7 +157,8 @@ fn replace_all(released: &Path, order: &[ClusterProcess]) {
                 cluster.wait_until_caught_up(id);
             }
         }
-        for program in [released, new] {
+        // Once every process is new, the level rises, and the old version is refused.
+        for program in [released, new].into_iter().skip(usize::from(seed == order.len())) {
             eventually("all nodes answer to both versions", || all_nodes_report(&cluster, program).then_some(()));
         }
         // Rotate the leadership, so that each version leads followers of the other version.

@@ -5,6 +5,7 @@ mod support;
 
 mod backup;
 mod backup_storage;
+mod bootstrap;
 #[cfg(feature = "brokers")]
 mod brokers;
 mod cluster;
@@ -28,5 +29,6 @@ mod reference;
 mod relay;
 mod released_data;
 mod restore;
+mod status;
 mod tls;
 mod verify_data;

@@ -3,6 +3,7 @@
 #![allow(dead_code, reason = "each test file uses a part of this")]
 
 pub(crate) mod command_line;
+mod named;
 pub(crate) mod relay;
 pub(crate) mod released;
 mod replacement;
@@ -173,6 +174,8 @@ pub(crate) enum Origin {
     Joins,
     /// The node starts without peers and waits to be added.
     Waits,
+    /// The node is called `node-N`, and gets its id from the cluster. Seeds found the cluster at `ctl init`.
+    Named { is_seed: bool },
 }
 
 /// A cluster whose nodes and gateways are separate processes.
@@ -302,7 +305,7 @@ impl Cluster {
 
     /// Issues certificates for these nodes, and for the gateway and the operator if missing.
     fn issue_certificates(&self, nodes: std::ops::RangeInclusive<usize>) {
-        let ids: Vec<String> = nodes.flat_map(|id| ["--node".to_owned(), id.to_string()]).collect();
+        let ids: Vec<String> = nodes.flat_map(|id| ["--node".to_owned(), self.identity(id)]).collect();
         let mut args = vec!["ctl", "certs", text(self.certificates()), "--gateway", "--operator"];
         args.extend(ids.iter().map(String::as_str));
         assert!(vestibule(&args).stdout(Stdio::null()).status().expect("the binary runs").success());
@@ -477,7 +480,8 @@ impl Cluster {
 
     fn founders(&self) -> impl Iterator<Item = (usize, &SocketAddr)> {
         let all = (1..).zip(&self.node_addresses).zip(&self.origins);
-        all.filter(|(_, origin)| **origin == Origin::Founder).map(|(node, _)| node)
+        all.filter(|(_, origin)| matches!(origin, Origin::Founder | Origin::Named { is_seed: true }))
+            .map(|(node, _)| node)
     }
 
     /// Starts one more node, with a certificate if the others have one, and returns its number.
@@ -554,10 +558,11 @@ impl Cluster {
     fn node_args(&self, id: usize) -> Vec<String> {
         let (listen, data) = (self.node_addresses[id - 1].to_string(), self.node_data(id));
         let groups = self.groups.to_string();
-        let args = ["node", "--listen", &listen, "--data", text(&data), "--groups", &groups, "--id"];
+        let args = ["node", "--listen", &listen, "--data", text(&data), "--groups", &groups];
         let mut args: Vec<String> = args.map(str::to_owned).into();
-        args.push(id.to_string());
+        args.extend([if self.is_named(id) { "--name" } else { "--id" }.to_owned(), self.identity(id)]);
         match self.origins[id - 1] {
+            Origin::Named { .. } => args.extend(["--seeds".to_owned(), self.node_list()]),
             Origin::Founder => args.extend(["--peers".to_owned(), self.peers()]),
             Origin::Joins => args.extend(["--join".to_owned(), self.node_list()]),
             Origin::Waits => {}

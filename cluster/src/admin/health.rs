@@ -367,7 +367,11 @@ impl Overview {
     pub fn silent(&self) -> Vec<HealthIssue> {
         let silent = |(&node, (address, _)): (&NodeId, &(String, String))| {
             let (_, report) = self.reports.iter().find(|(asked, _)| asked == address)?;
-            let why = report.as_ref().err().filter(|_| !self.is_there(node))?.clone();
+            let why = match report {
+                _ if self.is_there(node) => return None,
+                Ok(other) => format!("node {} has this address now", other.node),
+                Err(why) => why.clone(),
+            };
             Some(HealthIssue::SilentNode { node, address: address.clone(), why })
         };
         self.present().iter().filter_map(silent).collect()
@@ -402,10 +406,7 @@ impl Overview {
         if self.led().values().flatten().all(|led| led.status.level.max(1) >= newest) {
             return Vec::new();
         }
-        let is_silent = |record: &&NodeRecord| {
-            let reports = || self.reports.iter().filter(|(address, _)| *address == record.address);
-            record.state != NodeState::Removed && reports().all(|(_, report)| report.is_err())
-        };
+        let is_silent = |record: &&NodeRecord| record.state != NodeState::Removed && !self.is_there(record.node.0);
         let silent =
             self.nodes.values().filter(is_silent).map(|record| format!("node {} is unreachable", record.node.0));
         let old = self.answers().filter(|report| report.level_max < newest);
@@ -469,6 +470,26 @@ mod tests {
         ] {
             assert_eq!(texts(now.behind(&earlier)), ["node 3 is catching up, or cut off from the leaders, in g0"]);
         }
+    }
+
+    #[test]
+    fn dead_voter_is_reported_although_its_address_answers() {
+        let mut overview = overview();
+        let record = |(node, (address, _)): (u64, &(String, _))| {
+            let (address, state) = (address.clone(), NodeState::Active);
+            (node, NodeRecord { node: NodeNumber(node), address, incarnation: 1, state, version: 1 })
+        };
+        overview.nodes = (1..).zip(&overview.reports).map(record).collect();
+        assert!(overview.silent().is_empty() && overview.under_replicated().is_empty());
+        assert!(overview.obstacles_to_stopping(&[1], &overview).is_empty());
+        assert_eq!(overview.obstacles_to_stopping(&[1, 2], &overview).len(), 1);
+
+        overview.reports[2].1.as_mut().expect("the node has a report").node = 7;
+        assert!(texts(overview.silent())[0].ends_with("node 7 has this address now"));
+        assert_eq!(overview.under_replicated(), [GroupId::DIRECTORY]);
+        let obstacles = overview.obstacles_to_stopping(&[1], &overview);
+        assert_eq!(obstacles, ["g0 would lose its quorum: 1 of 3 voters would be up to date"]);
+        assert!(overview.obstacles_to_stopping(&[7], &overview).is_empty());
     }
 
     #[test]

@@ -9,6 +9,7 @@ use futures::future::BoxFuture;
 use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1;
+use vestibule_proto::v1::operations_client::OperationsClient;
 
 /// A cluster whose nodes can also be called individually. Errors are messages for operators.
 pub trait Nodes: Cluster {
@@ -29,6 +30,43 @@ pub trait Nodes: Cluster {
         to: NodeId,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<(), String>>;
+
+    /// Describes a node, even one that belongs to no cluster yet.
+    fn describe<'a>(
+        &'a self,
+        _address: &'a str,
+        _timeout: Duration,
+    ) -> BoxFuture<'a, Result<v1::NodeDescription, String>> {
+        async { Err(UNSUPPORTED.to_owned()) }.boxed()
+    }
+
+    /// Makes the empty node at `address` a founder of a new cluster.
+    fn init<'a>(
+        &'a self,
+        _address: &'a str,
+        _plan: v1::InitPlan,
+        _timeout: Duration,
+    ) -> BoxFuture<'a, Result<(), String>> {
+        async { Err(UNSUPPORTED.to_owned()) }.boxed()
+    }
+}
+
+const UNSUPPORTED: &str = "the node runs an older release";
+
+/// Calls the operations service of the node at `address`.
+async fn call_operations<T, F: Future<Output = Result<tonic::Response<T>, tonic::Status>>>(
+    cluster: &GrpcCluster,
+    address: &str,
+    timeout: Duration,
+    call: impl FnOnce(OperationsClient<tonic::transport::Channel>) -> F,
+) -> Result<T, String> {
+    let channel = cluster.connector().channel(address).map_err(|error| error.to_string())?;
+    match tokio::time::timeout(timeout, call(OperationsClient::new(channel))).await {
+        Ok(Ok(response)) => Ok(response.into_inner()),
+        Ok(Err(status)) if status.code() == tonic::Code::Unimplemented => Err(UNSUPPORTED.to_owned()),
+        Ok(Err(status)) => Err(describe_error(status)),
+        Err(_) => Err(Unreached::Silent.to_string()),
+    }
 }
 
 fn describe_error(status: tonic::Status) -> String {
@@ -56,5 +94,24 @@ impl Nodes for GrpcCluster {
         timeout: Duration,
     ) -> BoxFuture<'a, Result<(), String>> {
         self.transfer_leader(address, group, to, timeout).map(|answer| answer.map_err(describe_error)).boxed()
+    }
+
+    fn describe<'a>(
+        &'a self,
+        address: &'a str,
+        timeout: Duration,
+    ) -> BoxFuture<'a, Result<v1::NodeDescription, String>> {
+        let call = |mut client: OperationsClient<_>| async move { client.describe(v1::DescribeRequest {}).await };
+        call_operations(self, address, timeout, call).boxed()
+    }
+
+    fn init<'a>(
+        &'a self,
+        address: &'a str,
+        plan: v1::InitPlan,
+        timeout: Duration,
+    ) -> BoxFuture<'a, Result<(), String>> {
+        let call = |mut client: OperationsClient<_>| async move { client.init(plan).await };
+        call_operations(self, address, timeout, call).map(|answer| answer.map(drop)).boxed()
     }
 }

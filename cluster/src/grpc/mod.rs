@@ -69,6 +69,8 @@ pub struct GrpcCluster {
     isolation_log: Mutex<IsolationLog>,
     /// Whether unreachable nodes are logged.
     logs_reachability: AtomicBool,
+    /// How this process introduces itself to nodes.
+    process: std::sync::OnceLock<tonic::metadata::AsciiMetadataValue>,
 }
 
 /// The maximum number of sessions, and of known addresses.
@@ -117,6 +119,7 @@ impl GrpcCluster {
             replacements: watch::Sender::new(()),
             isolation_log: Mutex::default(),
             logs_reachability: AtomicBool::new(false),
+            process: std::sync::OnceLock::new(),
         });
         tokio::spawn(poll_members(Arc::downgrade(&cluster)));
         cluster
@@ -125,6 +128,13 @@ impl GrpcCluster {
     /// The client's connector.
     pub fn connector(&self) -> Arc<dyn Connector> {
         self.connector.clone()
+    }
+
+    /// Makes `ctl status` list this process. Only the first call has an effect.
+    pub fn identify_as(&self, role: &str, instance: u32, version: &str) {
+        if let Ok(value) = format!("{role} {instance:08x} {version}").parse() {
+            self.process.get_or_init(|| value);
+        }
     }
 
     /// The status of a node and of its groups.
@@ -136,6 +146,9 @@ impl GrpcCluster {
             let mut request = with_level(v1::StatusRequest {});
             if let Some(terms) = self.connector.terms() {
                 request.metadata_mut().insert(crate::wire::CERTIFICATE_END_KEY, terms.own.0.into());
+            }
+            if let Some(process) = self.process.get() {
+                request.metadata_mut().insert(crate::wire::PROCESS_KEY, process.clone());
             }
             request
         };

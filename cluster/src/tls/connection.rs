@@ -5,7 +5,7 @@ use super::expiry_log::expired_at;
 use super::identity::Tls;
 use crate::ids::NodeId;
 use crate::seams::{CONNECT_TIMEOUT, Connector, endpoint};
-use crate::tls::{NODE, node_name};
+use crate::tls::{NODE, named_node, node_name};
 use futures::{Stream, StreamExt};
 use hyper_util::client::legacy::connect::HttpConnector;
 use hyper_util::rt::TokioIo;
@@ -101,6 +101,10 @@ impl Connector for TlsConnector {
 
     fn channel_to_node(&self, node: NodeId, address: &str) -> io::Result<Channel> {
         self.connect(address, &node_name(node))
+    }
+
+    fn channel_to_named_node(&self, name: &str, address: &str) -> io::Result<Channel> {
+        self.connect(address, &named_node(name))
     }
 
     fn terms(&self) -> Option<CertificateExpiry> {

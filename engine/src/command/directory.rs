@@ -100,6 +100,8 @@ pub enum DirectoryCommand {
     Staff(Box<StaffCommand>),
     /// See [`RecordBackup`](crate::RecordBackup).
     RecordBackup(crate::RecordBackup),
+    /// See [`RegisterNamedNode`](crate::RegisterNamedNode).
+    RegisterNamedNode(crate::RegisterNamedNode),
 }
 
 impl DirectoryCommand {
@@ -110,6 +112,7 @@ impl DirectoryCommand {
             Self::SetGroups(_)
             | Self::PlanGroups(_)
             | Self::RegisterNode(_)
+            | Self::RegisterNamedNode(_)
             | Self::SetNodeState(_)
             | Self::SetPlacement(_)
             | Self::RetireNode(_)
@@ -196,7 +199,7 @@ impl DirectoryCommand {
             | Self::PutSetting(_)
             | Self::PlanGroups(_)
             | Self::KeepGroup(_) => Needs::level(3),
-            Self::RecordBackup(_) => Needs::level(4),
+            Self::RecordBackup(_) | Self::RegisterNamedNode(_) => Needs::level(4),
             Self::Staff(args) => Needs::level(args.level()),
             _ => Needs::level(1),
         }

@@ -60,6 +60,8 @@ pub struct Directory {
     reserved_groups: BTreeMap<GroupId, crate::GroupReservation>,
     /// The new showtime id of each draft that was published in a different group.
     renamed: BTreeMap<ShowtimeId, ShowtimeId>,
+    /// The name of each node that has one.
+    node_names: BTreeMap<NodeNumber, String>,
     /// When the last successful backup of this cluster began.
     last_backup: Option<Timestamp>,
     keys: Vec<TokenKey>,
@@ -169,6 +171,7 @@ impl Directory {
             groups_planned: None,
             reserved_groups: BTreeMap::new(),
             renamed: BTreeMap::new(),
+            node_names: BTreeMap::new(),
             last_backup: None,
             keys: Vec::new(),
             keys_version: 0,
@@ -247,6 +250,7 @@ impl Directory {
             DirectoryCommand::GrantRole(args) => self.grant_role(args, events),
             DirectoryCommand::RevokeRole(args) => self.revoke_role(args, events),
             DirectoryCommand::RegisterNode(args) => self.register_node(args, events),
+            DirectoryCommand::RegisterNamedNode(args) => self.register_named_node(args, events),
             DirectoryCommand::SetNodeState(args) => self.set_node_state(args, events),
             DirectoryCommand::SetPlacement(args) => self.set_placement(args, events),
             DirectoryCommand::RotateTokenKey(args) => self.rotate_token_key(args, events),

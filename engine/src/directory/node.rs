@@ -1,11 +1,12 @@
-//! `RegisterNode`, `SetNodeState`, `RetireNode`, `SetPlacement`: the nodes, and the desired placement of groups.
+//! `RegisterNode`, `RegisterNamedNode`, `SetNodeState`, `RetireNode`, `SetPlacement`: the nodes, and the desired
+//! placement of groups.
 
 use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
 use crate::group_state::{Events, check_text};
 use crate::{
-    Event, NodeRecord, NodeState, Outcome, PlacementRecord, Refusal, RegisterNode, RetireNode, SetNodeState,
-    SetPlacement,
+    Event, NodeRecord, NodeState, Outcome, PlacementRecord, Refusal, RegisterNamedNode, RegisterNode, RetireNode,
+    SetNodeState, SetPlacement, check_node_name,
 };
 
 /// The maximum number of nodes that vote in a group.
@@ -44,6 +45,38 @@ impl Directory {
         self.dirty.insert(Dirty::Node(args.node));
         events.push_group(Event::NodeChanged { node: args.node, state });
         Ok(Outcome::Stored { version })
+    }
+
+    pub(super) fn register_named_node(
+        &mut self,
+        args: &RegisterNamedNode,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        check_node_name(&args.name).map_err(|reason| Refusal::out_of_bounds("name", reason))?;
+        let RegisterNamedNode { node, incarnation, .. } = *args;
+        let holders = self.node_names.iter().filter(|(other, name)| **other != node && **name == args.name);
+        let holders: Vec<NodeRecord> = holders.filter_map(|(other, _)| self.nodes.get(other).cloned()).collect();
+        let has_other_name = self.node_names.get(&node).is_some_and(|name| *name != args.name);
+        if has_other_name || holders.iter().any(|holder| holder.incarnation == incarnation) {
+            return Err(Refusal::AlreadyExists);
+        }
+        let request = RegisterNode { node, expected_version: None, address: args.address.clone(), incarnation };
+        self.register_node(&request, events)?;
+
+        let state = self.nodes[&node].state;
+        if self.node_names.insert(node, args.name.clone()).is_none() {
+            self.dirty.insert(Dirty::NodeName(node));
+            events.push_group(Event::NodeChanged { node, state });
+        }
+        // The former holder is not removed at once: its data may be a shard's only way back to a quorum.
+        for holder in holders.iter().filter(|it| matches!(it.state, NodeState::Active | NodeState::Draining)) {
+            let change = |node, state| SetNodeState { node, expected_version: None, state };
+            self.set_node_state(&change(holder.node, NodeState::Leaving), events)?;
+            if state == NodeState::Leaving {
+                self.set_node_state(&change(node, NodeState::Active), events)?;
+            }
+        }
+        Ok(Outcome::Stored { version: self.nodes[&node].version })
     }
 
     pub(super) fn set_node_state(&mut self, args: &SetNodeState, events: &mut Events) -> Result<Outcome, Refusal> {

@@ -82,6 +82,7 @@ impl Directory {
             }
             &DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.list_start_times(from, after)),
             DirectoryQuery::Staff(query) => DirectoryAnswer::Staff(self.answer_staff(query)),
+            DirectoryQuery::NodeNames => DirectoryAnswer::NodeNames(self.node_names.clone()),
             DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.last_backup),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
             DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),

@@ -43,7 +43,8 @@ impl Directory {
     pub fn refound(&mut self, last_showtime: u64) {
         let nodes = std::mem::take(&mut self.nodes).into_keys().map(Dirty::Node);
         let placements = std::mem::take(&mut self.placements).into_keys().map(Dirty::Placement);
-        self.dirty.extend(nodes.chain(placements));
+        let names = std::mem::take(&mut self.node_names).into_keys().map(Dirty::NodeName);
+        self.dirty.extend(nodes.chain(names).chain(placements));
         // The new cluster has no backup of its own yet.
         self.dirty.extend(self.last_backup.take().map(|_| Dirty::LastBackup));
         if last_showtime > self.counters.showtime {

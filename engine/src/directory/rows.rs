@@ -28,6 +28,7 @@ const TABLE_SEAT_MAPS: u8 = 0x14;
 const TABLE_USERS: u8 = 0x15;
 /// Nodes.
 const TABLE_NODES: u8 = 0x16;
+const TABLE_NODE_NAMES: u8 = 0x2d;
 /// Placements.
 const TABLE_PLACEMENTS: u8 = 0x17;
 /// Time zones of venues.
@@ -73,6 +74,7 @@ pub(super) enum Dirty {
     SeatMap(VenueId, u32),
     User(UserId),
     Node(NodeNumber),
+    NodeName(NodeNumber),
     Placement(GroupId),
     TimeZone(VenueId),
     PassKey(u8),
@@ -217,6 +219,7 @@ impl Directory {
                 }
             }
             Dirty::Node(id) => put_or_remove(TABLE_NODES, id.0, self.nodes.get(&id), rows),
+            Dirty::NodeName(id) => put_or_remove(TABLE_NODE_NAMES, id.0, self.node_names.get(&id), rows),
             Dirty::Placement(id) => put_or_remove(TABLE_PLACEMENTS, u64::from(id.0), self.placements.get(&id), rows),
             Dirty::TimeZone(id) => put_or_remove(TABLE_TIME_ZONES, id.0, self.time_zones.get(&id), rows),
             Dirty::PassKey(id) => put_or_remove(TABLE_PASS_KEYS, u64::from(id), self.pass_keys.get(&id), rows),
@@ -274,6 +277,7 @@ impl Directory {
         self.sign_ins.keys().for_each(|&hash| self.write_row(Dirty::SignIn(hash), rows));
         self.users.keys().for_each(|&id| self.write_row(Dirty::User(id), rows));
         self.nodes.keys().for_each(|&id| self.write_row(Dirty::Node(id), rows));
+        self.node_names.keys().for_each(|&id| self.write_row(Dirty::NodeName(id), rows));
         self.placements.keys().for_each(|&id| self.write_row(Dirty::Placement(id), rows));
         self.events.keys().for_each(|&id| self.write_row(Dirty::Event(id), rows));
         self.showtimes.keys().for_each(|&id| self.write_row(Dirty::Showtime(id), rows));
@@ -336,6 +340,10 @@ impl Directory {
             TABLE_NODES => {
                 let [id] = row.key_parts()?;
                 self.nodes.insert(NodeNumber(id), row.decode()?);
+            }
+            TABLE_NODE_NAMES => {
+                let [id] = row.key_parts()?;
+                self.node_names.insert(NodeNumber(id), row.decode()?);
             }
             TABLE_PLACEMENTS => {
                 let [id] = row.key_parts()?;

@@ -109,6 +109,8 @@ pub enum DirectoryQuery {
     Staff(crate::StaffQuery),
     /// When the last successful backup began: [`DirectoryAnswer::LastBackup`].
     LastBackup,
+    /// The names of nodes, including removed ones: [`DirectoryAnswer::NodeNames`].
+    NodeNames,
 }
 
 impl DirectoryQuery {
@@ -227,6 +229,8 @@ pub enum DirectoryAnswer {
     Staff(crate::StaffAnswer),
     /// The answer to [`DirectoryQuery::LastBackup`].
     LastBackup(Option<Timestamp>),
+    /// The answer to [`DirectoryQuery::NodeNames`].
+    NodeNames(std::collections::BTreeMap<crate::NodeNumber, String>),
 }
 
 /// The shard groups of a cluster.

@@ -158,6 +158,11 @@ impl Gateway {
         self
     }
 
+    /// Makes `/health/ready` and `/health/serving` fail from now on. All other requests are still served.
+    pub fn begin_shutdown(&self) {
+        self.app.operations.is_stopping.store(true, std::sync::atomic::Ordering::Relaxed);
+    }
+
     /// Enables cluster management for the `admin` role, with one client for `reads` and one for `changes`. With mTLS,
     /// nodes accept changes only from operators. Without `changes`, error responses name the CLI command to run
     /// instead.

@@ -8,6 +8,7 @@
 //! At most [`MOVES_MAX`] groups change their membership at a time, one step each. Changes are deferred around the
 //! opening of a sale.
 
+use super::healing;
 use super::leaders::next_transfer;
 use super::view::{LeaderView, ObservedGroup, View};
 use crate::types::NodeId;
@@ -36,6 +37,8 @@ pub(crate) enum Step {
     Transfer { group: GroupId, leader: NodeId, to: NodeId },
     /// Have a node remove its replica of a group.
     Drop { group: GroupId, on: NodeId, seen: v1::LogId },
+    /// Mark a dead node as leaving in the directory.
+    Retire { node: NodeId, expected: u64 },
     /// Mark a node as removed in the directory.
     Remove { node: NodeId, expected: u64 },
     /// Raise a group to a newer level.
@@ -58,6 +61,9 @@ impl std::fmt::Display for Step {
             Self::RemoveLearner { group, node, .. } => write!(out, "take node {node} out of {group}"),
             Self::Transfer { group, to, .. } => write!(out, "let node {to} lead {group}"),
             Self::Drop { group, on, .. } => write!(out, "drop the replica of {group} on node {on}"),
+            Self::Retire { node, .. } => {
+                write!(out, "begin to remove node {node}, which is dead and blocks a new group")
+            }
             Self::Remove { node, .. } => write!(out, "remove node {node}"),
             Self::Raise { group, to } => write!(out, "raise {group} to level {to}"),
             Self::ActivateGroups { to, .. } => write!(out, "give showtimes to {to} groups"),
@@ -158,12 +164,19 @@ fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
         }
     }
     let mut moved = view.zones.repair(&wanted, &active, &open);
-    if moved.is_empty() && changes.is_empty() && view.freeze.is_none() {
-        moved = view.zones.spread(&wanted, &open);
+    // A planned group keeps its first placement while it can get a quorum there. Reassigning it would block its
+    // formation on a node that may never return.
+    moved.retain(|id, _| !view.is_planned(*id) || healing::is_lost(view, *id));
+    if moved.is_empty() && changes.is_empty() {
+        moved = healing::replace_dead_voters(view, &wanted, MOVES_MAX);
     }
-    // A planned group keeps its first placement. Reassigning it would block its formation on a node that may never
-    // return.
-    moved.retain(|id, _| !view.is_planned(*id));
+    if moved.is_empty() && changes.is_empty() && view.freeze.is_none() {
+        moved = match view.is_rebalance_due {
+            true => view.zones.balance(&wanted, &active, &open),
+            false => view.zones.spread(&wanted, &open),
+        };
+        moved.retain(|id, _| !view.is_planned(*id));
+    }
     changes.extend(moved);
     for (id, group) in &view.groups {
         let next = changes.get(id).unwrap_or(&group.desired_voters);
@@ -183,23 +196,27 @@ fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
 /// Forms a new group once all its voters are ready. A planned group tolerates an unreachable minority, because forming
 /// it twice with the same voters is harmless.
 fn plan_formation(view: &View, id: GroupId, group: &ObservedGroup, decision: &mut Decision) {
-    let is_pristine = group.hosts.values().all(|formed| !formed);
+    // A replica that only voted for a former voter cannot form the group, but does not prevent it either.
+    let is_replanned = view.is_planned(id) && group.version > 1;
+    let is_pristine = if is_replanned { group.memberships.is_empty() } else { !group.hosts.values().any(|it| *it) };
     let awaited: Vec<NodeId> =
         group.desired_voters.iter().copied().filter(|node| view.is_reachable(*node) || !view.is_planned(id)).collect();
     let are_ready = 2 * awaited.len() > group.desired_voters.len()
         && awaited.iter().all(|node| view.is_reachable(*node) && group.hosts.contains_key(node));
-    if id == GroupId::DIRECTORY || !is_pristine {
+    let form = |on| Step::Form { group: id, on, voters: group.desired_voters.clone(), placement: group.version };
+    let unformed: Vec<NodeId> = awaited.iter().copied().filter(|node| group.hosts.get(node) != Some(&true)).collect();
+    if let Some(on) = healing::last_replica(view, id, group) {
+        decision.steps.push(form(on));
+    } else if id == GroupId::DIRECTORY || !is_pristine {
         decision.obstacles.push(format!("{id} has no leader that is reachable"));
-    } else if !are_ready {
+    } else if !are_ready || unformed.is_empty() {
         decision.obstacles.push(format!("{id} waits for its nodes to be ready to form it"));
     } else if let Some(node) = may_have_formed(view, group) {
         decision
             .obstacles
             .push(format!("{id} was placed on other nodes before: it waits until node {node} knows the new placement"));
     } else {
-        let on = awaited[id.0 as usize % awaited.len()];
-        let (voters, placement) = (group.desired_voters.clone(), group.version);
-        decision.steps.push(Step::Form { group: id, on, voters, placement });
+        decision.steps.push(form(unformed[id.0 as usize % unformed.len()]));
     }
 }
 
@@ -349,8 +366,14 @@ fn plan_group_activation(view: &View) -> Option<Step> {
 
 /// Marks leaving nodes as removed once no group needs them.
 fn plan_node_removals(view: &View, decision: &mut Decision) {
+    let retire = |node| Step::Retire { node, expected: view.nodes[&node].version };
+    decision.steps.extend(healing::dead_blockers(view).into_iter().map(retire));
     for (id, node) in view.nodes.iter().filter(|(_, node)| node.state == NodeState::Leaving) {
-        let is_needed = view.groups.values().any(|group| {
+        let is_needed = view.groups.iter().any(|(group_id, group)| {
+            // A planned group that was placed again waits for the removal of its former voters.
+            if view.is_planned(*group_id) && group.version > 1 && group.leader_view.is_none() && !node.is_reachable {
+                return group.desired_voters.contains(id);
+            }
             group.desired_voters.contains(id)
                 // Without a leader, the members of the group are not known.
                 || (!group.desired_voters.is_empty()

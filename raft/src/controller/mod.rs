@@ -5,7 +5,9 @@
 //! important state is kept between rounds, so the directory's next leader can continue.
 
 mod decide;
+mod healing;
 mod leaders;
+mod liveness;
 mod reasons;
 mod unfinished;
 mod view;
@@ -22,6 +24,7 @@ use crate::seams::Clock;
 use crate::types::NodeId;
 use decide::{Decision, Step};
 use futures::future::join_all;
+use liveness::Liveness;
 use openraft::async_runtime::WatchReceiver;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
@@ -50,6 +53,8 @@ const QUIET_PAUSE: Duration = Duration::from_millis(1_500);
 const FOLLOWER_PAUSE: Duration = Duration::from_secs(1);
 /// How long to wait for the next round if there was something to do, or something is in progress.
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);
+/// After this long without a step, obstacles no longer count as work in progress.
+const STALLED_AFTER: Duration = Duration::from_secs(10);
 /// How long the first placement waits for founding nodes that do not answer.
 const FIRST_PLACEMENT_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the directory or a group may take to answer.
@@ -69,6 +74,8 @@ pub(crate) struct Settings {
     pub(crate) showtime_timeout: Duration,
     /// The rebalancing freeze before and after a sale's opening.
     pub(crate) freeze_window: Duration,
+    /// How long a node must be silent before its replicas are rebuilt elsewhere.
+    pub(crate) replace_dead_after: Option<Duration>,
 }
 
 /// The controller of one node.
@@ -84,6 +91,9 @@ pub(crate) struct Controller {
     unfinished: UnfinishedShowtimes,
     /// How many rounds in a row had nothing to do.
     idle_rounds: u32,
+    liveness: Liveness,
+    /// When the controller last took a step or saw its obstacles change.
+    progressed_at: Instant,
 }
 
 /// The maximum number of new obstacles that are logged at a time. There may be one for each group.
@@ -112,6 +122,8 @@ impl Controller {
                 leading_since: None,
                 unfinished: UnfinishedShowtimes::default(),
                 idle_rounds: 0,
+                liveness: Liveness::default(),
+                progressed_at: Instant::now(),
             },
             seen,
         )
@@ -154,11 +166,15 @@ impl Controller {
         let Some(directory) = directory else {
             self.leading_since = None;
             self.unfinished.clear();
+            self.liveness = Liveness::default();
             self.notes.send_modify(|notes| notes.obstacles.clear());
             return BUSY_INTERVAL;
         };
         let leading_since = *self.leading_since.get_or_insert_with(Instant::now);
-        let view = self.observe(&directory).await;
+        let (mut view, now) = (self.observe(&directory).await, Instant::now());
+        if let Some(timeout) = self.settings.replace_dead_after {
+            self.liveness.update(&mut view, now, timeout);
+        }
         if view.group_count == 0 {
             let command =
                 DirectoryCommand::SetGroups(SetGroups { expected_version: Some(0), count: self.settings.group_count });
@@ -169,8 +185,15 @@ impl Controller {
         let everyone_answers = self.settings.founders.iter().all(|peer| view.is_reachable(*peer));
         let may_place = everyone_answers || leading_since.elapsed() > FIRST_PLACEMENT_TIMEOUT;
         let Decision { steps, obstacles } = decide::decide(&view, may_place);
-        // Poll less often around a sale's opening, when the nodes are busy.
-        let is_idle = steps.is_empty() && (obstacles.is_empty() || view.freeze.is_some());
+        if let Some(timeout) = self.settings.replace_dead_after.filter(|_| view.is_rebalance_due && steps.is_empty()) {
+            self.liveness.record_rebalanced(now, timeout);
+        }
+        if !steps.is_empty() || self.notes.borrow().obstacles != obstacles {
+            self.progressed_at = now;
+        }
+        // Poll less often around a sale's opening, when the nodes are busy, and while an obstacle lasts.
+        let is_stalled = now.duration_since(self.progressed_at) > STALLED_AFTER;
+        let is_idle = steps.is_empty() && (obstacles.is_empty() || view.freeze.is_some() || is_stalled);
         self.notes.send_if_modified(|ControllerStatus { obstacles: known, .. }| {
             let is_news = *known != obstacles;
             let new: Vec<&String> = obstacles.iter().filter(|obstacle| !known.contains(obstacle)).collect();
@@ -215,12 +238,9 @@ impl Controller {
                 let request = SetPlacement { group, voters, expected_version: Some(expected) };
                 return self.propose_to_directory("place a group", DirectoryCommand::SetPlacement(request)).await;
             }
-            Step::Remove { node, expected } => {
-                let request = SetNodeState {
-                    node: NodeNumber(node),
-                    state: NodeState::Removed,
-                    expected_version: Some(expected),
-                };
+            Step::Retire { node, expected } | Step::Remove { node, expected } => {
+                let state = if matches!(step, Step::Retire { .. }) { NodeState::Leaving } else { NodeState::Removed };
+                let request = SetNodeState { node: NodeNumber(node), state, expected_version: Some(expected) };
                 return self.propose_to_directory("remove a node", DirectoryCommand::SetNodeState(request)).await;
             }
             Step::Raise { group, to } => return self.raise_level(group, to).await,

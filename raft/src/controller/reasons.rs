@@ -19,10 +19,11 @@ pub(super) fn explain(view: &View, step: &Step) -> Option<(String, String)> {
     }
 }
 
-/// The reason for a move, if the node is being drained or removed.
+/// The reason for a move, if the node is dead, or is being drained or removed.
 fn explain_node_state(view: &View, id: NodeId) -> Option<String> {
     let node = view.nodes.get(&id)?;
     match node.state {
+        NodeState::Active if node.is_dead => Some(format!("node {id} is dead")),
         NodeState::Active => None,
         NodeState::Draining => Some(format!("node {id} is being drained")),
         NodeState::Leaving | NodeState::Removed => Some(format!("node {id} is being removed")),
@@ -62,7 +63,7 @@ fn explain_voter_change(view: &View, id: GroupId, voters: &BTreeSet<NodeId>) -> 
     let why = before.difference(wanted).find_map(|node| explain_node_state(view, *node)).unwrap_or_else(|| match () {
         () if before.len() < wanted.len() => "it had too few replicas".to_owned(),
         () if view.zones.count(wanted) > view.zones.count(before) => "it had two replicas in one zone".to_owned(),
-        () => "an operator rebalanced the groups".to_owned(),
+        () => "the groups are being spread evenly over the nodes".to_owned(),
     });
     Some((what, why))
 }

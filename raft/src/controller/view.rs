@@ -18,6 +18,12 @@ pub(crate) struct ObservedNode {
     pub(crate) address: String,
     /// Whether the node responded in this round.
     pub(crate) is_reachable: bool,
+    /// Whether a group's leader has recently heard from the node.
+    pub(crate) is_heard: bool,
+    /// Whether the node has been silent for so long that its replicas are rebuilt elsewhere.
+    pub(crate) is_dead: bool,
+    /// Whether it lacks the memory for a dead node's replicas.
+    pub(crate) is_low_on_memory: bool,
     /// Whether the node's directory replica is as recent as the controller's.
     pub(crate) is_current: bool,
     /// Whether the node may lead: its clock is in sync, its certificate is valid, and its disk is neither full nor
@@ -53,6 +59,8 @@ pub(crate) struct LeaderView {
     pub(crate) opening: Option<Timestamp>,
 }
 
+/// A leader has heard from a follower if it answered within this many milliseconds.
+const HEARD_WITHIN_MS: u64 = 3_000;
 /// The minimum log sync time at which a node can count as slow, in microseconds.
 const SLOW_SYNC_MICROS: u64 = 50_000;
 /// A slow node's syncs must also take this many times as long as the fastest node's. If all disks are equally slow, no
@@ -83,6 +91,8 @@ pub(crate) struct ObservedGroup {
     pub(crate) leader_view: Option<LeaderView>,
     /// The nodes with a replica, and whether the group is formed there.
     pub(crate) hosts: BTreeMap<NodeId, bool>,
+    /// For a planned group, the voters according to each replica that has, or is writing, the first entry.
+    pub(crate) memberships: BTreeMap<NodeId, BTreeSet<NodeId>>,
     /// Whether the group is reserved for a high-demand sale.
     pub(crate) is_reserved: bool,
 }
@@ -99,6 +109,8 @@ pub(crate) struct View {
     pub(crate) freeze: Option<(GroupId, Duration)>,
     /// The last entry of the directory that this node has applied.
     pub(crate) directory_applied: u64,
+    /// Whether a node whose replicas were rebuilt elsewhere is back, and should get its share again.
+    pub(crate) is_rebalance_due: bool,
 }
 
 impl View {
@@ -111,6 +123,9 @@ impl View {
         (now, calm): (Timestamp, Duration),
     ) -> Self {
         let slow = slow_nodes(reports);
+        let led = reports.values().flat_map(|report| report.groups.iter().filter(|it| it.leader == report.node));
+        let followers = led.flat_map(|status| &status.followers);
+        let heard: BTreeSet<NodeId> = followers.filter(|it| it.silent_ms < HEARD_WITHIN_MS).map(|it| it.node).collect();
         let seen_node = |record: vestibule_engine::NodeRecord| {
             let report = reports.get(&record.node.0);
             let seen = ObservedNode {
@@ -118,6 +133,9 @@ impl View {
                 version: record.version,
                 address: record.address,
                 is_reachable: report.is_some(),
+                is_heard: heard.contains(&record.node.0),
+                is_dead: false,
+                is_low_on_memory: report.is_some_and(|report| report.memory() > v1::MemoryState::Enough),
                 is_current: report.is_some_and(|report| directory_applied_index(report) >= Some(directory_applied)),
                 is_disk_full: report.is_some_and(|report| report.disk_full),
                 level_max: report.map_or(1, level_max),
@@ -140,7 +158,17 @@ impl View {
             for status in &report.groups {
                 let group = groups.entry(GroupId(status.group)).or_default();
                 group.hosts.insert(*node, status.is_formed);
-                if status.leader == *node && group.leader_view.as_ref().is_none_or(|led| led.term < status.term) {
+                let is_planned = status.group > plan.count;
+                if is_planned && status.is_formed && (status.term == 0 || !status.voters.is_empty()) {
+                    group.memberships.insert(*node, status.voters.iter().copied().collect());
+                }
+                // A leader without a quorum keeps reporting itself. Its planned group must not get showtimes.
+                let is_there = |voter: &&NodeId| reports.contains_key(voter) || heard.contains(voter);
+                let is_lost = is_planned && 2 * status.voters.iter().filter(is_there).count() <= status.voters.len();
+                if status.leader == *node
+                    && !is_lost
+                    && group.leader_view.as_ref().is_none_or(|led| led.term < status.term)
+                {
                     group.leader_view = parse_leader_view(*node, status);
                 }
             }
@@ -161,7 +189,7 @@ impl View {
         };
         let calm = groups.iter().filter_map(calm_left).max_by_key(|(_, left)| *left);
         let (group_count, zones) = (plan.count, Zones::of(reports.values()));
-        Self { nodes, groups, group_count, zones, freeze: calm, directory_applied }
+        Self { nodes, groups, group_count, zones, freeze: calm, directory_applied, is_rebalance_due: false }
     }
 
     /// Whether a group is planned but not yet activated for showtimes.
@@ -201,6 +229,10 @@ impl View {
     pub(crate) fn members(&self) -> BTreeSet<NodeId> {
         let present = self.nodes.iter().filter(|(_, node)| node.state != NodeState::Removed);
         present.map(|(id, _)| *id).collect()
+    }
+
+    pub(crate) fn is_dead(&self, node: NodeId) -> bool {
+        self.nodes.get(&node).is_some_and(|node| node.is_dead)
     }
 
     pub(crate) fn is_reachable(&self, node: NodeId) -> bool {

@@ -2,6 +2,7 @@
 //!
 //! ```text
 //! identity      the owner: format, cluster, node, incarnation
+//! name, …       see [`named`]
 //! lock          held by the running node
 //! wal/          the write-ahead log
 //! checkpoint/   the sled database
@@ -15,6 +16,7 @@
 //! The identity is written last, so a directory with an identity once had a log too.
 
 pub mod backup;
+pub mod named;
 #[expect(clippy::disallowed_methods, reason = "it reads the files of a node that does not run")]
 pub mod verify;
 
@@ -360,11 +362,15 @@ pub(crate) fn read_identity(path: &Path) -> Result<Owner, String> {
 }
 
 fn write_identity(directory: &Path, text: &str) -> io::Result<()> {
-    let draft = directory.join("identity.draft");
+    write_atomically(directory, "identity", text.as_bytes())
+}
+
+fn write_atomically(directory: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
+    let draft = directory.join(format!("{name}.draft"));
     let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(PRIVATE_FILE).open(&draft)?;
-    file.write_all(text.as_bytes())?;
+    file.write_all(bytes)?;
     file.sync_all()?;
-    std::fs::rename(&draft, directory.join("identity"))?;
+    std::fs::rename(&draft, directory.join(name))?;
     File::open(directory)?.sync_all()
 }
 

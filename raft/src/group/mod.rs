@@ -53,6 +53,8 @@ pub(crate) struct Shared {
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) instruments: Arc<Instruments>,
     pub(crate) busy_groups: BusyGroups,
+    /// Ends the node, with the reason.
+    pub(crate) fail: tokio::sync::watch::Sender<Option<String>>,
 }
 
 /// A group with a replica on this node.
@@ -141,8 +143,9 @@ impl Group {
             instruments: shared.instruments.clone(),
             busy_groups: shared.busy_groups.clone(),
         };
-        tokio::spawn(run_proposer(weak.clone(), queue, stamps));
-        tokio::spawn(run_ticker(weak, shared.clock.clone()));
+        let (proposer, ticker) = (run_proposer(weak.clone(), queue, stamps), run_ticker(weak, shared.clock.clone()));
+        stop::supervise(shared.fail.clone(), format!("proposer of {id}"), Box::pin(proposer));
+        stop::supervise(shared.fail.clone(), format!("ticker of {id}"), Box::pin(ticker));
         group
     }
 

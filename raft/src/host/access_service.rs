@@ -35,7 +35,7 @@ use tokio::time::Instant;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Request, Response, Status, Streaming};
 use vestibule_cluster::tls::seconds_left;
-use vestibule_cluster::wire::level_of;
+use vestibule_cluster::wire::{LEVEL_KEY, level_of};
 use vestibule_engine::{GroupId, Growth, Level, Refusal, Reply, Timestamp, codec};
 use vestibule_proto::v1;
 use vestibule_proto::v1::access_server::Access;
@@ -98,6 +98,8 @@ pub(crate) struct AccessService {
     pub(crate) zone: String,
     pub(crate) clients: Arc<Clients>,
     pub(crate) forwarding: Arc<Forwarding>,
+    /// Whether this node prevents automatic upgrades of the cluster version.
+    pub(crate) holds_level: bool,
 }
 
 fn failure(kind: Kind, detail: impl Into<String>) -> v1::Failure {
@@ -376,6 +378,9 @@ impl Access for AccessService {
     type BackupStream = BoxStream<'static, Result<v1::SnapshotChunk, Status>>;
 
     async fn session(&self, request: Request<Streaming<v1::Request>>) -> Result<Response<Self::SessionStream>, Status> {
+        if level_of(&request) < self.directory_level() {
+            self.admit(&request)?;
+        }
         let may_change_cluster = self.guard.may_change_cluster(&request);
         let asker_level = level_of(&request);
         let connected = self.clients.connect(asker_level);
@@ -534,6 +539,7 @@ impl Access for AccessService {
     }
 
     async fn status(&self, request: Request<v1::StatusRequest>) -> Result<Response<v1::StatusResponse>, Status> {
+        self.admit(&request)?;
         // An idle gateway may make only status calls, so record its level here too.
         drop(self.clients.connect(level_of(&request)));
         let groups = self.groups.all().iter().map(|group| self.group_status(group)).collect();
@@ -546,6 +552,7 @@ impl Access for AccessService {
         let (disk_free_bytes, disk_size_bytes) = self.wal.disk_space();
         let (measured, memory) = self.memory.own();
         let (terms, now) = (self.peers.connector().terms(), self.clock_watch.reported_time(&*self.clock));
+        let held = self.holds_level.then(|| self.directory_level());
         let ControllerStatus { obstacles, moves } = self.controller_status.borrow().clone();
         Ok(Response::new(v1::StatusResponse {
             node: self.peers.roster().own_id(),
@@ -562,7 +569,8 @@ impl Access for AccessService {
             log_sync_micros: self.wal.stats().sync_mean_nanos / 1_000,
             level_max: self.program_level,
             version: crate::version::reported_version().to_owned(),
-            clients_level: self.clients.level().unwrap_or_default(),
+            // Controllers of every release raise the cluster only to a level that all clients support.
+            clients_level: self.clients.level().into_iter().chain(held).min().unwrap_or_default(),
             disk_free_bytes,
             disk_size_bytes,
             certificate_seconds_left: terms.map(|terms| seconds_left(terms.own, now)),
@@ -590,6 +598,21 @@ impl Access for AccessService {
 }
 
 impl AccessService {
+    fn directory_level(&self) -> Level {
+        self.groups.get(GroupId::DIRECTORY).map_or(1, |directory| directory.state.progress().level.max(1))
+    }
+
+    /// Records the calling process, and refuses it if it is too old. Releases that state their level log this refusal.
+    /// For other callers, only individual requests fail.
+    fn admit<T>(&self, request: &Request<T>) -> Result<(), Status> {
+        let (new_host, level) = (self.clients.record_process(request, self.program_level), level_of(request));
+        let Some(reason) = outdated_client_error(level, self.directory_level()) else { return Ok(()) };
+        if let Some(host) = new_host {
+            tracing::warn!(host, level, "refusing a process of an older release");
+        }
+        if request.metadata().contains_key(LEVEL_KEY) { Err(Status::failed_precondition(reason)) } else { Ok(()) }
+    }
+
     /// A checkpoint of the group with everything that it has applied by now. A checkpoint does not change while it is
     /// being read, so an earlier reader may have to finish first.
     async fn open_fresh_checkpoint(&self, group: &Group) -> Result<Reading, Status> {

@@ -5,12 +5,18 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use tokio::time::Instant;
+use tonic::Request;
+use vestibule_cluster::wire::{PROCESS_KEY, level_of};
 use vestibule_engine::{Level, Timestamp};
+use vestibule_proto::v1;
 
-/// How long a certificate counts as in use after a call. Gateways call every five seconds.
+/// How long a certificate or a process counts as in use after a call. Gateways call every five seconds.
 const CERTIFICATE_TTL: Duration = Duration::from_secs(12);
 /// The maximum number of tracked certificates. Those that expire first are kept.
 const CERTIFICATES_MAX: usize = 100;
+/// The maximum number of tracked processes, and the maximum length of their self-description.
+const PROCESSES_MAX: usize = 1_000;
+const PROCESS_LEN_MAX: usize = 100;
 
 /// The clients of a node.
 pub(crate) struct Clients {
@@ -20,6 +26,8 @@ pub(crate) struct Clients {
     by_level: Mutex<BTreeMap<Level, LevelClients>>,
     /// When each certificate was last used, by expiry and holder.
     certificates: Mutex<BTreeMap<(Timestamp, String), Instant>>,
+    /// When each process last called, by host, self-description and level.
+    processes: Mutex<BTreeMap<(String, String, Level), Instant>>,
 }
 
 /// The clients that support the same level.
@@ -34,7 +42,37 @@ impl Clients {
     /// any version.
     pub(crate) fn new(grace_period: Duration, has_served: bool) -> Self {
         let returning = has_served.then(|| (1, LevelClients { connected: 0, last: Instant::now() }));
-        Self { grace_period, by_level: Mutex::new(returning.into_iter().collect()), certificates: Mutex::default() }
+        Self {
+            grace_period,
+            by_level: Mutex::new(returning.into_iter().collect()),
+            certificates: Mutex::default(),
+            processes: Mutex::default(),
+        }
+    }
+
+    /// Records the caller of a request if it describes itself, or is older than this program. Returns its host if it had
+    /// not called recently.
+    pub(crate) fn record_process<T>(&self, request: &Request<T>, program_level: Level) -> Option<String> {
+        let (said, level) = (request.metadata().get(PROCESS_KEY).and_then(|it| it.to_str().ok()), level_of(request));
+        let said = said.filter(|it| it.len() <= PROCESS_LEN_MAX).or((level < program_level).then_some(""))?;
+        let host = request.remote_addr().map_or_else(|| "an unknown address".to_owned(), |from| from.ip().to_string());
+        let mut processes = self.processes.lock().expect("no holder of this lock panics");
+        processes.retain(|_, called| called.elapsed() < CERTIFICATE_TTL);
+        let key = (host.clone(), said.to_owned(), level);
+        let has_room = processes.len() < PROCESSES_MAX || processes.contains_key(&key);
+        (has_room && processes.insert(key, Instant::now()).is_none()).then_some(host)
+    }
+
+    /// The processes that have called recently.
+    pub(crate) fn processes(&self) -> Vec<v1::ClientProcess> {
+        let processes = self.processes.lock().expect("no holder of this lock panics");
+        let recent = processes.iter().filter(|(_, called)| called.elapsed() < CERTIFICATE_TTL);
+        let process = |((host, said, level_max), _): (&(String, String, Level), _)| {
+            let mut words = said.splitn(3, ' ').map(str::to_owned);
+            let [role, instance, version] = std::array::from_fn(|_| words.next().unwrap_or_default());
+            v1::ClientProcess { role, host: host.clone(), instance, version, level_max: *level_max }
+        };
+        recent.map(process).collect()
     }
 
     /// The expiry and holder of each certificate in use, including the current `caller`'s.

@@ -1,5 +1,6 @@
 //! The gRPC service for other nodes: Raft RPCs and controller steps.
 
+use crate::expulsion::Expulsion;
 use crate::group::contradiction;
 use crate::group::state_machine::{Snapshot, SnapshotHandle};
 use crate::host::heartbeats::Heartbeats;
@@ -60,7 +61,7 @@ impl ConsensusService {
                 self.replicas.peers.rollback_detector().check_metadata(from, incarnation, metadata).map_err(
                     |gone| match gone {
                         RolledBack::Callee(reason) => Status::unavailable(reason),
-                        RolledBack::Caller(reason) => permanent_rejection(reason),
+                        RolledBack::Caller(reason) => permanent_rejection(Expulsion::WrongData, reason),
                     },
                 )?;
                 self.check_level_support(from, level_of(request))?;
@@ -76,15 +77,19 @@ impl ConsensusService {
     fn check_level_support(&self, from: NodeId, program_level: Level) -> Result<(), Status> {
         let directory = self.replicas.groups.get(GroupId::DIRECTORY);
         let level = directory.map_or(1, |directory| directory.state.progress().level);
-        let outdated = |reason| permanent_rejection(format!("the program of node {from} {reason}"));
+        let outdated =
+            |reason| permanent_rejection(Expulsion::Outdated, format!("the program of node {from} {reason}"));
         vestibule_engine::check_not_outdated(program_level).map_err(outdated)?;
         if program_level >= level {
             return Ok(());
         }
-        Err(permanent_rejection(format!(
-            "the cluster is at level {level}, but node {from} supports only up to {program_level}: start a \
+        Err(permanent_rejection(
+            Expulsion::Outdated,
+            format!(
+                "the cluster is at level {level}, but node {from} supports only up to {program_level}: start a \
              newer version there"
-        )))
+            ),
+        ))
     }
 
     async fn receive_snapshot(
@@ -101,7 +106,7 @@ impl ConsensusService {
             &vote,
             received.meta.last_log_id.into_iter(),
         ) {
-            self.replicas.fail.send_replace(Some(what.clone()));
+            self.replicas.shared.fail.send_replace(Some(what.clone()));
             return Err(Status::unavailable(what));
         }
         let snapshot = Snapshot { meta: received.meta, snapshot: SnapshotHandle::Received(received.receiving) };
@@ -130,7 +135,7 @@ impl Consensus for ConsensusService {
         request: Request<Streaming<v1::AppendRequest>>,
     ) -> Result<Response<Self::AppendStream>, Status> {
         self.check_caller_and_target(&request)?;
-        let (groups, fail) = (self.replicas.groups.clone(), self.replicas.fail.clone());
+        let (groups, fail) = (self.replicas.groups.clone(), self.replicas.shared.fail.clone());
         let unsettled = self.replicas.vote_recovery.clone();
         let mut inbound = request.into_inner();
         // The group is named only in the first request. Do not wait for it before answering the call.

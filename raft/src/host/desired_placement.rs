@@ -33,6 +33,14 @@ pub(crate) fn read_desired_placement(state: &GroupState) -> DesiredPlacement {
     desired
 }
 
+/// Reads the names of nodes from the local replica of the directory.
+pub(crate) fn read_node_names(state: &GroupState) -> BTreeMap<NodeId, String> {
+    match query_local_directory(state, &DirectoryQuery::NodeNames) {
+        Some(DirectoryAnswer::NodeNames(names)) => names.into_iter().map(|(node, name)| (node.0, name)).collect(),
+        _ => BTreeMap::new(),
+    }
+}
+
 /// Reads the group plan from the local replica of the directory.
 pub(crate) fn read_group_plan(state: &GroupState) -> GroupPlan {
     match query_local_directory(state, &DirectoryQuery::GroupPlan) {

@@ -3,7 +3,9 @@
 //! - [`desired_placement`]: the directory's nodes and placements. [`replicas`]: starts and removes replicas to match.
 //! - [`steps`]: group changes requested by the controller or an operator.
 //! - [`transitions`]: groups whose replica is being started or removed.
-//! - [`access_service`], [`consensus_service`]: the gRPC services for clients and for other nodes.
+//! - [`quorum_recovery`]: a planned group continues on its last replica.
+//! - [`access_service`], [`consensus_service`], [`operations_service`]: the gRPC services for clients, other nodes and
+//!   operators.
 //! - [`forwarding`]: forwards requests from callers that cannot reach a leader.
 //! - [`heartbeats`]: one coalesced heartbeat between two nodes for all quiescent groups.
 //! - [`step_down`]: a node that cannot serve transfers its leaderships.
@@ -21,6 +23,8 @@ pub(crate) mod forwarding;
 pub(crate) mod heartbeats;
 pub(crate) mod log_retention;
 pub(crate) mod memory_watch;
+pub(crate) mod operations_service;
+mod quorum_recovery;
 pub(crate) mod replicas;
 pub(crate) mod reporter;
 pub(crate) mod step_down;

@@ -19,14 +19,14 @@ use crate::group::log_store::LogStore;
 use crate::group::network::GroupNetwork;
 use crate::group::state_machine::MachineStore;
 use crate::group::{Group, Groups};
-use crate::host::desired_placement::read_desired_placement;
+use crate::host::desired_placement::{read_desired_placement, read_node_names};
 use crate::host::log_retention::supervise_group;
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::transitions::Transitions;
 use crate::host::vote_recovery::VoteRecovery;
 use crate::peers::Peers;
 use crate::state::GroupState;
-use crate::stop::Stop;
+use crate::stop::{Stop, supervise};
 use crate::types::{LogId, NodeId, to_position};
 use crate::wal::Wal;
 use openraft::async_runtime::WatchReceiver;
@@ -36,7 +36,6 @@ use std::io;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
-use tokio::sync::watch;
 use vestibule_engine::{GroupId, Level};
 
 /// How long a group without a usable checkpoint waits before it asks the other nodes again.
@@ -65,8 +64,6 @@ pub(crate) struct Replicas {
     pub(crate) shared: Shared,
     pub(crate) memory: Arc<MemoryWatch>,
     pub(crate) stop: Stop,
-    /// Ends the node, with the reason.
-    pub(crate) fail: watch::Sender<Option<String>>,
 }
 
 impl Replicas {
@@ -74,6 +71,7 @@ impl Replicas {
     pub(crate) async fn start_all(&self) -> Result<(), StartError> {
         let directory = self.open_state(GroupId::DIRECTORY).await?;
         let desired = read_desired_placement(&directory);
+        self.shared.roster.set_names(read_node_names(&directory));
         self.shared.roster.update(&desired.nodes);
         self.start_with(directory).await?;
         let here = desired.placements.keys().copied().filter(|group| desired.is_placed_on(*group, self.shared.node));
@@ -129,7 +127,11 @@ impl Replicas {
         }
         self.transitions.begin(id);
         self.shared.instruments.groups_waiting.fetch_add(1, Ordering::Relaxed);
-        tokio::spawn(self.clone().recover_from_peer(state));
+        supervise(
+            self.shared.fail.clone(),
+            format!("recovery of {id}"),
+            Box::pin(self.clone().recover_from_peer(state)),
+        );
         Ok(())
     }
 
@@ -146,7 +148,7 @@ impl Replicas {
         log.last() > log.purged()
     }
 
-    async fn start_group(&self, state: Arc<GroupState>) -> Result<(), StartError> {
+    pub(super) async fn start_group(&self, state: Arc<GroupState>) -> Result<(), StartError> {
         let id = state.group();
         let applied = state.applied().0.as_ref().map(to_position);
         drop_superseded(&self.wal.group(id), applied).await?;
@@ -167,7 +169,8 @@ impl Replicas {
         }
         let group = Group::start(id, raft, state, self.wal.group(id), &self.shared);
         self.groups.insert(group.clone());
-        tokio::spawn(supervise_group(group, self.snapshot_entries, self.stop.clone(), self.fail.clone()));
+        let monitor = supervise_group(group, self.snapshot_entries, self.stop.clone(), self.shared.fail.clone());
+        supervise(self.shared.fail.clone(), format!("monitor of {id}"), Box::pin(monitor));
         Ok(())
     }
 
@@ -186,7 +189,7 @@ impl Replicas {
         let started = if self.has_gap(&state) { Ok(()) } else { self.start_group(state).await };
         self.transitions.end(id);
         if let Err(error) = started {
-            self.fail.send_replace(Some(format!("{id} cannot start on a peer's checkpoint: {error}")));
+            self.shared.fail.send_replace(Some(format!("{id} cannot start on a peer's checkpoint: {error}")));
         }
     }
 
@@ -287,6 +290,7 @@ impl Replicas {
             let sequence = progress.borrow_and_update().last_sequence;
             if last_sequence.replace(sequence) != Some(sequence) || std::mem::take(&mut again) {
                 let desired = read_desired_placement(&directory.state);
+                self.shared.roster.set_names(read_node_names(&directory.state));
                 self.shared.roster.update(&desired.nodes);
                 for group in desired.placements.keys().filter(|group| desired.is_placed_on(**group, self.shared.node)) {
                     match self.start_replica(*group).await {
@@ -297,7 +301,9 @@ impl Replicas {
                             again = true;
                         }
                         Err(error) => {
-                            self.fail.send_replace(Some(format!("the replica of {group} cannot be started: {error}")));
+                            self.shared
+                                .fail
+                                .send_replace(Some(format!("the replica of {group} cannot be started: {error}")));
                             return;
                         }
                     }

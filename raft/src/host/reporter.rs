@@ -69,7 +69,12 @@ pub(crate) async fn run(context: ReporterContext) {
     let mut clock = interval(POLL_INTERVAL);
     clock.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
-        clock.tick().await;
+        let due = clock.tick().await;
+        if due.elapsed() > POLL_INTERVAL {
+            // This process was suspended, so the silence of the other nodes says nothing about them.
+            clock.reset();
+            continue;
+        }
         let lines = reporter.detect_changes(Instant::now(), &ClusterView::new(&context));
         context.instruments.disk_slow.store(reporter.disk.1, Ordering::Relaxed);
         for lines in lines {

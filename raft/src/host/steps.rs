@@ -7,6 +7,7 @@
 
 use crate::group::Group;
 use crate::host::desired_placement::read_desired_placement;
+use crate::host::quorum_recovery::{continue_alone, is_last_replica};
 use crate::host::replicas::Replicas;
 use crate::peers::Peers;
 use crate::peers::convert;
@@ -61,6 +62,10 @@ pub(crate) async fn execute(replicas: &Replicas, id: GroupId, step: Step) -> Res
             let voters: BTreeMap<NodeId, BasicNode> =
                 form.voters.into_iter().map(|(node, address)| (node, BasicNode::new(address))).collect();
             let group = find()?;
+            if is_last_replica(replicas, &group) {
+                // Use a separate task, so that the restart completes even if the caller disconnects.
+                return tokio::spawn(continue_alone(replicas.clone(), group)).await.map_err(|error| error.to_string());
+            }
             // Set this before checking the placement: if the controller sees that this node has a newer placement, it
             // must also see that the node may have formed the group.
             group.begin_forming();

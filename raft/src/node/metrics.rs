@@ -6,7 +6,7 @@
 use crate::checkpoint::Checkpoints;
 use crate::group::{Group, Groups};
 use crate::host::access_service::STALENESS_MAX;
-use crate::host::desired_placement::{query_local_directory, read_desired_placement};
+use crate::host::desired_placement::{query_local_directory, read_desired_placement, read_node_names};
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::reporter::UNREACHABLE_AFTER;
 use crate::instruments::{Instruments, PROPOSAL_RESULTS};
@@ -25,7 +25,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::tls::CertificateMetrics;
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId};
+use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, NodeState};
 use vestibule_proto::v1::MemoryState;
 use vestibule_sync::distribution::Distribution;
 
@@ -93,6 +93,12 @@ impl NodeMetrics {
             ));
         }
         groups.iter().find_map(|group| group.staleness(STALENESS_MAX))
+    }
+
+    /// The reason, if any, why the node has not caught up with its cluster. Unlike [`Self::not_ready`], this ignores
+    /// shards that lack a quorum among the other nodes.
+    pub fn not_caught_up(&self) -> Option<String> {
+        self.sources.missing().or_else(|| self.sources.lag())
     }
 
     /// Describes data that this node should have but that is in neither its log nor its checkpoints, if any.
@@ -333,6 +339,31 @@ impl MetricSources {
         };
         let groups = self.groups.all();
         groups.iter().find(has_gap).map(|group| format!("the checkpoint of {} is behind its log", group.id))
+    }
+
+    /// Describes a replica that is placed here and cannot stand in for another one yet.
+    fn lag(&self) -> Option<String> {
+        let directory = self.groups.get(GroupId::DIRECTORY).ok()?;
+        if let Some(reason) = directory.staleness(STALENESS_MAX) {
+            return Some(reason);
+        }
+        let (own, desired, names) =
+            (directory.node, read_desired_placement(&directory.state), read_node_names(&directory.state));
+        if desired.placements.is_empty() || desired.nodes.iter().all(|it| it.node.0 != own) {
+            return Some("the cluster has not placed its groups, or registered this node, yet".to_owned());
+        }
+        let has_own_name = |node| node != own && names.get(&node).is_some_and(|name| names.get(&own) == Some(name));
+        if let Some(former) = desired.nodes.iter().find(|it| it.state == NodeState::Leaving && has_own_name(it.node.0))
+        {
+            return Some(format!("this node is still taking over from node {}", former.node.0));
+        }
+        let is_down =
+            |node: u64| node != own && self.peers.contacts.unreachable_reason(node, UNREACHABLE_AFTER).is_some();
+        self.groups.all().iter().filter(|group| desired.is_placed_on(group.id, own)).find_map(|group| {
+            let voters = &desired.placements.get(&group.id)?.voters;
+            let has_quorum = 2 * voters.iter().filter(|it| !is_down(it.0)).count() > voters.len();
+            group.staleness(STALENESS_MAX).filter(|_| has_quorum)
+        })
     }
 
     fn encode_groups(&self, scrape: &mut Scrape<'_>) -> fmt::Result {

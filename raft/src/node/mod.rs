@@ -1,6 +1,7 @@
 //! Node startup and shutdown: wires together the log, checkpoints, groups and services. Only this module depends on all
 //! of them.
 
+pub mod enrolment;
 mod formation;
 mod incoming;
 pub mod inspect;
@@ -12,6 +13,7 @@ pub(crate) mod tests;
 use crate::checkpoint::Checkpoints;
 pub use crate::config::{Bounds, NodeConfig, NodeOptions, NodeSeams, StartError, Timing, Version};
 use crate::controller::{Controller, Settings};
+pub use crate::expulsion::Expulsion;
 use crate::group::Groups;
 use crate::group::Shared;
 use crate::host::access_service::{AccessService, ControllerStatus};
@@ -22,6 +24,7 @@ use crate::host::forwarding::Forwarding;
 use crate::host::heartbeats::Heartbeats;
 use crate::host::log_retention::run_log_retention;
 use crate::host::memory_watch::MemoryWatch;
+use crate::host::operations_service::OperationsService;
 use crate::host::replicas::Replicas;
 use crate::host::reporter::{self, JoinMode, ReporterContext};
 use crate::host::step_down::{self, StepDown};
@@ -30,7 +33,7 @@ use crate::instruments::{Instruments, TimedStore};
 use crate::node::formation::form_directory;
 use crate::node::incoming::{Incoming, erase_type};
 use crate::node::metrics::{MetricSources, NodeMetrics};
-use crate::node::registration::register;
+use crate::node::registration::{keep_name, register};
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
 use crate::peers::guard::CertificateGuard;
@@ -39,7 +42,7 @@ use crate::peers::roster::Roster;
 use crate::seams::Connector;
 use crate::seams::{CALLS_GIVEN_UP_MAX, CONNECTION_WINDOW_LEN, STREAM_WINDOW_LEN};
 use crate::state::GroupState;
-use crate::stop;
+use crate::stop::{self, supervise};
 use crate::types::NodeId;
 use crate::wal::{RecoveryReport, Wal, WalStats};
 use futures::Stream;
@@ -59,8 +62,10 @@ pub use vestibule_cluster::placement::{GROUPS_MAX, REPLICAS};
 use vestibule_cluster::tls::{CertificateMetrics, accept};
 use vestibule_cluster::wire::MESSAGE_LEN_MAX;
 use vestibule_engine::GroupId;
+use vestibule_proto::v1;
 use vestibule_proto::v1::access_server::AccessServer;
 use vestibule_proto::v1::consensus_server::ConsensusServer;
+use vestibule_proto::v1::operations_server::OperationsServer;
 
 /// How long open connections may take to end when the node stops.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
@@ -138,8 +143,8 @@ impl Node {
         incoming: Incoming,
     ) -> Result<Self, StartError> {
         let program_level = options.version.level;
-        config.check()?;
         options.check()?;
+        config.check_for(options.name.as_deref())?;
         let raft_config = config.raft_config()?;
         let owner = seams.owner;
         let (wal, recovery) = Wal::open(seams.disk, owner, config.wal.clone(), &*seams.spawner).await?;
@@ -153,6 +158,10 @@ impl Node {
         let roster = Arc::new(Roster::new(config.id, owner.incarnation, &config.peers));
         // This gives callers the node's own address before the directory has it.
         roster.record_address(config.id, &config.address);
+        let founders = options.init_plan.iter().flat_map(|plan| &plan.founders).filter(|it| !it.name.is_empty());
+        roster.set_names(
+            founders.map(|it| (it.node, it.name.clone())).chain(options.name.clone().map(|it| (config.id, it))),
+        );
         // RPCs must time out before an election starts, which takes the lease plus the election timeout.
         let deadline = config.timing.election_max.mul_f64(0.8);
         let ages = Arc::new(RollbackDetector::new(roster.clone(), wal.clone(), seams.clock.now()));
@@ -171,6 +180,7 @@ impl Node {
             clock: seams.clock,
             clock_watch: Arc::new(ClockWatch::new()),
             instruments,
+            fail,
         };
         let replicas = Replicas {
             program_level,
@@ -185,7 +195,6 @@ impl Node {
             memory: Arc::new(MemoryWatch::new(config.id, options.meter.clone())),
             shared,
             stop: follower,
-            fail,
         };
         let begun = async {
             // For rollback detection, the log must be ahead of every copy of it before this node contacts a peer.
@@ -260,6 +269,11 @@ impl Node {
         }
     }
 
+    /// After [`Self::failed`], the reason why a restart would not help, if that is known.
+    pub fn expulsion(&self) -> Option<Expulsion> {
+        self.replicas.shared.roster.expulsion()
+    }
+
     /// Transfers the node's leaderships, stops answering, writes all changes and closes the files.
     pub async fn shutdown(&self) -> io::Result<()> {
         // If the transfers time out, the other nodes elect new leaders shortly afterwards.
@@ -303,19 +317,9 @@ fn spawn_tasks(
     incoming: Incoming,
 ) -> Server {
     let Replicas {
-        wal,
-        checkpoints,
-        peers,
-        vote_recovery: unsettled,
-        groups,
-        transitions,
-        shared,
-        memory,
-        stop,
-        fail,
-        ..
+        wal, checkpoints, peers, vote_recovery: unsettled, groups, transitions, shared, memory, stop, ..
     } = replicas.clone();
-    let Shared { node, timing, clock, clock_watch, instruments, .. } = shared;
+    let Shared { node, timing, clock, clock_watch, instruments, fail, .. } = shared;
     let founders: BTreeSet<NodeId> = config.peers.keys().copied().collect();
     // Include the node itself: a node that was added without knowing others may come to lead the directory.
     let mut seeds = vec![config.address.clone()];
@@ -342,11 +346,12 @@ fn spawn_tasks(
         group_count: config.groups,
         showtime_timeout: config.showtime_patience,
         freeze_window: options.calm,
+        replace_dead_after: options.replace_dead_after,
     };
     let (controller, notes) = Controller::new(settings, groups.clone(), peers.clone(), clock.clone(), cluster.clone());
     let server = serve(config, replicas, options, heartbeats.clone(), notes, incoming);
 
-    let run = |name, task: BoxFuture<'static, ()>| supervise(fail.clone(), name, task);
+    let run = |name: &str, task: BoxFuture<'static, ()>| supervise(fail.clone(), name, task);
     run("clock monitor", clock_watch.clone().run(peers.clone(), clock.clone(), stop.clone()).boxed());
     let recovery_context = RecoveryContext {
         node,
@@ -361,6 +366,10 @@ fn spawn_tasks(
     run("metadata watcher", replicas.clone().watch_directory().boxed());
     let formation = form_directory(config.clone(), groups.clone(), unsettled);
     run("metadata group bootstrap", stop.clone().run_until_stopped(formation).boxed());
+    if let Some(name) = options.name.clone() {
+        let task = keep_name(name, config.address.clone(), groups.clone(), peers.clone(), cluster.clone());
+        run("name registration", stop.clone().run_until_stopped(task).boxed());
+    }
     run("registration", stop.clone().run_until_stopped(register(config.clone(), peers.clone(), cluster)).boxed());
     run(
         "tidying",
@@ -395,15 +404,6 @@ fn spawn_tasks(
     server
 }
 
-/// Runs a task of the node. If it panics the node ends, because the other tasks rely on it.
-fn supervise(fail: watch::Sender<Option<String>>, name: &'static str, task: BoxFuture<'static, ()>) {
-    tokio::spawn(async move {
-        if std::panic::AssertUnwindSafe(task).catch_unwind().await.is_err() {
-            fail.send_replace(Some(format!("the {name} panicked")));
-        }
-    });
-}
-
 fn serve(
     config: &NodeConfig,
     replicas: &Replicas,
@@ -422,7 +422,18 @@ fn serve(
     .max_decoding_message_size(MESSAGE_LEN_MAX)
     .max_encoding_message_size(MESSAGE_LEN_MAX);
     let has_served = replicas.groups.get(GroupId::DIRECTORY).is_ok_and(|group| group.state.progress().next_index > 0);
+    // A new cluster starts at level 1, and must rise to the level of its founders.
+    let holds_level = options.hold_cluster_version && (has_served || config.peers.is_empty());
+    let clients = Arc::new(Clients::new(options.version.client_memory, has_served));
+    let description = v1::NodeDescription {
+        node: config.id,
+        plan: options.init_plan.clone(),
+        holds_cluster_version: holds_level,
+        ..enrolment::describe(config, options.name.as_deref().unwrap_or_default(), replicas.shared.roster.incarnation())
+    };
+    let operations = OperationsService { description, guard, clients: Some(clients.clone()), plans: None };
     let access = AccessService {
+        holds_level,
         cluster: config.cluster.clone(),
         program_level: replicas.program_level,
         groups: replicas.groups.clone(),
@@ -438,7 +449,7 @@ fn serve(
         sessions: AtomicU64::new(0),
         controller_status: notes,
         zone: options.zone.clone().unwrap_or_default(),
-        clients: Arc::new(Clients::new(options.version.client_memory, has_served)),
+        clients,
         forwarding: Arc::new(Forwarding::new(
             replicas.program_level,
             replicas.peers.clone(),
@@ -455,7 +466,8 @@ fn serve(
         // Callers are cluster members. They cancel calls when this node is slow, which is not a rapid-reset attack.
         .http2_max_pending_accept_reset_streams(Some(CALLS_GIVEN_UP_MAX))
         .http2_max_local_error_reset_streams(None)
-        .add_service(InterceptedService::new(consensus, guard.peer_interceptor()))
+        .add_service(InterceptedService::new(consensus, guard.peer_interceptor(replicas.shared.roster.clone())))
+        .add_service(InterceptedService::new(OperationsServer::new(operations), guard.client_interceptor()))
         .add_service(InterceptedService::new(access, guard.client_interceptor()));
     let mut until = replicas.stop.clone();
     let until = async move { until.stopped().await };

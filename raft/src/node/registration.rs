@@ -1,15 +1,25 @@
 //! Registers this node with the directory: that makes it a member of the cluster, and the controller gives it replicas.
 
 use crate::config::NodeConfig;
+use crate::expulsion::Expulsion;
+use crate::group::Groups;
+use crate::host::desired_placement::read_node_names;
 use crate::peers::Peers;
 use std::sync::Arc;
 use std::time::Duration;
 use tonic::Code;
 use vestibule_cluster::{Cluster, GrpcCluster};
-use vestibule_engine::{Directory, DirectoryCommand, Envelope, GroupId, NodeNumber, RegisterNode, Reply};
+use vestibule_engine::{
+    Directory, DirectoryCommand, Envelope, GroupId, NodeNumber, NodeState, Refusal, RegisterNamedNode, RegisterNode,
+    Reply,
+};
 
 /// How long the directory may take to register this node before the next attempt.
 const REGISTER_TIMEOUT: Duration = Duration::from_secs(5);
+/// How often a named node checks that it still holds its name.
+const NAME_INTERVAL: Duration = Duration::from_millis(500);
+/// The first level with node names.
+const NAMES_LEVEL: u32 = 4;
 
 /// Registers this node with the directory, with its address and the incarnation of its data, unless it is registered
 /// already. A node that knows no others waits to be added.
@@ -37,15 +47,64 @@ pub(super) async fn register(config: NodeConfig, peers: Arc<Peers>, cluster: Arc
             match registered.await {
                 Ok((Reply { result: Err(refusal), .. }, _)) => {
                     let id = config.id;
-                    return roster.expel_self(format!(
-                        "the metadata group refuses to register node {id} with this data: {refusal}"
-                    ));
+                    let is_outdated = matches!(refusal, Refusal::OutOfBounds { .. });
+                    let kind = if is_outdated { Expulsion::Outdated } else { Expulsion::WrongData };
+                    return roster.expel_self(
+                        kind,
+                        format!(
+                            "the metadata group refuses to register node {id} with this data: {}",
+                            match refusal {
+                                Refusal::AlreadyExists =>
+                                    "the id was removed or belongs to other data; use a new id".to_owned(),
+                                other => other.to_string(),
+                            }
+                        ),
+                    );
                 }
                 Ok(_) => return,
                 Err(error) => tracing::info!(%error, "the metadata group has not registered this node yet"),
             }
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+}
+
+/// Registers the name of a node that got its id without one. Also takes the name back from a successor that is gone,
+/// as after a volume was mounted too late.
+pub(super) async fn keep_name(
+    name: String,
+    address: String,
+    groups: Arc<Groups>,
+    peers: Arc<Peers>,
+    cluster: Arc<GrpcCluster>,
+) {
+    let (roster, id) = (peers.roster(), peers.roster().own_id());
+    let request =
+        RegisterNamedNode { node: NodeNumber(id), name: name.clone(), address, incarnation: roster.incarnation() };
+    let envelope = Envelope { request: None, command: DirectoryCommand::RegisterNamedNode(request) };
+    let mut is_named = false;
+    loop {
+        tokio::time::sleep(NAME_INTERVAL).await;
+        let members = roster.members();
+        let state = members.get(&id).and_then(|own| own.state);
+        let directory = groups.get(GroupId::DIRECTORY).ok().filter(|it| it.state.progress().level >= NAMES_LEVEL);
+        let Some(directory) = directory.filter(|_| state.is_some()) else { continue };
+        is_named = is_named || read_node_names(&directory.state).contains_key(&id);
+        drop(directory);
+        let rival = members.iter().find(|(node, it)| {
+            **node != id && it.name.as_ref() == Some(&name) && it.state.is_some_and(|it| it != NodeState::Leaving)
+        });
+        let is_due = match rival {
+            Some((rival, _)) => {
+                (!is_named || state == Some(NodeState::Leaving)) && peers.status(*rival).await.is_none()
+            }
+            None => !is_named,
+        };
+        if is_due {
+            let client: &dyn Cluster = &*cluster;
+            let result = client.propose::<Directory>(GroupId::DIRECTORY, &envelope, REGISTER_TIMEOUT).await;
+            tracing::info!(name, result = ?result.map(|(reply, _)| reply.result), "registering this node's name");
+        }
     }
 }
 

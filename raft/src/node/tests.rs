@@ -55,3 +55,30 @@ async fn a_group_whose_raft_panics_ends_the_node() {
     assert!(reason.starts_with("g0 stopped"), "{reason}");
     assert!(node.shutdown().await.is_ok(), "the shutdown succeeds");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn panic_in_a_proposer_ends_the_node() {
+    let directory = tempfile::tempdir().expect("a temporary directory");
+    let (node, _data) = start_single_node(directory.path()).await;
+    struct BrokenClock;
+    impl crate::seams::Clock for BrokenClock {
+        fn now(&self) -> vestibule_engine::Timestamp {
+            panic!("planted")
+        }
+    }
+    let shared = Shared { clock: Arc::new(BrokenClock), ..node.replicas.shared.clone() };
+    let healthy = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node hosts the directory");
+    let (raft, state, log) = (healthy.raft.clone(), healthy.state.clone(), healthy.log.clone());
+    let broken = crate::group::Group::start(healthy.id, raft, state, log, &shared);
+    let proposing = async {
+        loop {
+            let _ = broken.propose(bytes::Bytes::from_static(b"x"));
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    tokio::select! {
+        reason = node.failed() => assert!(reason.ends_with("of g0 panicked"), "{reason}"),
+        _ = tokio::time::timeout(Duration::from_secs(60), proposing) => panic!("the node goes on"),
+    }
+    assert!(node.shutdown().await.is_ok(), "the shutdown succeeds");
+}

@@ -1,10 +1,12 @@
 //! Authentication and authorisation of callers by their mTLS certificates.
 
-use crate::peers::metadata::FROM_KEY;
+use crate::peers::metadata::{FROM_KEY, FROM_NAME_KEY};
+use crate::peers::roster::Roster;
 use crate::types::NodeId;
+use std::sync::Arc;
 use tonic::service::Interceptor;
 use tonic::{Request, Status};
-use vestibule_cluster::tls::{GATEWAY, NODE, OPERATOR, Tls, bears, node_name};
+use vestibule_cluster::tls::{GATEWAY, NODE, OPERATOR, Tls, bears, named_node, node_name};
 
 /// Checks the certificates of callers.
 #[derive(Debug, Clone, Copy)]
@@ -52,13 +54,18 @@ impl CertificateGuard {
         Some(request.remote_addr().map_or_else(|| format!("the {role}"), |from| format!("the {role} at {}", from.ip())))
     }
 
-    /// The interceptor for calls between nodes. The certificate must match the caller's claimed node id.
-    pub(crate) fn peer_interceptor(self) -> impl Interceptor + Clone + Send + Sync + 'static {
+    /// The interceptor for calls between nodes. The certificate must match the caller's claimed node id, or the name
+    /// of that node.
+    pub(crate) fn peer_interceptor(self, roster: Arc<Roster>) -> impl Interceptor + Clone + Send + Sync + 'static {
         move |request: Request<()>| {
             let from = request.metadata().get(FROM_KEY).and_then(|from| from.to_str().ok()).unwrap_or_default();
             let from: NodeId =
                 from.parse().map_err(|_| Status::permission_denied("the call does not name the calling node"))?;
-            self.require_name(&request, &[&node_name(from)])?;
+            let name = request.metadata().get(FROM_NAME_KEY).and_then(|name| name.to_str().ok());
+            let is_certified = |name: &str| self.require_name(&request, &[&named_node(name)]).is_ok();
+            if !name.is_some_and(|name| is_certified(name) && roster.accepts_name(from, name)) {
+                self.require_name(&request, &[&node_name(from)])?;
+            }
             Ok(request)
         }
     }

@@ -8,11 +8,13 @@ pub(crate) const FROM_KEY: &str = "vestibule-from";
 /// Metadata of every call between nodes: the caller's address. Other nodes can then reach a node that they do not know
 /// yet.
 pub(crate) const FROM_ADDRESS_KEY: &str = "vestibule-from-address";
+/// Metadata of calls between nodes: the caller's name, if it has one.
+pub(crate) const FROM_NAME_KEY: &str = "vestibule-from-name";
 /// Metadata of every call between nodes: the callee's node id.
 pub(crate) const TO_KEY: &str = "vestibule-to";
 /// Metadata of every call between nodes: the incarnation of the caller's data, in hexadecimal.
 pub(crate) const FROM_INCARNATION_KEY: &str = "vestibule-from-incarnation";
 /// Metadata of calls between nodes: the incarnation that the callee's data must have, if known.
 pub(crate) const TO_INCARNATION_KEY: &str = "vestibule-to-incarnation";
-/// Metadata of a permanent refusal: the caller no longer belongs to the cluster.
+/// Metadata of a permanent refusal: why the caller no longer belongs to the cluster.
 pub(crate) const EXPELLED_KEY: &str = "vestibule-shut-out";

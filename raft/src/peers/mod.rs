@@ -15,10 +15,12 @@ pub(crate) mod roster;
 pub(crate) mod snapshot;
 
 use crate::checkpoint::Checkpoints;
+use crate::expulsion::Expulsion;
 use crate::instruments::Instruments;
 use crate::peers::contacts::Contacts;
 use crate::peers::metadata::{
-    CLUSTER_KEY, EXPELLED_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, TO_INCARNATION_KEY, TO_KEY,
+    CLUSTER_KEY, EXPELLED_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, FROM_NAME_KEY, TO_INCARNATION_KEY,
+    TO_KEY,
 };
 use crate::peers::rollback::RollbackDetector;
 use crate::peers::roster::Roster;
@@ -55,18 +57,22 @@ fn incarnation_metadata(incarnation: u128) -> MetadataValue<Ascii> {
 pub struct Peers {
     cluster: MetadataValue<Ascii>,
     address: MetadataValue<Ascii>,
+    name: Option<MetadataValue<Ascii>>,
     roster: Arc<Roster>,
     rollback_detector: Arc<RollbackDetector>,
     connector: Arc<dyn Connector>,
     /// How long another node may take to answer.
     pub(crate) deadline: Duration,
-    channels: Mutex<BTreeMap<(NodeId, String, ConnectionKind), Channel>>,
+    channels: Mutex<BTreeMap<ChannelKey, Channel>>,
     /// Members of groups whose current append stream must end: see [`Peers::abort_append_stream`].
     abort_requests: Mutex<BTreeSet<(GroupId, NodeId)>>,
     pub(crate) instruments: Arc<Instruments>,
     program_level: Level,
     pub(crate) contacts: Contacts,
 }
+
+/// A node with the address and the name under which it was dialled.
+type ChannelKey = (NodeId, String, Option<String>, ConnectionKind);
 
 /// The connection that a call uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -91,11 +97,13 @@ impl Peers {
     ) -> Result<Self, tonic::metadata::errors::InvalidMetadataValue> {
         let (channels, instruments) = (Mutex::default(), Arc::default());
         let (cluster, address) = (cluster.parse()?, address.parse()?);
+        let name = roster.name(roster.own_id()).map(|name| name.parse()).transpose()?;
         let broken_off = Mutex::default();
         let (program_level, contacts) = (LEVEL_MAX, Contacts::default());
         Ok(Self {
             cluster,
             address,
+            name,
             roster,
             rollback_detector: ages,
             connector,
@@ -142,14 +150,21 @@ impl Peers {
     }
 
     fn channel(&self, to: NodeId, address: &str, kind: ConnectionKind) -> Result<Channel, String> {
+        let name = self.roster.name(to);
         let mut channels = self.channels.lock().expect("no holder of this lock panics");
-        let key = (to, address.to_owned(), kind);
+        let key = (to, address.to_owned(), name.clone(), kind);
         if let Some(channel) = channels.get(&key) {
             return Ok(channel.clone());
         }
-        let channel = self.connector.channel_to_node(to, address).map_err(|error| error.to_string())?;
+        let channel = match (&name, &self.name) {
+            (Some(name), _) => self.connector.channel_to_named_node(name, address),
+            // Learning the peer's name may take a leader, whose election takes this connection.
+            (None, Some(_)) => self.connector.channel(address),
+            (None, None) => self.connector.channel_to_node(to, address),
+        };
+        let channel = channel.map_err(|error| error.to_string())?;
         // Drop the connections to a node's former address.
-        channels.retain(|(node, at, _), _| *node != to || at == address);
+        channels.retain(|(node, at, known, _), _| *node != to || (at == address && *known == name));
         channels.insert(key, channel.clone());
         Ok(channel)
     }
@@ -301,6 +316,9 @@ impl Call {
         metadata.insert(CLUSTER_KEY, self.peers.cluster.clone());
         metadata.insert(FROM_KEY, self.peers.roster.own_id().into());
         metadata.insert(FROM_ADDRESS_KEY, self.peers.address.clone());
+        if let Some(name) = &self.peers.name {
+            metadata.insert(FROM_NAME_KEY, name.clone());
+        }
         metadata.insert(TO_KEY, self.to.into());
         metadata.insert(LEVEL_KEY, self.peers.program_level.into());
         metadata.insert(FROM_INCARNATION_KEY, incarnation_metadata(self.peers.roster.incarnation()));
@@ -314,8 +332,8 @@ impl Call {
     /// Records why a call failed. Some refusals mean that this node no longer belongs to the cluster.
     fn record_failure(&self, status: &Status) {
         self.peers.contacts.record_failure(self.to, Unreached::of(status));
-        if let Some(reason) = status.metadata().get(EXPELLED_KEY).map(|_| status.message()) {
-            self.peers.roster.expel_self(format!("node {} rejected this node: {reason}", self.to));
+        if let Some(kind) = status.metadata().get(EXPELLED_KEY).map(|word| Expulsion::parse(word.as_bytes())) {
+            self.peers.roster.expel_self(kind, format!("node {} rejected this node: {}", self.to, status.message()));
         }
     }
 

@@ -151,7 +151,7 @@ impl RollbackDetector {
         }
         let reason = rollback_error(self.roster.own_id(), last, frames);
         self.record_own_rollback();
-        self.roster.expel_self(reason.clone());
+        self.roster.expel_self(crate::expulsion::Expulsion::WrongData, reason.clone());
         Err(reason)
     }
 

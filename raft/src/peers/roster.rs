@@ -1,14 +1,15 @@
-//! The known nodes: their addresses, data incarnations and membership state.
+//! The known nodes: their names, addresses, data incarnations and membership state.
 //!
 //! A node that lost its data has lost its votes and acknowledged entries. If it rejoined under its old id, it could
 //! help to overturn a committed decision. So every data directory gets a random incarnation when it is created. The
 //! directory (group 0) stores each node's registered incarnation, and nodes reject calls from any other. Until a node
 //! is registered, its peers pin the first incarnation that they see.
 
+use crate::expulsion::Expulsion;
 use crate::peers::metadata::EXPELLED_KEY;
 use crate::types::NodeId;
 use std::collections::BTreeMap;
-use std::sync::{RwLock, RwLockReadGuard, RwLockWriteGuard};
+use std::sync::{OnceLock, RwLock, RwLockReadGuard, RwLockWriteGuard};
 use tokio::sync::watch;
 use tonic::Status;
 use tonic::metadata::MetadataValue;
@@ -23,6 +24,8 @@ pub(crate) struct RosterEntry {
     pub(crate) incarnation: Option<u128>,
     /// The node's state in the directory. `None` until the node is registered.
     pub(crate) state: Option<NodeState>,
+    /// The only name accepted from this node, once known.
+    pub(crate) name: Option<String>,
 }
 
 /// The list of all known nodes, including this one.
@@ -31,6 +34,7 @@ pub(crate) struct Roster {
     incarnation: u128,
     nodes: RwLock<BTreeMap<NodeId, RosterEntry>>,
     expelled: watch::Sender<Option<String>>,
+    expulsion: OnceLock<Expulsion>,
 }
 
 impl Roster {
@@ -41,7 +45,13 @@ impl Roster {
         };
         let mut nodes: BTreeMap<NodeId, RosterEntry> = peers.iter().map(known).collect();
         nodes.entry(own).or_default().incarnation = Some(incarnation);
-        Self { own_id: own, incarnation, nodes: RwLock::new(nodes), expelled: watch::Sender::new(None) }
+        Self {
+            own_id: own,
+            incarnation,
+            nodes: RwLock::new(nodes),
+            expelled: watch::Sender::new(None),
+            expulsion: OnceLock::new(),
+        }
     }
 
     fn read(&self) -> RwLockReadGuard<'_, BTreeMap<NodeId, RosterEntry>> {
@@ -71,15 +81,41 @@ impl Roster {
                 address: record.address.clone(),
                 incarnation: Some(record.incarnation),
                 state: Some(record.state),
+                name: known.name.take(),
             };
         }
         let own = nodes.get(&self.own_id).cloned().unwrap_or_default();
         drop(nodes);
         if own.state == Some(NodeState::Removed) {
-            self.expel_self(format!("node {} was removed from the cluster", self.own_id));
+            self.expel_self(Expulsion::Removed, format!("node {} was removed from the cluster", self.own_id));
         } else if own.incarnation != Some(self.incarnation) {
-            self.expel_self(incarnation_mismatch(self.own_id));
+            self.expel_self(Expulsion::WrongData, incarnation_mismatch(self.own_id));
         }
+    }
+
+    /// Records names from the directory or the configuration.
+    pub(crate) fn set_names(&self, names: impl IntoIterator<Item = (NodeId, String)>) {
+        let mut nodes = self.write();
+        for (node, name) in names {
+            nodes.entry(node).or_default().name = Some(name);
+        }
+    }
+
+    /// A node's name.
+    pub(crate) fn name(&self, node: NodeId) -> Option<String> {
+        self.read().get(&node)?.name.clone()
+    }
+
+    /// Whether the holder of a name's certificate may call as `node`. Until the directory has the node's name, the first
+    /// name seen is pinned. A node without a name pins none for a registered peer, which has the certificate of its id.
+    pub(crate) fn accepts_name(&self, node: NodeId, name: &str) -> bool {
+        let mut nodes = self.write();
+        let is_named = nodes.get(&self.own_id).is_some_and(|own| own.name.is_some());
+        let known = nodes.entry(node).or_default();
+        if known.name.is_none() && (is_named || known.state.is_none()) {
+            known.name = Some(name.to_owned());
+        }
+        known.name.as_deref() == Some(name)
     }
 
     /// All nodes except removed ones.
@@ -109,13 +145,13 @@ impl Roster {
         let mut nodes = self.write();
         let known = nodes.entry(node).or_default();
         if known.state == Some(NodeState::Removed) {
-            return Err(permanent_rejection(format!("node {node} was removed from the cluster")));
+            return Err(permanent_rejection(Expulsion::Removed, format!("node {node} was removed from the cluster")));
         }
         if *known.incarnation.get_or_insert(incarnation) == incarnation {
             return Ok(());
         }
         match known.state {
-            Some(_) => Err(permanent_rejection(incarnation_mismatch(node))),
+            Some(_) => Err(permanent_rejection(Expulsion::WrongData, incarnation_mismatch(node))),
             None => Err(Status::unavailable(format!(
                 "node {node} is not registered yet, and was first seen with a different data directory"
             ))),
@@ -141,17 +177,23 @@ impl Roster {
             return Ok(());
         }
         let reason = incarnation_mismatch(self.own_id);
-        self.expel_self(reason.clone());
+        self.expel_self(Expulsion::WrongData, reason.clone());
         Err(Status::unavailable(reason))
     }
 
     /// Records that this node must leave the cluster. The first reason is kept.
-    pub(crate) fn expel_self(&self, reason: String) {
+    pub(crate) fn expel_self(&self, kind: Expulsion, reason: String) {
+        self.expulsion.get_or_init(|| kind);
         self.expelled.send_if_modified(|known| {
             let is_first = known.is_none();
             known.get_or_insert(reason);
             is_first
         });
+    }
+
+    /// Why this node must leave the cluster, if it must.
+    pub(crate) fn expulsion(&self) -> Option<Expulsion> {
+        self.expulsion.get().copied()
     }
 
     /// Waits until this node must leave the cluster. Returns the reason.
@@ -164,9 +206,9 @@ impl Roster {
 }
 
 /// A refusal after which the caller must leave the cluster.
-pub(crate) fn permanent_rejection(reason: String) -> Status {
+pub(crate) fn permanent_rejection(kind: Expulsion, reason: String) -> Status {
     let mut status = Status::failed_precondition(reason);
-    status.metadata_mut().insert(EXPELLED_KEY, MetadataValue::from_static("yes"));
+    status.metadata_mut().insert(EXPELLED_KEY, MetadataValue::from_static(kind.as_str()));
     status
 }
 
@@ -198,6 +240,23 @@ mod tests {
         assert!(roster.check_caller(2, 22).is_ok());
         assert_eq!(roster.registered_incarnation(2), Some(22));
         assert_eq!(roster.address(2).as_deref(), Some("host-2:1"));
+    }
+
+    #[test]
+    fn name_is_pinned_to_its_id() {
+        let roster = Roster::new(1, 10, &BTreeMap::new());
+        let (address, state) = ("b:1".to_owned(), NodeState::Active);
+        roster.update(&[NodeRecord {
+            node: vestibule_engine::NodeNumber(2),
+            address,
+            incarnation: 20,
+            state,
+            version: 1,
+        }]);
+        assert!(!roster.accepts_name(2, "b"), "node 2 is registered without a name");
+        assert!(roster.accepts_name(3, "c") && !roster.accepts_name(3, "d"));
+        roster.set_names([(3, "d".to_owned())]);
+        assert!(roster.accepts_name(3, "d") && !roster.accepts_name(3, "c"));
     }
 
     #[test]

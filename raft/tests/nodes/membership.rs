@@ -428,3 +428,58 @@ async fn simultaneous_clock_jumps_do_not_advance_log_time() {
     eventually("no log time is ahead", || async { ailments().await.is_empty().then_some(()) }).await;
     world.stop_all().await;
 }
+
+/// One planned group is never formed, and blocks a second that is formed and then loses its quorum too.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn planned_groups_that_lose_their_nodes_do_not_block_growth() {
+    use vestibule_engine::{Directory, DirectoryCommand, Envelope, NodeNumber, PlanGroups, SetPlacement};
+    let mut world = TestCluster::with_nodes(3).await;
+    let (admin, client) = (world.admin(), world.client_with_all_seeds());
+    for id in 4..=6 {
+        world.join(id).await;
+    }
+    eventually("the cluster is complete", || async {
+        let overview = admin.overview().await;
+        let is_up = overview.placements.len() > GROUPS as usize && overview.differences().is_empty();
+        (is_up && overview.nodes.len() == 6 && overview.level() > 2).then_some(())
+    })
+    .await;
+    for id in [5, 6] {
+        world.stop(id).await;
+    }
+
+    // The controller must not place the new groups first. If it does, they are formed, and the next two are tried.
+    let client: &dyn vestibule_cluster::Cluster = &*client;
+    let propose = async |command| {
+        let envelope = Envelope { request: None, command };
+        let replied = client.propose::<Directory>(GroupId::DIRECTORY, &envelope, crate::support::TIMEOUT).await;
+        replied.expect("a reply").0.result.is_ok()
+    };
+    let place = |group, voters: [u64; 3]| {
+        let (group, voters) = (GroupId(group), voters.map(NodeNumber).into());
+        DirectoryCommand::SetPlacement(SetPlacement { group, voters, expected_version: Some(0) })
+    };
+    let mut count = GROUPS + 2;
+    loop {
+        let plan = DirectoryCommand::PlanGroups(PlanGroups { count });
+        let commands = [plan, place(count - 1, [1, 5, 6]), place(count, [1, 4, 5])];
+        if futures::future::join_all(commands.map(&propose)).await == [true; 3] {
+            break;
+        }
+        count += 2;
+        assert!(count < 30, "the placements were never stored");
+    }
+    eventually("the second group is formed", || async { world.nodes[&1].node.leader(GroupId(count)) }).await;
+    world.stop(4).await;
+    assert!(admin.group_plan().await.expect("a plan").count < count - 1);
+
+    for id in 4..=6 {
+        admin.remove_node(id, false).await.expect("the node is being removed");
+    }
+    eventually("all groups get showtimes, on the remaining nodes", || async {
+        let (overview, plan) = (admin.overview().await, admin.group_plan().await.ok()?);
+        (plan.count == count && overview.present().len() == 3 && overview.differences().is_empty()).then_some(())
+    })
+    .await;
+    world.stop_all().await;
+}

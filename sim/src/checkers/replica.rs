@@ -97,6 +97,7 @@ fn contains_record(answer: &DirectoryAnswer) -> bool {
         | DirectoryAnswer::Level(_)
         | DirectoryAnswer::Settings(_)
         | DirectoryAnswer::LastBackup(_)
+        | DirectoryAnswer::NodeNames(_)
         | DirectoryAnswer::Starts(_)
         | DirectoryAnswer::Staff(_)
         | DirectoryAnswer::Showtimes(_)

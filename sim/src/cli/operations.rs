@@ -44,6 +44,7 @@ const BY_OTHERS: &[&str] = &[
     // Sent by nodes once all of them support the new level.
     "RaiseLevel",
     // Sent by nodes and the operator. The effects are counted under `faults`.
+    "RegisterNamedNode",
     "RegisterNode",
     "RetireNode",
     "SetGroups",

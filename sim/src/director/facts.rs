@@ -5,7 +5,9 @@ use crate::plant::Plant;
 use crate::sentence::{Fact, Meaning, Sentence, Who};
 use crate::visits::{self, Charged, Refunded};
 use std::collections::BTreeMap;
-use vestibule_engine::{Event, HoldId, OrderId, PaymentId, PaymentOutcome, Places, SeatId, ShowtimeId, UserId};
+use vestibule_engine::{
+    Event, GroupId, HoldId, OrderId, PaymentId, PaymentOutcome, Places, SeatId, ShowtimeId, UserId,
+};
 
 #[derive(Default)]
 pub(super) struct Facts {
@@ -100,6 +102,15 @@ impl Facts {
                     _ => leader.is_some() && leader != who,
                 };
                 (is_so, leader.map_or("nobody leads it".to_owned(), |leader| format!("{leader} leads it")))
+            }
+            Fact::IsReplicated(wanted) => {
+                let lacks_one = |group: &GroupId| {
+                    let views = plant.views(*group);
+                    let voters = plant.leader(*group).map(|(leader, _)| &views[&leader].voters);
+                    voters.is_none_or(|voters| voters.iter().filter(|voter| views.contains_key(voter)).count() < 3)
+                };
+                let weak: Vec<String> = plant.groups().into_iter().filter(lacks_one).map(|it| it.to_string()).collect();
+                (weak.is_empty() == wanted, format!("groups that lack a live replica: [{}]", weak.join(", ")))
             }
             Fact::Runs(wanted) => {
                 let runs = who.and_then(|who| who.host()).is_some_and(|host| plant.is_up(&host));

@@ -64,6 +64,12 @@ pub(crate) const SETTINGS: &[Setting] = &[
         "0 to 7: nodes are assigned round-robin, and spare machines get one more zone",
         |plan, value| { plan.options.zones = number(value, 0..=7)? }
     ),
+    setting!("names", "no", "`yes`: nodes have names, and one with empty disks replaces itself", |plan, value| {
+        plan.has_names = choice(value, YES)?
+    }),
+    setting!("dead after", "", "when an unreachable node's replicas are rebuilt; by default 5 min", |plan, value| {
+        plan.replace_dead_after = Some(span(value, 1_000..=600_000)?)
+    }),
     setting!("gateways", "1", "1 to 4", |plan, value| plan.options.gateways = number(value, 1..=4)? as usize),
     setting!("buyers", "3", "unnamed buyers per gateway, which call the cluster directly", |plan, value| {
         plan.options.buyers = number(value, 0..=50)? as usize

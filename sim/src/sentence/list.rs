@@ -107,6 +107,8 @@ pub(crate) const FACTS: &[(Fact, &str)] = &[
     (Fact::Leads(true), "NODE leads GROUP"),
     (Fact::Leads(false), "NODE does not lead GROUP"),
     (Fact::IsLedByOther, "GROUP has another leader than NODE"),
+    (Fact::IsReplicated(true), "every group has three live replicas"),
+    (Fact::IsReplicated(false), "some group lacks a live replica"),
     (Fact::Runs(true), "MACHINE runs"),
     (Fact::Runs(false), "MACHINE is down"),
 ];

@@ -92,6 +92,7 @@ pub(crate) enum Fact {
     HasLeader(bool),
     Leads(bool),
     IsLedByOther,
+    IsReplicated(bool),
     Runs(bool),
     SoldMin,
     SoldMax,

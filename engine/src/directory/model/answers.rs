@@ -25,6 +25,7 @@ impl Model {
             DirectoryQuery::PassKeys,
             DirectoryQuery::Organisations,
             DirectoryQuery::Nodes,
+            DirectoryQuery::NodeNames,
             DirectoryQuery::Placements,
             DirectoryQuery::Staff(StaffQuery::Keys),
             DirectoryQuery::Staff(StaffQuery::Memberships(UserId(1))),
@@ -175,6 +176,7 @@ impl Model {
             DirectoryQuery::UserByEmail(email) => {
                 DirectoryAnswer::User(self.user_by_email(email).cloned().map(Box::new))
             }
+            DirectoryQuery::NodeNames => DirectoryAnswer::NodeNames(self.node_names.clone()),
             DirectoryQuery::Nodes => DirectoryAnswer::Nodes(self.nodes.values().cloned().collect()),
             DirectoryQuery::Placements => DirectoryAnswer::Placements(self.placements.values().cloned().collect()),
             DirectoryQuery::Catalogue { .. } | DirectoryQuery::CatalogueSince { .. } => {

@@ -18,6 +18,7 @@ impl Model {
             DirectoryCommand::SetGroups(args) => self.set_groups(args),
             DirectoryCommand::PutTokenKeys(args) => self.put_token_keys(args),
             DirectoryCommand::RegisterNode(args) => self.register_node(args),
+            DirectoryCommand::RegisterNamedNode(args) => self.register_named_node(args),
             DirectoryCommand::SetNodeState(args) => self.set_node_state(args),
             DirectoryCommand::SetPlacement(args) => self.set_placement(args),
             DirectoryCommand::RotateTokenKey(args) => self.rotate_token_key(args),
@@ -139,6 +140,32 @@ impl Model {
         let version = node.version;
         self.nodes.insert(args.node, node);
         Ok(Outcome::Stored { version })
+    }
+
+    fn register_named_node(&mut self, args: &RegisterNamedNode) -> Result<Outcome, Refusal> {
+        let RegisterNamedNode { node, name, address, incarnation } = args.clone();
+        check_node_name(&name).map_err(|reason| bounds("name", reason))?;
+        let conflicts = |(other, its_name): (&NodeNumber, &String)| match *other == node {
+            true => *its_name != name,
+            false => *its_name == name && self.nodes[other].incarnation == incarnation,
+        };
+        if self.node_names.iter().any(conflicts) {
+            return Err(Refusal::AlreadyExists);
+        }
+        self.register_node(&RegisterNode { node, expected_version: None, address, incarnation })?;
+        if self.node_names.insert(node, name.clone()).is_none() {
+            self.emit(Event::NodeChanged { node, state: self.nodes[&node].state });
+        }
+        for (other, its_name) in self.node_names.clone() {
+            let is_staying = [NodeState::Active, NodeState::Draining].contains(&self.nodes[&other].state);
+            if other != node && its_name == name && is_staying {
+                self.set_node_state(&SetNodeState { node: other, expected_version: None, state: NodeState::Leaving })?;
+                if self.nodes[&node].state == NodeState::Leaving {
+                    self.set_node_state(&SetNodeState { node, expected_version: None, state: NodeState::Active })?;
+                }
+            }
+        }
+        Ok(Outcome::Stored { version: self.nodes[&node].version })
     }
 
     pub(super) fn set_node_state(&mut self, args: &SetNodeState) -> Result<Outcome, Refusal> {

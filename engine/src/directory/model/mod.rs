@@ -66,6 +66,7 @@ pub struct Model {
     bounds: Bounds,
     pub(super) now: Timestamp,
     pub(super) groups: u32,
+    pub(super) node_names: BTreeMap<NodeNumber, String>,
     /// When each recorded backup began.
     backups: Vec<Timestamp>,
     /// The most recently requested group count.
@@ -169,6 +170,7 @@ impl Model {
             bounds,
             now: Timestamp(0),
             groups: 0,
+            node_names: BTreeMap::new(),
             backups: Vec::new(),
             planned: 0,
             reservations: Vec::new(),
@@ -262,6 +264,7 @@ impl Model {
     fn refound(&mut self, last_showtime: u64) {
         self.nodes.clear();
         self.placements.clear();
+        self.node_names.clear();
         self.backups.clear();
         self.last_showtime_number = self.last_showtime_number.max(last_showtime);
     }

@@ -21,6 +21,27 @@ fn group_count_never_decreases() {
 }
 
 #[test]
+fn new_holder_of_a_name_replaces_the_old_one_until_that_returns() {
+    check(expect![[r#"
+        0s register n1              => v1
+        0s name n1 as=pod-0         => v1
+        0s name n1 as=pod-1         => refused: the resource already exists with different content
+        0s name n1 as=pod-0 data=2  => refused: the resource already exists with different content
+        0s name n2 as=pod-0         => refused: the resource already exists with different content
+        0s name n2 as=pod-0 data=2  => v1
+        0s restart                  => restarted
+        0s show names               => node 1 pod-0; node 2 pod-0
+        0s show nodes               => node 1 at a:1 leaving v2; node 2 at a:1 active v1
+        0s name n1 as=pod-0         => v3
+        0s show nodes               => node 1 at a:1 active v3; node 2 at a:1 leaving v2
+        0s turn n2 removed          => v3
+        0s name n2 as=pod-0 data=2  => refused: the resource already exists with different content
+        0s refound 0                => another cluster
+        0s show names               => none
+    "#]]);
+}
+
+#[test]
 fn nodes_register_drain_and_cannot_rejoin_after_removal() {
     check_bounds(expect![[r#"
         0s groups 2                     => done

@@ -246,6 +246,7 @@ fn show(answer: &DirectoryAnswer) -> String {
             let out = if *is_active { "" } else { ", shut out" };
             format!("{} {email}|{name}|{password_hash}{}{out} v{version}", user_name(*user), roles.concat())
         }),
+        DirectoryAnswer::NodeNames(names) => show_list(&Vec::from_iter(names), |(node, name)| format!("{node} {name}")),
         DirectoryAnswer::Nodes(nodes) => {
             show_list(nodes, |node| format!("{} at {} {} v{}", node.node, node.address, node.state, node.version))
         }
@@ -378,6 +379,7 @@ impl World {
             "passkeys" => DirectoryQuery::PassKeys,
             "organisations" => DirectoryQuery::Organisations,
             "nodes" => DirectoryQuery::Nodes,
+            "names" => DirectoryQuery::NodeNames,
             "placements" => DirectoryQuery::Placements,
             "provisioning" => DirectoryQuery::Provisioning,
             "settings" => DirectoryQuery::Settings(words.organisation()),

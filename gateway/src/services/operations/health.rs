@@ -4,6 +4,7 @@ use super::service::OperationsService;
 use crate::common::error::ServiceError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 use vestibule_cluster::ids::NodeId;
 use vestibule_cluster::{Consistency, NodeReach};
@@ -20,6 +21,7 @@ impl OperationsService {
     /// Checks that the token keys are loaded and the directory has a leader and a quorum. Returns the unreachable
     /// nodes, or the reason why the gateway is not ready.
     pub(crate) async fn readiness(&self) -> Result<Vec<NodeId>, String> {
+        self.require_running()?;
         let look = async {
             self.ctx.tokens.ring().await?;
             Ok::<_, ServiceError>(
@@ -43,12 +45,17 @@ impl OperationsService {
     /// would fail the check on every gateway, and a load balancer that removed them all would stop the other groups'
     /// sales too.
     pub(crate) async fn gateway_health(&self) -> Result<Vec<NodeId>, String> {
+        self.require_running()?;
         let keys = tokio::time::timeout(READY_TIMEOUT, self.ctx.tokens.ring()).await;
         match (self.ctx.cluster.isolation(), keys) {
             (Some(isolation), _) => Err(isolation),
             (None, Ok(Ok(_))) => Ok(self.unreachable_nodes()),
             (None, _) => Err("the token keys are not loaded yet".to_owned()),
         }
+    }
+
+    fn require_running(&self) -> Result<(), String> {
+        if self.is_stopping.load(Ordering::Relaxed) { Err("the gateway is shutting down".to_owned()) } else { Ok(()) }
     }
 
     fn unreachable_nodes(&self) -> Vec<NodeId> {

@@ -15,6 +15,8 @@ pub(crate) struct OperationsService {
     pub(super) common_clock: Arc<CorrectedClock>,
     /// The cluster admin client, if configured.
     pub(super) admin_client: RwLock<Option<Arc<ClusterAdminClient>>>,
+    /// Whether the gateway is about to stop.
+    pub(crate) is_stopping: std::sync::atomic::AtomicBool,
     /// Set only in the demo.
     pub(crate) node_control: OnceLock<Arc<dyn NodeControl>>,
 }
@@ -25,6 +27,7 @@ impl OperationsService {
             ctx: Arc::clone(ctx),
             common_clock,
             admin_client: RwLock::default(),
+            is_stopping: false.into(),
             node_control: OnceLock::new(),
         })
     }

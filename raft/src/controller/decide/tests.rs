@@ -1,6 +1,7 @@
 //! Tests of the controller's decisions.
 
 mod growth;
+mod healing;
 
 use super::super::view::ObservedNode;
 use super::*;
@@ -15,6 +16,9 @@ fn node(state: NodeState) -> ObservedNode {
         version: 7,
         address: String::new(),
         is_reachable: true,
+        is_heard: false,
+        is_dead: false,
+        is_low_on_memory: false,
         is_current: true,
         is_healthy: true,
         is_disk_full: false,
@@ -47,6 +51,7 @@ fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> ObservedGroup 
             opening: None,
         }),
         hosts: voters.iter().map(|voter| (*voter, true)).collect(),
+        memberships: Default::default(),
         is_reserved: false,
     }
 }
@@ -148,6 +153,7 @@ fn reassigned_group_forms_once_all_nodes_have_its_placement() {
         version,
         leader_view: None,
         hosts: wanted.iter().map(|node| (*node, false)).collect(),
+        memberships: Default::default(),
         is_reserved: false,
     };
     let of = |version| {

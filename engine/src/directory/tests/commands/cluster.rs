@@ -9,6 +9,7 @@ pub(super) fn entries() -> Vec<Entry> {
         rotate_token_key_entry(),
         put_pass_keys_entry(),
         register_node_entry(),
+        register_named_node_entry(),
         set_node_state_entry(),
         retire_node_entry(),
         set_placement_entry(),
@@ -211,6 +212,42 @@ fn register_node_entry() -> Entry {
                 address: dice.text(1, 300),
                 incarnation: if dice.one_in(10) { 1 } else { 0 },
             })
+        },
+    }
+}
+
+fn named(node: NodeNumber, name: &str, incarnation: u128) -> DirectoryCommand {
+    DirectoryCommand::RegisterNamedNode(RegisterNamedNode {
+        node,
+        name: name.into(),
+        address: "a:1".into(),
+        incarnation,
+    })
+}
+
+fn register_named_node_entry() -> Entry {
+    Entry {
+        verb: "name",
+        read: |words| named(words.node(), &words.option("as").unwrap(), words.number("data").unwrap_or(1)),
+        samples: vec![(471, named(NodeNumber(7), "pod-0", 5))],
+        valid_cases: vec![(named(NodeNumber(4), "pod-0", 1), no_setup)],
+        refusal_cases: || {
+            vec![
+                row!(RegisterNamedNode, "OutOfBounds", |args| args.name = "7".into()),
+                row!(
+                    RegisterNamedNode,
+                    "AlreadyExists",
+                    |world| run(world, named(NodeNumber(3), "pod-0", 1)).unwrap(),
+                    |_ask| {}
+                ),
+                row!(RegisterNamedNode, "AtCapacity", |world| fill_to_limit(world, node), |_ask| {}),
+            ]
+        },
+        generate: |dice, model| {
+            let node = dice.node(model);
+            let known = model.nodes.get(&node).filter(|_| !dice.one_in(10));
+            let incarnation = known.map_or_else(|| u128::from(dice.below(4)), |record| record.incarnation);
+            named(node, dice.pick(&["pod-0", "pod-0", "pod-0", "pod-1", "pod-1", "Pod"]), incarnation)
         },
     }
 }
