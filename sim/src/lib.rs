@@ -91,6 +91,7 @@ pub mod player;
 pub mod post;
 pub mod power;
 mod relays;
+mod restore;
 pub mod scan;
 pub mod scenario;
 mod sentence;

@@ -28,6 +28,8 @@ pub(crate) struct Plan {
     pub(crate) replace_dead_after: Option<Duration>,
     /// Whether nodes have names, so that a node with empty disks replaces its former self without the operator.
     pub(crate) has_names: bool,
+    /// When in the sale a backup begins. It is restored after the run.
+    pub(crate) backup_at: Option<Duration>,
 }
 
 impl Plan {
@@ -44,6 +46,7 @@ impl Plan {
             is_organiser_idle: false,
             replace_dead_after: None,
             has_names: false,
+            backup_at: None,
         }
     }
 

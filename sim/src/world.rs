@@ -13,6 +13,7 @@
 //! 4. Deadlines are processed while no client sends requests.
 //! 5. Each gateway shows the last event of every showtime.
 //! 6. Relays have acknowledged every event, and no dead letters remain.
+//! 7. If a backup was taken, a cluster restored from it has every order that was completed before.
 
 mod health;
 mod looking;
@@ -33,6 +34,7 @@ use crate::options::Options;
 use crate::plan::Plan;
 use crate::plant::Plant;
 use crate::relays::Relays;
+use crate::restore::Restore;
 use crate::scan;
 use crate::trace::{Annotation, Trace};
 use crate::upgrade::Upgrades;
@@ -87,6 +89,7 @@ pub struct World {
     faults: Faults,
     upgrades: Upgrades,
     relays: Relays,
+    restore: Option<std::rc::Rc<Restore>>,
     shop: Shop,
     checkers: Panel,
     timely: Timely,
@@ -123,6 +126,8 @@ impl World {
         plant.machines.values().for_each(|machine| machine.configure(plan.replace_dead_after, plan.has_names));
         let complaint = own.add_hosts(&mut plant, &options, &shop, &trace);
         let relays = Relays::new(&options, &mut plant, &shop.history);
+        let founders = || (1..=options.nodes).map(crate::names::address).collect();
+        let restore = plan.backup_at.map(|_| Restore::new(options.seed, founders(), &mut plant, &trace));
         let director = Director::new(&plan, &mut plant, &shop, &trace);
         let mut checkers = checkers::all();
         checkers.add(own.checkers);
@@ -139,6 +144,7 @@ impl World {
             faults,
             upgrades,
             relays,
+            restore,
             shop,
             checkers,
             weather: HealthTracker::default(),
@@ -188,6 +194,7 @@ impl World {
         last.replicas.retain(|(node, _), _| members.contains(node));
         checkers::finish(&mut self.checkers, &last)?;
         self.director.finish(&self.plant)?;
+        self.restore_backup()?;
         self.summary.elapsed = self.plant.elapsed();
         self.summary.faults = self.plant.tally.counts();
         self.summary.passed = self.plant.passed();
@@ -222,6 +229,9 @@ impl World {
                 Err(Halt::Stuck(what)) => return Err(Failure::Void(what)),
             }
             self.upgrades.act(&self.plant, false);
+            if self.plan.backup_at.is_some_and(|at| self.plant.elapsed() >= start + at) {
+                self.restore.iter().for_each(|restore| restore.begin_backup());
+            }
             self.relays.schedule_faults(self.plant.elapsed());
             self.step()?;
             if !self.shop.has_sold() && self.missing_coverage().is_none() {
@@ -315,6 +325,7 @@ impl World {
         self.shop.groups_planned.store(self.groups, std::sync::atomic::Ordering::SeqCst);
         self.timely.observe(&look, &self.weather.health, &self.checkers.due())?;
         self.director.observe(&look);
+        self.restore.iter().for_each(|restore| restore.observe(&look));
         let anew =
             look.played.iter().flat_map(|played| &played.commands).filter(|reported| reported.is_anew).count() as u64;
         if anew > 0 {
@@ -382,6 +393,21 @@ impl World {
         self.run_until("gateways show every event", timeout, |world| world.shop.web.is_inspected())?;
         // The effects of deadlines that passed in the meantime must also reach all replicas.
         self.run_until("all replicas are equal once more", timeout, Self::has_converged)
+    }
+
+    /// Kills all nodes for good, and restores the run's backup, if it has one.
+    fn restore_backup(&mut self) -> Result<(), Failure> {
+        let Some(restore) = self.restore.clone() else { return Ok(()) };
+        self.begin("restore", "all nodes are lost, and the backup is restored");
+        self.plant.members().into_iter().for_each(|node| self.plant.kill(node));
+        let deadline = self.plant.elapsed() + OPENING_MAX;
+        while self.plant.elapsed() < deadline {
+            if let Some(verdict) = restore.poll_restore() {
+                return verdict.map_err(|what| Violation { checker: "restore", what }.into());
+            }
+            self.plant.step().map_err(Failure::Panic)?;
+        }
+        Err(Failure::TooLate("a backup is taken during the sale, and restored".to_owned()))
     }
 
     /// Waits until relays have nothing left to do, and all replicas are equal.

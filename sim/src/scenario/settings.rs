@@ -70,6 +70,9 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("dead after", "", "when an unreachable node's replicas are rebuilt; by default 5 min", |plan, value| {
         plan.replace_dead_after = Some(span(value, 1_000..=600_000)?)
     }),
+    setting!("backup", "", "when a backup begins; it is restored and checked after the run", |plan, value| {
+        plan.backup_at = Some(read_span(value)?)
+    }),
     setting!("gateways", "1", "1 to 4", |plan, value| plan.options.gateways = number(value, 1..=4)? as usize),
     setting!("buyers", "3", "unnamed buyers per gateway, which call the cluster directly", |plan, value| {
         plan.options.buyers = number(value, 0..=50)? as usize
