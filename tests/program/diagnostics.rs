@@ -83,7 +83,10 @@ fn quorum_loss_is_reported_everywhere() {
     let reason = readiness(cluster.metrics_address(1)).expect_err("readiness fails without a leader");
     assert!(reason.contains("5 of 5 groups here have no leader") && reason.contains(&second), "{reason}");
     let reason = readiness(cluster.http_address()).expect_err("readiness fails without a leader");
-    assert!(reason.contains("not ready: the metadata group did not respond within 800 ms"), "{reason}");
+    // The gateway's background queries may have opened the circuit breaker already.
+    let causes =
+        ["not ready: the metadata group did not respond within 800 ms", "not ready: group g0 has given no answer"];
+    assert!(causes.iter().any(|cause| reason.contains(cause)), "{reason}");
 
     cluster.start_node(2);
     wait_for_log(&cluster, 1, "WARN", &["node 2", &second, "is reachable again"]);

@@ -164,9 +164,7 @@ fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
         }
     }
     let mut moved = view.zones.repair(&wanted, &active, &open);
-    // A planned group keeps its first placement while it can get a quorum there. Reassigning it would block its
-    // formation on a node that may never return.
-    moved.retain(|id, _| !view.is_planned(*id) || healing::is_lost(view, *id));
+    moved.retain(|id, _| healing::may_move(view, *id));
     if moved.is_empty() && changes.is_empty() {
         moved = healing::replace_dead_voters(view, &wanted, MOVES_MAX);
     }

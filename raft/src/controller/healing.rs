@@ -43,27 +43,37 @@ pub(super) fn replace_dead_voters(view: &View, wanted: &Voters, moves_max: usize
     changes
 }
 
-/// Whether a planned group can never get a quorum from its desired voters, because too many are dead or being removed.
-pub(super) fn is_lost(view: &View, id: GroupId) -> bool {
+/// The voters of a leaderless planned group that can never give it a quorum, because too many are dead or removed.
+fn lost_voters(view: &View, id: GroupId) -> Option<&BTreeSet<NodeId>> {
     let is_gone = |node: &&NodeId| {
-        view.nodes.get(node).is_some_and(|it| it.is_dead || !it.is_reachable && it.state == NodeState::Leaving)
+        let is_retired = |state| matches!(state, NodeState::Leaving | NodeState::Removed);
+        view.nodes.get(node).is_some_and(|it| it.is_dead || !it.is_reachable && is_retired(it.state))
     };
-    let group = view.groups.get(&id).filter(|group| view.is_planned(id) && group.leader_view.is_none());
-    group.is_some_and(|it| {
-        !it.desired_voters.is_empty() && 2 * it.desired_voters.iter().filter(is_gone).count() >= it.desired_voters.len()
-    })
+    let group = view.groups.get(&id).filter(|group| view.is_planned(id) && group.leader_view.is_none())?;
+    let mut sets = group.memberships.values().chain([&group.desired_voters]);
+    sets.find(|voters| !voters.is_empty() && 2 * voters.iter().filter(is_gone).count() >= voters.len())
 }
 
-/// The dead nodes to remove, because they block a planned group and no group with showtimes needs them. Only their
-/// removal ensures that the group is not formed twice.
+/// Whether a group's placement may change. A planned group keeps its first one until it is formed, unless it cannot get
+/// a quorum there. With another placement, its formation waits for every node, and one may never return.
+pub(super) fn may_move(view: &View, id: GroupId) -> bool {
+    let has_begun = view.groups.get(&id).is_some_and(|it| it.leader_view.is_some() || it.version > 1);
+    !view.is_planned(id) || has_begun || lost_voters(view, id).is_some()
+}
+
+/// The dead nodes to remove, because they block a planned group and no working group needs them. Only their removal
+/// ensures that the group is not formed twice.
 pub(super) fn dead_blockers(view: &View) -> BTreeSet<NodeId> {
-    let lost = view.groups.iter().filter(|(id, _)| is_lost(view, **id) && may_heal(view));
+    let blocks = |node: &NodeId| {
+        view.groups.iter().any(|(id, group)| {
+            let awaits_all = view.is_planned(*id) && group.version > 1 && group.memberships.is_empty();
+            awaits_all || lost_voters(view, *id).is_some_and(|voters| voters.contains(node))
+        })
+    };
     let is_needed =
         |node: &NodeId| view.groups.iter().any(|(id, it)| !view.is_planned(*id) && it.desired_voters.contains(node));
-    let voters: BTreeSet<NodeId> = lost.flat_map(|(_, group)| group.desired_voters.iter().copied()).collect();
-    let is_blocker =
-        |node: &NodeId| view.is_dead(*node) && view.nodes[node].state != NodeState::Leaving && !is_needed(node);
-    voters.into_iter().filter(is_blocker).collect()
+    let dead = view.nodes.iter().filter(|(_, it)| it.is_dead && it.state != NodeState::Leaving).map(|(node, _)| *node);
+    dead.filter(|node| may_heal(view) && blocks(node) && !is_needed(node)).collect()
 }
 
 /// The node with the only replica of a planned group whose other voters were all removed.

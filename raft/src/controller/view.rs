@@ -312,7 +312,8 @@ mod tests {
             let groups = vec![v1::GroupStatus { group: 1, leader: 1, membership, opening, ..Default::default() }];
             let reports = [(1, v1::StatusResponse { node: 1, groups, ..Default::default() })].into();
             let time = (Timestamp(minute * 60_000), Duration::from_secs(300));
-            let view = View::new(DesiredPlacement::default(), &reports, &GroupPlan::default(), 0, time);
+            let plan = GroupPlan { count: 1, ..GroupPlan::default() };
+            let view = View::new(DesiredPlacement::default(), &reports, &plan, 0, time);
             view.freeze.map(|(_, left)| left.as_secs() / 60)
         };
         assert_eq!([5, 6, 10, 14, 15].map(left), [None, Some(9), Some(5), Some(1), None]);
