@@ -435,6 +435,8 @@ async fn planned_groups_that_lose_their_nodes_do_not_block_growth() {
     use vestibule_engine::{Directory, DirectoryCommand, Envelope, NodeNumber, PlanGroups, SetPlacement};
     let mut world = TestCluster::with_nodes(3).await;
     let (admin, client) = (world.admin(), world.client_with_all_seeds());
+    let are_placed = || async { (admin.placements().await.ok()?.len() > GROUPS as usize).then_some(()) };
+    eventually("the first groups are placed on the founders", are_placed).await;
     for id in 4..=6 {
         world.join(id).await;
     }
