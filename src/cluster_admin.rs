@@ -94,10 +94,10 @@ pub(crate) async fn init(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCo
         let is_up = led.len() > 1 && led.values().all(|led| led.is_some_and(|led| led.status.level >= level));
         // A founder can be replaced only once the metadata group has its name.
         let has_names = async || Ok::<_, AdminError>(admin.node_names().await?.len() >= overview.present().len());
-        ensure!(is_up && (!is_new || has_names().await?), "the cluster is still being formed");
+        ensure!(is_up && has_names().await?, "the cluster is still being formed");
         Ok(())
     };
-    if !until.no_wait {
+    if is_new && !until.no_wait {
         retry(until, deadline, is_formed).await?;
     }
     match (until.json, is_new) {

@@ -3,6 +3,7 @@
 use crate::security::Security;
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::net::TcpListener;
 use tonic::transport::server::TcpIncoming;
 use vestibule_proto::v1::InitPlan;
@@ -21,6 +22,7 @@ pub(crate) fn incoming(listener: &std::net::TcpListener) -> std::io::Result<TcpI
 /// Completes `config`, and returns the cluster's plan if the node is a founder. An empty node waits for its cluster.
 pub(crate) async fn identify(
     name: &str,
+    grace: Duration,
     config: &mut NodeConfig,
     directory: &Path,
     listener: &std::net::TcpListener,
@@ -30,7 +32,8 @@ pub(crate) async fn identify(
         NamedData::Enrolled { id, plan } => (id, plan),
         NamedData::Empty(empty) => {
             let (connector, ids, incarnation) = (security.connector(), Arc::new(SystemIds), empty.incarnation());
-            let applicant = Applicant { config: config.clone(), name: name.to_owned(), incarnation, connector, ids };
+            let applicant =
+                Applicant { config: config.clone(), name: name.to_owned(), incarnation, grace, connector, ids };
             let enrolment = applicant.enrol(incoming(listener)?).await;
             empty.enrol(&config.cluster, name, &enrolment)?;
             tracing::info!(name, node = enrolment.id, is_founder = enrolment.plan.is_some(), "the node has got its id");

@@ -78,7 +78,7 @@ pub(crate) fn store_pending_erasures(from: Option<&Path>, stored: Option<String>
     if given.is_none() {
         let since = if stored.is_some() { "the newest backup in this directory" } else { "this backup" };
         eprintln!(
-            "warning: personal data erased since {since} has been restored. \
+            "warning: this restore brings back any personal data that was erased after {since}. \
              Pass --erasures, or run `ctl erasures --repeat` later."
         );
     }

@@ -16,7 +16,7 @@ use tokio::net::TcpListener;
 use tonic::transport::server::TcpIncoming;
 use vestibule_raft::data::{Aside, DataDir};
 use vestibule_raft::node::metrics::NodeMetrics;
-use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, StartError};
+use vestibule_raft::node::{Expulsion, Node, NodeConfig, NodeOptions, NodeSeams, StartError};
 use vestibule_raft::seams::{CheckpointStore, Clock, ProcessMemory, SystemClock, SystemIds, ThreadSpawner};
 use vestibule_raft::types::NodeId;
 
@@ -230,9 +230,10 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
     // As the first process of a container, a waiting node would ignore SIGTERM without a handler.
     let mut early_stop = None;
     if let Some(name) = &args.name {
+        let grace = options.replace_dead_after.or(NodeOptions::default().replace_dead_after).unwrap_or_default();
         let asked_to_stop = early_stop.insert(Box::pin(shutdown_signal()?));
         tokio::select! {
-            plan = identify(name, &mut config, &args.data, &listener, &security) => options.init_plan = plan?,
+            plan = identify(name, grace, &mut config, &args.data, &listener, &security) => options.init_plan = plan?,
             () = asked_to_stop => return Ok(ExitCode::SUCCESS),
         }
     }
@@ -259,6 +260,9 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
         // Exit without flushing or responding: the log alone determines what is durable.
         tracing::error!(node = id, reason, "the node cannot go on");
         eprintln!("vestibule: node {id} cannot go on: {reason}");
+        if args.name.is_some() && running.node.expulsion() == Some(Expulsion::Removed) {
+            eprintln!("To join again as a new node, start it with an empty data directory.");
+        }
         return Ok(exit_code::of_expulsion(running.node.expulsion()));
     }
     tracing::info!(node = id, "the node is shutting down");

@@ -104,6 +104,8 @@ impl ResumeArgs {
         let [refunds, email] = [restore.are_refunds_paused, restore.is_email_paused]
             .map(|is_paused| if is_paused { "paused" } else { "running" });
         let (at, keys) = (time(restore.complete_until), gateway.count_suspended_keys().await?);
-        Ok(format!("Restored from a backup of {at}.\nrefunds: {refunds}\nemail: {email}\nsuspended API keys: {keys}"))
+        Ok(format!(
+            "Restored from a backup that is complete up to {at}.\nrefunds: {refunds}\nemail: {email}\nsuspended API keys: {keys}"
+        ))
     }
 }

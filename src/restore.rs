@@ -14,6 +14,7 @@ use vestibule_raft::seams::{SystemClock, SystemIds, TcpConnector, ThreadSpawner}
 /// Prepares the data directory of one node of a new cluster. The directory appears only when it is complete.
 pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
     let (data, from) = (&args.data, &args.from);
+    named::clear_if_only_waited(data)?;
     let is_free = std::fs::read_dir(data).map_or(true, |mut entries| entries.next().is_none());
     ensure!(is_free, "{} is not empty: a new node needs a directory of its own", data.display());
     let input = Input::open(from, &args.source).await?;

@@ -46,7 +46,8 @@ impl Unreached {
             (Code::Cancelled, _) => Self::Closed,
             // Such a node serves only the operations service.
             (Code::Unimplemented, None) if status.message().is_empty() => Self::Other(
-                "the node has no data yet, and waits for its cluster or for `vestibule ctl init`".to_owned(),
+                "the node has no data and waits for its cluster: check its volume. Only a new cluster needs `ctl init`"
+                    .to_owned(),
             ),
             // The last cause is the most precise.
             (_, Some(text)) => Self::Other(text),

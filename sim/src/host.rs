@@ -198,6 +198,8 @@ impl Machine {
             config: NodeConfig { join, ..self.config.clone() },
             name,
             incarnation: self.incarnation.get(),
+            // The spare machine stands for a new volume at the old address.
+            grace: Duration::ZERO,
             connector: Arc::new(SimConnector::new(self.trace.clone()).showing(self.certificate.clone())),
             ids: Arc::new(SimIds::new(Dice::new(self.lives.get(), &host_name(self.id)))),
         };

@@ -1,6 +1,6 @@
 //! Named nodes: `ctl init`, empty volumes, and scaling down and up.
 
-use crate::support::{Cluster, Origin, eventually, run_serially};
+use crate::support::{Cluster, Origin, Process, eventually, free_addresses, run_serially, vestibule};
 
 /// Each node in the metadata group, as "id name state".
 fn members(cluster: &Cluster) -> Vec<String> {
@@ -81,6 +81,20 @@ fn long_named_nodes_replace_themselves_and_scale_down_and_up() {
     std::fs::rename(cluster.node_data(1), &old_volume).expect("the directory can be moved");
     std::fs::rename(&own_volume, cluster.node_data(1)).expect("the directory can be moved");
     cluster.start_node(1);
+
+    // A second process with a node's name does not take it, even while that node restarts.
+    let (listen, data) = (free_addresses(1)[0].to_string(), cluster.node_data(9));
+    let mut twin = vestibule(&["node", "--name", "node-3", "--listen", &listen, "--seeds", &cluster.node_list()]);
+    let log = data.with_extension("log");
+    twin.args(cluster.tls_args("node-3")).arg("--data").arg(&data).env("VESTIBULE_LOG", "warn");
+    twin.stderr(std::fs::File::create(&log).expect("a file"));
+    let twin = Process::spawn("twin", twin);
+    let wait_for_log = |text| eventually(text, || std::fs::read_to_string(&log).ok()?.contains(text).then_some(()));
+    wait_for_log("is running under the name node-3");
+    cluster.stop_node(3);
+    wait_for_log("keeps the name until it is removed");
+    cluster.start_node(3);
+    drop(twin);
 
     let fourth = cluster.start_another(Origin::Named { is_seed: false });
     wait_for_member(&cluster, "5 node-4 active");

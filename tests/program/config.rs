@@ -21,7 +21,7 @@ impl Example {
         let text = page.split("```toml\n").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
         let text = text.replace("127.0.0.1:7101", &free[0].to_string()).replace("127.0.0.1:8090", &free[1].to_string());
         std::fs::write(root.path().join("stripe-key"), "sk_test_hush\n").expect("a file");
-        let mut certs = vestibule(&["ctl", "certs", "certs", "--node", "1", "--gateway", "--operator"]);
+        let mut certs = vestibule(&["ctl", "certs", "certs", "--node", "node-1", "--gateway", "--operator"]);
         assert!(certs.current_dir(root.path()).output().expect("the binary runs").status.success());
         let example = Self { root, text, http: free[1] };
         example.write(&example.text);
@@ -54,6 +54,7 @@ fn cluster_runs_from_one_file() {
     let mut node = example.command(&["node"]);
     node.env_remove("STRIPE_WEBHOOK_SECRET").env("VESTIBULE_GROUPS", "2");
     let _processes = [Process::spawn("node", node), Process::spawn("gateway", example.command(&["gateway"]))];
+    assert_eq!(run(&mut example.command(&["ctl", "init"])).0, Some(0));
     eventually("the gateway is ready", || health(example.http, "ready").then_some(()));
     let (code, output) = run(&mut example.command(&["ctl", "backup"]));
     assert!(code == Some(0) && output.starts_with("backups/vestibule-") && output.contains(" 2 groups"), "{output}");
@@ -69,7 +70,7 @@ fn check_config_reports_each_process_and_changes_nothing() {
     let line = |text: &str| example.text.lines().position(|line| line.contains(text)).expect("the line exists") + 1;
     for (old, new, expected) in [
         ("certs/node-1.key", "certs/gateway.key", "node: ".to_owned()),
-        ("id = 1", "", "node: the following required arguments were not provided: --id".to_owned()),
+        ("data = \"data\"", "", "node: the following required arguments were not provided: --data".to_owned()),
         ("\"SMTP_PASSWORD", "\"UNSET", format!("line {}: password: the variable UNSET", line("SMTP_PASSWORD"))),
         ("password =", "pasword =", format!("line {}: unknown field `pasword`", line("SMTP_PASSWORD"))),
         ("\"stripe\"", "\"mollie\"", "payments: the payment settings in vestibule.toml#payments".to_owned()),
@@ -82,8 +83,8 @@ fn check_config_reports_each_process_and_changes_nothing() {
         assert!(code == Some(2) && output.contains(&expected) && !output.contains("hush"), "{new}: {output}");
     }
 
-    example.write(&example.text.replace("id = 1", ""));
-    let mut one = example.command(&["check-config", "node", "--id", "1", "--config", "vestibule.toml"]);
+    example.write(&example.text.replace("data = \"data\"", ""));
+    let mut one = example.command(&["check-config", "node", "--data", "data", "--config", "vestibule.toml"]);
     assert_eq!(run(one.env_remove("VESTIBULE_CONFIG")), (Some(0), "node: ok\n".to_owned()));
 }
 

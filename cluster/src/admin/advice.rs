@@ -66,7 +66,7 @@ impl Overview {
         }
         let (nodes, groups) = (active.len(), shards.len());
         let mut advice = Vec::from_iter((nodes > groups).then_some(Advice::TooFewGroups { nodes, groups }));
-        let unused = active.iter().filter(|node| shards.iter().all(|voters| !voters.contains(node)));
+        let unused = active.iter().filter(|node| self.is_there(**node) && shards.iter().all(|it| !it.contains(node)));
         advice.extend(unused.copied().map(Advice::Unused));
 
         let (zones, mut decisive) = (Zones::of(self.answers()), BTreeMap::new());

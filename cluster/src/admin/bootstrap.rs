@@ -5,6 +5,8 @@ use crate::cluster::{ProposeError, QueryError};
 use crate::ids::NodeId;
 use futures::future::join_all;
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+use tokio::time::Instant;
 use vestibule_engine::{DirectoryAnswer, DirectoryCommand, DirectoryQuery, NodeNumber, NodeState, RegisterNamedNode};
 use vestibule_proto::v1::{Founder, InitPlan, NodeDescription};
 
@@ -27,6 +29,13 @@ impl Admin {
         found.extend(self.describe(&seeds).await);
         if found.values().flatten().any(|node| node.node != 0) {
             return Ok(false);
+        }
+        for node in found.values().flatten() {
+            if let Some(seed) = seeds.iter().find(|seed| !node.seeds.contains(seed)) {
+                let lister =
+                    found.values().flatten().find(|it| it.seeds.contains(seed)).map_or("a node", |it| &it.name);
+                return failed(format!("--seeds differ: {lister} lists {seed}, but {} does not", node.name));
+            }
         }
         let mut founders = Vec::new();
         for (address, node) in found {
@@ -72,9 +81,18 @@ impl Admin {
         current.ok_or_else(|| AdminError::Failed(format!("there is no node named {text:?}")))
     }
 
-    /// Registers an empty node under a new id, and returns the id. It replaces the name's former holder, so it is refused
-    /// while that node answers. Repeating the call returns the same id.
-    pub async fn join(&self, name: &str, address: &str, incarnation: u128) -> Result<NodeId, AdminError> {
+    /// Registers an empty node under a new id, and returns the id. Repeating the call returns the same id.
+    ///
+    /// The node replaces the name's former holder, so this is refused while that node answers. A holder at another
+    /// address may only be restarting, so it must have been silent for `grace`. The caller keeps `heard_at` between calls.
+    pub async fn join(
+        &self,
+        name: &str,
+        address: &str,
+        incarnation: u128,
+        grace: Duration,
+        heard_at: &mut Instant,
+    ) -> Result<NodeId, AdminError> {
         let (names, nodes) = (self.node_names().await?, self.nodes().await?);
         for holder in nodes.values().filter(|record| names.get(&record.node.0).is_some_and(|it| it == name)) {
             let id = holder.node.0;
@@ -83,7 +101,18 @@ impl Admin {
             }
             let is_member = holder.state != NodeState::Removed;
             if is_member && self.cluster.ask(&holder.address, STATUS_TIMEOUT).await.is_ok_and(|it| it.node == id) {
+                *heard_at = Instant::now();
                 return failed(format!("node {id} at {} is running under the name {name}", holder.address));
+            }
+            if is_member
+                && holder.state != NodeState::Leaving
+                && holder.address != address
+                && heard_at.elapsed() < grace
+            {
+                let (at, seconds) = (&holder.address, grace.as_secs());
+                return failed(format!(
+                    "node {id} at {at} keeps the name until it is removed, or silent for {seconds} s"
+                ));
             }
         }
         // A founder that has not registered yet is known to the other founders.
@@ -106,12 +135,10 @@ fn plan_of(mut nodes: Vec<NodeDescription>) -> Result<InitPlan, AdminError> {
     nodes.sort_by(|a, b| a.name.cmp(&b.name));
     for pair in nodes.windows(2) {
         let [a, b] = pair else { continue };
-        let seeds = |node: &NodeDescription| node.seeds.iter().cloned().collect::<BTreeSet<_>>();
         let difference = match () {
             () if a.name == b.name => "the same --name",
             () if a.cluster != b.cluster => "different --cluster",
             () if a.groups != b.groups => "different --groups",
-            () if seeds(a) != seeds(b) => "different --seeds",
             () => continue,
         };
         return failed(format!("the nodes at {} and {} have {difference}", a.address, b.address));

@@ -73,6 +73,20 @@ pub fn store_plan(path: &Path, plan: &InitPlan) -> Result<(), DataDirError> {
     write_atomically(path, FOUNDERS, &plan.encode_to_vec()).map_err(io_error(path, FOUNDERS))
 }
 
+/// Empties a directory in which a node has only waited for its id. Any other directory is left as it is.
+pub fn clear_if_only_waited(path: &Path) -> Result<(), DataDirError> {
+    let Ok(entries) = std::fs::read_dir(path) else { return Ok(()) };
+    let mut names: Vec<_> =
+        entries.map(|it| Ok(it?.file_name())).collect::<io::Result<_>>().map_err(io_error(path, ""))?;
+    names.sort();
+    if names == [INCARNATION, "lock"] {
+        let _lock = lock(path)?;
+        remove(path, INCARNATION)?;
+        remove(path, "lock")?;
+    }
+    Ok(())
+}
+
 /// Opens or creates the directory of the node with this name. Data that has no name yet gets this one.
 pub fn open(path: &Path, cluster: &str, name: &str, ids: &dyn IdSource) -> Result<NamedData, DataDirError> {
     create_directory_durably(path).map_err(io_error(path, ""))?;

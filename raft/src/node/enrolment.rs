@@ -40,6 +40,8 @@ pub struct Applicant {
     pub name: String,
     /// The incarnation that its data will have. It must survive a restart, because a plan may name it.
     pub incarnation: u128,
+    /// How long a former holder of the name at another address must be silent before it is replaced.
+    pub grace: Duration,
     /// Connections to the seeds.
     pub connector: Arc<dyn Connector>,
     /// The source of request ids.
@@ -103,6 +105,7 @@ impl Applicant {
     async fn follow_seeds(&self, own: &v1::NodeDescription) -> Enrolment {
         let admin_of = |seeds| Admin::new(GrpcCluster::new(seeds, self.connector.clone()), self.ids.clone());
         let (admin, seeds, mut logged) = (admin_of(Vec::new()), own.seeds.iter().cloned().collect(), String::new());
+        let mut heard_at = tokio::time::Instant::now();
         loop {
             let found = admin.describe(&seeds).await;
             let members =
@@ -123,13 +126,13 @@ impl Applicant {
                 )
             } else {
                 let cluster = admin_of(members.iter().map(|(seed, _)| (*seed).clone()).collect());
-                match cluster.join(&own.name, &own.address, self.incarnation).await {
+                match cluster.join(&own.name, &own.address, self.incarnation, self.grace, &mut heard_at).await {
                     Ok(id) => return Enrolment { id, plan: None },
                     Err(error) => error.to_string(),
                 }
             };
             if reason != logged {
-                tracing::info!(name = own.name, reason, "the node has no data yet, and is waiting");
+                tracing::warn!(name = own.name, reason, "the node has no data yet, and is waiting");
                 logged = reason;
             }
             tokio::time::sleep(POLL_INTERVAL).await;

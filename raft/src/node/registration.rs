@@ -103,7 +103,11 @@ pub(super) async fn keep_name(
         if is_due {
             let client: &dyn Cluster = &*cluster;
             let result = client.propose::<Directory>(GroupId::DIRECTORY, &envelope, REGISTER_TIMEOUT).await;
-            tracing::info!(name, result = ?result.map(|(reply, _)| reply.result), "registering this node's name");
+            match result.map(|(reply, _)| reply.result) {
+                Ok(Ok(_)) => tracing::info!(name, "this node holds its name"),
+                Ok(Err(refusal)) => tracing::info!(name, %refusal, "this node's name was refused"),
+                Err(error) => tracing::info!(name, %error, "this node's name is not registered yet"),
+            }
         }
     }
 }
