@@ -88,18 +88,22 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     cluster.identify_as("gateway", SystemIds.draw() as u32, VERSION);
     cluster.tell_of_isolation();
     cluster.shuffle(SystemIds.draw() as u64);
+    // The port stays open while the gateway is rebuilt for a restored cluster, so that no buyer is refused.
+    let mut kept_socket = None;
     let run_once = async |stop: BoxFuture<'static, Stop>| {
         let gateway = connect_with(cluster.clone(), config.clone(), &args.nodes, &args.admin)?;
         let gateway = apply_limits(payments::configure(gateway, accounts.clone(), &args)?, &args.limits)?;
         let gateway = args.sign_in.configure(gateway.with_webhook_hosts(args.hosts.allowed_hosts()))?;
-        let listener = listen(args.http)?;
+        let socket = kept_socket.take().map_or_else(|| anyhow::Ok(listen(args.http)?.into_std()?), Ok)?;
+        let listener = TcpListener::from_std(socket.try_clone()?)?;
         let gateway =
             set_public_url(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
         tracing::info!(http = %args.http, "the gateway is up");
         let draining = gateway.clone();
         let delayed = async {
-            if stop.await == Stop::Shutdown {
-                announce_shutdown(&draining, args.shutdown_delay).await;
+            match stop.await {
+                Stop::Shutdown => announce_shutdown(&draining, args.shutdown_delay).await,
+                Stop::Replaced => kept_socket = Some(socket),
             }
         };
         serve(listener, gateway, delayed).await;
