@@ -22,22 +22,24 @@ fn group_count_never_decreases() {
 
 #[test]
 fn new_holder_of_a_name_replaces_the_old_one_until_that_returns() {
-    check(expect![[r#"
-        0s register n1              => v1
-        0s name n1 as=pod-0         => v1
-        0s name n1 as=pod-1         => refused: the resource already exists with different content
-        0s name n1 as=pod-0 data=2  => refused: the resource already exists with different content
-        0s name n2 as=pod-0         => refused: the resource already exists with different content
-        0s name n2 as=pod-0 data=2  => v1
-        0s restart                  => restarted
-        0s show names               => node 1 pod-0; node 2 pod-0
-        0s show nodes               => node 1 at a:1 leaving v2; node 2 at a:1 active v1
-        0s name n1 as=pod-0         => v3
-        0s show nodes               => node 1 at a:1 active v3; node 2 at a:1 leaving v2
-        0s turn n2 removed          => v3
-        0s name n2 as=pod-0 data=2  => refused: the resource already exists with different content
-        0s refound 0                => another cluster
-        0s show names               => none
+    check_bounds(expect![[r#"
+        0s register n1                  => v1
+        0s name n1 as=pod-0             => v1
+        0s name n1 as=pod-1             => refused: the resource already exists with different content
+        0s name n1 as=pod-0 data=2      => refused: the resource already exists with different content
+        0s name n2 as=pod-0             => refused: the resource already exists with different content
+        0s name n2 as=pod-0 data=2      => v1
+        0s restart                      => restarted
+        0s show names                   => n1 pod-0; n2 pod-0
+        0s show nodes                   => n1 at a:1 leaving v2; n2 at a:1 active v1
+        0s name n1 as=pod-0             => v3
+        0s show nodes                   => n1 at a:1 active v3; n2 at a:1 leaving v2
+        0s turn n2 removed              => v3
+        0s name n2 as=pod-0 data=2      => refused: the resource already exists with different content
+        0s refound 0                    => another cluster
+        0s show names                   => none
+        0s name n1 as=7                 => refused: name is out of bounds: expected up to 63 lower-case letters, digits and inner hyphens, beginning with a letter
+        0s repeat 9 name n1{} as=pod-{} => refused: nodes are at their limit
     "#]]);
 }
 
