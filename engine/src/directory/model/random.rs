@@ -319,6 +319,7 @@ impl CommandGenerator {
         } else if seed % 20 < 4 {
             // Register many nodes, to reach their limit too.
             like(|command| matches!(command, DirectoryCommand::RegisterNode(_)));
+            like(|command| matches!(command, DirectoryCommand::RegisterNamedNode(_)));
         } else if seed % 20 >= 18 {
             // Schedule high-demand sales, which compete for the few groups.
             like(|command| {
@@ -327,6 +328,10 @@ impl CommandGenerator {
         } else if seed % 80 < 6 {
             // Store many settings.
             like(|command| matches!(command, DirectoryCommand::PutSetting(_)));
+        } else if seed % 40 / 2 == 8 {
+            // Grant many roles, to reach their limit.
+            like(|command| matches!(command, DirectoryCommand::GrantRole(_)));
+            like(|command| matches!(command, DirectoryCommand::CreateOrganisation(_)));
         }
         let envelope = |(command, number)| Envelope { request: is_long.then_some(RequestId(number)), command };
         let mut planned: Vec<_> = planned.into_iter().zip(1 << 50..).map(envelope).collect();
