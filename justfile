@@ -7,7 +7,7 @@ default:
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
 ci $VESTIBULE_SERVERS="required":
-    {{just_executable()}} fmt-check clippy types unused features proto-check deny package test integration browser brokers long sim loom
+    {{just_executable()}} fmt-check clippy types unused features proto-check deny package test integration browser brokers deploy long sim loom
     {{just_executable()}} guard --strict
 
 # What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size. A skip fails.
@@ -80,6 +80,11 @@ screenshots:
 brokers:
     cargo test --locked --no-fail-fast --features brokers --test brokers
     cargo test --locked --no-fail-fast --features brokers --test program brokers::
+
+# The Helm chart, the package and the alerts, with real processes. `just deploy -k chart` runs some of the tests.
+deploy *options:
+    cargo build --locked --bin vestibule
+    VESTIBULE_BIN={{target}}/debug/vestibule /usr/bin/python3 -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
 
 # Four clusters at once can starve each other of processor time on two cores, hence two threads.
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
