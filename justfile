@@ -141,6 +141,11 @@ deny:
 package:
     cargo package --workspace --exclude vestibule-compat --exclude vestibule-engine-tests --locked --no-verify --quiet
 
+# Builds the Debian package, with all features, into target/debian. Needs dpkg-dev.
+deb:
+    cargo build --release --locked -p vestibule --features full
+    deploy/debian/build {{target}}/release/vestibule {{target}}/debian
+
 # Known vulnerabilities; needs the advisory database.
 advisories:
     cargo deny --locked check advisories
