@@ -1,6 +1,5 @@
 # syntax=docker/dockerfile:1
 
-# The one binary, built on the same Debian that it runs on.
 FROM rust:1.95-slim-bookworm AS build
 WORKDIR /src
 COPY . .
@@ -10,16 +9,26 @@ ARG VESTIBULE_COMMIT
 # not part of the image. Without `-p vestibule`, Cargo would add the features that the simulator and the tests need.
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/src/target \
-    cargo build --release --locked -p vestibule --features brokers \
+    cargo build --release --locked -p vestibule --features full \
     && install -D target/release/vestibule /out/usr/local/bin/vestibule \
+    && install -D -m 0644 LICENSE /out/doc/LICENSE \
+    && deploy/licenses >/out/doc/THIRD-PARTY-LICENSES \
     && install -d -m 0700 /out/data /out/certs
 
-FROM debian:bookworm-slim
+FROM debian:bookworm-slim AS fonts
 # The program has fonts for European scripts, Arabic and Hebrew. These put all other names on tickets.
 # hadolint ignore=DL3008
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends fonts-noto-core fonts-noto-cjk \
     && rm -rf /var/lib/apt/lists/*
+
+# This base has the C libraries, but no shell or package manager. The binary has its own root certificates and time zones.
+# It is published without version tags.
+# hadolint ignore=DL3007
+FROM gcr.io/distroless/cc-debian13:latest
+COPY --from=fonts /usr/share/fonts /usr/share/fonts
+COPY --from=fonts /usr/share/doc/fonts-noto-core/copyright /usr/share/doc/fonts-noto-core/
+COPY --from=fonts /usr/share/doc/fonts-noto-cjk/copyright /usr/share/doc/fonts-noto-cjk/
 LABEL org.opencontainers.image.title="Vestibule" \
       org.opencontainers.image.description="A virtual waiting room and a seat-booking engine in one replicated system" \
       org.opencontainers.image.licenses="Apache-2.0"
@@ -27,7 +36,7 @@ LABEL org.opencontainers.image.title="Vestibule" \
 COPY --from=build --chown=10001:10001 /out/data /data
 COPY --from=build --chown=10001:10001 /out/certs /certs
 COPY --from=build /out/usr/local/bin/vestibule /usr/local/bin/vestibule
-COPY --from=build /src/libs/documents/FONT-LICENSE /usr/share/doc/vestibule/FONT-LICENSE
+COPY --from=build /out/doc /usr/share/doc/vestibule
 USER 10001:10001
 VOLUME /data
 STOPSIGNAL SIGTERM
