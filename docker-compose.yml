@@ -8,7 +8,10 @@
 #   docker compose up --detach gateway-3      # a third gateway; the proxy finds it
 #   deploy/replace                            # a rolling upgrade
 #   docker compose restart proxy              # after a change of deploy/haproxy.cfg
-#   docker compose --profile more down        # stops all, and keeps the data
+#   docker compose --profile '*' down         # stops all, and keeps the data
+#
+# For the profile `monitoring` with tracing, run `cp deploy/monitoring/compose.env .env` before `up`. It serves Grafana at
+# http://127.0.0.1:3000, Prometheus on port 9090 and Jaeger on port 16686, all without a login.
 #
 # After `down`, start the fourth node and the third gateway with their commands again.
 # Buyers are served at http://127.0.0.1:8080, without TLS: see docs/operations/proxy.md. Port 8081 leads to the same proxy.
@@ -33,6 +36,11 @@ x-program: &program
   image: vestibule:local
   build: .
 
+# Without a value, Compose passes a variable on only if the shell or `.env` sets it. Tracing is off otherwise.
+x-tracing-environment: &tracing-environment
+  VESTIBULE_OTLP_ENDPOINT:
+  VESTIBULE_TRACE_SAMPLE_RATIO:
+
 x-node: &node
   <<: *program
   networks: [cluster]
@@ -48,6 +56,7 @@ x-node: &node
     start_period: 60s
 
 x-node-environment: &node-environment
+  <<: *tracing-environment
   VESTIBULE_LISTEN: 0.0.0.0:7100
   # Below the volume and not the volume itself, so that `ctl restore` can put a directory in its place.
   VESTIBULE_DATA: /data/node
@@ -67,7 +76,11 @@ x-gateway: &gateway
   <<: *program
   command: [gateway]
   environment:
+    <<: *tracing-environment
     VESTIBULE_HTTP: 0.0.0.0:8080
+    # Neither the proxy nor a published port leads here.
+    VESTIBULE_GATEWAY_METRICS: 0.0.0.0:9100
+    VESTIBULE_INSECURE_METRICS: "true"
     VESTIBULE_PUBLIC_URL: http://127.0.0.1:8080
     # The network `front`.
     VESTIBULE_TRUSTED_PROXIES: 10.213.80.0/24
@@ -215,9 +228,11 @@ services:
     command: [relay]
     networks: [cluster, public]
     environment:
+      <<: *tracing-environment
       VESTIBULE_NODES: node-1:7100,node-2:7100,node-3:7100
       VESTIBULE_PUBLIC_URL: http://127.0.0.1:8080
-      VESTIBULE_METRICS: 127.0.0.1:8080
+      VESTIBULE_METRICS: 0.0.0.0:8080
+      VESTIBULE_INSECURE_METRICS: "true"
       VESTIBULE_LOG_FORMAT: json
       VESTIBULE_TLS_CA: /certs/ca.pem
       VESTIBULE_TLS_CERT: /certs/gateway.pem
@@ -228,6 +243,46 @@ services:
     <<: *ctl
     profiles: [tools]
     command: [ctl, status]
+
+  prometheus:
+    <<: *container
+    profiles: [monitoring]
+    image: prom/prometheus:v3.5.0
+    ports: ["127.0.0.1:9090:9090"]
+    volumes:
+      - ./deploy/monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro
+      - ./deploy/helm/files/alerts.yml:/etc/prometheus/alerts.yml:ro
+      - prometheus:/prometheus
+    networks: [cluster, monitoring]
+
+  # Keeps the newest traces in memory.
+  jaeger:
+    <<: *container
+    profiles: [monitoring]
+    image: jaegertracing/jaeger:2.10.0
+    mem_limit: 2g
+    environment:
+      JAEGER_LISTEN_HOST: 0.0.0.0
+    ports: ["127.0.0.1:16686:16686"]
+    networks: [cluster, monitoring]
+
+  grafana:
+    <<: *container
+    profiles: [monitoring]
+    image: grafana/grafana:12.1.0
+    environment:
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_AUTH_DISABLE_LOGIN_FORM: "true"
+      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
+      GF_ANALYTICS_REPORTING_ENABLED: "false"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/vestibule.json
+    ports: ["127.0.0.1:3000:3000"]
+    volumes:
+      - ./deploy/monitoring/grafana-datasources.yml:/etc/grafana/provisioning/datasources/vestibule.yml:ro
+      - ./deploy/monitoring/grafana-dashboards.yml:/etc/grafana/provisioning/dashboards/vestibule.yml:ro
+      - ./deploy/helm/files/dashboard.json:/etc/grafana/dashboards/vestibule.json:ro
+      - grafana:/var/lib/grafana
+    networks: [monitoring]
 
 networks:
   # Between nodes and gateways, with no external access.
@@ -240,6 +295,8 @@ networks:
     ipam:
       config: [{ subnet: 10.213.80.0/24 }]
   public:
+  # Docker publishes no ports of a container that has only internal networks.
+  monitoring:
 
 volumes:
   backups:
@@ -248,3 +305,5 @@ volumes:
   data-2:
   data-3:
   data-4:
+  grafana:
+  prometheus:

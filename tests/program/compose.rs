@@ -46,9 +46,10 @@ fn words(value: &Value) -> Vec<String> {
     items.iter().map(|item| item.as_str().unwrap_or_else(|| panic!("{item} is no text")).to_owned()).collect()
 }
 
-/// The services that run our program: all but the proxy.
+/// The services that run our program, rather than a published image.
 fn services(compose: &Value) -> Vec<(&String, &Value)> {
-    compose["services"].as_object().expect("services").iter().filter(|(name, _)| *name != "proxy").collect()
+    let all = compose["services"].as_object().expect("services").iter();
+    all.filter(|(_, service)| service["image"] == "vestibule:local").collect()
 }
 
 /// A service's networks, given either as a list or as a map with options.
@@ -87,7 +88,8 @@ fn all_options_and_variables_exist_in_the_binary() {
             let is_known =
                 help.contains(&format!("[env: {variable}]")) || (command[0] == "ctl" && variable == "VESTIBULE_URL");
             assert!(is_known, "{name}: {variable} is unknown");
-            assert!(value.is_string(), "{name}: {variable} is not text");
+            // A variable without a value is passed on from the shell, if it is set there.
+            assert!(value.is_string() || value.is_null(), "{name}: {variable} is not text");
         }
     }
     let sell = help(&["ctl".to_owned(), "sell".to_owned()]);
@@ -105,7 +107,7 @@ fn service_commands_parse_and_require_certificates() {
         }
         let command: Vec<&str> = command.iter().map(String::as_str).collect();
         let variables = environment(service);
-        let variables = variables.iter().map(|(variable, value)| (variable, value.as_str().expect("text")));
+        let variables = variables.iter().filter_map(|(variable, value)| Some((variable, value.as_str()?)));
         let output = vestibule(&command).envs(variables).output().expect("the binary runs");
         let says = String::from_utf8_lossy(&output.stderr).into_owned();
         assert_eq!(output.status.code(), Some(1), "{name}: {says}");
