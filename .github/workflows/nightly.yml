@@ -1,0 +1,40 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  suite:
+    uses: ./.github/workflows/suite.yml
+    with:
+      recipes: nightly
+
+  sweep:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    container: rust:1.95.0-bookworm
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Build the simulator
+        run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          cargo build --release --locked -p vestibule-sim
+      # The seeds depend on the run's number, so they change even if the code does not. They stay below 1,000,000, as in `just sim`.
+      - name: Run seeds for up to two hours
+        run: >-
+          target/release/vestibule-sim sweep --first $((GITHUB_RUN_NUMBER % 400 * 2000 + 1)) --seeds 2000
+          --minutes 120 --jobs "$(nproc)" --seed-seconds 900 --into sweep
+      - name: Keep the report and the failing scenarios
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v6
+        with:
+          name: sweep
+          path: sweep
+          retention-days: 30

@@ -1,0 +1,33 @@
+"""Checks the GitHub workflows and the scripts that they run, as far as that is possible without a runner."""
+
+import re
+import unittest
+
+import yaml
+
+from support import ROOT, run, tool
+
+WORKFLOWS = sorted((ROOT / ".github/workflows").glob("*.yml"))
+SCRIPTS = [".ci/kind", ".ci/released", "deploy/licenses", "deploy/debian/build"]
+
+
+class WorkflowTest(unittest.TestCase):
+    def test_workflows_and_scripts_pass_their_linters(self):
+        run(tool("actionlint"), "-shellcheck", tool("shellcheck"), *WORKFLOWS, cwd=ROOT)
+        run(tool("shellcheck"), *SCRIPTS, *(ROOT / "deploy/debian/control").glob("p*"), cwd=ROOT)
+
+    def test_jobs_have_timeouts_and_only_publishing_may_write(self):
+        writers = []
+        for path in WORKFLOWS:
+            workflow = yaml.safe_load(path.read_text())
+            self.assertEqual(workflow["permissions"], {"contents": "read"}, path.name)
+            for name, job in workflow["jobs"].items():
+                self.assertTrue("timeout-minutes" in job or "uses" in job, f"{path.name}: {name} has no timeout")
+                if "permissions" in job:
+                    writers.append(f"{path.name}: {name}")
+        self.assertEqual(writers, ["release.yml: publish"])
+
+    def test_workflows_use_the_compiler_of_the_instruction_baseline(self):
+        used = {version for path in WORKFLOWS for version in re.findall(r"rust:([\d.]+)", path.read_text())}
+        baseline = re.findall(r"^rustc (\S+)", (ROOT / "benches/guard/baseline.txt").read_text(), re.MULTILINE)
+        self.assertEqual(used, set(baseline))
