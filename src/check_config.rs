@@ -3,7 +3,7 @@
 
 use crate::cli::{CheckConfigArgs, Command, CtlCommand, GatewayArgs, PaymentsFile, SignInArgs};
 use crate::config::{ConfigFile, Invocation};
-use crate::{backup, gateway, limits, node, payments, relay, security};
+use crate::{backup, gateway, limits, metrics, node, payments, relay, security};
 use anyhow::{Context, anyhow};
 use std::ffi::OsString;
 use std::path::Path;
@@ -63,6 +63,7 @@ fn check(invocation: &Invocation, file: Option<&ConfigFile>) -> anyhow::Result<(
 }
 
 fn check_gateway(args: &GatewayArgs) -> anyhow::Result<()> {
+    metrics::check_address(args.metrics, args.insecure_metrics)?;
     let (cluster, accounts) = (security::cluster(&args.nodes)?, payments::load_accounts(&args.accounts)?);
     let gateway = gateway::connect_with(cluster, GatewayConfig::default(), &args.nodes, &args.admin)?;
     let gateway = limits::apply_limits(payments::configure(gateway, accounts, args)?, &args.limits)?;

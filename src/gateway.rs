@@ -4,14 +4,17 @@ use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl, VERSION};
 use crate::limits::apply_limits;
 use crate::replacement::{Stop, serve_until_shutdown};
 use crate::shutdown::shutdown_signal;
-use crate::{open_files, payments, security};
+use crate::{metrics, open_files, payments, security};
 use anyhow::Context;
+use axum::Router;
+use axum::routing::get;
 use futures::future::BoxFuture;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpSocket};
+use tokio::task::JoinSet;
 use vestibule_cluster::GrpcCluster;
 use vestibule_cluster::admin::Admin;
 use vestibule_gateway::{Gateway, GatewayConfig, NoPayments, serve};
@@ -36,7 +39,7 @@ pub(crate) fn connect_with(
     let (reads, connector) = (admin_of(cluster.clone()), cluster.connector());
     let gateway =
         Gateway::with_payments(config, cluster, Arc::new(SystemClock), Arc::new(SystemIds), Arc::new(NoPayments));
-    let gateway = gateway.with_certificates("own", connector);
+    let gateway = gateway.with_certificates("own", connector).with_process_metrics(metrics::process::render);
     let gateway = match operator.as_ref().filter(|_| admin.admin_cert.is_some()) {
         Some(operator) => gateway.with_certificates("admin", operator.connector()),
         None => gateway,
@@ -73,13 +76,18 @@ pub(crate) fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
 async fn announce_shutdown(gateway: &Gateway, delay_seconds: u16) {
     let asked_again = shutdown_signal();
     gateway.begin_shutdown();
-    tracing::info!(delay_seconds, "the gateway is shutting down");
+    tracing::info!(event = "gateway_stopping", delay_seconds, "the gateway is shutting down");
     if let Ok(asked_again) = asked_again {
         let _ = tokio::time::timeout(Duration::from_secs(delay_seconds.into()), asked_again).await;
     }
 }
 
+fn metrics_router(gateway: Gateway) -> Router {
+    Router::new().route("/metrics", get(move || std::future::ready(metrics::open_metrics(gateway.metrics()))))
+}
+
 pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
+    metrics::check_address(args.metrics, args.insecure_metrics)?;
     let (defaults, accounts) = (GatewayConfig::default(), payments::load_accounts(&args.accounts)?);
     let connections_max = open_files::connection_limit(args.limits.connections, defaults.connections_max)?;
     let drain_timeout = Duration::from_secs(args.drain_timeout.into());
@@ -96,9 +104,14 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
         let gateway = args.sign_in.configure(gateway.with_webhook_hosts(args.hosts.allowed_hosts()))?;
         let socket = kept_socket.take().map_or_else(|| anyhow::Ok(listen(args.http)?.into_std()?), Ok)?;
         let listener = TcpListener::from_std(socket.try_clone()?)?;
-        let gateway =
+        let mut gateway =
             set_public_url(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
-        tracing::info!(http = %args.http, "the gateway is up");
+        let mut metrics_server = JoinSet::new();
+        if let Some(address) = args.metrics {
+            gateway = gateway.without_metrics_route();
+            metrics_server.spawn(metrics::serve_router(listen(address)?, metrics_router(gateway.clone())));
+        }
+        tracing::info!(event = "gateway_started", http = %args.http, "the gateway is up");
         let draining = gateway.clone();
         let delayed = async {
             match stop.await {
@@ -107,6 +120,7 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
             }
         };
         serve(listener, gateway, delayed).await;
+        metrics_server.shutdown().await;
         Ok(())
     };
     serve_until_shutdown(&cluster, run_once).await?;

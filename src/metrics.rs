@@ -1,7 +1,9 @@
-//! HTTP for monitoring a node or a relay: `GET /metrics`, `/health/live`, `/health/ready` and a node's
-//! `/health/caught-up`.
+//! HTTP for monitoring a process: `GET /metrics`, `/health/live`, `/health/ready` and a node's `/health/caught-up`.
 
-use anyhow::{Context, ensure};
+pub(crate) mod process;
+
+use crate::exit_code::invalid_config;
+use anyhow::{Context, anyhow, ensure};
 use axum::Router;
 use axum::extract::State;
 use axum::http::{StatusCode, Uri, header};
@@ -10,6 +12,7 @@ use axum::routing::get;
 use http_body_util::{BodyExt, Empty, Limited};
 use hyper_util::client::legacy::Client;
 use hyper_util::rt::TokioExecutor;
+use std::net::SocketAddr;
 use std::process::ExitCode;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -24,6 +27,17 @@ const RESPONSE_LEN_MAX: usize = 64 << 10;
 
 /// The metrics of a node, once it has opened its data.
 pub(crate) type MetricsHandle = Arc<OnceLock<NodeMetrics>>;
+
+/// Refuses a `--metrics` address beyond loopback, unless that is allowed.
+pub(crate) fn check_address(address: Option<SocketAddr>, may_be_remote: bool) -> anyhow::Result<()> {
+    match address.filter(|address| !may_be_remote && !address.ip().is_loopback()) {
+        Some(address) => Err(invalid_config(anyhow!(
+            "metrics on {address} would be plain text beyond this machine: serve them on a loopback address, or give \
+             --insecure-metrics where everybody may read them"
+        ))),
+        None => Ok(()),
+    }
+}
 
 /// Serves the metrics of a node until the process ends. They contain nothing about buyers.
 pub(crate) async fn serve(listener: TcpListener, metrics: MetricsHandle) {
@@ -48,12 +62,14 @@ pub(crate) async fn serve(listener: TcpListener, metrics: MetricsHandle) {
 pub(crate) async fn serve_router(listener: TcpListener, router: Router) {
     let live = get(|| async { json(StatusCode::OK, &serde_json::json!({ "status": "live" })) });
     if let Err(error) = axum::serve(listener, router.route("/health/live", live)).await {
-        tracing::error!(%error, "metrics server failed");
+        tracing::error!(event = "metrics_server_failed", %error, "metrics server failed");
     }
 }
 
 async fn get_metrics(State(metrics): State<MetricsHandle>) -> Response {
-    metrics.get().map_or_else(|| not_ready(STARTING_REASON), |metrics| open_metrics(metrics.render()))
+    metrics
+        .get()
+        .map_or_else(|| not_ready(STARTING_REASON), |metrics| open_metrics(process::render() + &metrics.render()))
 }
 
 pub(crate) fn open_metrics(text: String) -> Response {
@@ -90,7 +106,7 @@ pub(crate) async fn health(url: &str, timeout: Duration) -> anyhow::Result<ExitC
         let answer = client.get(uri).await?;
         let status = answer.status();
         let body = Limited::new(answer.into_body(), RESPONSE_LEN_MAX).collect().await;
-        let body = body.map_err(|error| anyhow::anyhow!("{error}"))?.to_bytes();
+        let body = body.map_err(|error| anyhow!("{error}"))?.to_bytes();
         Ok::<_, anyhow::Error>((status, String::from_utf8_lossy(&body).into_owned()))
     };
     let (status, body) = tokio::time::timeout(timeout, asked)

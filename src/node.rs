@@ -6,7 +6,7 @@ use crate::exit_code::{self, invalid_config};
 use crate::metrics;
 use crate::security::Security;
 use crate::shutdown::shutdown_signal;
-use anyhow::{Context, anyhow};
+use anyhow::Context;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::ExitCode;
@@ -80,7 +80,13 @@ pub(crate) async fn start(
     };
     tokio::spawn(watch_recovery(id, data.aside(), node.metrics()));
     if let Some((segment, offset)) = node.recovery.trimmed {
-        tracing::warn!(node = id, "truncated a possibly incomplete write in segment {segment:016x} at byte {offset}");
+        tracing::warn!(
+            event = "log_tail_truncated",
+            node = id,
+            segment = format!("{segment:016x}"),
+            offset,
+            "truncated a possibly incomplete write"
+        );
     }
     Ok(RunningNode { node, _data: data })
 }
@@ -94,6 +100,7 @@ fn quarantine_checkpoints(
     let store = data.replace_checkpoint_store()?;
     let aside = data.aside().list()?.into_values().next_back().unwrap_or_default();
     tracing::error!(
+        event = "checkpoints_quarantined",
         node,
         error,
         aside = %aside.display(),
@@ -109,7 +116,14 @@ async fn watch_recovery(node: NodeId, aside: Aside, metrics: NodeMetrics) {
         let quarantined = match aside.list() {
             Ok(quarantined) if quarantined.is_empty() => return,
             Ok(quarantined) => quarantined,
-            Err(error) => return tracing::warn!(node, %error, "cannot list quarantined checkpoints"),
+            Err(error) => {
+                return tracing::warn!(
+                    event = "quarantine_list_failed",
+                    node,
+                    %error,
+                    "cannot list quarantined checkpoints"
+                );
+            }
         };
         tokio::time::sleep(RECOVERY_CHECK_INTERVAL).await;
         match metrics.missing() {
@@ -119,14 +133,26 @@ async fn watch_recovery(node: NodeId, aside: Aside, metrics: NodeMetrics) {
                     .await
                     .unwrap_or_else(|error| Err(error.into()))
                 {
-                    Ok(()) => tracing::info!(node, "recovery complete; quarantined checkpoints removed"),
-                    Err(error) => tracing::warn!(node, %error, "cannot remove quarantined checkpoints"),
+                    Ok(()) => tracing::info!(
+                        event = "recovery_completed",
+                        node,
+                        "recovery complete; quarantined checkpoints removed"
+                    ),
+                    Err(error) => {
+                        tracing::warn!(
+                            event = "quarantine_removal_failed",
+                            node,
+                            %error,
+                            "cannot remove quarantined checkpoints"
+                        )
+                    }
                 }
                 return;
             }
             Some(missing) if check.is_multiple_of(CHECKS_PER_REMINDER) => {
                 let copies: Vec<_> = quarantined.into_values().map(|path| path.display().to_string()).collect();
                 tracing::error!(
+                    event = "recovery_incomplete",
                     node,
                     missing,
                     copies = copies.join(", "),
@@ -173,8 +199,11 @@ fn memory(args: &NodeArgs) -> ProcessMemory {
         && given > available
     {
         tracing::warn!(
+            event = "memory_limit_lowered",
             node = args.id,
-            "--memory-mib is {given}, but this container or machine has {available} MiB: using the lower limit"
+            given_mib = given,
+            available_mib = available,
+            "--memory-mib exceeds the memory of this container or machine: using the lower limit"
         );
     }
     memory
@@ -197,13 +226,7 @@ fn watch_panics() -> tokio::sync::mpsc::Receiver<String> {
 pub(crate) fn prepare(args: &NodeArgs) -> anyhow::Result<(Security, NodeConfig, NodeOptions)> {
     let security = Security::new(&args.security)?;
     security.check_listen(args.listen).map_err(invalid_config)?;
-    let may_be_remote = args.insecure_metrics || args.security.insecure_plaintext;
-    if let Some(address) = args.metrics.filter(|address| !may_be_remote && !address.ip().is_loopback()) {
-        return Err(invalid_config(anyhow!(
-            "metrics on {address} would be plain text beyond this machine: serve them on a loopback address, or give \
-             --insecure-metrics where everybody may read them"
-        )));
-    }
+    metrics::check_address(args.metrics, args.insecure_metrics || args.security.insecure_plaintext)?;
     let mut options = options(memory(args), Duration::from_secs(60 * args.rebalance_freeze_minutes));
     options.zone.clone_from(&args.zone);
     options.pack_after = Duration::from_secs(args.compress_after_hours * 60 * 60);
@@ -240,10 +263,13 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
     let (id, listener, mut panics) = (config.id, TcpListener::from_std(listener)?, watch_panics());
     let running = start(config, options, Arc::new(SystemClock), &args.data, listener, &security).await?;
     let asked_to_stop = early_stop.map_or_else(|| shutdown_signal().map(Box::pin), Ok)?;
-    metrics_handle.get_or_init(|| running.node.metrics());
+    if args.metrics.is_some() {
+        tokio::spawn(metrics_handle.get_or_init(|| running.node.metrics()).clone().track_sales());
+    }
     tokio::spawn(crate::identity::run_maintenance(listens, security.clone(), args.data.clone(), args.key_days));
     let recovery = &running.node.recovery;
     tracing::info!(
+        event = "node_data_opened",
         node = id,
         listen = %args.listen,
         data = %args.data.display(),
@@ -258,14 +284,14 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
     };
     if let Some(reason) = failure {
         // Exit without flushing or responding: the log alone determines what is durable.
-        tracing::error!(node = id, reason, "the node cannot go on");
+        tracing::error!(event = "node_failed", node = id, reason, "the node cannot go on");
         eprintln!("vestibule: node {id} cannot go on: {reason}");
         if args.name.is_some() && running.node.expulsion() == Some(Expulsion::Removed) {
             eprintln!("To join again as a new node, start it with an empty data directory.");
         }
         return Ok(exit_code::of_expulsion(running.node.expulsion()));
     }
-    tracing::info!(node = id, "the node is shutting down");
+    tracing::info!(event = "node_stopping", node = id, "the node is shutting down");
     running.node.shutdown().await?;
     Ok(ExitCode::SUCCESS)
 }

@@ -4,7 +4,7 @@ use crate::cli::{RelayArgs, RelayFile, WebhookHosts};
 use crate::config::read_settings;
 use crate::replacement::serve_until_shutdown;
 use crate::{metrics, security};
-use anyhow::{Context, ensure};
+use anyhow::Context;
 use axum::Router;
 use axum::extract::State;
 use axum::routing::get;
@@ -76,12 +76,7 @@ impl RunningRelay {
 
 /// Checks the options and settings, and connects to nothing yet.
 pub(crate) fn prepare(args: &RelayArgs) -> anyhow::Result<(Arc<GrpcCluster>, Arc<RunningRelay>)> {
-    if let Some(address) = args.metrics {
-        ensure!(
-            address.ip().is_loopback() || args.insecure_metrics,
-            "--metrics {address} can be reached from other machines, in plain text: allow that with --insecure-metrics"
-        );
-    }
+    metrics::check_address(args.metrics, args.insecure_metrics)?;
     let cluster = security::cluster(&args.nodes)?;
     let running = build(&cluster, args)?;
     Ok((cluster, running))
@@ -105,7 +100,7 @@ pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
                 tokio::net::TcpListener::bind(address).await.with_context(|| format!("cannot listen on {address}"))?;
             metrics_server.spawn(metrics::serve_router(listener, router(Arc::clone(&running))));
         }
-        tracing::info!(sinks = running.relay.sinks().join(", "), "the relay is up");
+        tracing::info!(event = "relay_started", sinks = running.relay.sinks().join(", "), "the relay is up");
         running.run(stop.map(drop)).await;
         metrics_server.shutdown().await;
         Ok(())
@@ -115,8 +110,10 @@ pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
 }
 
 fn router(running: Arc<RunningRelay>) -> Router {
-    let get_metrics =
-        async |State(running): State<Arc<RunningRelay>>| metrics::open_metrics(running.relay.metrics().await);
+    let get_metrics = async |State(running): State<Arc<RunningRelay>>| {
+        let text = running.relay.metrics().await;
+        metrics::open_metrics(metrics::process::render() + &text)
+    };
     let ready = async |State(running): State<Arc<RunningRelay>>| {
         metrics::readiness(
             (!running.relay.is_ready().await).then_some("the relay's sinks are not registered in every group yet"),

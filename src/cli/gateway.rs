@@ -12,6 +12,13 @@ pub(crate) struct GatewayArgs {
     /// Address on which the gateway listens.
     #[arg(long, env = "VESTIBULE_HTTP", default_value = "127.0.0.1:8080")]
     pub(crate) http: SocketAddr,
+    /// Address on which to serve `/metrics`, which `--http` then no longer serves. Health checks stay on `--http`.
+    #[arg(long, env = "VESTIBULE_GATEWAY_METRICS", value_name = "ADDRESS")]
+    pub(crate) metrics: Option<SocketAddr>,
+    /// Allow `--metrics` on a non-loopback address, without TLS. Anyone who can reach the port can read the metrics.
+    // This does not require `--metrics`, because the variable may be set for a node on the same host.
+    #[arg(long, env = "VESTIBULE_INSECURE_METRICS")]
+    pub(crate) insecure_metrics: bool,
     #[command(flatten)]
     pub(crate) nodes: Nodes,
     /// Seconds for which the gateway keeps serving after SIGTERM while its health checks fail, so that a load balancer

@@ -1,6 +1,6 @@
 //! Metrics, health checks and logs of nodes and gateways.
 
-use crate::support::{Cluster, clean_report, eventually, http_request, vestibule};
+use crate::support::{Cluster, Process, clean_report, eventually, free_addresses, http_request, vestibule};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -57,6 +57,8 @@ fn metrics_are_accurate() {
     assert!(sum("vestibule_node_log_sync_records_sum") >= sum("vestibule_node_log_sync_records_count"));
     assert!(sum("vestibule_node_log_sync_seconds_sum") > 0.0);
     assert!(sum("vestibule_node_checkpoint_flush_seconds_count") > 0.0);
+    assert!(sum("vestibule_node_disk_free_bytes") > 0.0);
+    assert!(sum("vestibule_node_disk_size_bytes") > sum("vestibule_node_disk_free_bytes"));
     for node in &nodes {
         assert!(node.value_of("vestibule_node_log_written_bytes_total") > 10_000.0);
         assert_eq!(node.value_of("vestibule_node_groups_waiting"), 0.0);
@@ -77,6 +79,20 @@ fn metrics_are_accurate() {
     eventually("the node stops being ready", || (!health(cluster.metrics_address(1), "ready")).then_some(()));
     assert!(health(cluster.metrics_address(1), "live"));
     assert!(!health(cluster.metrics_address(2), "live"), "the killed node does not answer");
+}
+
+#[test]
+fn gateway_serves_metrics_only_on_its_metrics_port() {
+    let [http, metrics] = free_addresses(2)[..] else { panic!("two addresses") };
+    let (http_text, metrics_text) = (http.to_string(), metrics.to_string());
+    let args = |metrics| ["gateway", "--http", &http_text, "--nodes", "127.0.0.1:1", "--metrics", metrics];
+    let checked = vestibule(&["check-config"]).args(args("0.0.0.0:9100")).output().expect("the binary runs");
+    assert!(String::from_utf8_lossy(&checked.stdout).contains("--insecure-metrics"), "{checked:?}");
+    let _gateway = Process::start("gateway", &args(&metrics_text));
+    eventually("the gateway is live", || health(http, "live").then_some(()));
+    assert_eq!(scrape_metrics(metrics).value_of("vestibule_gateway_requests_shed_total"), 0.0);
+    let public = http_request(http, "GET /metrics HTTP/1.1", "");
+    assert!(public.starts_with("HTTP/1.1 404"), "{public}");
 }
 
 #[test]

@@ -45,6 +45,7 @@ struct Counters {
     refunds_due: Gauge,
     provider_errors: Family<AccountLabels, Counter>,
     provider_webhooks: Family<AccountLabels, Counter>,
+    unmatched_payments: Family<[(&'static str, String); 1], Counter>,
     certificates: CertificateMetrics,
 }
 
@@ -222,6 +223,9 @@ impl Metrics {
             "Payment provider webhooks, by `account` and `outcome`. `refused` may mean a wrong secret",
             notices.clone(),
         );
+        let unmatched_payments = Family::default();
+        let help = "Payments that a provider took although no order has a record of them, by `account`";
+        registry.register("unmatched_payments", help, unmatched_payments.clone());
         let certificates = CertificateMetrics::new(clock);
         registry.register_collector(Box::new(certificates.clone()));
         Self(Arc::new(Counters {
@@ -247,6 +251,7 @@ impl Metrics {
             refunds_due,
             provider_errors,
             provider_webhooks: notices,
+            unmatched_payments,
             certificates,
         }))
     }
@@ -310,6 +315,11 @@ impl Metrics {
         for outcome in ["accepted", "refused"] {
             drop(self.0.provider_webhooks.get_or_create(&labels(outcome)));
         }
+        drop(self.0.unmatched_payments.get_or_create(&[("account", account.to_owned())]));
+    }
+
+    pub(crate) fn record_unmatched_payment(&self, account: &str) {
+        self.0.unmatched_payments.get_or_create(&[("account", account.to_owned())]).inc();
     }
 
     pub(crate) fn provider_error(&self, account: &str, outcome: &'static str) {
@@ -369,7 +379,7 @@ impl Metrics {
         match encode(&mut text, &self.0.registry) {
             Ok(()) => text,
             Err(error) => {
-                tracing::error!(%error, "failed to encode metrics");
+                tracing::error!(event = "metrics_encoding_failed", %error, "failed to encode metrics");
                 String::new()
             }
         }

@@ -7,6 +7,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use vestibule_api::Code;
 use vestibule_api::bodies::health::{HealthBody, HealthStatus};
 
@@ -34,7 +35,9 @@ pub(super) async fn serving(State(app): State<Arc<AppState>>) -> Result<Response
 
 /// `GET /metrics`, in the text format of Prometheus.
 pub(super) async fn metrics(State(app): State<Arc<AppState>>) -> Response {
-    app.operations.update_gauges();
+    if app.operations.hides_metrics.load(Ordering::Relaxed) {
+        return Problem::new(Code::NotFound, "no route matches this path").into_response();
+    }
     let kind = "application/openmetrics-text; version=1.0.0; charset=utf-8";
-    ([(header::CONTENT_TYPE, kind)], app.ctx.metrics.render()).into_response()
+    ([(header::CONTENT_TYPE, kind)], app.operations.render_metrics()).into_response()
 }

@@ -118,7 +118,11 @@ impl Gateway {
     pub fn with_public_url(self, url: &str) -> Result<Self, GatewayError> {
         let site = Site::new(url).map_err(invalid_public_url)?;
         if site.is_insecure() {
-            tracing::warn!(url, "public URL is not HTTPS: session cookies can be intercepted");
+            tracing::warn!(
+                event = "public_url_insecure",
+                url,
+                "public URL is not HTTPS: session cookies can be intercepted"
+            );
         }
         self.app.ctx.set_site(site);
         Ok(self)
@@ -194,6 +198,23 @@ impl Gateway {
     pub fn with_certificates(self, name: &'static str, connector: Arc<dyn Connector>) -> Self {
         self.app.ctx.metrics.certificates().add(name, connector);
         self
+    }
+
+    /// Adds the metric families that `render` returns, in the OpenMetrics text format without `# EOF`.
+    pub fn with_process_metrics(self, render: fn() -> String) -> Self {
+        self.app.operations.process_metrics.get_or_init(|| render);
+        self
+    }
+
+    /// Makes `/metrics` answer 404, for callers that serve the [`metrics`](Self::metrics) on another port.
+    pub fn without_metrics_route(self) -> Self {
+        self.app.operations.hides_metrics.store(true, std::sync::atomic::Ordering::Relaxed);
+        self
+    }
+
+    /// All metrics in the OpenMetrics text format.
+    pub fn metrics(&self) -> String {
+        self.app.operations.render_metrics()
     }
 
     /// Spawns the task that fetches drand rounds for waiting queues, if [URLs](Self::with_drand) are set.

@@ -3,6 +3,9 @@
 //! Hot paths record into [`Distribution`]s and atomic counters. Everything else is read from the node's parts at each
 //! scrape.
 
+mod replication;
+mod sales;
+
 use crate::checkpoint::Checkpoints;
 use crate::group::{Group, Groups};
 use crate::host::access_service::STALENESS_MAX;
@@ -12,6 +15,7 @@ use crate::host::reporter::UNREACHABLE_AFTER;
 use crate::instruments::{Instruments, PROPOSAL_RESULTS};
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
+use crate::seams::Clock;
 use crate::wal::Wal;
 use openraft::async_runtime::WatchReceiver;
 use prometheus_client::collector::Collector;
@@ -19,13 +23,14 @@ use prometheus_client::encoding::{DescriptorEncoder, EncodeLabelSet, EncodeMetri
 use prometheus_client::metrics::MetricType;
 use prometheus_client::metrics::exemplar::Exemplar;
 use prometheus_client::registry::{Registry, Unit};
+use sales::SalesMetrics;
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::tls::CertificateMetrics;
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, NodeState};
+use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, Level, NodeState};
 use vestibule_proto::v1::MemoryState;
 use vestibule_sync::distribution::Distribution;
 
@@ -34,6 +39,7 @@ use vestibule_sync::distribution::Distribution;
 pub struct NodeMetrics {
     registry: Arc<Registry>,
     sources: Arc<MetricSources>,
+    sales: Arc<SalesMetrics>,
 }
 
 /// The parts of the node that the metrics are read from.
@@ -42,9 +48,12 @@ pub(crate) struct MetricSources {
     pub(crate) checkpoints: Checkpoints,
     pub(crate) peers: Arc<Peers>,
     pub(crate) groups: Arc<Groups>,
+    pub(crate) clock: Arc<dyn Clock>,
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) instruments: Arc<Instruments>,
     pub(crate) memory: Arc<MemoryWatch>,
+    /// The highest cluster version that this program supports.
+    pub(crate) program_level: Level,
     /// The time without contact after which a leader counts as lost.
     pub(crate) leader_timeout: Duration,
 }
@@ -61,7 +70,14 @@ impl NodeMetrics {
         let mut registry = Registry::with_prefix("vestibule_node");
         registry.register_collector(Box::new(sources.clone()));
         registry.register_collector(Box::new(certificates));
-        Self { registry: Arc::new(registry), sources }
+        let sales = Arc::<SalesMetrics>::default();
+        registry.register_collector(Box::new(sales.clone()));
+        Self { registry: Arc::new(registry), sources, sales }
+    }
+
+    /// Keeps the metrics of queues, orders and payments up to date. They stay at 0 unless this runs. Never returns.
+    pub async fn track_sales(self) {
+        sales::track(&self.sources, &self.sales).await;
     }
 
     /// All metrics in Prometheus' text format.
@@ -70,7 +86,7 @@ impl NodeMetrics {
         match text::encode(&mut text, &self.registry) {
             Ok(()) => text,
             Err(error) => {
-                tracing::error!(%error, "failed to encode metrics");
+                tracing::error!(event = "metrics_encoding_failed", %error, "failed to encode metrics");
                 String::new()
             }
         }
@@ -178,6 +194,8 @@ impl Collector for MetricSources {
         self.encode_log(&mut scrape)?;
         self.encode_work(&mut scrape)?;
         self.encode_backup(&mut scrape)?;
+        self.encode_version(&mut scrape)?;
+        replication::encode(self, &mut scrape)?;
         self.encode_memory(&mut scrape)?;
         self.encode_groups(&mut scrape)
     }
@@ -220,6 +238,9 @@ impl MetricSources {
             "Whether the disk is full, so that the node accepts no commands and leads no group",
             i64::from(*self.wal.watch_full().borrow()),
         )?;
+        let (free, size) = self.wal.disk_space();
+        scrape.gauge("disk_free_bytes", "Free space on the disk of the data directory", signed(free))?;
+        scrape.gauge("disk_size_bytes", "Size of the disk of the data directory", signed(size))?;
         let slow = self.instruments.disk_slow.load(Ordering::Relaxed);
         scrape.gauge("disk_slow", "Whether syncs of the log take 50 ms or more", i64::from(slow))?;
         scrape.gauge(
@@ -237,6 +258,14 @@ impl MetricSources {
         };
         let help = "Unix time at which the cluster's last successful backup began, or 0 if it has none";
         scrape.gauge("last_backup_timestamp_seconds", help, signed(seconds))
+    }
+
+    fn encode_version(&self, scrape: &mut Scrape<'_>) -> fmt::Result {
+        let level = self.groups.get(GroupId::DIRECTORY).map_or(0, |directory| directory.state.progress().level);
+        let help = "The cluster version (level), or 0 until this node has the metadata group";
+        scrape.gauge("cluster_version", help, level.into())?;
+        let help = "Whether this program supports a newer cluster version than the cluster has. `ctl status` says why";
+        scrape.gauge("upgrade_waiting", help, (1..self.program_level).contains(&level).into())
     }
 
     fn encode_work(&self, scrape: &mut Scrape<'_>) -> fmt::Result {

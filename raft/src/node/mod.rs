@@ -204,7 +204,7 @@ impl Node {
         if let Err(error) = begun.await {
             // The caller may now repair the files, so nothing may write to them any more.
             if let Err(error) = replicas.close().await {
-                tracing::warn!(%error, "the checkpoints were not written");
+                tracing::warn!(event = "final_checkpoint_failed", %error, "the checkpoints were not written");
             }
             return Err(error);
         }
@@ -227,16 +227,18 @@ impl Node {
         let Replicas { wal, checkpoints, peers, groups, shared, memory, .. } = self.replicas.clone();
         let Shared { timing, clock, clock_watch, instruments, .. } = shared;
         let silence_max = timing.leader_timeout();
-        let certificates = CertificateMetrics::new(clock);
+        let certificates = CertificateMetrics::new(clock.clone());
         certificates.add("own", peers.connector().clone());
         let parts = MetricSources {
             wal,
             checkpoints,
             peers,
             groups,
+            clock,
             clock_watch,
             instruments,
             memory,
+            program_level: self.replicas.program_level,
             leader_timeout: silence_max,
         };
         NodeMetrics::new(parts, certificates)
@@ -284,10 +286,19 @@ impl Node {
         .await
         {
             Ok(left) => left.iter().for_each(|(group, reason)| {
-                tracing::info!(%group, reason, "the leadership was not handed over");
+                tracing::info!(
+                    event = "shutdown_transfer_failed",
+                    %group,
+                    reason,
+                    "the leadership was not handed over"
+                );
             }),
             Err(_) => {
-                tracing::warn!(node = self.config.id, "timed out transferring this node's leaderships");
+                tracing::warn!(
+                    event = "shutdown_transfer_timed_out",
+                    node = self.config.id,
+                    "timed out transferring this node's leaderships"
+                );
             }
         }
         self.kill().await

@@ -17,12 +17,13 @@ const LATE_ON_GATEWAYS: &[&str] = &[
     "queries",
     "provider_errors",
     "payment_notices",
+    "unmatched_payments",
 ];
 const LATE_ON_RELAYS: &[&str] = &["delay_seconds", "dead_letters", "given_up"];
 
 #[test]
 fn page_is_current() {
-    let cluster = Cluster::start(1, 1);
+    let cluster = Cluster::start(2, 1);
     eventually("the gateway is ready", || health(cluster.http_address(), "ready").then_some(()));
     eventually("the node is ready", || health(cluster.metrics_address(1), "ready").then_some(()));
     cluster.sell(&cluster.token(), &[]);
@@ -30,19 +31,34 @@ fn page_is_current() {
 
     let mut page = Page::new("Metrics");
     page.text(
-        "Gateways serve `GET /metrics` on their HTTP port, and nodes and relays at their `--metrics` address, in the \
-         OpenMetrics format that Prometheus scrapes. The samples of a histogram end in `_bucket`, `_sum` and \
-         `_count`. A gauge described with \"whether\" is 1 or 0. Labels follow the word \"by\", and a metric with \
-         labels may be absent until it has a sample. Group 0 is the metadata group.",
+        "Each process serves `GET /metrics` at its `--metrics` address, or a gateway without one on its HTTP port, \
+         in the OpenMetrics format that [Prometheus scrapes](../operations/monitoring.md). The samples of a \
+         histogram end in `_bucket`, `_sum` and `_count`. A gauge described with \"whether\" is 1 or 0. Labels \
+         follow the word \"by\", and a metric with labels may be absent until it has a sample. Group 0 is the \
+         metadata group.",
     );
-    for (heading, rows) in [
-        ("## Nodes", scrape(cluster.metrics_address(1), "node", &[])),
-        ("## Gateways", scrape(cluster.http_address(), "gateway", LATE_ON_GATEWAYS)),
-        ("## Relays", scrape(relay.metrics, "relay", LATE_ON_RELAYS)),
-    ] {
+    page.text(
+        "Only a group's leader reports its buyers, orders and payments, so add these up over all nodes. They are \
+         not accounts: a change of leader can miss or repeat a second of them. A queue is active until its show has \
+         not changed for a day. After a restart, a node may count a quiet queue only from its next join or \
+         admission.",
+    );
+    let scrapes = [
+        ("## Nodes", "node", scrape(cluster.metrics_address(1), "node", &["peer_up"])),
+        ("## Gateways", "gateway", scrape(cluster.http_address(), "gateway", LATE_ON_GATEWAYS)),
+        ("## Relays", "relay", scrape(relay.metrics, "relay", LATE_ON_RELAYS)),
+    ];
+    let (header, mut shared) = (["Metric", "Type", "Meaning and labels"], Vec::new());
+    for (heading, process, rows) in scrapes {
+        let (own, common): (Vec<_>, Vec<_>) =
+            rows.into_iter().partition(|[name, ..]| name.starts_with(&format!("`vestibule_{process}_")));
+        assert!(shared.is_empty() || shared == common, "the {process} has other common metrics: {common:?}");
+        shared = common;
         page.text(heading);
-        page.table(["Metric", "Type", "Meaning and labels"], rows);
+        page.table(header, own);
     }
+    page.text("## All processes");
+    page.table(header, shared);
     page.check("metrics.md");
 }
 

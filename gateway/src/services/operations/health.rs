@@ -62,12 +62,13 @@ impl OperationsService {
         self.node_unreachability().into_iter().filter_map(|(node, is_unreached)| is_unreached.then_some(node)).collect()
     }
 
-    /// Updates the metrics that are sampled rather than counted.
-    pub(crate) fn update_gauges(&self) {
+    /// Updates the metrics that are sampled rather than counted, and renders all metrics.
+    pub(crate) fn render_metrics(&self) -> String {
         self.ctx.cache.update_metrics();
         self.ctx.metrics.groups_silent(self.ctx.cluster.groups_silent());
         self.ctx.metrics.set_unreachable_nodes(self.node_unreachability().into_iter());
         self.ctx.metrics.clock_ahead(self.clock_skew_ms().unwrap_or_default());
+        self.process_metrics.get().map(|render| render()).unwrap_or_default() + &self.ctx.metrics.render()
     }
 
     /// Maps each known node to whether it is unreachable.
@@ -119,9 +120,13 @@ pub(crate) async fn monitor_clock_skew(service: Weak<OperationsService>) {
         let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
         service.common_clock.set_skew(if is_off { ahead_ms } else { 0 });
         if is_off && !was_off {
-            tracing::warn!(ahead_ms, "gateway clock skew detected: check time synchronisation (NTP) on this machine");
+            tracing::warn!(
+                event = "gateway_clock_skewed",
+                ahead_ms,
+                "gateway clock skew detected: check time synchronisation (NTP) on this machine"
+            );
         } else if was_off && !is_off {
-            tracing::warn!(ahead_ms, "gateway clock is back in sync");
+            tracing::info!(event = "gateway_clock_synced", ahead_ms, "gateway clock is back in sync");
         }
         was_off = is_off;
     }

@@ -17,6 +17,10 @@ pub(crate) struct OperationsService {
     pub(super) admin_client: RwLock<Option<Arc<ClusterAdminClient>>>,
     /// Whether the gateway is about to stop.
     pub(crate) is_stopping: std::sync::atomic::AtomicBool,
+    /// Whether `/metrics` is served elsewhere, and not with the other routes.
+    pub(crate) hides_metrics: std::sync::atomic::AtomicBool,
+    /// Renders the metrics of the process.
+    pub(crate) process_metrics: OnceLock<fn() -> String>,
     /// Set only in the demo.
     pub(crate) node_control: OnceLock<Arc<dyn NodeControl>>,
 }
@@ -28,6 +32,8 @@ impl OperationsService {
             common_clock,
             admin_client: RwLock::default(),
             is_stopping: false.into(),
+            hides_metrics: false.into(),
+            process_metrics: OnceLock::new(),
             node_control: OnceLock::new(),
         })
     }

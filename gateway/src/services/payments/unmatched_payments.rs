@@ -78,9 +78,17 @@ impl UnmatchedPayments<'_> {
             }
         }
         if is_new {
+            ctx.metrics.record_unmatched_payment(&account.name);
             let (account, reference, order) = (&account.name, &taken.reference, taken.order);
             let amount = format!("{} {}", vestibule_payments::decimal(taken.amount), taken.amount.currency);
-            tracing::warn!(account, reference, %order, amount, "unmatched payment: no order has a record of it");
+            tracing::warn!(
+                event = "payment_unmatched",
+                account,
+                reference,
+                %order,
+                amount,
+                "unmatched payment: no order has a record of it"
+            );
         }
         Ok(recorded)
     }
