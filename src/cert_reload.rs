@@ -92,9 +92,18 @@ impl Reminders {
             let (file, until) = (file.display(), format_utc(until));
             match standing {
                 CertificateStatus::Expired => {
-                    tracing::error!(%file, until, renew, "a certificate has expired")
+                    tracing::error!(event = "certificate_expired", %file, until, renew, "a certificate has expired")
                 }
-                _ => tracing::warn!(%file, until, renew, "a certificate {standing}"),
+                _ => {
+                    tracing::warn!(
+                        event = "certificate_expiring",
+                        %file,
+                        until,
+                        renew,
+                        status = %standing,
+                        "a certificate expires soon"
+                    )
+                }
             }
         }
     }
@@ -106,13 +115,21 @@ impl Reminders {
                 self.refusal = None;
                 if is_new {
                     let until = format_utc(tls.terms().own);
-                    tracing::info!(until, "renewed certificates are used for all new connections");
+                    tracing::info!(
+                        event = "certificates_reloaded",
+                        until,
+                        "renewed certificates are used for all new connections"
+                    );
                 }
             }
             Err(error) => {
                 let reason = format!("{error:#}");
                 if self.refusal.as_ref() != Some(&reason) {
-                    tracing::error!(reason, "failed to reload certificates; keeping the previous ones");
+                    tracing::error!(
+                        event = "certificates_reload_failed",
+                        reason,
+                        "failed to reload certificates; keeping the previous ones"
+                    );
                     self.refusal = Some(reason);
                 }
             }

@@ -92,7 +92,11 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     if on_sale.is_some() {
         let client = Client::new([&url], Settings::default(), entropy_seed())?;
         if let Err(error) = add_details(&client, &Token::new(token.clone())).await {
-            tracing::warn!(%error, "failed to add pictures and details to the demo shows");
+            tracing::warn!(
+                event = "demo_details_failed",
+                %error,
+                "failed to add pictures and details to the demo shows"
+            );
         }
     }
     // Pages offer email only once the relay has registered its sinks.
@@ -105,7 +109,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
         let (client, token) = (Client::new([&url], Settings::default(), entropy_seed())?, Token::new(token.clone()));
         let cluster = vestibule_relay::calls(security::cluster(&nodes_at)?);
         if let Err(error) = create_sold_out_show(&client, &token, &cluster, args.sale.hold_seconds).await {
-            tracing::warn!(%error, "failed to create the demo's sold-out show");
+            tracing::warn!(event = "demo_sold_out_show_failed", %error, "failed to create the demo's sold-out show");
         }
     }
     let asked_to_stop = shutdown_signal()?;
@@ -192,7 +196,9 @@ async fn seed_sales(
         match gateway.organizer_token(ORGANISATION).await {
             Ok(organiser) => break organiser.token,
             // On a busy machine, the elections take a while.
-            Err(error) if Instant::now() < deadline => tracing::info!(%error, "the cluster is not ready yet"),
+            Err(error) if Instant::now() < deadline => {
+                tracing::info!(event = "demo_cluster_waiting", %error, "the cluster is not ready yet")
+            }
             Err(error) => return Err(error).context("the cluster gave no answer"),
         }
     };
@@ -232,7 +238,7 @@ async fn sign_in_links(gateway: &Gateway) -> Option<SignInLinks> {
                 tokio::time::sleep(Duration::from_millis(200)).await;
             }
             Err(error) => {
-                tracing::warn!(%error, "failed to create sign-in links");
+                tracing::warn!(event = "sign_in_links_failed", %error, "failed to create sign-in links");
                 return None;
             }
         }

@@ -167,7 +167,12 @@ impl Slot {
         self.rejecter = Some(tokio::spawn(async move { while listener.accept().await.is_ok() {} }));
         if let Err(error) = running.node.kill().await {
             // The node is down either way, and a restart reports any lasting problem.
-            tracing::info!(node = self.config.id, %error, "failed to close the files of a killed node");
+            tracing::info!(
+                event = "demo_node_close_failed",
+                node = self.config.id,
+                %error,
+                "failed to close the files of a killed node"
+            );
         }
         Ok(())
     }

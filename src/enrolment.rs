@@ -36,7 +36,13 @@ pub(crate) async fn identify(
                 Applicant { config: config.clone(), name: name.to_owned(), incarnation, grace, connector, ids };
             let enrolment = applicant.enrol(incoming(listener)?).await;
             empty.enrol(&config.cluster, name, &enrolment)?;
-            tracing::info!(name, node = enrolment.id, is_founder = enrolment.plan.is_some(), "the node has got its id");
+            tracing::info!(
+                event = "node_enrolled",
+                name,
+                node = enrolment.id,
+                is_founder = enrolment.plan.is_some(),
+                "the node has got its id"
+            );
             (enrolment.id, enrolment.plan)
         }
     };

@@ -109,7 +109,7 @@ pub(crate) async fn run_maintenance(mut listens: SocketAddr, security: Security,
         let work = async {
             if let Ok(text) = std::fs::read_to_string(&path) {
                 let count = gateway.repeat_erasures(&text).await?;
-                tracing::info!(count, "replayed the erasures made since the backup");
+                tracing::info!(event = "erasures_replayed", count, "replayed the erasures made since the backup");
                 // If removal fails, the erasures are just replayed again.
                 let _ = std::fs::remove_file(&path);
             }
@@ -117,13 +117,15 @@ pub(crate) async fn run_maintenance(mut listens: SocketAddr, security: Security,
         };
         match work.await {
             Ok(has_rotated) => {
-                has_rotated.then(|| tracing::info!("token keys rotated"));
+                has_rotated.then(|| tracing::info!(event = "token_keys_rotated", "token keys rotated"));
                 is_first = false;
             }
             Err(error) if is_first || error.code == "version_mismatch" => {
                 tracing::debug!(%error, "token key check failed; will retry")
             }
-            Err(error) => tracing::warn!(%error, "the age of the token keys cannot be checked"),
+            Err(error) => {
+                tracing::warn!(event = "token_keys_check_failed", %error, "the age of the token keys cannot be checked")
+            }
         }
     }
 }

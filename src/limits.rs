@@ -20,6 +20,7 @@ pub(crate) fn apply_limits(gateway: Gateway, args: &LimitArgs) -> anyhow::Result
     match named[..] {
         [] => {
             tracing::warn!(
+                event = "address_limit_disabled",
                 "requests are not limited by address: set --trusted-proxies to the proxies in front of \
                  this gateway, or to `none`"
             );

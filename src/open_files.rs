@@ -22,8 +22,10 @@ pub(crate) fn connection_limit(asked: Option<u32>, usual: usize) -> anyhow::Resu
     let found = fit_connections(asked, usual, allowed)?;
     if found < wanted / 2 {
         tracing::warn!(
+            event = "open_files_limited",
             connections = found,
-            "the system allows this process {allowed} open files: raise that (`ulimit -n`) for more connections"
+            open_files = allowed,
+            "the open file limit restricts connections: raise it with `ulimit -n`"
         );
     }
     Ok(found)

@@ -29,6 +29,7 @@ pub(crate) fn configure(gateway: Gateway, accounts: Accounts, args: &GatewayArgs
     }
     if args.accounts.payments.is_none() {
         tracing::warn!(
+            event = "payment_provider_missing",
             "there is no payment provider, so only free orders are accepted: configure accounts with \
              --payments, or simulate payments with --sandbox-payments"
         );

@@ -44,8 +44,10 @@ pub(crate) fn error(error: &anyhow::Error, format: LogFormat) {
     match format {
         LogFormat::Text => eprintln!("vestibule: {message}"),
         LogFormat::Json => {
-            let (timestamp, fields) =
-                (format!("{:.6}", jiff::Timestamp::now()), serde_json::json!({ "message": message }));
+            let (timestamp, fields) = (
+                format!("{:.6}", jiff::Timestamp::now()),
+                serde_json::json!({ "event": "fatal_error", "message": message }),
+            );
             let line = serde_json::json!({ "timestamp": timestamp, "level": "ERROR", "fields": fields, "target": "vestibule" });
             eprintln!("{line}");
         }

@@ -70,7 +70,7 @@ impl Context {
         };
         self.may_send_email.store(!is_paused, Ordering::Relaxed);
         if is_paused && !self.has_logged_pause.swap(true, Ordering::Relaxed) {
-            tracing::warn!("email is paused after a restore: run `vestibule ctl resume email`");
+            tracing::warn!(event = "email_paused", "email is paused after a restore: run `vestibule ctl resume email`");
         }
         Ok(is_paused)
     }

@@ -44,7 +44,12 @@ pub(super) async fn write(cluster: &GrpcCluster, head: &BackupHead, file: &File)
             if Instant::now() > deadline || attempts == ATTEMPTS_MAX || error.downcast_ref::<io::Error>().is_some() {
                 return Err(error).with_context(|| format!("no backup of {group}"));
             }
-            tracing::info!(%group, error = format!("{error:#}"), "retrying the backup of a group");
+            tracing::info!(
+                event = "backup_retrying",
+                %group,
+                error = format!("{error:#}"),
+                "retrying the backup of a group"
+            );
             tokio::time::sleep(RETRY_DELAY).await;
             writer.rewind(mark.clone(), |file, len| {
                 file.set_len(len)?;

@@ -137,7 +137,11 @@ impl<'a> Job<'a> {
         for entry in (Retention { count, days }).expired(&catalogue::list(store).await?, head) {
             let name = PathBuf::from(entry.name());
             store.delete(&name).await?;
-            tracing::info!(file = %store.path(&name).display(), "deleted an expired backup file");
+            tracing::info!(
+                event = "backup_file_deleted",
+                file = %store.path(&name).display(),
+                "deleted an expired backup file"
+            );
         }
         Ok(())
     }

@@ -1,8 +1,9 @@
 //! Diagnostics of an unhealthy cluster: logs, `ctl status`, metrics and health checks.
 
-use crate::support::{Cluster, GROUPS, Process, eventually, files, free_addresses, http_request, refusal, vestibule};
+use crate::metrics::scrape_metrics;
+use crate::support::{Cluster, GROUPS, Process, eventually, free_addresses, http_request, refusal, vestibule};
 use http_body_util::{BodyExt, Full};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::{Output, Stdio};
@@ -13,21 +14,17 @@ use tonic::transport::Endpoint;
 /// A log filter that keeps node status messages and omits request logs.
 const LOG: &str = "warn,vestibule=info,openraft=off";
 
-/// The messages that a node has logged so far, with their levels.
-fn log_messages(cluster: &Cluster, id: usize) -> Vec<(String, String)> {
-    let log = std::fs::read_to_string(cluster.node_log(id)).expect("a log");
-    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+/// The lines of node 1's log that have this level and at least these fields.
+fn logged(cluster: &Cluster, level: &str, fields: &Value) -> Vec<Value> {
+    let log = std::fs::read_to_string(cluster.node_log(1)).expect("a log");
     let lines = log.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
-    lines.map(|line| (text(&line["level"]), text(&line["fields"]["message"]))).collect()
+    let fields = fields.as_object().expect("an object");
+    let has_fields = |line: &Value| fields.iter().all(|(name, value)| line["fields"][name] == *value);
+    lines.filter(|line| line["level"] == level && has_fields(line)).collect()
 }
 
-fn count_logged(cluster: &Cluster, id: usize, level: &str, parts: &[&str]) -> usize {
-    let has = |line: &(String, String)| line.0 == level && parts.iter().all(|part| line.1.contains(part));
-    log_messages(cluster, id).iter().filter(|line| has(line)).count()
-}
-
-fn wait_for_log(cluster: &Cluster, id: usize, level: &str, parts: &[&str]) {
-    eventually(&format!("node {id} says {parts:?}"), || (count_logged(cluster, id, level, parts) == 1).then_some(()));
+fn wait_for_log(cluster: &Cluster, level: &str, fields: Value) -> Value {
+    eventually(&format!("node 1 logs {fields}"), || logged(cluster, level, &fields).pop())
 }
 
 /// Whether a node or gateway is ready, or why not. The answer must come within a second.
@@ -47,12 +44,7 @@ fn quorum_loss_is_reported_everywhere() {
     let mut cluster = Cluster::start_logging(3, LOG);
     cluster.token();
     cluster.applied_indexes();
-    wait_for_log(
-        &cluster,
-        1,
-        "INFO",
-        &["the node is up: it reaches 2 of 2 other nodes, and", "groups here have a leader"],
-    );
+    wait_for_log(&cluster, "INFO", json!({ "event": "node_started", "nodes": 3 }));
     eventually("all processes are ready", || {
         let all = (1..=3).map(|id| cluster.metrics_address(id)).chain([cluster.http_address()]);
         all.map(readiness).all(|ready| ready.is_ok()).then_some(())
@@ -60,10 +52,21 @@ fn quorum_loss_is_reported_everywhere() {
 
     cluster.kill_node(2);
     let (second, third) = (cluster.node_address(2), cluster.node_address(3));
-    wait_for_log(&cluster, 1, "WARN", &["node 2", &second, "is unreachable: the connection is refused"]);
+    let line = wait_for_log(&cluster, "WARN", json!({ "event": "peer_unreachable", "peer": 2, "address": second }));
+    assert!(line["fields"]["error"].to_string().contains("the connection is refused"), "{line}");
+    let sample = |cluster: &Cluster, id, name: &str| {
+        scrape_metrics(cluster.metrics_address(id)).value_of(&format!("vestibule_node_{name}"))
+    };
+    eventually("each group counts as under-replicated once", || {
+        let sum: f64 = [1, 3].map(|id| sample(&cluster, id, "groups_under_replicated")).iter().sum();
+        (sum == (GROUPS + 1) as f64).then_some(())
+    });
+    let names = ["peer_up{peer=\"2\"}", "peer_up{peer=\"3\"}", "groups_without_quorum"];
+    assert_eq!(names.map(|name| sample(&cluster, 1, name)), [0.0, 1.0, 0.0]);
     cluster.kill_node(3);
-    wait_for_log(&cluster, 1, "WARN", &["node 3", &third, "is unreachable"]);
-    wait_for_log(&cluster, 1, "ERROR", &["quorum lost: 1 of 3"]);
+    wait_for_log(&cluster, "WARN", json!({ "event": "peer_unreachable", "peer": 3, "address": third }));
+    wait_for_log(&cluster, "ERROR", json!({ "event": "quorum_lost", "reachable": 1, "nodes": 3 }));
+    assert_eq!(sample(&cluster, 1, "groups_without_quorum"), (GROUPS + 1) as f64);
 
     // `ctl status`, metrics and health checks all report that no group has a leader.
     let output = cluster.ctl(&["status"]).output().expect("the binary runs");
@@ -89,13 +92,15 @@ fn quorum_loss_is_reported_everywhere() {
     assert!(causes.iter().any(|cause| reason.contains(cause)), "{reason}");
 
     cluster.start_node(2);
-    wait_for_log(&cluster, 1, "WARN", &["node 2", &second, "is reachable again"]);
-    wait_for_log(&cluster, 1, "WARN", &["quorum restored: 2 of 3"]);
-    // Each message was logged only once.
-    for (level, part) in [("WARN", "node 2 at"), ("WARN", "node 3 at"), ("ERROR", "quorum")] {
-        assert!(count_logged(&cluster, 1, level, &[part]) <= 2, "{part}: {:?}", log_messages(&cluster, 1));
+    wait_for_log(&cluster, "INFO", json!({ "event": "peer_reachable", "peer": 2, "address": second }));
+    wait_for_log(&cluster, "INFO", json!({ "event": "quorum_restored", "reachable": 2 }));
+    // Each change was logged only once.
+    for (level, event, count) in
+        [("WARN", "peer_unreachable", 2), ("ERROR", "quorum_lost", 1), ("INFO", "node_started", 1)]
+    {
+        let lines = logged(&cluster, level, &json!({ "event": event }));
+        assert_eq!(lines.len(), count, "{lines:?}");
     }
-    assert_eq!(count_logged(&cluster, 1, "INFO", &["the node is up"]), 1);
 }
 
 #[test]
@@ -224,40 +229,4 @@ async fn oversized_http2_request_gets_a_problem_response() {
         assert_eq!((found, kind.as_str()), (status, "application/problem+json"), "{body}");
         assert!(body.contains(code), "{body}");
     }
-}
-
-/// The warning and error messages in a source file, each up to its first placeholder.
-fn messages(source: &str) -> Vec<String> {
-    let calls = ["tracing::warn!(", "tracing::error!("].into_iter().flat_map(|call| source.split(call).skip(1));
-    let messages = calls.filter_map(|rest| {
-        // The message is the call's last string literal. The call ends at a line ending.
-        let call = rest.split_inclusive(");\n").next()?.split("),\n").next()?;
-        let text = call.rsplit('"').nth(1)?;
-        let text = text.replace("\\\n", "").split_whitespace().collect::<Vec<_>>().join(" ");
-        Some(text.split('{').next()?.trim().to_owned())
-    });
-    messages.filter(|message| !message.is_empty()).collect()
-}
-
-#[test]
-fn every_warning_and_error_is_in_the_runbook() {
-    let page = include_str!("../../docs/operations/messages.md");
-    let sources = ["src", "cluster/src", "raft/src", "gateway/src", "relay/src"]
-        .map(|part| Path::new(env!("CARGO_MANIFEST_DIR")).join(part));
-    let sources =
-        sources.iter().flat_map(|part| files(part)).filter(|file| file.extension().is_some_and(|end| end == "rs"));
-    let mut count = 0;
-    for file in sources {
-        for message in messages(&std::fs::read_to_string(&file).expect("the file is readable")) {
-            // The runbook may omit the end of a message.
-            let begins = message.split([':', ';', ',']).next().unwrap_or_default();
-            assert!(
-                page.contains(begins),
-                "docs/operations/messages.md does not say what to do about {message:?}, of {}",
-                file.display()
-            );
-            count += 1;
-        }
-    }
-    assert!(count > 40, "{count} messages were found");
 }

@@ -6,6 +6,7 @@ mod cli;
 mod configuration;
 mod errors;
 mod events;
+mod log_events;
 mod metrics;
 mod permissions;
 mod source;

@@ -422,7 +422,7 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     };
     write("key", &short.key);
     write("pem", &short.certificate);
-    let warning = logged(1, "a certificate expires in ");
+    let warning = logged(1, "a certificate expires soon");
     assert_eq!(warning["level"], "WARN", "{warning}");
     let field = |name: &str| warning["fields"][name].as_str().expect("text").to_owned();
     assert!(field("file").ends_with("/certs/node-1.pem") && field("until").ends_with(" UTC"), "{warning}");

@@ -87,7 +87,7 @@ impl CircuitBreaker {
             silent.len() < before
         });
         if is_back {
-            tracing::warn!(%group, "the group is responding again");
+            tracing::info!(event = "group_responding", %group, "the group is responding again");
         }
     }
 
@@ -106,7 +106,11 @@ impl CircuitBreaker {
             is_news
         });
         if is_news {
-            tracing::warn!(group = %key.0, "the group is not responding: requests for its showtimes fail fast");
+            tracing::warn!(
+                event = "group_unresponsive",
+                group = %key.0,
+                "the group is not responding: requests for its showtimes fail fast"
+            );
         }
         is_news
     }

@@ -25,12 +25,16 @@ impl Isolation {
         let kinds = kinds.into_iter().collect::<Vec<_>>().join(", or ");
         format!("none of the cluster's nodes can be reached from here: {kinds}")
     }
+
+    /// Each node's address and error.
+    fn errors(&self) -> String {
+        self.0.iter().map(|(address, why)| format!("{address}: {why}")).collect::<Vec<_>>().join("; ")
+    }
 }
 
 impl fmt::Display for Isolation {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let nodes: Vec<String> = self.0.iter().map(|(address, why)| format!("{address}: {why}")).collect();
-        write!(out, "none of the cluster's nodes can be reached from here: {}", nodes.join("; "))
+        write!(out, "none of the cluster's nodes can be reached from here: {}", self.errors())
     }
 }
 
@@ -53,7 +57,7 @@ impl GrpcCluster {
         let mut silence = lock(&self.isolation_log);
         let Some(isolation) = isolation else {
             if std::mem::take(&mut *silence).last_logged.is_some() {
-                tracing::warn!("the cluster can be reached again");
+                tracing::info!(event = "cluster_reachable", "the cluster can be reached again");
             }
             return;
         };
@@ -62,13 +66,17 @@ impl GrpcCluster {
         if !self.logs_reachability.load(Ordering::Relaxed) || now.duration_since(since) < LOG_DELAY {
             return;
         }
-        let text = isolation.to_string();
+        let text = isolation.errors();
         let is_news = silence
             .last_logged
             .as_ref()
             .is_none_or(|(reported, at)| *reported != text && now.duration_since(*at) >= LOG_REPEAT_INTERVAL);
         if is_news {
-            tracing::error!("{text}");
+            tracing::error!(
+                event = "cluster_unreachable",
+                errors = text,
+                "none of the cluster's nodes can be reached from here"
+            );
             silence.last_logged = Some((text, now));
         }
     }

@@ -150,13 +150,15 @@ impl GrpcCluster {
                 Some((why, since)) if !contact.is_logged && !is_isolated && since.elapsed() >= LOG_DELAY => {
                     contact.is_logged = true;
                     tracing::warn!(
-                        "the node at {address} cannot be reached from here: {why}. Requests for its groups are \
-                         forwarded by other nodes, if they can reach it"
+                        event = "node_unreachable",
+                        address,
+                        error = %why,
+                        "a node cannot be reached from here: other nodes forward its requests if they can"
                     );
                 }
                 None if contact.is_logged => {
                     contact.is_logged = false;
-                    tracing::warn!("the node at {address} can be reached again");
+                    tracing::info!(event = "node_reachable", address, "a node can be reached again");
                 }
                 _ => {}
             }

@@ -53,7 +53,7 @@ impl GrpcCluster {
             lock(&self.read_replicas).clear();
             self.members_as_of.store(0, Ordering::Relaxed);
             self.replacements.send_replace(());
-            tracing::info!("another cluster has taken over the addresses of the nodes");
+            tracing::info!(event = "cluster_replaced", "another cluster has taken over the addresses of the nodes");
         }
     }
 }

@@ -88,7 +88,12 @@ async fn connect_tls(tls: &Tls, uri: Uri, address: &str, name: &str) -> io::Resu
             return error;
         }
         if tls.log_throttle.is_due(address) {
-            tracing::error!(address, name, "cannot connect to a node: its certificate has expired");
+            tracing::error!(
+                event = "node_certificate_expired",
+                address,
+                name,
+                "cannot connect to a node: its certificate has expired"
+            );
         }
         io::Error::new(error.kind(), format!("the certificate of {name} at {address} has expired"))
     })

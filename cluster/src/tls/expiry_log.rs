@@ -74,7 +74,12 @@ impl ClientCertVerifier for LoggingClientVerifier {
             let whose = certificate.valid_dns_names().next().unwrap_or("nobody");
             if self.log_throttle.is_due(whose) {
                 let seconds_ago = now.as_secs().saturating_sub(end.as_secs());
-                tracing::error!(whose, seconds_ago, "client rejected: its certificate has expired");
+                tracing::error!(
+                    event = "client_certificate_expired",
+                    whose,
+                    seconds_ago,
+                    "client rejected: its certificate has expired"
+                );
             }
         }
         verified

@@ -398,7 +398,10 @@ impl Inner {
             (copy.history, copy.planned) = (part.history, part.planned.into_iter().collect());
             part.events.into_iter().for_each(|event| copy.put(IndexedEvent::new(event)));
             if copy.size > SIZE_MAX {
-                tracing::info!("catalogue too large to cache; the metadata group serves searches");
+                tracing::info!(
+                    event = "catalogue_uncached",
+                    "catalogue too large to cache; the metadata group serves searches"
+                );
                 *self.copy.write() = None;
                 return Err(OVERSIZE_BACKOFF);
             }

@@ -211,7 +211,7 @@ pub(crate) enum TokenError {
 impl ServiceError {
     /// Reports a bug. The cause is logged and is not shown to the client.
     pub(crate) fn internal(what: impl Display) -> Self {
-        tracing::error!(%what, "internal error while handling a request");
+        tracing::error!(event = "internal_error", %what, "internal error while handling a request");
         Self::Internal
     }
 

@@ -49,7 +49,16 @@ impl DrandSources {
             let fetched = tokio::time::timeout(FETCH_TIMEOUT, self.fetch_from(url, chain, round, pool)).await;
             match fetched.unwrap_or(Err(FetchError::TimedOut)) {
                 Ok(proof) => return Some(proof),
-                Err(error) => tracing::warn!(url, chain = chain.name, round, %error, "failed to fetch drand round"),
+                Err(error) => {
+                    tracing::warn!(
+                        event = "drand_fetch_failed",
+                        url,
+                        chain = chain.name,
+                        round,
+                        %error,
+                        "failed to fetch drand round"
+                    )
+                }
             }
         }
         None

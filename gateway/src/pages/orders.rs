@@ -244,7 +244,11 @@ async fn passes(
                 (app.checkout.ticket_link_code_for_order(here).await.ok(), passes)
             }
             Err(problem) => {
-                tracing::warn!(code = %problem.code(), "failed to load the passes of an order");
+                tracing::warn!(
+                    event = "passes_load_failed",
+                    code = %problem.code(),
+                    "failed to load the passes of an order"
+                );
                 (None, OrderPasses::default())
             }
         },

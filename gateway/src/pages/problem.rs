@@ -78,7 +78,7 @@ pub(crate) async fn render_error_page(
             Some(response)
         }
         Err(error) => {
-            tracing::error!(%error, "failed to render the error page");
+            tracing::error!(event = "error_page_failed", %error, "failed to render the error page");
             None
         }
     }

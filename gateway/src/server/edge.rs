@@ -120,7 +120,12 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
     app.ctx.metrics.record_response(method.as_str(), &route, status.as_u16(), took);
     let _entered = span.enter();
     if status.is_server_error() {
-        tracing::info!(status = status.as_u16(), micros = took.as_micros() as u64, "answered");
+        tracing::info!(
+            event = "request_failed",
+            status = status.as_u16(),
+            micros = took.as_micros() as u64,
+            "answered with a server error"
+        );
     } else {
         tracing::debug!(status = status.as_u16(), micros = took.as_micros() as u64, "answered");
     }

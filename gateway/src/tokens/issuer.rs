@@ -105,7 +105,11 @@ impl Tokens {
             tokio::spawn(async move {
                 if let Err(error) = tokens.load(Some(known.loaded_at)).await {
                     if known.loaded_at.elapsed() > WARN_AFTER {
-                        tracing::warn!(code = %error.code(), "the token keys cannot be refreshed");
+                        tracing::warn!(
+                            event = "token_keys_refresh_failed",
+                            code = %error.code(),
+                            "the token keys cannot be refreshed"
+                        );
                     }
                     tokio::time::sleep(KEYS_AGE_MAX).await;
                 }

@@ -146,7 +146,7 @@ fn without_keys(message: &str) -> String {
 
 /// Logs a status that this version does not know. The caller treats it as pending.
 pub(crate) fn log_unknown_status(reference: &str, status: &str) {
-    tracing::warn!(reference, status, "unknown status at the payment provider");
+    tracing::warn!(event = "provider_status_unknown", reference, status, "unknown status at the payment provider");
 }
 
 /// Whether a retry may get a different response.

@@ -53,7 +53,11 @@ impl Checkpointer {
                 self.fail.send_replace(CheckpointerStatus::Failed(error.to_string()));
                 return Err(error);
             }
-            tracing::error!(%error, "a checkpoint is damaged: rebuilding all checkpoints from memory");
+            tracing::error!(
+                event = "checkpoint_damaged",
+                %error,
+                "a checkpoint is damaged: rebuilding all checkpoints from memory"
+            );
             self.repairs.push(now);
             self.begin_outage(Outage { not_before: now, bytes_needed: 0 });
             return Ok(());
@@ -62,7 +66,11 @@ impl Checkpointer {
             return Err(error);
         }
         if self.outage.is_none() {
-            tracing::error!(%error, "the disk is full: checkpoints and log purging are suspended until space is freed");
+            tracing::error!(
+                event = "checkpoints_suspended",
+                %error,
+                "the disk is full: checkpoints and log purging are suspended until space is freed"
+            );
         }
         let needed = self.outage.as_ref().map_or(0, |outage| outage.bytes_needed);
         self.begin_outage(Outage { not_before: now + REBUILD_DELAY, bytes_needed: needed });
@@ -139,7 +147,7 @@ impl Checkpointer {
             Ok(()) => {
                 self.outage = None;
                 self.progress.set_outage(false);
-                tracing::warn!("the checkpoints were rebuilt");
+                tracing::info!(event = "checkpoints_rebuilt", "the checkpoints were rebuilt");
                 Ok(())
             }
             Err(error) => {
@@ -227,7 +235,10 @@ impl Checkpointer {
             Some(_) => Ok(()),
         };
         if self.outage.is_some() {
-            tracing::warn!("the last changes are in the log only: the checkpoints could not be used");
+            tracing::warn!(
+                event = "final_checkpoint_skipped",
+                "the last changes are in the log only: the checkpoints could not be used"
+            );
         }
         self.fail.send_replace(CheckpointerStatus::Closed);
         saved

@@ -38,7 +38,14 @@ pub(crate) async fn delete_group_data(
 pub(crate) async fn drop_superseded(log: &WalGroup, applied: Option<LogPosition>) -> io::Result<()> {
     let Some(applied) = applied else { return Ok(()) };
     let Some(found) = log.position(applied.index).filter(|found| *found != applied) else { return Ok(()) };
-    tracing::warn!(group = %log.id(), index = found.index, term = found.term, applied_term = applied.term, "the log has entries that a snapshot superseded; they are dropped");
+    tracing::warn!(
+        event = "superseded_entries_dropped",
+        group = %log.id(),
+        index = found.index,
+        term = found.term,
+        applied_term = applied.term,
+        "the log has entries that a snapshot superseded; they are dropped"
+    );
     log.truncate(Some(found)).await?;
     log.purge(applied).await
 }

@@ -198,10 +198,11 @@ impl Controller {
             let is_news = *known != obstacles;
             let new: Vec<&String> = obstacles.iter().filter(|obstacle| !known.contains(obstacle)).collect();
             for obstacle in new.iter().take(OBSTACLES_LOGGED_MAX) {
-                tracing::info!(obstacle, "the controller is waiting");
+                tracing::info!(event = "controller_waiting", obstacle, "the controller is waiting");
             }
             if new.len() > OBSTACLES_LOGGED_MAX {
                 tracing::info!(
+                    event = "controller_reasons_omitted",
                     count = new.len() - OBSTACLES_LOGGED_MAX,
                     "the controller is waiting for further reasons, not logged"
                 );
@@ -231,7 +232,12 @@ impl Controller {
         use v1::change_group_request::Step as Wire;
         let address = |node: NodeId| view.nodes.get(&node).map(|node| node.address.clone()).unwrap_or_default();
         let moved = reasons::explain(view, &step);
-        tracing::info!(%step, why = moved.as_ref().map(|(_, why)| why.as_str()), "the controller takes a step");
+        tracing::info!(
+            event = "controller_step_started",
+            %step,
+            why = moved.as_ref().map(|(_, why)| why.as_str()),
+            "the controller takes a step"
+        );
         let (group, on, wire) = match step {
             Step::Place { group, voters, expected } => {
                 let voters = voters.into_iter().map(NodeNumber).collect();
@@ -273,7 +279,7 @@ impl Controller {
         };
         if let Err(error) = self.peers.change_group(on, group, wire).await {
             // If the step is still needed, the next round tries it again.
-            tracing::info!(%group, node = on, error, "a controller step failed");
+            tracing::info!(event = "controller_step_failed", %group, node = on, error, "a controller step failed");
         } else if let Some((what, why)) = moved {
             self.notes.send_modify(|ControllerStatus { moves, .. }| {
                 moves.push(v1::Move { at: self.clock.now().0, group: group.0, what, why });
@@ -329,13 +335,24 @@ impl Controller {
         let (showtime, group) = (record.showtime, record.showtime.group());
         let query = DirectoryQuery::SeatMap { venue: record.venue, version: record.seat_map_version };
         let Some(DirectoryAnswer::SeatMap(Some(seat_map))) = query_local_directory(&directory.state, &query) else {
-            tracing::error!(%showtime, "an unfinished showtime has no seat map");
+            tracing::error!(
+                event = "unfinished_showtime_without_map",
+                %showtime,
+                "an unfinished showtime has no seat map"
+            );
             return;
         };
         // End the sales that this showtime replaces, so that no seat is sold twice.
         let inheritance = match inherit(&*self.cluster, showtime, FINISH_TIMEOUT).await {
             Ok(inheritance) => inheritance,
-            Err(error) => return tracing::info!(%showtime, %error, "an unfinished showtime cannot be completed yet"),
+            Err(error) => {
+                return tracing::info!(
+                    event = "unfinished_showtime_delayed",
+                    %showtime,
+                    %error,
+                    "an unfinished showtime cannot be completed yet"
+                );
+            }
         };
         let create = CreateShowtime {
             showtime,
@@ -370,14 +387,30 @@ impl Controller {
         }
         match made {
             Ok((Reply { result: Ok(_), .. }, _)) => {
-                tracing::warn!(%showtime, "completing a showtime whose creation was interrupted");
+                tracing::warn!(
+                    event = "unfinished_showtime_completing",
+                    %showtime,
+                    "completing a showtime whose creation was interrupted"
+                );
                 let activate = ActivateShowtime { showtime, expected_version: None };
                 self.propose_to_directory("activate a showtime", DirectoryCommand::ActivateShowtime(activate)).await;
             }
             Ok((Reply { result: Err(refusal), .. }, _)) => {
-                tracing::error!(%showtime, %refusal, "an unfinished showtime was refused by its group");
+                tracing::error!(
+                    event = "unfinished_showtime_refused",
+                    %showtime,
+                    %refusal,
+                    "an unfinished showtime was refused by its group"
+                );
             }
-            Err(error) => tracing::info!(%showtime, %error, "an unfinished showtime cannot be completed yet"),
+            Err(error) => {
+                tracing::info!(
+                    event = "unfinished_showtime_delayed",
+                    %showtime,
+                    %error,
+                    "an unfinished showtime cannot be completed yet"
+                )
+            }
         }
     }
 }
@@ -385,8 +418,10 @@ impl Controller {
 /// Logs a failed command. The next round retries the command if it is still needed.
 fn log_failure(what: &str, result: Result<(Reply, Position), ProposeError>) {
     match result {
-        Ok((Reply { result: Err(refusal), .. }, _)) => tracing::info!(what, %refusal, "the group refused the command"),
+        Ok((Reply { result: Err(refusal), .. }, _)) => {
+            tracing::info!(event = "controller_command_refused", what, %refusal, "the group refused the command")
+        }
         Ok(_) => {}
-        Err(error) => tracing::info!(what, %error, "the group gave no answer"),
+        Err(error) => tracing::info!(event = "controller_command_unanswered", what, %error, "the group gave no answer"),
     }
 }

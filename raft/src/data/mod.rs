@@ -254,15 +254,17 @@ fn restrict_permissions(path: &Path) {
         // An empty directory had nothing to protect yet.
         Ok(was_open) if !was_open || !path.join("identity").exists() => {}
         Ok(_) => tracing::warn!(
+            event = "data_permissions_restricted",
             directory = %path.display(),
-            "other users of this machine could read the data directory, which contains the cluster's signing \
-             keys; its permissions are now restricted"
+            "other users of this machine could read the data directory, which contains the cluster's signing keys; \
+             its permissions are now restricted"
         ),
         Err(error) => tracing::warn!(
+            event = "data_permissions_open",
             directory = %path.display(),
             %error,
-            "other users of this machine may be able to read the cluster's signing keys: this directory or a \
-             file in it belongs to another user, so its permissions cannot be restricted"
+            "other users of this machine may be able to read the cluster's signing keys: this directory or a file in \
+             it belongs to another user, so its permissions cannot be restricted"
         ),
     }
 }

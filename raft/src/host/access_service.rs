@@ -532,7 +532,7 @@ impl Access for AccessService {
             let sent = snapshot::send(reading, header, &chunks).await;
             instruments.record_transfer(&instruments.snapshot_send, begun, &sent);
             if let Err(status) = sent {
-                tracing::info!(group = %id, %status, "a backup was interrupted");
+                tracing::info!(event = "backup_interrupted", group = %id, %status, "a backup was interrupted");
             }
         });
         Ok(Response::new(ReceiverStream::new(outbound).map(Ok).boxed()))
@@ -608,7 +608,7 @@ impl AccessService {
         let (new_host, level) = (self.clients.record_process(request, self.program_level), level_of(request));
         let Some(reason) = outdated_client_error(level, self.directory_level()) else { return Ok(()) };
         if let Some(host) = new_host {
-            tracing::warn!(host, level, "refusing a process of an older release");
+            tracing::warn!(event = "outdated_client_refused", host, level, "refusing a process of an older release");
         }
         if request.metadata().contains_key(LEVEL_KEY) { Err(Status::failed_precondition(reason)) } else { Ok(()) }
     }

@@ -271,7 +271,12 @@ impl Consensus for ConsensusService {
             let sent = snapshot::send(reading, header, &chunks).await;
             instruments.record_transfer(&instruments.snapshot_send, begun, &sent);
             if let Err(status) = sent {
-                tracing::info!(group = %group.id, %status, "a snapshot fetch was interrupted");
+                tracing::info!(
+                    event = "snapshot_fetch_interrupted",
+                    group = %group.id,
+                    %status,
+                    "a snapshot fetch was interrupted"
+                );
             }
         });
         Ok(Response::new(tokio_stream::wrappers::ReceiverStream::new(outbound).map(Ok).boxed()))

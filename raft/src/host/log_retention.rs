@@ -48,6 +48,7 @@ pub(crate) async fn run_log_retention(
             let Ok(group) = groups.get(id) else { continue };
             if is_far_too_long && matches!(checkpoints.unpin(id).await, Ok(true)) {
                 tracing::warn!(
+                    event = "snapshot_transfer_aborted",
                     group = %id,
                     segments,
                     "aborted a snapshot transfer or backup, because the log grew too long meanwhile"
@@ -65,13 +66,19 @@ pub(crate) async fn run_log_retention(
                 let is_behind = |matched: &Option<LogId>| *matched < metrics.snapshot;
                 let laggards = metrics.replication.iter().flatten().filter(|(_, matched)| is_behind(matched));
                 for (node, _) in laggards {
-                    tracing::warn!(group = %id, node, segments, "a member is too far behind to be sent the log: it gets a snapshot");
+                    tracing::warn!(
+                        event = "member_needs_snapshot",
+                        group = %id,
+                        node,
+                        segments,
+                        "a member is too far behind to be sent the log: it gets a snapshot"
+                    );
                     peers.abort_append_stream(id, *node);
                 }
             }
             let triggered = group.raft.trigger().snapshot().await;
             if let Err(fatal) = purged.and(triggered) {
-                tracing::warn!(group = %id, %fatal, "the group cannot purge its log");
+                tracing::warn!(event = "log_purge_failed", group = %id, %fatal, "the group cannot purge its log");
             }
         }
     }
@@ -81,14 +88,31 @@ pub(crate) async fn run_log_retention(
 async fn relocate_entries(wal: &Wal, group: GroupId, segments: usize, warned: &mut BTreeSet<GroupId>) {
     match wal.group(group).move_up().await {
         Ok(MovedUp::TooLong) if warned.insert(group) => {
-            tracing::warn!(%group, segments, "the group cannot purge, and has too many entries to relocate: the node's log is growing");
+            tracing::warn!(
+                event = "log_growing",
+                %group,
+                segments,
+                "the group cannot purge, and has too many entries to relocate: the node's log is growing"
+            );
         }
         Ok(MovedUp::TooLong | MovedUp::NotNow) => {}
         Ok(MovedUp::Done) => {
             warned.remove(&group);
-            tracing::info!(%group, segments, "the group cannot purge: its entries were relocated to the end of the log");
+            tracing::info!(
+                event = "log_entries_relocated",
+                %group,
+                segments,
+                "the group cannot purge: its entries were relocated to the end of the log"
+            );
         }
-        Err(error) => tracing::warn!(%group, %error, "cannot relocate the group's entries to the end of the log"),
+        Err(error) => {
+            tracing::warn!(
+                event = "log_relocation_failed",
+                %group,
+                %error,
+                "cannot relocate the group's entries to the end of the log"
+            )
+        }
     }
 }
 

@@ -101,12 +101,6 @@ impl MemoryWatch {
     }
 }
 
-/// The usage in bytes at which a node with this limit enters `state`.
-pub(crate) fn threshold_bytes(state: MemoryState, limit_bytes: u64) -> u64 {
-    let percent = THRESHOLDS.iter().find(|(step, _)| *step == state).map_or(0, |(_, percent)| *percent);
-    limit_bytes / 100 * percent
-}
-
 /// The state for the measured usage.
 fn classify_usage(measured: MemoryUse, before: MemoryState) -> MemoryState {
     let MemoryUse { used_bytes, limit_bytes } = measured;

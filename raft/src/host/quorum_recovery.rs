@@ -33,7 +33,12 @@ pub(super) async fn continue_alone(replicas: Replicas, group: Arc<Group>) {
     if !replicas.transitions.begin(id) {
         return;
     }
-    tracing::warn!(node = group.node, group = %id, "a planned group has lost its other voters; it continues here");
+    tracing::warn!(
+        event = "planned_group_recovered",
+        node = group.node,
+        group = %id,
+        "a planned group has lost its other voters; it continues here"
+    );
     replicas.groups.remove(id);
     group.announce_removal();
     let restarted = async {

@@ -108,7 +108,14 @@ impl Replicas {
             Err(error) if is_group_corruption(&error) => {
                 let is_only_copy = self.wal.group(group).purged().is_some();
                 self.checkpoints.quarantine(group, is_only_copy).await.map_err(StartError::from_checkpoint_error)?;
-                tracing::error!(node = self.shared.node, %group, %error, is_only_copy, "rebuilding a damaged checkpoint");
+                tracing::error!(
+                    event = "checkpoint_rebuilding",
+                    node = self.shared.node,
+                    %group,
+                    %error,
+                    is_only_copy,
+                    "rebuilding a damaged checkpoint"
+                );
                 self.shared.instruments.checkpoints_remade.fetch_add(1, Ordering::Relaxed);
                 GroupState::open(group, &self.checkpoints).await
             }
@@ -178,7 +185,12 @@ impl Replicas {
     /// it. The local vote and log are kept, so nothing acknowledged is lost.
     async fn recover_from_peer(self, state: Arc<GroupState>) {
         let id = state.group();
-        tracing::warn!(node = self.shared.node, group = %id, "the checkpoint is behind the log; asking the peers for theirs");
+        tracing::warn!(
+            event = "checkpoint_behind_log",
+            node = self.shared.node,
+            group = %id,
+            "the checkpoint is behind the log; asking the peers for theirs"
+        );
         let mut stop = self.stop.clone();
         tokio::select! {
             () = self.fetch_from_any(&state) => {}
@@ -203,7 +215,13 @@ impl Replicas {
                     continue;
                 }
                 if let Err(error) = self.fetch_checkpoint(id, peer, &known.address).await {
-                    tracing::info!(group = %id, peer, error, "no checkpoint from this peer");
+                    tracing::info!(
+                        event = "peer_checkpoint_unavailable",
+                        group = %id,
+                        peer,
+                        error,
+                        "no checkpoint from this peer"
+                    );
                 }
             }
             // The placement may have changed since the node started.
@@ -254,7 +272,12 @@ impl Replicas {
                 false => Ok(()),
             }
         })?;
-        tracing::info!(node = self.shared.node, group = %id, "the group was moved to other nodes; its replica here is removed");
+        tracing::info!(
+            event = "replica_removed",
+            node = self.shared.node,
+            group = %id,
+            "the group was moved to other nodes; its replica here is removed"
+        );
         let forgotten = self.delete_replica_data(&group).await;
         self.transitions.end(id);
         forgotten
@@ -297,7 +320,12 @@ impl Replicas {
                         Ok(is_in_transition) => again |= is_in_transition,
                         // Checkpoints cannot be used until the disk has room or is faster.
                         Err(error) if error.is_transient() => {
-                            tracing::warn!(%group, %error, "the replica cannot be started yet");
+                            tracing::warn!(
+                                event = "replica_start_delayed",
+                                %group,
+                                %error,
+                                "the replica cannot be started yet"
+                            );
                             again = true;
                         }
                         Err(error) => {
@@ -325,8 +353,18 @@ impl Replicas {
             // The group's task may wait for a disk that hangs.
             match tokio::time::timeout(CLOSE_TIMEOUT, group.raft.shutdown()).await {
                 Ok(Ok(())) => {}
-                Ok(Err(error)) => tracing::warn!(group = %group.id, %error, "the group did not stop cleanly"),
-                Err(_) => tracing::warn!(group = %group.id, "the group has not stopped in {CLOSE_TIMEOUT:?}"),
+                Ok(Err(error)) => tracing::warn!(
+                    event = "group_stop_failed",
+                    group = %group.id,
+                    %error,
+                    "the group did not stop cleanly"
+                ),
+                Err(_) => tracing::warn!(
+                    event = "group_stop_timed_out",
+                    group = %group.id,
+                    timeout = ?CLOSE_TIMEOUT,
+                    "the group has not stopped in time"
+                ),
             }
         });
         futures::future::join_all(stops).await;

@@ -1,13 +1,16 @@
 //! Logs changes in node reachability, leadership and memory pressure. Each change is logged once, however many calls
 //! fail and however many groups there are.
 
+mod change;
+
 use crate::group::Groups;
-use crate::host::memory_watch::{MemoryWatch, threshold_bytes};
+use crate::host::memory_watch::MemoryWatch;
 use crate::instruments::Instruments;
 use crate::peers::Peers;
 use crate::seams::MemoryUse;
 use crate::types::NodeId;
 use crate::wal::Wal;
+use change::{Change, Summary};
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::Arc;
@@ -75,15 +78,9 @@ pub(crate) async fn run(context: ReporterContext) {
             clock.reset();
             continue;
         }
-        let lines = reporter.detect_changes(Instant::now(), &ClusterView::new(&context));
+        let changes = reporter.detect_changes(Instant::now(), &ClusterView::new(&context));
         context.instruments.disk_slow.store(reporter.disk.1, Ordering::Relaxed);
-        for lines in lines {
-            match lines {
-                LogLine::Good(text) => tracing::info!(node, "{text}"),
-                LogLine::Notable(text) => tracing::warn!(node, "{text}"),
-                LogLine::Bad(text) => tracing::error!(node, "{text}"),
-            }
-        }
+        changes.into_iter().for_each(|change| change.log(node));
     }
 }
 
@@ -153,32 +150,21 @@ impl ClusterView {
         self.leaders.iter().filter(|(_, leader)| leader.is_none()).map(|(group, _)| *group).collect()
     }
 
-    /// Lists the unreachable nodes with their addresses and errors.
-    fn describe_unreachable(&self) -> String {
+    fn summary(&self) -> Summary {
         let silent = self.peers.iter().filter_map(|(node, peer)| {
             let why = peer.connection_error.as_ref()?;
             Some(format!("node {node} at {}: {why}", peer.address))
         });
-        silent.collect::<Vec<_>>().join("; ")
-    }
-
-    /// How many groups have a leader, as text.
-    fn describe_leaders(&self) -> String {
-        let groups = self.leaders.len();
-        let led = format!("{} of {groups} groups here have a leader", groups - self.leaderless().len());
-        match self.waiting {
-            0 => led,
-            waiting => format!("{led}, and {waiting} wait for a peer's checkpoint"),
+        let (reachable, nodes) = self.node_counts();
+        Summary {
+            reachable,
+            nodes,
+            groups: self.leaders.len(),
+            leaderless: self.leaderless().len(),
+            awaiting_checkpoint: self.waiting,
+            errors: silent.collect::<Vec<_>>().join("; "),
         }
     }
-}
-
-/// A log message and its severity.
-#[derive(Debug, Clone, PartialEq, Eq)]
-enum LogLine {
-    Good(String),
-    Notable(String),
-    Bad(String),
 }
 
 /// The state that has been logged so far.
@@ -220,10 +206,10 @@ impl Reporter {
         }
     }
 
-    /// The messages for all changes since the last check.
-    fn detect_changes(&mut self, now: Instant, view: &ClusterView) -> Vec<LogLine> {
+    /// All changes since the last check.
+    fn detect_changes(&mut self, now: Instant, view: &ClusterView) -> Vec<Change> {
         let own = self.check_memory(now, view).into_iter().chain(self.check_disk(view));
-        let own: Vec<LogLine> = own.collect();
+        let own: Vec<Change> = own.collect();
         if !self.logged_startup {
             return own.into_iter().chain(self.startup_summary(now, view)).collect();
         }
@@ -236,7 +222,7 @@ impl Reporter {
     }
 
     /// Whether the disk has become slow, or fast again.
-    fn check_disk(&mut self, view: &ClusterView) -> Option<LogLine> {
+    fn check_disk(&mut self, view: &ClusterView) -> Option<Change> {
         let Disk { name, syncs: (count, total), current_sync_time: under_way } = &view.disk;
         let ((last_count, last_total), was_slow, doubts) = &mut self.disk;
         let new = u32::try_from(*count - *last_count).unwrap_or(u32::MAX);
@@ -253,19 +239,12 @@ impl Reporter {
             return None;
         }
         (*was_slow, *doubts) = (is_slow, 0);
-        let millis = takes.as_millis();
-        Some(if is_slow {
-            LogLine::Notable(format!(
-                "the disk is slow: a sync of {name} takes {millis} ms, which delays every write that this node \
-                 acknowledges. Other nodes take over leadership where possible"
-            ))
-        } else {
-            LogLine::Good(format!("the disk is fast enough again: a sync of {name} takes {millis} ms"))
-        })
+        let (disk, sync_ms) = (name.clone(), u64::try_from(takes.as_millis()).unwrap_or(u64::MAX));
+        Some(if is_slow { Change::DiskSlow { disk, sync_ms } } else { Change::DiskFast { disk, sync_ms } })
     }
 
     /// Reports memory pressure: at once if it got worse, and otherwise rarely.
-    fn check_memory(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
+    fn check_memory(&mut self, now: Instant, view: &ClusterView) -> Option<Change> {
         let (MemoryUse { used_bytes, limit_bytes }, state) = view.memory;
         let (reported, at) = self.logged_memory;
         if state == reported && state == MemoryState::Enough
@@ -274,31 +253,11 @@ impl Reporter {
             return None;
         }
         self.logged_memory = (state, now);
-        let mib = |bytes: u64| bytes >> 20;
-        let (used, limit) = (mib(used_bytes), mib(limit_bytes));
-        let uses = format!("this node uses {used} of {limit} MiB of memory");
-        Some(match state {
-            MemoryState::Enough => LogLine::Good(format!("there is enough memory again: {uses}")),
-            MemoryState::Scarce => {
-                let from = mib(threshold_bytes(MemoryState::Short, limit_bytes));
-                LogLine::Notable(format!(
-                    "memory is running low: {uses}. From {from} MiB on, the cluster accepts no new venues, drafts \
-                     and shows. Give the node more memory"
-                ))
-            }
-            MemoryState::Short => LogLine::Bad(format!(
-                "memory is low: {uses}. The cluster accepts no new venues, drafts and shows until the node has \
-                 more; running sales continue"
-            )),
-            MemoryState::Spent => LogLine::Bad(format!(
-                "memory is critical: {uses}. Until the node has more, nobody can join its groups' queues and \
-                 the cluster accepts no new venues, drafts and shows; running sales continue"
-            )),
-        })
+        Some(Change::Memory { state, used_mib: used_bytes >> 20, limit_mib: limit_bytes >> 20 })
     }
 
     /// Returns the startup summary once all nodes and leaders are available, or after a timeout.
-    fn startup_summary(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
+    fn startup_summary(&mut self, now: Instant, view: &ClusterView) -> Option<Change> {
         let leaderless = view.leaderless();
         let (there, all) = view.node_counts();
         // A founding or joining node gets its groups quickly. Only a node that waits for an operator stays without
@@ -315,47 +274,28 @@ impl Reporter {
         self.leaders = view.leaders.iter().filter_map(|(group, leader)| Some((*group, (*leader)?))).collect();
         self.logged_leaderless = !leaderless.is_empty();
 
-        let (received, others, led) = (there - 1, all - 1, view.describe_leaders());
-        let counts = format!("the node is up: it reaches {received} of {others} other nodes, and {led}");
-        let outside = match &self.join_mode {
-            _ if !is_outside => None,
-            JoinMode::Waits => Some(
-                "the node is up: it knows of no other node, and waits until `vestibule ctl add-node` makes it part of a cluster"
-                    .to_owned(),
-            ),
-            JoinMode::Joins(addresses) => {
-                Some(format!("the node is up, but has not joined yet: contacting {addresses}"))
-            }
-            JoinMode::Founds => None,
-        };
-        if let Some(outside) = outside {
-            return Some(LogLine::Notable(outside));
-        }
-        Some(match (received, others) {
-            _ if is_whole => LogLine::Good(counts),
-            (0, 1..) => LogLine::Bad(format!(
-                "the node is up, and reaches none of the others: {}; {led}",
-                view.describe_unreachable()
-            )),
-            _ if received == others => LogLine::Notable(counts),
-            _ => LogLine::Notable(format!("{counts}; {}", view.describe_unreachable())),
+        Some(match &self.join_mode {
+            JoinMode::Waits if is_outside => Change::AwaitingOperator,
+            JoinMode::Joins(addresses) if is_outside => Change::Joining { addresses: addresses.clone() },
+            _ if is_whole => Change::Started(view.summary()),
+            _ if there == 1 && all > 1 => Change::StartedIsolated(view.summary()),
+            _ => Change::StartedDegraded(view.summary()),
         })
     }
 
-    fn check_peers(&mut self, view: &ClusterView) -> Vec<LogLine> {
+    fn check_peers(&mut self, view: &ClusterView) -> Vec<Change> {
         // Removed nodes are dropped silently, because that was intended.
         self.peers.retain(|node, _| view.peers.contains_key(node));
         let mut lines = Vec::new();
         for (&node, Peer { address, connection_error: silence }) in &view.peers {
             let was_there = self.peers.get(&node).copied();
+            let address = || address.clone();
             match (was_there, silence) {
                 (Some(true), Some(why)) => {
-                    lines.push(LogLine::Notable(format!("node {node} at {address} is unreachable: {why}")))
+                    lines.push(Change::PeerUnreachable { peer: node, address: address(), error: why.clone() });
                 }
-                (Some(false), None) => {
-                    lines.push(LogLine::Notable(format!("node {node} at {address} is reachable again")))
-                }
-                (None, None) => lines.push(LogLine::Good(format!("node {node} at {address} has joined"))),
+                (Some(false), None) => lines.push(Change::PeerReachable { peer: node, address: address() }),
+                (None, None) => lines.push(Change::PeerJoined { peer: node, address: address() }),
                 // A node that was just added is about to call.
                 (None, Some(_)) => continue,
                 _ => {}
@@ -365,25 +305,16 @@ impl Reporter {
         lines
     }
 
-    fn check_quorum(&mut self, view: &ClusterView) -> Option<LogLine> {
+    fn check_quorum(&mut self, view: &ClusterView) -> Option<Change> {
         let has_majority = view.has_majority();
         if std::mem::replace(&mut self.had_majority, has_majority) == has_majority {
             return None;
         }
-        let (there, all) = view.node_counts();
-        Some(if has_majority {
-            LogLine::Notable(format!("quorum restored: {there} of {all} nodes are reachable"))
-        } else {
-            let led = view.describe_leaders();
-            LogLine::Bad(format!(
-                "quorum lost: {there} of {all} nodes are reachable, and {led}. Requests that need a leader \
-                 fail until more nodes are back"
-            ))
-        })
+        Some(if has_majority { Change::QuorumRestored(view.summary()) } else { Change::QuorumLost(view.summary()) })
     }
 
     /// Reports new leaders once elections have finished.
-    fn check_new_leaders(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
+    fn check_new_leaders(&mut self, now: Instant, view: &ClusterView) -> Option<Change> {
         self.leaders.retain(|group, _| view.leaders.contains_key(group));
         let leaders = view.leaders.iter().filter_map(|(group, leader)| Some((*group, (*leader)?)));
         let elected: BTreeMap<GroupId, NodeId> =
@@ -403,16 +334,15 @@ impl Reporter {
             self.leaders.insert(group, leader);
         }
         let parts = of_leader.iter().map(|(leader, groups)| format!("node {leader} leads {}", format_groups(groups)));
-        Some(LogLine::Good(format!("new leaders: {}", parts.collect::<Vec<_>>().join("; "))))
+        Some(Change::NewLeaders { leaders: parts.collect::<Vec<_>>().join("; ") })
     }
 
     /// Groups without a leader, unless the lack of a majority already explains it.
-    fn check_leaderless(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
+    fn check_leaderless(&mut self, now: Instant, view: &ClusterView) -> Option<Change> {
         let leaderless = view.leaderless();
         if leaderless.is_empty() {
             self.leaderless = None;
-            return std::mem::take(&mut self.logged_leaderless)
-                .then(|| LogLine::Notable("all groups here have a leader again".to_owned()));
+            return std::mem::take(&mut self.logged_leaderless).then_some(Change::LeadersRestored);
         }
         if !view.has_majority() {
             // The missing majority was logged.
@@ -424,10 +354,7 @@ impl Reporter {
             return None;
         }
         self.logged_leaderless = true;
-        let (groups, seconds) = (format_groups(&leaderless), LEADERLESS_MAX.as_secs());
-        Some(LogLine::Bad(format!(
-            "no leader for {seconds} s: {groups}. Most of their replicas are down, or cannot reach each other"
-        )))
+        Some(Change::Leaderless { groups: format_groups(&leaderless) })
     }
 }
 
@@ -463,7 +390,7 @@ mod tests {
     }
 
     /// Everything that is logged while nothing changes for `span`.
-    fn collect_logs(reporter: &mut Reporter, now: &mut Instant, view: &ClusterView, span: Duration) -> Vec<LogLine> {
+    fn collect_logs(reporter: &mut Reporter, now: &mut Instant, view: &ClusterView, span: Duration) -> Vec<Change> {
         let end = *now + span;
         let mut lines = Vec::new();
         while *now < end {
@@ -475,7 +402,7 @@ mod tests {
 
     const MINUTE: Duration = Duration::from_secs(60);
 
-    fn begun(view: &ClusterView) -> (Reporter, Instant, Vec<LogLine>) {
+    fn begun(view: &ClusterView) -> (Reporter, Instant, Vec<Change>) {
         let mut now = Instant::now();
         let mut reporter = Reporter::new(now, JoinMode::Founds);
         let lines = collect_logs(&mut reporter, &mut now, view, MINUTE);
@@ -485,28 +412,24 @@ mod tests {
     #[test]
     fn startup_logs_one_summary_line() {
         let (_, _, lines) = begun(&cluster_view(1_000));
-        let all = "the node is up: it reaches 2 of 2 other nodes, and 1000 of 1000 groups here have a leader";
-        assert_eq!(lines, [LogLine::Good(all.to_owned())]);
+        assert!(
+            matches!(lines[..], [Change::Started(Summary { reachable: 3, groups: 1_000, leaderless: 0, .. })]),
+            "{lines:?}"
+        );
 
         let (_, _, lines) = begun(&leaderless(without(cluster_view(3), &[2, 3])));
-        let [LogLine::Bad(text)] = &lines[..] else { panic!("{lines:?}") };
-        assert!(
-            text.starts_with("the node is up, and reaches none of the others: node 2 at host-2:1: the connection is")
-        );
-        assert!(text.contains("node 3 at host-3:1") && text.ends_with("0 of 3 groups here have a leader"), "{text}");
+        let [Change::StartedIsolated(Summary { leaderless: 3, errors, .. })] = &lines[..] else { panic!("{lines:?}") };
+        assert!(errors.starts_with("node 2 at host-2:1: the connection is") && errors.contains("node 3 at host-3:1"));
 
         let (_, _, lines) = begun(&without(cluster_view(3), &[3]));
-        let [LogLine::Notable(text)] = &lines[..] else { panic!("{lines:?}") };
-        assert!(
-            text.contains("reaches 1 of 2 other nodes, and 3 of 3 groups") && text.contains("node 3 at host-3:1"),
-            "{text}"
-        );
+        let [Change::StartedDegraded(summary)] = &lines[..] else { panic!("{lines:?}") };
+        assert_eq!((summary.reachable, summary.nodes, summary.leaderless), (2, 3, 0));
+        assert!(summary.errors.starts_with("node 3 at host-3:1"), "{summary:?}");
 
         let alone = ClusterView { peers: BTreeMap::new(), ..cluster_view(2) };
-        assert!(matches!(&begun(&alone).2[..], [LogLine::Good(text)] if text.contains("0 of 0 other nodes")));
-        let elects = leaderless(alone);
+        assert!(matches!(begun(&alone).2[..], [Change::Started(Summary { nodes: 1, .. })]));
         assert!(
-            matches!(&begun(&elects).2[..], [LogLine::Notable(text)] if text.contains("0 of 2 groups")),
+            matches!(begun(&leaderless(alone)).2[..], [Change::StartedDegraded(Summary { leaderless: 2, .. })]),
             "a formed cluster reports its leaderless groups"
         );
     }
@@ -514,10 +437,11 @@ mod tests {
     #[test]
     fn unjoined_node_logs_how_it_joins() {
         let joins = JoinMode::Joins("host-1:1, host-2:1".to_owned());
-        for (join_mode, says) in [(JoinMode::Waits, "ctl add-node"), (joins.clone(), "contacting host-1:1, host-2:1")] {
+        let joining = Change::Joining { addresses: "host-1:1, host-2:1".to_owned() };
+        for (join_mode, change) in [(JoinMode::Waits, Change::AwaitingOperator), (joins.clone(), joining)] {
             let mut now = Instant::now();
             let lines = collect_logs(&mut Reporter::new(now, join_mode), &mut now, &ClusterView::default(), MINUTE);
-            assert!(matches!(&lines[..], [LogLine::Notable(text)] if text.contains(says)), "{lines:?}");
+            assert_eq!(lines, [change]);
         }
         // The node joins or forms its cluster just after the first check.
         for join_mode in [joins, JoinMode::Founds] {
@@ -525,10 +449,7 @@ mod tests {
             let mut reporter = Reporter::new(now, join_mode);
             assert_eq!(collect_logs(&mut reporter, &mut now, &ClusterView::default(), POLL_INTERVAL), []);
             let lines = collect_logs(&mut reporter, &mut now, &cluster_view(3), MINUTE);
-            assert!(
-                matches!(&lines[..], [LogLine::Good(text)] if text.contains("it reaches 2 of 2 other nodes")),
-                "{lines:?}"
-            );
+            assert!(matches!(lines[..], [Change::Started(Summary { reachable: 3, .. })]), "{lines:?}");
         }
     }
 
@@ -536,29 +457,23 @@ mod tests {
     fn a_lost_or_returned_node_is_logged_once() {
         let (mut reporter, mut now, _) = begun(&cluster_view(3));
         let mut reported = |view: &ClusterView| collect_logs(&mut reporter, &mut now, view, MINUTE);
-        let lost = "node 3 at host-3:1 is unreachable: the connection is refused: no node listens there";
-        assert_eq!(reported(&without(cluster_view(3), &[3])), [LogLine::Notable(lost.to_owned())]);
+        let address = |peer| format!("host-{peer}:1");
+        let lost = |peer| Change::PeerUnreachable { peer, address: address(peer), error: Unreached::Refused };
+        assert_eq!(reported(&without(cluster_view(3), &[3])), [lost(3)]);
 
         let lines = reported(&leaderless(without(cluster_view(3), &[2, 3])));
-        let [LogLine::Notable(lost), LogLine::Bad(gone)] = &lines[..] else { panic!("{lines:?}") };
-        assert!(lost.starts_with("node 2 at"), "{lost}");
-        assert!(gone.contains("1 of 3 nodes are reachable, and 0 of 3 groups here have a leader"), "{gone}");
+        let [second, Change::QuorumLost(summary)] = &lines[..] else { panic!("{lines:?}") };
+        assert_eq!((second, summary.reachable, summary.nodes, summary.leaderless), (&lost(2), 1, 3, 3));
 
-        let lines = reported(&cluster_view(3));
-        let again = |node| LogLine::Notable(format!("node {node} at host-{node}:1 is reachable again"));
-        assert_eq!(lines[..2], [again(2), again(3)]);
-        assert_eq!(lines[2], LogLine::Notable("quorum restored: 3 of 3 nodes are reachable".to_owned()));
-        assert_eq!(
-            lines[3..],
-            [LogLine::Notable("all groups here have a leader again".to_owned())],
-            "the leaders are the same"
-        );
+        let again = |peer| Change::PeerReachable { peer, address: address(peer) };
+        let restored = Change::QuorumRestored(cluster_view(3).summary());
+        assert_eq!(reported(&cluster_view(3)), [again(2), again(3), restored, Change::LeadersRestored]);
 
         let mut more = cluster_view(3);
         more.peers.insert(4, Peer { address: "host-4:1".to_owned(), connection_error: Some(Unreached::Silent) });
         assert_eq!(reported(&more), [], "a new peer that has not called is not reported");
         more.peers.get_mut(&4).expect("the peer is known").connection_error = None;
-        assert_eq!(reported(&more), [LogLine::Good("node 4 at host-4:1 has joined".to_owned())]);
+        assert_eq!(reported(&more), [Change::PeerJoined { peer: 4, address: address(4) }]);
         assert_eq!(reported(&cluster_view(3)), [], "a removed peer is not reported");
     }
 
@@ -575,14 +490,14 @@ mod tests {
             }
         }
         let lines = collect_logs(&mut reporter, &mut now, &next, MINUTE);
-        assert_eq!(lines, [LogLine::Good("new leaders: node 1 leads 333 groups".to_owned())]);
+        assert_eq!(lines, [Change::NewLeaders { leaders: "node 1 leads 333 groups".to_owned() }]);
         next.leaders.extend([(GroupId(1), Some(3)), (GroupId(2), Some(3)), (GroupId(3), Some(2))]);
         let lines = collect_logs(&mut reporter, &mut now, &next, MINUTE);
-        assert_eq!(lines, [LogLine::Good("new leaders: node 2 leads g3; node 3 leads g1, g2".to_owned())]);
+        assert_eq!(lines, [Change::NewLeaders { leaders: "node 2 leads g3; node 3 leads g1, g2".to_owned() }]);
 
         next.leaders.insert(GroupId(7), None);
         let lines = collect_logs(&mut reporter, &mut now, &next, MINUTE);
-        assert!(matches!(&lines[..], [LogLine::Bad(text)] if text.starts_with("no leader for 5 s: g7.")), "{lines:?}");
+        assert_eq!(lines, [Change::Leaderless { groups: "g7".to_owned() }]);
     }
 
     #[test]
@@ -594,20 +509,15 @@ mod tests {
         };
         let (mut reporter, mut now, _) = begun(&cluster_view(3));
         let mut reported = |percent, state, span| collect_logs(&mut reporter, &mut now, &with(percent, state), span);
-        let says = |lines: &[LogLine], part: &str| match lines {
-            [LogLine::Notable(text) | LogLine::Bad(text) | LogLine::Good(text)] => {
-                assert!(text.contains(part), "{text}")
-            }
-            _ => panic!("{lines:?}"),
-        };
-        says(&reported(72, Scarce, MINUTE), "uses 288 of 400 MiB of memory. From 320 MiB on");
+        let memory = |state, used_mib| [Change::Memory { state, used_mib, limit_mib: 400 }];
+        assert_eq!(reported(72, Scarce, MINUTE), memory(Scarce, 288));
         assert_eq!(reported(64, Enough, MINUTE), [], "a fluctuating state is not reported");
         assert_eq!(reported(71, Scarce, MINUTE), []);
-        says(&reported(81, Short, MINUTE), "memory is low: this node uses 324 of 400 MiB");
-        says(&reported(93, Spent, MINUTE), "nobody can join its groups' queues");
+        assert_eq!(reported(81, Short, MINUTE), memory(Short, 324));
+        assert_eq!(reported(93, Spent, MINUTE), memory(Spent, 372));
         assert_eq!(reported(81, Short, MINUTE * 50), []);
-        says(&reported(81, Short, MINUTE * 50), "memory is low");
-        says(&reported(10, Enough, MINUTE * 300), "there is enough memory again");
+        assert_eq!(reported(81, Short, MINUTE * 50), memory(Short, 324));
+        assert_eq!(reported(10, Enough, MINUTE * 300), memory(Enough, 40));
     }
 
     #[test]
@@ -628,16 +538,12 @@ mod tests {
         assert_eq!(reported(2, 60), []);
         assert_eq!(reported(400, 4), [], "a brief condition is not reported");
         assert_eq!(reported(2, 1), []);
-        let lines = reported(120, 60);
-        assert!(
-            matches!(&lines[..], [LogLine::Notable(text)] if text.contains("a sync of /data/1/log takes 120 ms")),
-            "{lines:?}"
-        );
-        assert!(matches!(&reported(3, 60)[..], [LogLine::Good(text)] if text.contains("takes 3 ms")));
+        assert_eq!(reported(120, 60), [Change::DiskSlow { disk: "/data/1/log".to_owned(), sync_ms: 120 }]);
+        assert!(matches!(reported(3, 60)[..], [Change::DiskFast { sync_ms: 3, .. }]));
 
         // A disk that does not answer at all.
         let disk = Disk { name: "/data/1/log".to_owned(), syncs, current_sync_time: Duration::from_secs(7) };
         let lines = self::collect_logs(&mut reporter, &mut now, &ClusterView { disk, ..cluster_view(3) }, MINUTE);
-        assert!(matches!(&lines[..], [LogLine::Notable(text)] if text.contains("takes 7000 ms")), "{lines:?}");
+        assert!(matches!(lines[..], [Change::DiskSlow { sync_ms: 7_000, .. }]), "{lines:?}");
     }
 }

@@ -66,22 +66,33 @@ impl StepDown {
                 return;
             }
             if *full.borrow() {
-                tracing::error!("the disk is full: rejecting new commands and transferring leaderships");
+                tracing::error!(
+                    event = "disk_full",
+                    "the disk is full: rejecting new commands and transferring leaderships"
+                );
             }
             if self.is_certificate_expiring() {
-                tracing::error!("this node's certificate has expired, or is about to: leaderships are handed over");
+                tracing::error!(
+                    event = "own_certificate_expired",
+                    "this node's certificate has expired, or is about to: leaderships are handed over"
+                );
             }
             let mut stuck = BTreeSet::new();
             while *full.borrow() || verdict.borrow().is_skewed || self.is_certificate_expiring() {
                 let left = transfer_all_leaderships(&self.groups, &self.peers).await;
                 // Log each group once.
                 for (group, reason) in left.iter().filter(|(group, _)| !stuck.contains(group)) {
-                    tracing::warn!(%group, reason, "the leadership cannot be handed over");
+                    tracing::warn!(
+                        event = "leader_transfer_failed",
+                        %group,
+                        reason,
+                        "the leadership cannot be handed over"
+                    );
                 }
                 stuck = left.into_iter().map(|(group, _)| group).collect();
                 tokio::time::sleep(TRANSFER_RETRY_INTERVAL).await;
             }
-            tracing::warn!("this node may lead again");
+            tracing::info!(event = "leadership_allowed", "this node may lead again");
         }
     }
 }
@@ -110,7 +121,12 @@ pub(crate) async fn transfer_all_leaderships(groups: &Groups, peers: &Arc<Peers>
             let Some(successor) = successor else {
                 return Some((group.id, "no other voter can lead it".to_owned()));
             };
-            tracing::info!(group = %group.id, to = successor, "handing the leadership over");
+            tracing::info!(
+                event = "leader_transfer_started",
+                group = %group.id,
+                to = successor,
+                "handing the leadership over"
+            );
             Some((group.id, steps::transfer(group, successor).await.err()?))
         }
     });

@@ -131,12 +131,17 @@ pub(crate) async fn run_recovery(context: RecoveryContext) {
         return;
     }
     tracing::warn!(
+        event = "voting_suspended",
         node = context.node,
         "the log tail was truncated: this node stays out of each group's elections until it has caught up \
          with a leader, or all other voters have responded"
     );
     poll_until_recovered(&context).await;
-    tracing::info!(node = context.node, "this node has caught up in all its groups, and takes part in elections");
+    tracing::info!(
+        event = "voting_resumed",
+        node = context.node,
+        "this node has caught up in all its groups, and takes part in elections"
+    );
 }
 
 async fn poll_until_recovered(context: &RecoveryContext) {
@@ -151,6 +156,7 @@ async fn poll_until_recovered(context: &RecoveryContext) {
         if Instant::now() >= complain_at && !silent.is_empty() {
             complain_at = Instant::now() + 30 * UNREACHABLE_LOG_DELAY;
             tracing::error!(
+                event = "vote_recovery_blocked",
                 node = context.node,
                 silent = silent.iter().map(NodeId::to_string).collect::<Vec<_>>().join(","),
                 "this node's log tail was truncated, and these nodes are unreachable: leaderless groups may have \

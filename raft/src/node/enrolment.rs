@@ -132,7 +132,12 @@ impl Applicant {
                 }
             };
             if reason != logged {
-                tracing::warn!(name = own.name, reason, "the node has no data yet, and is waiting");
+                tracing::warn!(
+                    event = "node_awaiting_data",
+                    name = own.name,
+                    reason,
+                    "the node has no data yet, and is waiting"
+                );
                 logged = reason;
             }
             tokio::time::sleep(POLL_INTERVAL).await;
@@ -150,6 +155,6 @@ async fn serve(operations: OperationsService, config: NodeConfig, incoming: Inco
         None => server.serve_with_incoming_shutdown(incoming, until).await,
     };
     if let Err(error) = served {
-        tracing::info!(%error, "the server of the empty node has stopped");
+        tracing::info!(event = "enrolment_server_stopped", %error, "the server of the empty node has stopped");
     }
 }

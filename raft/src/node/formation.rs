@@ -31,6 +31,10 @@ pub(super) async fn form_directory(config: NodeConfig, groups: Arc<Groups>, unse
     let members: BTreeMap<NodeId, BasicNode> =
         voters.iter().filter_map(|node| Some((*node, BasicNode::new(config.peers.get(node)?)))).collect();
     if let Err(error) = directory.raft.initialize(members).await {
-        tracing::info!(%error, "the metadata group was formed by another node");
+        tracing::info!(
+            event = "metadata_group_formed_elsewhere",
+            %error,
+            "the metadata group was formed by another node"
+        );
     }
 }

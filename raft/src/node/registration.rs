@@ -62,7 +62,13 @@ pub(super) async fn register(config: NodeConfig, peers: Arc<Peers>, cluster: Arc
                     );
                 }
                 Ok(_) => return,
-                Err(error) => tracing::info!(%error, "the metadata group has not registered this node yet"),
+                Err(error) => {
+                    tracing::info!(
+                        event = "registration_delayed",
+                        %error,
+                        "the metadata group has not registered this node yet"
+                    )
+                }
             }
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -104,9 +110,13 @@ pub(super) async fn keep_name(
             let client: &dyn Cluster = &*cluster;
             let result = client.propose::<Directory>(GroupId::DIRECTORY, &envelope, REGISTER_TIMEOUT).await;
             match result.map(|(reply, _)| reply.result) {
-                Ok(Ok(_)) => tracing::info!(name, "this node holds its name"),
-                Ok(Err(refusal)) => tracing::info!(name, %refusal, "this node's name was refused"),
-                Err(error) => tracing::info!(name, %error, "this node's name is not registered yet"),
+                Ok(Ok(_)) => tracing::info!(event = "node_name_registered", name, "this node holds its name"),
+                Ok(Err(refusal)) => {
+                    tracing::info!(event = "node_name_refused", name, %refusal, "this node's name was refused")
+                }
+                Err(error) => {
+                    tracing::info!(event = "node_name_delayed", name, %error, "this node's name is not registered yet")
+                }
             }
         }
     }
@@ -127,7 +137,13 @@ async fn is_same_cluster(cluster: &GrpcCluster, config: &NodeConfig, foreign: &m
     };
     if foreign.as_ref() != Some(&theirs) {
         let (node, ours) = (config.id, &config.cluster);
-        tracing::error!(node, ours, theirs, "not joining: the configured nodes belong to another cluster");
+        tracing::error!(
+            event = "foreign_cluster_refused",
+            node,
+            ours,
+            theirs,
+            "not joining: the configured nodes belong to another cluster"
+        );
         *foreign = Some(theirs);
     }
     false

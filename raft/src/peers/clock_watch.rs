@@ -280,18 +280,27 @@ impl ClockWatch {
 
     fn update_skew_status(&self, others: &[i64], leap: Option<i64>) {
         self.skew_status.send_if_modified(|verdict| {
-            let next = leap.map_or_else(|| evaluate_skew(others, verdict.is_skewed), |ahead_ms| SkewStatus { ahead_ms, is_skewed: true });
+            let next = leap.map_or_else(
+                || evaluate_skew(others, verdict.is_skewed),
+                |ahead_ms| SkewStatus { ahead_ms, is_skewed: true },
+            );
             if next.is_skewed != verdict.is_skewed {
                 let ahead_ms = next.ahead_ms;
                 if leap.is_some() {
                     tracing::error!(
+                        event = "clock_jumped",
                         ahead_ms,
-                        "this node's clock jumped: it leads no group until the clock is set back or the nodes are restarted"
+                        "this node's clock jumped: it leads no group until the clock is set back or the nodes are \
+                         restarted"
                     );
                 } else if next.is_skewed {
-                    tracing::error!(ahead_ms, "this node's clock is skewed: it leads no group until the clock is corrected");
+                    tracing::error!(
+                        event = "clock_skewed",
+                        ahead_ms,
+                        "this node's clock is skewed: it leads no group until the clock is corrected"
+                    );
                 } else {
-                    tracing::warn!(ahead_ms, "this node's clock is in sync again");
+                    tracing::info!(event = "clock_synced", ahead_ms, "this node's clock is in sync again");
                 }
             }
             std::mem::replace(verdict, next) != next

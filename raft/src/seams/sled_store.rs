@@ -348,10 +348,11 @@ fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> 
             Err(RecvTimeoutError::Timeout) => waited += step,
         }
         tracing::warn!(
+            event = "checkpoint_open_slow",
             directory = %directory.display(),
             waited_seconds = waited.as_secs(),
-            "the checkpoints are intact, but sled is waiting for a system-wide `sync`, which is slow while \
-             other processes write heavily"
+            "the checkpoints are intact, but sled is waiting for a system-wide `sync`, which is slow while other \
+             processes write heavily"
         );
     }
     Err(SledOpenError::Hung(timeout))

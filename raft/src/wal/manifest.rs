@@ -115,7 +115,11 @@ impl Manifest {
         let slots = Slots::decode(&bytes, owner);
         for (slot, found) in slots.0.iter().enumerate() {
             if found.is_err() {
-                tracing::warn!(slot, "a slot of the log's manifest is damaged; using the other slot if it is valid");
+                tracing::warn!(
+                    event = "manifest_slot_damaged",
+                    slot,
+                    "a slot of the log's manifest is damaged; using the other slot if it is valid"
+                );
             }
         }
         let (generation, extent) = slots

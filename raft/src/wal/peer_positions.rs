@@ -88,7 +88,11 @@ pub(super) async fn read(disk: &dyn Disk, owner: Owner) -> io::Result<(u64, Peer
     let bytes = file.read_at(0, usize::try_from(len).unwrap_or(usize::MAX)).await?;
     let (found, bad) = newest_valid_slot(owner, &bytes);
     if found.is_none() && !bad.is_empty() {
-        tracing::warn!("the peers' last known log positions are lost: {PEER_POSITIONS_FILE} is damaged");
+        tracing::warn!(
+            event = "peer_positions_lost",
+            file = PEER_POSITIONS_FILE,
+            "the peers' last known log positions are lost: their file is damaged"
+        );
     }
     Ok(found.unwrap_or_default())
 }

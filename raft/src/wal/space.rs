@@ -93,8 +93,10 @@ async fn has_spare(shared: &Shared) -> io::Result<bool> {
 
 fn set_last_segment(shared: &Shared, is_last: bool) {
     match (shared.is_last_segment.swap(is_last, Ordering::Relaxed), is_last) {
-        (false, true) => tracing::warn!("the disk is full, and the log has no room for another segment"),
-        (true, false) => tracing::info!("the log has room for another segment again"),
+        (false, true) => {
+            tracing::error!(event = "log_out_of_space", "the disk is full, and the log has no room for another segment")
+        }
+        (true, false) => tracing::info!(event = "log_space_restored", "the log has room for another segment again"),
         _ => {}
     }
 }

@@ -20,7 +20,13 @@ const CHUNK_LEN: usize = 256;
 /// in the log.
 pub(super) async fn read(target: GroupSink, gap: Option<Gap>, acknowledged: Sequence, out: Sender<ReadBatch>) {
     if let Some(gap) = gap {
-        tracing::warn!(group = %target.group, sink = target.deliverer.sink(), from = %gap.from, "sink missed events: catching up from the current order state");
+        tracing::warn!(
+            event = "sink_missed_events",
+            group = %target.group,
+            sink = target.deliverer.sink(),
+            from = %gap.from,
+            "sink missed events: catching up from the current order state"
+        );
         while catch_up(&target, gap, &out).await.is_err() {
             sleep(RETRY_DELAY).await;
         }

@@ -35,7 +35,13 @@ pub(crate) async fn serve_sink(target: GroupSink) {
         };
         if let Err(error) = &result {
             if !is_failing && *error != CallError::Upgrading {
-                tracing::warn!(group = %target.group, sink = target.deliverer.sink(), %error, "this relay cannot serve the sink, retrying");
+                tracing::warn!(
+                    event = "sink_unavailable",
+                    group = %target.group,
+                    sink = target.deliverer.sink(),
+                    %error,
+                    "this relay cannot serve the sink, retrying"
+                );
             }
             sleep(RETRY_DELAY).await;
         }

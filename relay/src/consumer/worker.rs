@@ -186,7 +186,12 @@ impl SinkWorker {
             && !options.is_shared
             && context.should_log_failure(self.target.deliverer.sink())
         {
-            tracing::warn!(sink = self.target.deliverer.sink(), why, "delivery failed, will retry");
+            tracing::warn!(
+                event = "delivery_failed",
+                sink = self.target.deliverer.sink(),
+                why,
+                "delivery failed, will retry"
+            );
         }
         let retry = match &failure {
             None if blocks_others => {
@@ -210,7 +215,13 @@ impl SinkWorker {
         let pause = (self.target.deliverer.manner().pause)(failures).filter(|_| matches!(failure, Failure::Later(_)));
         if pause.is_none() {
             let (group, sink, why) = (self.target.group, self.target.deliverer.sink(), failure.why());
-            tracing::warn!(%group, sink, why, "delivery abandoned: it stays in the dead-letter queue");
+            tracing::warn!(
+                event = "delivery_abandoned",
+                %group,
+                sink,
+                why,
+                "delivery abandoned: it stays in the dead-letter queue"
+            );
         }
         if pause.is_none() && matches!(failure, Failure::Later(_)) {
             self.give_up(lane);
@@ -269,7 +280,13 @@ impl SinkWorker {
         if has_room {
             metrics.parked(sink, count);
         } else if target.deliverer.manner().is_shared {
-            tracing::warn!(%group, sink, count, "dead-letter queue full: dropping deliveries and disabling their receiver");
+            tracing::warn!(
+                event = "dead_letter_queue_full",
+                %group,
+                sink,
+                count,
+                "dead-letter queue full: dropping deliveries and disabling their receiver"
+            );
             metrics.dropped(sink, count);
             self.give_up(lane);
         } else {

@@ -23,7 +23,7 @@ impl Bounces {
         loop {
             let read = self.inbox.read(|bounce| async { self.record(bounce).await.is_ok() }).await;
             if let Some(error) = read.as_ref().err().filter(|_| !is_failing) {
-                tracing::warn!(%error, "cannot read the bounce mailbox");
+                tracing::warn!(event = "bounce_mailbox_failed", %error, "cannot read the bounce mailbox");
             }
             is_failing = read.is_err();
             if !read.is_ok_and(|count| count >= MESSAGES_PER_READ_MAX) {

@@ -172,7 +172,7 @@ impl Deliverer for WebhookDeliverer {
             let switched =
                 async { self.disable_endpoint(group, organisation?, lane.receiver, DisabledReason::Failing).await };
             if let Err(error) = switched.await {
-                tracing::warn!(%error, "cannot disable a failing webhook endpoint");
+                tracing::warn!(event = "webhook_disable_failed", %error, "cannot disable a failing webhook endpoint");
             }
         })
     }

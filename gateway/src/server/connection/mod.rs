@@ -146,7 +146,7 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     streams.stop();
     let ended = async { tokio::join!(graceful.shutdown(), streams.ended()) };
     if tokio::time::timeout(config.drain_timeout, ended).await.is_err() {
-        tracing::info!("drain timeout expired with requests still in flight");
+        tracing::warn!(event = "drain_timeout_expired", "drain timeout expired with requests still in flight");
     }
     drop(connections);
 }

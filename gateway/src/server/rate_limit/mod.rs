@@ -94,7 +94,11 @@ impl AddressLimits {
         if sender.is_none() && !is_forwarded(headers) {
             self.warn_once(|| {
                 let proxy = peer.ip();
-                tracing::warn!(%proxy, "trusted proxy sent no X-Forwarded-For or Forwarded header: its requests are not rate limited");
+                tracing::warn!(
+                    event = "forwarded_header_missing",
+                    %proxy,
+                    "trusted proxy sent no X-Forwarded-For or Forwarded header: its requests are not rate limited"
+                );
             });
         }
         sender
@@ -172,8 +176,12 @@ pub(crate) async fn apply_rate_limits(
         Err(QuotaExceeded { left, wait }) => {
             if is_forwarded(request.headers()) {
                 limits.warn_once(|| {
-                    tracing::warn!(%address, "rate limit exceeded by an address that forwards requests: if it is your proxy, \
-                     add it to --trusted-proxies");
+                    tracing::warn!(
+                        event = "untrusted_proxy_limited",
+                        %address,
+                        "rate limit exceeded by an address that forwards requests: if it is your proxy, add it to \
+                         --trusted-proxies"
+                    );
                 });
             }
             (left, too_many_requests(app, wait, "rate limit exceeded for this address".to_owned()))

@@ -26,7 +26,12 @@ struct LoginCookieState {
 }
 
 fn login_error(provider: &Provider, failure: &Failure) -> ServiceError {
-    tracing::warn!(provider = provider.name, %failure, "sign-in at an external identity provider failed");
+    tracing::warn!(
+        event = "external_sign_in_failed",
+        provider = provider.name,
+        %failure,
+        "sign-in at an external identity provider failed"
+    );
     Denial::Credentials.into()
 }
 

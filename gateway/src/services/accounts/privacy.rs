@@ -108,7 +108,7 @@ impl AccountService {
     /// Records an erasure, so that it is resumed after any failure, and then executes it.
     pub(crate) async fn begin_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<ErasureProgress, ServiceError> {
         self.sessions.send_staff_command(StaffCommand::NoteErasure(erasure, at, false)).await?;
-        tracing::info!(what = format_tombstone(at, erasure), "erasing personal data");
+        tracing::info!(event = "erasure_started", what = format_tombstone(at, erasure), "erasing personal data");
         self.execute_erasure(at, erasure).await
     }
 
@@ -261,7 +261,11 @@ impl AccountService {
             match self.erase_expired_data().await {
                 Ok(()) | Err(ServiceError::Cluster(CallError::Upgrading)) => {}
                 Err(error) => {
-                    tracing::warn!(code = %error.code(), "failed to erase expired personal data; retrying in an hour")
+                    tracing::warn!(
+                        event = "erasure_failed",
+                        code = %error.code(),
+                        "failed to erase expired personal data; retrying in an hour"
+                    )
                 }
             }
             tokio::time::sleep(INTERVAL).await;

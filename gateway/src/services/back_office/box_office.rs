@@ -248,7 +248,12 @@ impl BackOfficeService {
     pub(crate) async fn share_order(&self, caller: Caller, id: OrderId) -> Result<PlaceGrant, ServiceError> {
         let organiser = caller.organiser()?;
         let OrderWithShowtime { order, showtime, .. } = self.ctx.get_organisation_order(caller, id).await?.0;
-        tracing::info!(order = %id, by = %organiser.user, "ticket link created for order");
+        tracing::info!(
+            event = "ticket_link_created",
+            order = %id,
+            by = %organiser.user,
+            "ticket link created for order"
+        );
         let owner = Caller::without_staff_role(order.user, caller.grant, false);
         let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
         Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.starts_at() })

@@ -56,7 +56,12 @@ impl BankTransferService {
     /// Saves a file's mapping for later files of its layout. A failure does not prevent the import.
     pub(crate) async fn remember_mapping(&self, organisation: OrganisationId, sample: &Sample, mapping: &Mapping) {
         if let Err(error) = self.save_mapping(organisation, &sample.layout, mapping).await {
-            tracing::warn!(house = %organisation, %error, "failed to save the statement mapping");
+            tracing::warn!(
+                event = "statement_mapping_save_failed",
+                %organisation,
+                %error,
+                "failed to save the statement mapping"
+            );
         }
     }
 
@@ -108,7 +113,7 @@ impl BankTransferService {
         let organisation = caller.organiser()?.organisation()?;
         let lines = stream::iter(statement.lines).map(|line| self.book_line(line, &statement.zone));
         let lines = lines.buffered(CONCURRENCY).try_collect().await?;
-        tracing::info!(house = %organisation, by = %caller.user, "bank statement imported");
+        tracing::info!(event = "statement_imported", %organisation, by = %caller.user, "bank statement imported");
         Ok(MatchedStatement { lines, ..statement })
     }
 

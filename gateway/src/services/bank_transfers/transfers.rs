@@ -246,7 +246,7 @@ impl BankTransferService {
             .shard(order.group(), request, command)
             .await?
             .into_write_result(None, extract_recorded_order)?;
-        tracing::info!(%order, by = %caller.user, "manual transaction recorded");
+        tracing::info!(event = "manual_transaction_recorded", %order, by = %caller.user, "manual transaction recorded");
         self.payments.expedite_refund(&written.value);
         Ok(written.map(|order| OrderWithShowtime { order, ..loaded }))
     }

@@ -35,7 +35,12 @@ impl OperationsService {
             return Err(ServiceError::UseCommand { command });
         };
         let changed = change(admin).await;
-        tracing::info!(command, is_done = changed.is_ok(), "operator requested a cluster change");
+        tracing::info!(
+            event = "cluster_change_requested",
+            command,
+            is_done = changed.is_ok(),
+            "operator requested a cluster change"
+        );
         operators.invalidate();
         Ok(changed?)
     }
@@ -64,7 +69,13 @@ impl OperationsService {
         };
         let operators = self.cluster_admin()?;
         let changed = control.set_running(node, running).await;
-        tracing::info!(node, running, is_done = changed.is_ok(), "operator killed or restarted a demo node");
+        tracing::info!(
+            event = "demo_node_controlled",
+            node,
+            running,
+            is_done = changed.is_ok(),
+            "operator killed or restarted a demo node"
+        );
         operators.invalidate();
         changed.map_err(ServiceError::AdminFailed)
     }

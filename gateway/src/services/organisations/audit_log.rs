@@ -40,7 +40,12 @@ impl OrganisationService {
             Ok(Err(ServiceError::Cluster(CallError::Upgrading))) => Ok(None),
             Ok(Err(error)) if !error.is_server_error() => Err(error),
             _ => {
-                tracing::warn!(house = %organisation, action, "failed to write the audit log entry for an action with an operator token");
+                tracing::warn!(
+                    event = "audit_write_failed",
+                    %organisation,
+                    action,
+                    "failed to write the audit log entry for an action with an operator token"
+                );
                 Ok(None)
             }
         }

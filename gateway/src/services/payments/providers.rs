@@ -90,7 +90,12 @@ impl PaymentService {
         };
         self.ctx.metrics.provider_error(&account.name, outcome);
         if self.providers.may_warn() {
-            tracing::warn!(account = account.name, %error, "payment provider call failed");
+            tracing::warn!(
+                event = "provider_call_failed",
+                account = account.name,
+                %error,
+                "payment provider call failed"
+            );
         }
         Err(error)
     }
@@ -98,9 +103,15 @@ impl PaymentService {
     fn update_breaker(&self, account: &Account, error: Option<&ProviderError>) {
         match self.providers.limits(&account.name).record_call(error) {
             Some(true) => {
-                tracing::warn!(account = account.name, "circuit breaker opened: the provider does not answer")
+                tracing::warn!(
+                    event = "provider_breaker_opened",
+                    account = account.name,
+                    "circuit breaker opened: the provider does not answer"
+                )
             }
-            Some(false) => tracing::info!(account = account.name, "circuit breaker closed"),
+            Some(false) => {
+                tracing::info!(event = "provider_breaker_closed", account = account.name, "circuit breaker closed")
+            }
             None => {}
         }
     }

@@ -173,7 +173,10 @@ impl Reconciler<'_> {
         match source {
             Source::Queue(queue) if queue.is_refund && self.payments.restore.are_refunds_paused().await? => {
                 if self.payments.providers.may_warn() {
-                    tracing::warn!("refunds are paused after a restore: run `vestibule ctl reconcile`");
+                    tracing::warn!(
+                        event = "refunds_paused",
+                        "refunds are paused after a restore: run `vestibule ctl reconcile`"
+                    );
                 }
                 Ok(())
             }

@@ -56,7 +56,14 @@ impl Reconciler<'_> {
             Err(error) if error.is_server_error() => ReconcileOutcome::Unanswered,
             Err(error) => {
                 // The provider has moved money, but the engine refuses to record it.
-                tracing::error!(%order, %payment, code = %error.code(), "failed to record a provider transaction: {error}");
+                tracing::error!(
+                    event = "transaction_record_failed",
+                    %order,
+                    %payment,
+                    code = %error.code(),
+                    %error,
+                    "failed to record a provider transaction"
+                );
                 ReconcileOutcome::Unanswered
             }
         };
@@ -86,7 +93,12 @@ impl Reconciler<'_> {
         match page.filter(|page| now >= page.begun_at + POLL_AGE_MAX && !matches!(polled, Ok(Some(_)))) {
             // A webhook or a re-sync still records the payment if it succeeds after all.
             Some(page) => {
-                tracing::warn!(%order, payment = %id, "payment abandoned: the provider never reported an outcome");
+                tracing::warn!(
+                    event = "payment_abandoned",
+                    %order,
+                    payment = %id,
+                    "payment abandoned: the provider never reported an outcome"
+                );
                 let (reference, state) = (page.reference.clone(), Some(TransactionState::Ended));
                 self.payments
                     .update_transaction(NoteTransaction { order, id, reference, state, ..Default::default() })
@@ -117,7 +129,12 @@ impl Reconciler<'_> {
         }
         let result = self.payments.advance_refund(view, due).await;
         if now >= due.from + POLL_AGE_MAX && !matches!(result, Ok(Some(ReconcileOutcome::Refunded))) {
-            tracing::warn!(%order, refund = %due.refund, "refund left to staff: the provider never reported an outcome");
+            tracing::warn!(
+                event = "refund_left_to_staff",
+                %order,
+                refund = %due.refund,
+                "refund left to staff: the provider never reported an outcome"
+            );
             self.park_refund(view).await?;
         }
         result

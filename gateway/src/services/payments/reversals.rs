@@ -50,7 +50,7 @@ impl PaymentService {
         let reverse = ShardCommand::ReverseEntry(ReverseEntry { order, id, memo, pay_by });
         let applied = self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), reverse).await?;
         let written = applied.into_write_result(None, extract_recorded_order)?;
-        tracing::info!(%order, entry = %id, by = %caller.user, "entry reversed");
+        tracing::info!(event = "ledger_entry_reversed", %order, entry = %id, by = %caller.user, "entry reversed");
         self.expedite_refund(&written.value);
         Ok(written.map(|order| OrderWithShowtime { order, ..loaded }))
     }

@@ -88,11 +88,12 @@ impl BeaconWatcher {
     fn warn(&mut self, now: Timestamp) {
         for (showtime, (chain, round)) in self.newly_overdue(now) {
             tracing::warn!(
+                event = "drand_url_missing",
                 %showtime,
                 chain,
                 round,
-                "queue is waiting for its drand round and no --drand-url is set: \
-                 submit the round with `vestibule ctl beacon`"
+                "queue is waiting for its drand round and no --drand-url is set: submit the round with `vestibule \
+                 ctl beacon`"
             );
         }
     }
@@ -141,10 +142,19 @@ async fn deliver_round(
         let request = RequestId(service.ctx.ids.draw());
         let applied = service.ctx.cluster.shard(showtime.group(), request, ShardCommand::RecordBeacon(command)).await;
         match applied.and_then(Applied::outcome).map_err(ServiceError::from) {
-            Ok(_) => tracing::info!(%showtime, chain = chain.name, round, "queue draw completed"),
+            Ok(_) => {
+                tracing::info!(event = "draw_completed", %showtime, chain = chain.name, round, "queue draw completed")
+            }
             Err(error) => {
                 have_all = false;
-                tracing::warn!(%showtime, round, code = %error.code(), detail = %error, "failed to record beacon round");
+                tracing::warn!(
+                    event = "beacon_record_failed",
+                    %showtime,
+                    round,
+                    code = %error.code(),
+                    detail = %error,
+                    "failed to record beacon round"
+                );
             }
         }
     }

@@ -264,7 +264,13 @@ impl<'a> Relocation<'a> {
             let applied = cluster.shard(showtime.group(), step(self.intent.request, name), command).await?;
             // A retry would get the same refusal, and the sale must not stay closed because of it.
             if let Err(refusal) = applied.result {
-                tracing::warn!(%showtime, setting = name, %refusal, "a relocated showtime refused a setting");
+                tracing::warn!(
+                    event = "relocation_setting_refused",
+                    %showtime,
+                    setting = name,
+                    %refusal,
+                    "a relocated showtime refused a setting"
+                );
             }
         }
         Ok(())
@@ -345,9 +351,30 @@ impl SalesService {
                 for relocation in relocations {
                     let showtime = relocation.intent.showtime;
                     match relocation.run().await {
-                        Ok(Ok(new)) => tracing::info!(%showtime, %new, "finished an interrupted relocation"),
-                        Ok(Err(error)) => tracing::info!(%showtime, %error, "abandoned an interrupted relocation"),
-                        Err(error) => tracing::info!(%showtime, %error, "a relocation cannot be finished yet"),
+                        Ok(Ok(new)) => {
+                            tracing::info!(
+                                event = "relocation_finished",
+                                %showtime,
+                                %new,
+                                "finished an interrupted relocation"
+                            )
+                        }
+                        Ok(Err(error)) => {
+                            tracing::info!(
+                                event = "relocation_abandoned",
+                                %showtime,
+                                %error,
+                                "abandoned an interrupted relocation"
+                            )
+                        }
+                        Err(error) => {
+                            tracing::info!(
+                                event = "relocation_delayed",
+                                %showtime,
+                                %error,
+                                "a relocation cannot be finished yet"
+                            )
+                        }
                     }
                 }
             }

@@ -68,7 +68,12 @@ impl SalesService {
             let written = self
                 .update_showtime_terms(showtime, organiser.user, key, ShardCommand::CancelShowtime(request))
                 .await?;
-            tracing::info!(showtime = %showtime.id(), by = %organiser.user, "showtime cancelled");
+            tracing::info!(
+                event = "showtime_cancelled",
+                showtime = %showtime.id(),
+                by = %organiser.user,
+                "showtime cancelled"
+            );
             self.ctx.due_groups.add(showtime.group());
             Ok::<_, ServiceError>(written)
         };

@@ -311,7 +311,7 @@ impl SessionService {
         let change = AccountChange::Refresh { session, used: used.fingerprint(), next: next.fingerprint() };
         if extract_number(self.change_account(user, change).await?)? == 0 {
             self.active.evict(&(user, session));
-            tracing::info!(%user, "refresh token reuse detected; session revoked");
+            tracing::info!(event = "refresh_token_reused", %user, "refresh token reuse detected; session revoked");
             return Err(Denial::SessionOver.into());
         }
         self.load_issued_session(user, session, encode_token(&[user.0, family.expose(), next.expose()])).await
