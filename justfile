@@ -34,7 +34,7 @@ types:
 
 # Lints everything; a warning is a failure. It also compiles `tests/compat`, which checks the exported Rust items.
 clippy:
-    cargo clippy --workspace --all-targets --test chaos --test browser --features brokers --locked -- -D warnings
+    cargo clippy --workspace --all-targets --test chaos --test browser --features full --locked -- -D warnings
 
 # Fails if a crate names a dependency that it does not use.
 unused:
@@ -78,8 +78,8 @@ screenshots:
 
 # The relay with NATS, Kafka and RabbitMQ.
 brokers:
-    cargo test --locked --no-fail-fast --features brokers --test brokers
-    cargo test --locked --no-fail-fast --features brokers --test program brokers::
+    cargo test --locked --no-fail-fast --features full --test brokers
+    cargo test --locked --no-fail-fast --features full --test program brokers::
 
 # The Helm chart, the package and the alerts, with real processes. `just deploy -k chart` runs some of the tests.
 deploy *options:
@@ -90,7 +90,7 @@ deploy *options:
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
 long $VESTIBULE_RANDOM_COMMANDS="100000":
     cargo test --locked --no-fail-fast --tests -- --ignored long_ --test-threads 2
-    cargo test --locked --no-fail-fast --features brokers --test chaos -- --skip slow_disk:: --skip scaling:: --skip receivers:: --skip damaged::
+    cargo test --locked --no-fail-fast --features full --test chaos -- --skip slow_disk:: --skip scaling:: --skip receivers:: --skip damaged::
 
 # Schemathesis against the demo, with fewer requests than in `nightly`. `just openapi-fuzz guest` is one caller.
 openapi-fuzz $VESTIBULE_CALLER="":
@@ -127,7 +127,7 @@ fuzz seconds="5":
 
 # The chaos tests of docs/testing.md at full size. Some need root. `long` has a short form.
 chaos:
-    VESTIBULE_CHAOS=full cargo test --locked --features brokers --test chaos -- --nocapture
+    VESTIBULE_CHAOS=full cargo test --locked --features full --test chaos -- --nocapture
 
 # Tries every interleaving of the threads that share something, up to so many preemptions.
 loom preemptions="2":

@@ -7,7 +7,8 @@
 //! - [`ctl`] dispatches operator commands, such as [`backup`], [`verify`], [`certs`] and [`sale`].
 //! - [`plan`], [`draw`] and [`capacity`] are offline tools for seating plans, draw verification and capacity planning.
 //! - [`security`] configures mTLS, and [`cert_reload`] reloads certificates.
-//! - [`metrics`] serves metrics and health checks, and [`open_files`] raises the file descriptor limit.
+//! - [`metrics`] serves metrics and health checks, and [`traces`] exports traces.
+//! - [`open_files`] raises the file descriptor limit.
 
 // Declared first, because the other modules use its macros.
 #[macro_use]
@@ -47,11 +48,13 @@ mod restore;
 mod sale;
 mod security;
 mod shutdown;
+mod traces;
 mod verify;
 
 use anyhow::Context;
 use cli::{Cli, Command, LogFormat, VERSION};
 use config::Invocation;
+use futures::future::OptionFuture;
 use rustix::fs::Mode;
 use std::io::IsTerminal;
 use std::process::ExitCode;
@@ -82,7 +85,13 @@ fn main() -> ExitCode {
 
 fn run_to_end(cli: Cli) -> anyhow::Result<ExitCode> {
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
-    let done = runtime.block_on(run(cli));
+    let done = runtime.block_on(async {
+        let tracing = cli.command.as_ref().and_then(traces::Tracing::of);
+        let flush = tracing.map(|tracing| tracing.start().map_err(exit_code::invalid_config)).transpose()?;
+        let done = run(cli).await;
+        OptionFuture::from(flush).await;
+        done
+    });
     // Background tasks have nothing left to do.
     runtime.shutdown_background();
     done

@@ -53,9 +53,14 @@ pub async fn on_behalf_of<F: Future>(id: Arc<str>, work: F) -> F::Output {
     REQUEST_ID.scope(id, work).await
 }
 
-/// The id of the request that this task works on; empty if there is none.
+/// The `request_id` field of a call: the id of the request that this task works on, if any. In a sampled trace, a space
+/// and the `traceparent` follow.
 pub(crate) fn request_id() -> String {
-    REQUEST_ID.try_with(|id| id.to_string()).unwrap_or_default()
+    let id = REQUEST_ID.try_with(|id| id.to_string()).unwrap_or_default();
+    match vestibule_trace::current() {
+        Some(span) => format!("{id} {span}"),
+        None => id,
+    }
 }
 
 impl dyn Cluster {

@@ -52,6 +52,12 @@ pub(crate) struct GatewayArgs {
     pub(crate) hosts: WebhookHosts,
     #[command(flatten)]
     pub(crate) sign_in: SignInArgs,
+    #[command(flatten)]
+    pub(crate) traces: super::TraceArgs,
+    /// Trace every request whose `traceparent` header is sampled. Use it only if your proxy sets or removes that header,
+    /// because any client could otherwise have all its requests traced.
+    #[arg(long, env = "VESTIBULE_TRUST_TRACEPARENT")]
+    pub(crate) trust_traceparent: bool,
 }
 
 /// How a gateway proves to nodes that it may change the cluster.

@@ -16,6 +16,7 @@ mod plan;
 mod relay;
 mod restore;
 mod sale;
+mod traces;
 
 pub(crate) use backup::{BackupArgs, RecoverArgs, S3Args, SourceArgs, StorageArgs};
 pub(crate) use capacity::CapacityArgs;
@@ -32,6 +33,7 @@ pub(crate) use plan::PlanCommand;
 pub(crate) use relay::{RelayArgs, RelayFile, WebhookHosts};
 pub(crate) use restore::{ReconcileArgs, RestoreArgs, Resumable, ResumeArgs};
 pub(crate) use sale::SaleArgs;
+pub(crate) use traces::TraceArgs;
 
 use clap::{Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;

@@ -81,6 +81,8 @@ pub(crate) struct NodeArgs {
     #[arg(long, env = "VESTIBULE_INSECURE_METRICS", requires = "metrics")]
     pub(crate) insecure_metrics: bool,
     #[command(flatten)]
+    pub(crate) traces: super::TraceArgs,
+    #[command(flatten)]
     pub(crate) sizes: Sizes,
     #[command(flatten)]
     pub(crate) security: SecurityArgs,

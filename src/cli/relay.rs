@@ -23,6 +23,8 @@ pub(crate) struct RelayArgs {
     /// Allow `--metrics` on a non-loopback address, without TLS. Anyone who can reach the port can read the metrics.
     #[arg(long, env = "VESTIBULE_INSECURE_METRICS", requires = "metrics")]
     pub(crate) insecure_metrics: bool,
+    #[command(flatten)]
+    pub(crate) traces: super::TraceArgs,
 }
 
 /// The relay's delivery settings.

@@ -48,6 +48,9 @@ impl GrpcCluster {
         let mut known = lock(&self.known_nodes);
         let is_replaced = known.update(reachable);
         known.0.retain(|address, _| seeds.contains(address));
+        if let Some(node) = known.0.values().next() {
+            vestibule_trace::set_cluster_name(&node.cluster);
+        }
         if is_replaced {
             lock(&self.leaders).clear();
             lock(&self.read_replicas).clear();

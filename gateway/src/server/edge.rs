@@ -5,6 +5,7 @@ use super::header_limits::{head_too_large, is_head_too_large};
 use super::load_shed::Slots;
 use super::rate_limit::{AddressLimits, SubjectLimits, apply_rate_limits, peer_of};
 use super::request_id::{REQUEST_ID, RequestIds};
+use super::request_span;
 use super::reserved_slots::ReservedSlots;
 use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::metrics::{RouteMetrics, ShedReason};
@@ -80,6 +81,8 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
         route = &*route
     );
 
+    let trace_span = request_span::start(&request, &route);
+
     // Browsers get problems as pages.
     let reader = pages::problem::wants_html(request.uri(), request.headers())
         .then(|| (request.uri().clone(), request.headers().clone()));
@@ -88,7 +91,7 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
         (request.uri().path().starts_with("/api/"), edge.cors.get().and_then(|it| it.evaluate(&request)));
     let mut response = match cors.as_ref().and_then(CorsDecision::preflight) {
         Some(response) => response,
-        None => on_behalf_of(id, handle(&edge, request, next).instrument(span.clone())).await,
+        None => on_behalf_of(id, trace_span.scope(handle(&edge, request, next).instrument(span.clone()))).await,
     };
 
     if let Some(problem) = response.extensions_mut().remove::<Problem>() {
@@ -118,6 +121,7 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
     }
     let (status, took) = (response.status(), started.elapsed());
     app.ctx.metrics.record_response(method.as_str(), &route, status.as_u16(), took);
+    request_span::finish(trace_span, status);
     let _entered = span.enter();
     if status.is_server_error() {
         tracing::info!(

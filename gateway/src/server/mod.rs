@@ -17,6 +17,7 @@ mod load_shed;
 mod organisations;
 mod rate_limit;
 mod request_id;
+mod request_span;
 mod reserved_slots;
 mod restore;
 mod router;

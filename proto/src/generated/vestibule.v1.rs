@@ -1253,7 +1253,8 @@ pub struct Request {
     /// The request timeout, in milliseconds.
     #[prost(uint32, tag = "3")]
     pub patience_ms: u32,
-    /// The gateway's request id, if any, for correlating logs.
+    /// The gateway's request id, if any, for correlating logs. In a sampled trace, a space and a W3C `traceparent` follow.
+    /// Nodes of level 3 and below ignore the whole field then.
     #[prost(string, tag = "6")]
     pub request_id: ::prost::alloc::string::String,
     /// Asks the node to forward the request if another node leads the group. For callers that cannot reach the leader.

@@ -41,6 +41,7 @@ use vestibule_proto::v1;
 use vestibule_proto::v1::access_server::Access;
 use vestibule_proto::v1::failure::Kind;
 use vestibule_sync::proposal_queue::Asker;
+use vestibule_trace::Span;
 
 /// The maximum number of concurrent requests per session.
 const SESSION_LEN_MAX: usize = 16_384;
@@ -119,18 +120,35 @@ fn position(id: &LogId) -> v1::Position {
 
 /// Proposes a command to the group, then records the result in metrics and logs.
 async fn propose(group: &Group, command: bytes::Bytes, info: &RequestInfo, limits: &SessionContext) -> RequestResult {
+    let mut span = info.span("raft propose", group.id);
+    if span.is_active() {
+        span.set_text("vestibule.command", machine::command_name(group.id, &command));
+    }
     let proposed = try_propose(group, command, info.timeout, limits).await;
     let outcome = proposed.as_ref().map(|(reply, _)| &reply.result).map_err(v1::Failure::kind);
     let result = limits.instruments.record_proposal(outcome);
     let (request, group) = (&*info.request_id, group.id);
+    span.set_text("vestibule.result", result);
     match &proposed {
         Ok((reply, at)) => {
             let (term, index, replayed) = (at.leader_id.term, at.index, reply.replayed);
+            span.set_number("vestibule.raft.term", term);
+            span.set_number("vestibule.raft.index", index);
             tracing::debug!(request, %group, result, term, index, replayed, "a command was applied");
         }
-        Err(failure) => tracing::debug!(request, %group, result, reason = failure.detail, "a command was not applied"),
+        Err(failure) => {
+            record_failure(&mut span, failure);
+            tracing::debug!(request, %group, result, reason = failure.detail, "a command was not applied");
+        }
     }
     proposed.map(|(reply, log_id)| (codec::encode(&reply), position(&log_id)))
+}
+
+/// A redirect to the leader is no error.
+fn record_failure(span: &mut Span, failure: &v1::Failure) {
+    if failure.kind() != Kind::NotLeader {
+        span.fail(failure.kind().as_str_name());
+    }
 }
 
 /// The error message, if the client's level is too old for the group's.
@@ -281,6 +299,8 @@ struct RequestInfo {
     timeout: Duration,
     /// The gateway's HTTP request id, if it is safe to log.
     request_id: String,
+    /// The caller's span; empty unless its trace is sampled.
+    traceparent: String,
 }
 
 /// A session's limits and permissions, with the node's metrics and clock.
@@ -318,12 +338,29 @@ impl SessionContext {
 
 impl RequestInfo {
     fn from_request(request: &mut v1::Request) -> Self {
-        let mut request_id = std::mem::take(&mut request.request_id);
+        let (mut request_id, mut traceparent) = (std::mem::take(&mut request.request_id), String::new());
+        if let Some((id, parent)) = request_id.split_once(' ') {
+            (traceparent, request_id) = (parent.to_owned(), id.to_owned());
+        }
         // Do not let callers write arbitrary text to the log.
         if request_id.len() > REQUEST_ID_LEN_MAX || !request_id.chars().all(|c| c.is_ascii_graphic()) {
             request_id.clear();
         }
-        Self { timeout: Duration::from_millis(request.patience_ms.into()).min(TIMEOUT_MAX), request_id }
+        Self { timeout: Duration::from_millis(request.patience_ms.into()).min(TIMEOUT_MAX), request_id, traceparent }
+    }
+
+    /// The `request_id` field for forwarding the request.
+    fn forwarded_id(&self) -> String {
+        format!("{} {}", self.request_id, self.traceparent).trim_end().to_owned()
+    }
+
+    fn span(&self, name: &str, group: GroupId) -> Span {
+        if self.traceparent.is_empty() {
+            return Span::default();
+        }
+        let mut span = Span::remote_child(&self.traceparent, name);
+        span.set_number("vestibule.raft.group", group.0.into());
+        span
     }
 }
 
@@ -340,13 +377,16 @@ async fn serve(
         Ok(group) => {
             let answered = match request.body.clone() {
                 Some(v1::request::Body::Propose(command)) => propose(&group, command, &info, limits).await,
-                Some(v1::request::Body::Query(body)) => query(&group, body, info.timeout, limits).await,
+                Some(v1::request::Body::Query(body)) => {
+                    let mut span = info.span("raft query", group.id);
+                    query(&group, body, info.timeout, limits).await.inspect_err(|it| record_failure(&mut span, it))
+                }
                 None => Err(failure(Kind::Malformed, "the request is empty")),
             };
             let is_elsewhere = answered.as_ref().is_err_and(|failure| failure.kind() == Kind::NotLeader);
             if is_elsewhere && request.forward && request.sender.is_none() {
                 let id = request.id;
-                let request = v1::Request { request_id: info.request_id.clone(), ..request.clone() };
+                let request = v1::Request { request_id: info.forwarded_id(), ..request.clone() };
                 if let Some(response) = forwarding.forward(&group, request, info.timeout, limits.sender()).await {
                     return v1::Response { id, ..response };
                 }

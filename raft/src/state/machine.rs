@@ -255,6 +255,16 @@ pub(crate) fn check_envelope(
     Ok(CommandProperties { is_for_operators, registers_node, level: needs.group, growth })
 }
 
+/// The name of an encoded command, without its contents. It is empty if the bytes are not a command.
+pub(crate) fn command_name(group: GroupId, bytes: &[u8]) -> String {
+    let printed = if group == GroupId::DIRECTORY {
+        codec::decode::<Envelope<DirectoryCommand>>(bytes).map(|envelope| format!("{:?}", envelope.command))
+    } else {
+        codec::decode::<Envelope<ShardCommand>>(bytes).map(|envelope| format!("{:?}", envelope.command))
+    };
+    printed.unwrap_or_default().chars().take_while(char::is_ascii_alphanumeric).collect()
+}
+
 /// Whether the bytes are a query whose answer only operators and nodes may get.
 pub(crate) fn is_for_operators(group: GroupId, query: &[u8]) -> bool {
     group == GroupId::DIRECTORY

@@ -15,6 +15,7 @@ mod catch_up;
 mod reader;
 mod routing;
 mod sending;
+mod spans;
 mod standby;
 mod worker;
 

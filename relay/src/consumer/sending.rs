@@ -1,7 +1,7 @@
 //! Runs one send job: passes a lane's messages to the deliverer while the lease is valid.
 
-use super::GroupSink;
 use super::backlog::{JOB_LEN_MAX, Job};
+use super::{GroupSink, spans};
 use crate::deliverer::{Delivery, Failure, Sent, truncate_response};
 use parking_lot::Mutex;
 use std::future::poll_fn;
@@ -69,7 +69,9 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages
     let begun = Instant::now();
     for batch in deliveries.chunks(options.batch.max(1)) {
         let (at, called_at) = (context.clock.now(), Instant::now());
+        let spans = spans::start(deliverer.sink(), batch);
         let sent = deliverer.send(target.group, lane, batch).await;
+        spans::finish(spans, &sent);
         let (count, said) = match &sent {
             Sent::All(said) | Sent::Lost(said) => (batch.len(), Some(said.as_str())),
             Sent::Moot => (batch.len(), None),

@@ -13,6 +13,7 @@ use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
     HoldId, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, Refusal, RequestId, ShardCommand,
 };
+use vestibule_trace::Span;
 use vestibule_web::Language;
 
 impl CheckoutService {
@@ -38,6 +39,7 @@ impl CheckoutService {
         if !caller.covers_showtime(order.showtime) {
             return Err(no_such_hold());
         }
+        let _root = (!replayed).then(|| Span::order_root(order.order));
         self.notifications.record_order_language(order.order, language).await?;
         if order.state != OrderState::PendingPayment || order.total.amount > 0 {
             return Ok(WriteResult { value: self.ctx.with_showtime(order, name).await?, replayed, index });

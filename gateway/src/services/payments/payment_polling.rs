@@ -16,6 +16,7 @@ use vestibule_engine::{
     RequestId, TransactionState,
 };
 use vestibule_payments::{Cancel, ProviderError, Status};
+use vestibule_trace::{Span, SpanKind};
 
 /// A charge that is still unknown to the provider after this long counts as never made, because the request that
 /// started it has ended.
@@ -38,6 +39,17 @@ impl PaymentService {
     /// Queries a payment's status and records it. Returns the final outcome, or `None` while the payment is in
     /// progress.
     pub(super) async fn poll_payment(
+        &self,
+        view: &MoneyView,
+        id: PaymentId,
+        action: PollAction,
+        timeout: Duration,
+    ) -> Result<Option<ReconcileOutcome>, ServiceError> {
+        let span = Span::for_order(view.order.order, "poll payment", SpanKind::Internal);
+        span.scope(Box::pin(self.query_and_record_status(view, id, action, timeout))).await
+    }
+
+    async fn query_and_record_status(
         &self,
         view: &MoneyView,
         id: PaymentId,

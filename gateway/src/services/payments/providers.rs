@@ -9,6 +9,7 @@ use vestibule_engine::{
     TransactionKind,
 };
 use vestibule_payments::{Account, Accounts, Capabilities, Payment, ProviderError, ProviderFuture};
+use vestibule_trace::{Span, SpanKind};
 
 /// Describes a payment for a provider call.
 pub(super) fn provider_payment(view: &MoneyView, id: PaymentId) -> Payment {
@@ -75,6 +76,8 @@ impl PaymentService {
         call: ProviderFuture<'_, T>,
     ) -> Result<T, ProviderError> {
         let late = || ProviderError::NoAnswer(format!("timed out after {timeout:?}"));
+        let mut span = Span::child("payment provider call", SpanKind::Client);
+        span.set_text("vestibule.payment.account", &account.name);
         let result = tokio::time::timeout(timeout, call).await.unwrap_or_else(|_| Err(late()));
         self.update_breaker(account, result.as_ref().err());
         let error = match result {
@@ -88,6 +91,7 @@ impl PaymentService {
             ProviderError::BadKey(_) => "key",
             ProviderError::Refused(_) | ProviderError::BadAmount(_) => "refused",
         };
+        span.fail(outcome);
         self.ctx.metrics.provider_error(&account.name, outcome);
         if self.providers.may_warn() {
             tracing::warn!(
@@ -142,6 +146,7 @@ impl PaymentService {
     /// Spawns background payment work. At the concurrency limit, the work is dropped and left to the reconciler.
     pub(super) fn spawn_payment_task(&self, work: impl Future<Output = ()> + Send + 'static) {
         if let Ok(permit) = Arc::clone(&self.payment_task_permits).try_acquire_owned() {
+            let work = vestibule_trace::inherit(work);
             tokio::spawn(async move {
                 work.await;
                 drop(permit);

@@ -14,6 +14,7 @@ use vestibule_engine::{
     RecordRefund, RequestId, ShardCommand, SwapMemo, Transaction, TransactionKind,
 };
 use vestibule_payments::{Cause, ProviderError, ProviderRefundRequest, Return, ReturnState};
+use vestibule_trace::{Span, SpanKind};
 
 /// The failure reason of a refund that was not sent. The next attempt sets the buyer's money off against it.
 const SUPERSEDED: &str = "Not sent: the buyer has received money since the backup";
@@ -25,12 +26,13 @@ impl PaymentService {
         view: &MoneyView,
         due: DueRefund,
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
+        let span = Span::for_order(view.order.order, "refund", SpanKind::Internal);
         if view.dealings.get(due.refund).is_some() {
-            return Box::pin(self.issue_refund(view, due)).await;
+            return span.scope(Box::pin(self.issue_refund(view, due))).await;
         }
-        let view = self.sync_returns(view, PROVIDER_CALL_MAX).await?;
+        let view = span.scope(self.sync_returns(view, PROVIDER_CALL_MAX)).await?;
         match view.refund.filter(|now| now.refund == due.refund) {
-            Some(due) => Box::pin(self.issue_refund(&view, due)).await,
+            Some(due) => span.scope(Box::pin(self.issue_refund(&view, due))).await,
             None => Ok(None),
         }
     }

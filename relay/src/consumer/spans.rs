@@ -1,0 +1,59 @@
+//! The spans of deliveries, in the traces of their orders.
+
+use crate::deliverer::{Delivery, Sent};
+use vestibule_engine::{Event, OrderId};
+use vestibule_trace::{Span, SpanKind};
+
+/// Starts a span for each delivery of a batch. The result is empty if tracing is off.
+pub(super) fn start(sink: &str, batch: &[Delivery]) -> Vec<Span> {
+    if !vestibule_trace::is_enabled() {
+        return Vec::new();
+    }
+    let start = |delivery: &Delivery| {
+        let event = &delivery.parcel.record.event;
+        let mut span = Span::for_order(order_of(event)?, format_args!("deliver {sink}"), SpanKind::Client);
+        span.set_text("vestibule.event", event.kind());
+        Some(span)
+    };
+    batch.iter().map(|delivery| start(delivery).unwrap_or_default()).collect()
+}
+
+/// Ends the spans of a batch. The receiver's response is left out, because it may quote an address.
+pub(super) fn finish(spans: Vec<Span>, sent: &Sent) {
+    for (index, mut span) in spans.into_iter().enumerate() {
+        match sent {
+            Sent::Moot => span.set_text("vestibule.result", "nothing_to_send"),
+            Sent::Lost(_) => span.fail("rejected"),
+            Sent::Until(count, _) if index >= *count => span.fail("not_delivered"),
+            Sent::All(_) | Sent::Until(..) => span.set_text("vestibule.result", "delivered"),
+        }
+    }
+}
+
+fn order_of(event: &Event) -> Option<OrderId> {
+    match event {
+        Event::OrderPlaced { order, .. }
+        | Event::OrderCompleted { order, .. }
+        | Event::OrderCanceled { order, .. }
+        | Event::OrderExpired { order, .. }
+        | Event::OrderReopened { order, .. }
+        | Event::PaymentSucceeded { order, .. }
+        | Event::PaymentFailed { order, .. }
+        | Event::RefundDue { order, .. }
+        | Event::PaymentRefunded { order, .. }
+        | Event::RefundFailed { order, .. }
+        | Event::RefundNeedsAttention { order, .. }
+        | Event::WithdrawalNoted { order, .. }
+        | Event::EntryReversed { order, .. }
+        | Event::TransferAwaited { order, .. }
+        | Event::TransferDeadlineChanged { order, .. }
+        | Event::TransferReminderDue { order, .. }
+        | Event::BuyerInformed { order, .. }
+        | Event::TicketsRequested { order, .. }
+        | Event::TicketsWithdrawn { order, .. }
+        | Event::PassScanned { order, .. }
+        | Event::PassTransferChanged { order, .. }
+        | Event::PassesReturned { order, .. } => Some(*order),
+        _ => None,
+    }
+}
