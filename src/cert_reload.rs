@@ -54,13 +54,21 @@ impl CertificateFiles {
 /// The command that renews a certificate.
 fn renew_command(certificate: &Path, tls: &Tls) -> String {
     let directory = certificate.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let whose = bearer(certificate, &tls.names());
+    let names = tls.names();
+    if names.iter().any(|name| name.starts_with('*')) {
+        // `ctl certs` issues no wildcard certificates, but the Helm chart does.
+        return "the tool that issued it".to_owned();
+    }
+    let whose = bearer(certificate, &names);
     format!("vestibule ctl certs {} {whose} --renew", directory.display())
 }
 
 /// The option by which `ctl certs` identifies a certificate.
 fn bearer(certificate: &Path, names: &[String]) -> String {
-    let node = |name: &String| Some(name.strip_prefix("node-")?.strip_suffix(".vestibule")?.to_owned());
+    let node = |name: &String| {
+        let numbered = || name.strip_prefix("node-")?.strip_suffix(".vestibule");
+        name.strip_suffix(".node.vestibule").or_else(numbered).map(str::to_owned)
+    };
     if let Some(node) = names.iter().find_map(node) {
         let hosts: Vec<&str> = names.iter().map(String::as_str).filter(|name| !name.ends_with(".vestibule")).collect();
         let hosts = if hosts.is_empty() { String::new() } else { format!("={}", hosts.join(",")) };
@@ -176,6 +184,8 @@ mod tests {
         };
         assert_eq!(bearer("certs/a.pem", &["node-3.vestibule", "node.vestibule"]), "--node 3");
         assert_eq!(bearer("a.pem", &["node-3.vestibule", "node.vestibule", "db3", "db"]), "--node 3=db3,db");
+        assert_eq!(bearer("a.pem", &["node.vestibule", "node-3.node.vestibule"]), "--node node-3");
+        assert_eq!(bearer("a.pem", &["node.vestibule", "pod-0.node.vestibule", "db"]), "--node pod-0=db");
         assert_eq!(bearer("certs/gateway-2.pem", &["gateway.vestibule"]), "--gateway gateway-2");
         assert_eq!(bearer("/x/operator.pem", &["operator.vestibule"]), "--operator operator");
     }

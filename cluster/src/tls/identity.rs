@@ -104,8 +104,10 @@ impl Tls {
         }
         let next = KeyMaterial::new([authority, certificate, key], &self.log_throttle)?;
         next.check(now)?;
-        let own = next.chain.first();
-        let is_lost = |name: &String| name.ends_with(".vestibule") && !own.is_some_and(|own| bears(own, name));
+        let (own, names) = (next.chain.first(), next.names());
+        // A wildcard is no name that `bears` accepts, so it has to be listed again.
+        let is_kept = |name: &String| names.contains(name) || own.is_some_and(|own| bears(own, name));
+        let is_lost = |name: &String| name.ends_with(".vestibule") && !is_kept(name);
         if let Some(lost) = current.names().into_iter().find(is_lost) {
             return Err(TlsError::OtherBearer(lost));
         }
