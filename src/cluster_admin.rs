@@ -1,5 +1,5 @@
-//! Cluster administration: `vestibule ctl init | add-node | drain | remove-node | transfer | groups | rebalance |
-//! finalize-upgrade`.
+//! Cluster administration: `vestibule ctl init | add-node | drain | remove-node | retain-nodes | transfer | groups |
+//! rebalance | finalize-upgrade`.
 
 use crate::cli::{Nodes, WaitArgs};
 use crate::security;
@@ -9,6 +9,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use vestibule_cluster::admin::{Admin, AdminError, HealthIssue, LeaderReport, Overview, Rebalanced, voters};
+use vestibule_cluster::placement::REPLICAS;
 use vestibule_engine::{GroupId, GroupReservation, NodeRecord, NodeState, Timestamp};
 use vestibule_raft::seams::SystemIds;
 
@@ -190,6 +191,37 @@ pub(crate) async fn remove_node(nodes: Nodes, id: &str, force: bool, until: Wait
     Ok(ExitCode::SUCCESS)
 }
 
+pub(crate) async fn retain_nodes(nodes: Nodes, retained: &[String], until: WaitArgs) -> anyhow::Result<ExitCode> {
+    let (admin, deadline) = (admin(&nodes)?, Instant::now() + Duration::from_secs(until.timeout_seconds));
+    let read = async || Ok((admin.nodes().await?, admin.node_names().await?));
+    let (records, names) = retry(until, deadline, read).await?;
+    let members = records.values().filter(|record| record.state != NodeState::Removed);
+    let (staying, leaving): (Vec<&NodeRecord>, Vec<&NodeRecord>) =
+        members.partition(|record| names.get(&record.node.0).is_none_or(|name| retained.contains(name)));
+    let leaving: Vec<u64> = leaving.iter().map(|record| record.node.0).collect();
+    if !leaving.is_empty() {
+        // Checked for all nodes together, so that a wrong list removes none of them.
+        let left = staying.iter().filter(|record| record.state == NodeState::Active).count();
+        ensure!(left >= REPLICAS, "{left} active nodes would remain, fewer than the {REPLICAS} replicas of each group");
+        for &id in &leaving {
+            retry(until, deadline, async || Ok(admin.remove_node(id, false).await?)).await?;
+        }
+        if !until.no_wait {
+            let are_removed = |overview: &Overview| {
+                leaving.iter().all(|id| overview.nodes.get(id).is_some_and(|it| it.state == NodeState::Removed))
+            };
+            wait_for_placement(&admin, until, are_removed).await?;
+        }
+    }
+    match (until.json, leaving.is_empty(), until.no_wait) {
+        (true, ..) => println!("{}", json!({ "nodes": leaving })),
+        (false, true, _) => println!("There is no other node to remove."),
+        (false, false, true) => println!("Nodes {leaving:?} are leaving."),
+        (false, false, false) => println!("Nodes {leaving:?} are removed."),
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
 pub(crate) async fn transfer(nodes: Nodes, group: u32, to: &str, json: bool) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let to = admin.resolve_node(to).await?;
@@ -236,8 +268,25 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: WaitArgs) ->
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn rebalance(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCode> {
-    let admin = admin(&nodes)?;
+/// Fails unless each name belongs to a reachable node that is not leaving.
+async fn require_joined(admin: &Admin, expected: &[String]) -> anyhow::Result<()> {
+    let (names, overview) = (admin.node_names().await?, admin.quick_overview().await);
+    ensure!(!overview.placements.is_empty(), "the groups are not placed yet");
+    let has_joined = |id: u64| {
+        let state = overview.nodes.get(&id).map(|record| record.state);
+        matches!(state, Some(NodeState::Active | NodeState::Draining)) && overview.is_there(id)
+    };
+    for name in expected {
+        ensure!(names.iter().any(|(&id, it)| it == name && has_joined(id)), "{name} has not joined, or is unreachable");
+    }
+    Ok(())
+}
+
+pub(crate) async fn rebalance(nodes: Nodes, wait_for: &[String], until: WaitArgs) -> anyhow::Result<ExitCode> {
+    let (admin, deadline) = (admin(&nodes)?, Instant::now() + Duration::from_secs(until.timeout_seconds));
+    if !wait_for.is_empty() {
+        retry(until, deadline, async || require_joined(&admin, wait_for).await).await?;
+    }
     let Rebalanced { changed, left_out } = admin.rebalance().await?;
     for node in &left_out {
         eprintln!("Node {node} was left out because it is unreachable or has a full disk.");

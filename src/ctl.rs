@@ -59,7 +59,8 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::Transfer { nodes, group, to, json } => cluster_admin::transfer(nodes, group, &to, json).await,
         CtlCommand::Groups { nodes, count, until } => cluster_admin::groups(nodes, count, until).await,
-        CtlCommand::Rebalance { nodes, until } => cluster_admin::rebalance(nodes, until).await,
+        CtlCommand::RetainNodes { nodes, names, until } => cluster_admin::retain_nodes(nodes, &names, until).await,
+        CtlCommand::Rebalance { nodes, wait_for, until } => cluster_admin::rebalance(nodes, &wait_for, until).await,
         CtlCommand::Organisations(OrganisationsCommand::Create { nodes, name, admin, language, json }) => {
             let create = async |gateway: Gateway| {
                 let is_new = gateway.find_organisation(&name).await?.is_none();

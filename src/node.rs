@@ -228,7 +228,7 @@ pub(crate) fn prepare(args: &NodeArgs) -> anyhow::Result<(Security, NodeConfig, 
     security.check_listen(args.listen).map_err(invalid_config)?;
     metrics::check_address(args.metrics, args.insecure_metrics || args.security.insecure_plaintext)?;
     let mut options = options(memory(args), Duration::from_secs(60 * args.rebalance_freeze_minutes));
-    options.zone.clone_from(&args.zone);
+    options.zone = args.zone.clone().filter(|zone| !zone.is_empty());
     options.pack_after = Duration::from_secs(args.compress_after_hours * 60 * 60);
     options.name.clone_from(&args.name);
     options.replace_dead_after = Some(Duration::from_secs(args.replace_dead_after.into())).filter(|it| !it.is_zero());

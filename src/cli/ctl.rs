@@ -1,6 +1,6 @@
 //! Subcommands of `vestibule ctl`.
 
-use super::addresses::address;
+use super::addresses::{address, node_name};
 use super::backup::{BackupArgs, RecoverArgs, SourceArgs};
 use super::certs::CertsArgs;
 use super::connection::Nodes;
@@ -94,6 +94,16 @@ pub(crate) enum CtlCommand {
         #[command(flatten)]
         until: WaitArgs,
     },
+    /// Scales down: removes every named node except these. Changes nothing if there is no other.
+    RetainNodes {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// Names of the nodes that stay. At least three of them must be active.
+        #[arg(required = true, value_name = "NAME", value_delimiter = ',', value_parser = node_name)]
+        names: Vec<String>,
+        #[command(flatten)]
+        until: WaitArgs,
+    },
     /// Transfers the leadership of a group to one of its voters.
     Transfer {
         #[command(flatten)]
@@ -121,6 +131,9 @@ pub(crate) enum CtlCommand {
     Rebalance {
         #[command(flatten)]
         nodes: Nodes,
+        /// First wait until the nodes with these names have joined and are reachable: `name,name,…`.
+        #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = node_name)]
+        wait_for: Vec<String>,
         #[command(flatten)]
         until: WaitArgs,
     },

@@ -54,7 +54,7 @@ pub(crate) struct NodeArgs {
     #[arg(long, env = "VESTIBULE_GROUPS", default_value_t = 64, value_parser = clap::value_parser!(u32).range(1..=1024))]
     pub(crate) groups: u32,
     /// Failure domain of this node, such as a rack, room or region. With nodes in three zones, every group keeps its
-    /// quorum if one zone fails.
+    /// quorum if one zone fails. An empty value means no zone.
     #[arg(long, env = "VESTIBULE_ZONE")]
     pub(crate) zone: Option<String>,
     /// Rebalancing freeze, in minutes before and after a sale's announced opening. Leaders and replicas then move only

@@ -26,6 +26,11 @@ fn empty_nodes_found_a_cluster_only_once_and_only_when_told() {
     assert!(cluster.expect_ctl(&["init"]).contains("The cluster is initialised."));
     assert!(cluster.expect_ctl(&["init"]).contains("already initialised"));
     let founders = ["1 node-1 active", "2 node-2 active", "3 node-3 active"];
+    assert!(cluster.expect_ctl(&["retain-nodes", "node-1,node-2,node-3,node-4"]).contains("no other node"));
+    let (is_success, says) = cluster.try_ctl(&["retain-nodes", "node-1", "node-2", "node-30"]);
+    assert!(!is_success && says.contains("2 active nodes would remain"), "{says}");
+    let (is_success, says) = cluster.try_ctl(&["rebalance", "--wait-for", "node-4", "--no-wait"]);
+    assert!(!is_success && says.contains("node-4 has not joined"), "{says}");
     assert_eq!(members(&cluster), founders);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &[]);
@@ -105,6 +110,8 @@ fn long_named_nodes_replace_themselves_and_scale_down_and_up() {
     assert_eq!(cluster.wait_for_node_exit(fourth).code(), Some(3), "a removed node does not rejoin with its data");
     std::fs::remove_dir_all(cluster.node_data(fourth)).expect("the directory can be removed");
     cluster.start_node(fourth);
-    wait_for_member(&cluster, "6 node-4 active");
+    cluster.expect_ctl(&["rebalance", "--wait-for", "node-4"]);
+    assert!(members(&cluster).contains(&"6 node-4 active".to_owned()));
+    assert!(cluster.expect_ctl(&["retain-nodes", "node-1,node-2,node-3"]).contains("[6] are removed"));
     cluster.expect_ctl(&["status", "--wait", "100"]);
 }
