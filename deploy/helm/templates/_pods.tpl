@@ -1,0 +1,167 @@
+{{/* The parts that all pods share. */}}
+
+{{/* (list $ COMPONENT SETTINGS): a pod's metadata, and the start of its spec. */}}
+{{- define "vestibule.pod" -}}
+{{- $ := first . -}}
+{{- $selector := include "vestibule.selector" (list $ (index . 1)) -}}
+{{- $settings := last . -}}
+metadata:
+  labels:
+    {{- $selector | nindent 4 }}
+  {{- with $settings.podAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
+spec:
+  automountServiceAccountToken: false
+  # The variables of service links could collide with the program's own.
+  enableServiceLinks: false
+  securityContext: {{ toJson $.Values.podSecurityContext }}
+  {{- with $.Values.image.pullSecrets }}
+  imagePullSecrets:
+    {{- range . }}
+    - name: {{ quote . }}
+    {{- end }}
+  {{- end }}
+  {{- range $key := list "nodeSelector" "tolerations" "priorityClassName" }}
+  {{- with get $settings $key }}
+  {{ $key }}: {{ toJson . }}
+  {{- end }}
+  {{- end }}
+  {{- with $settings.spread }}
+  topologySpreadConstraints:
+    - topologyKey: topology.kubernetes.io/zone
+      maxSkew: 1
+      whenUnsatisfiable: {{ ternary "DoNotSchedule" "ScheduleAnyway" (eq . "required") }}
+      labelSelector:
+        matchLabels: {{ fromYaml $selector | toJson }}
+  {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (fromYaml $selector)) }}
+  affinity:
+    podAntiAffinity:
+      {{- if eq . "required" }}
+      requiredDuringSchedulingIgnoredDuringExecution: [{{ toJson $term }}]
+      {{- else }}
+      preferredDuringSchedulingIgnoredDuringExecution: [{{ toJson (dict "weight" 100 "podAffinityTerm" $term) }}]
+      {{- end }}
+  {{- end }}
+{{- end -}}
+
+{{/* (list $ RESOURCES) */}}
+{{- define "vestibule.container" -}}
+{{- $ := first . -}}
+name: vestibule
+image: {{ printf "%s:%s" $.Values.image.repository ($.Values.image.tag | default $.Chart.AppVersion) | quote }}
+imagePullPolicy: {{ $.Values.image.pullPolicy }}
+resources: {{ toJson (last .) }}
+terminationMessagePolicy: FallbackToLogsOnError
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: { drop: [ALL] }
+{{- end -}}
+
+{{/* (list $ VARIABLES EXTRA): the common variables and these, without empty ones. The user's EXTRA replace them. */}}
+{{- define "vestibule.env" -}}
+{{- $ := first . -}}
+{{- $variables := merge (dict) (index . 1) (dict
+  "VESTIBULE_LOG" $.Values.log.filter
+  "VESTIBULE_LOG_FORMAT" $.Values.log.format
+  "VESTIBULE_TLS_CA" "/tls/ca.crt"
+  "VESTIBULE_TLS_CERT" "/tls/tls.crt"
+  "VESTIBULE_TLS_KEY" "/tls/tls.key") -}}
+{{- range last . }}{{ $_ := unset $variables .name }}{{ end -}}
+{{- range $name, $value := $variables }}
+{{- if $value }}
+- { name: {{ $name }}, value: {{ toString $value | quote }} }
+{{- end }}
+{{- end }}
+{{- range last . }}
+- {{ toJson . }}
+{{- end }}
+{{- end -}}
+
+{{/* The variables of nodes, gateways and relays, as YAML. */}}
+{{- define "vestibule.serverVariables" -}}
+VESTIBULE_INSECURE_METRICS: "true"
+{{- with .Values.tracing.endpoint }}
+VESTIBULE_OTLP_ENDPOINT: {{ quote . }}
+VESTIBULE_TRACE_SAMPLE_RATIO: {{ quote $.Values.tracing.sampleRatio }}
+{{- end }}
+{{- end -}}
+
+{{/* (list PORT READINESS_PATH). Liveness never depends on other pods, so a lost quorum restarts nothing. */}}
+{{- define "vestibule.probes" -}}
+startupProbe:
+  httpGet: { port: {{ first . }}, path: /health/live }
+  periodSeconds: 2
+  failureThreshold: 150
+livenessProbe:
+  httpGet: { port: {{ first . }}, path: /health/live }
+  timeoutSeconds: 5
+  failureThreshold: 6
+readinessProbe:
+  httpGet: { port: {{ first . }}, path: {{ last . }} }
+  periodSeconds: 3
+  timeoutSeconds: 3
+{{- end -}}
+
+{{/* The mounts for "vestibule.volumes". The argument is the name of the configuration's Secret, or empty. */}}
+{{- define "vestibule.mounts" -}}
+- { name: tls, mountPath: /tls, readOnly: true }
+- { name: tmp, mountPath: /tmp }
+{{- if . }}
+- { name: config, mountPath: /config, readOnly: true }
+{{- end }}
+{{- end -}}
+
+{{/* (list $ CERTIFICATE CONFIG_SECRET) */}}
+{{- define "vestibule.volumes" -}}
+- name: tls
+  secret: { secretName: {{ include "vestibule.name" (first .) }}-{{ index . 1 }}-tls, defaultMode: 288 }
+- name: tmp
+  emptyDir: {}
+{{- with last . }}
+- name: config
+  secret: { secretName: {{ quote . }}, defaultMode: 288 }
+{{- end }}
+{{- end -}}
+
+{{/* (list $ COMPONENT ARGUMENTS): the spec of a Job that changes the cluster. Each command may be repeated. */}}
+{{- define "vestibule.ctlJob" -}}
+{{- $ := first . -}}
+backoffLimit: 4
+template:
+  {{- include "vestibule.pod" (list $ (index . 1) $.Values.jobs) | nindent 2 }}
+    restartPolicy: Never
+    containers:
+      - {{ include "vestibule.container" (list $ $.Values.jobs.resources) | indent 8 | trim }}
+        args: {{ concat (list "ctl") (last .) (list "--timeout-seconds" (toString (int $.Values.jobs.timeoutSeconds))) | toJson }}
+        env:
+          {{- include "vestibule.env" (list $ (dict "VESTIBULE_NODES" (include "vestibule.seeds" $)) list) | trim | nindent 10 }}
+        volumeMounts:
+          {{- include "vestibule.mounts" "" | nindent 10 }}
+    volumes:
+      {{- include "vestibule.volumes" (list $ "operator" "") | nindent 6 }}
+{{- end -}}
+
+{{/* The spec of a node's PersistentVolumeClaim. */}}
+{{- define "vestibule.claim" -}}
+accessModes: [ReadWriteOnce]
+resources:
+  requests: { storage: {{ quote .Values.nodes.persistence.size }} }
+{{- with .Values.nodes.persistence.storageClass }}
+storageClassName: {{ quote . }}
+{{- end }}
+{{- end -}}
+
+{{/* (list $ COMPONENT): a budget that lets one pod be evicted at a time. */}}
+{{- define "vestibule.disruptionBudget" -}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  {{- include "vestibule.metadata" . | nindent 2 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      {{- include "vestibule.selector" . | nindent 6 }}
+{{- end -}}
