@@ -14,6 +14,7 @@ ci $VESTIBULE_SERVERS="required":
 nightly $VESTIBULE_SERVERS="required" $VESTIBULE_SCHEMATHESIS="full":
     cargo test --locked --no-fail-fast --tests -- --ignored nightly_
     cargo test --locked --no-fail-fast --test engine -- --ignored long_
+    just deploy --pattern nightly_chart_lifecycle.py
     just sim 300
     just loom 3
     just fuzz 60
@@ -81,10 +82,10 @@ brokers:
     cargo test --locked --no-fail-fast --features full --test brokers
     cargo test --locked --no-fail-fast --features full --test program brokers::
 
-# The Helm chart, the package and the alerts, with real processes. `just deploy -k chart` runs some of the tests.
+# The Helm chart, the package, the alerts and the traces, with real processes. `just deploy -k chart` runs some of the tests.
 deploy *options:
-    cargo build --locked --bin vestibule
-    VESTIBULE_BIN={{target}}/debug/vestibule /usr/bin/python3 -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
+    cargo build --locked --features full --bin vestibule
+    VESTIBULE_BIN={{target}}/debug/vestibule {{env("VESTIBULE_PYTHON", "python3")}} -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
 
 # Four clusters at once can starve each other of processor time on two cores, hence two threads.
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
