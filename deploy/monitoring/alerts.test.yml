@@ -25,6 +25,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations: *QuorumLost
+  - name: every node is down
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vestibule-node",instance="n1"}', values: 1x30 0x29}
+      - {series: 'up{job="vestibule-node",instance="n2"}', values: 1x30 stale}
+    alert_rule_test:
+      - alertname: VestibuleQuorumLost
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: *QuorumLost
   - name: one node is cut off
     interval: 1m
     input_series:

@@ -4,11 +4,16 @@
 groups:
   - name: vestibule-availability
     rules:
-      # The minimum ignores a node that is cut off from a working majority.
+      # The minimum ignores a node that is cut off from a working majority. The last clause covers the loss of all nodes,
+      # which leaves none to report it.
       - alert: VestibuleQuorumLost
         expr: |-
           min by (namespace) (vestibule_node_groups_without_quorum) > 0
           or count by (namespace) (max by (namespace, group) (vestibule_node_group_leader) == 0)
+          or (
+            max by (namespace) (max_over_time(up{job="vestibule-node"}[1d]))
+            unless max by (namespace) (up{job="vestibule-node"} == 1)
+          )
         for: 1m
         labels: {severity: critical}
         annotations:
