@@ -114,7 +114,7 @@ class ChartRendering(unittest.TestCase):
     def test_monitors_produce_the_jobs_that_the_rules_select(self):
         manifests = render(values=EVERYTHING)
         jobs = {it["spec"]["endpoints"][0]["relabelings"][0]["replacement"] for it in of_kind("ServiceMonitor", manifests)}
-        self.assertEqual(jobs, {"vestibule-node", "vestibule-gateway", "vestibule-relay"})
+        self.assertEqual(jobs, {"vestibule-node", "vestibule-gateway", "vestibule-relay", "vestibule-admin"})
         self.assertEqual(of_kind("PrometheusRule", manifests)[0]["spec"], yaml.safe_load((CHART / "files/alerts.yml").read_text()))
         self.assertIn("panels", json.loads(of_kind("ConfigMap", manifests)[0]["data"]["vestibule.json"]))
 

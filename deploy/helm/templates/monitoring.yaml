@@ -2,7 +2,8 @@
 {{- $labels := "" }}
 {{- with $monitoring.labels }}{{ $labels = toYaml . | nindent 4 }}{{ end }}
 {{- if $monitoring.serviceMonitor }}
-{{- range $component := list "node" "gateway" "relay" }}
+{{- /* The admin gateway also polls payments and sends refunds. Its own job keeps it from counting as a gateway for buyers. */}}
+{{- range $component := list "node" "gateway" "relay" (ternary "admin" "" .Values.admin.enabled) | compact }}
 {{- $metadata := include "vestibule.metadata" (list $ (print $component "-metrics")) }}
 ---
 apiVersion: v1
