@@ -68,6 +68,9 @@ spec:
 ---
 {{ include "vestibule.disruptionBudget" (list . "gateway") }}
 {{- if $gateways.autoscaling.enabled }}
+{{- if gt (int $gateways.autoscaling.minReplicas) (int $gateways.autoscaling.maxReplicas) }}
+{{- fail "gateways.autoscaling.minReplicas must not exceed maxReplicas: raise both" }}
+{{- end }}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
