@@ -91,7 +91,8 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     let (defaults, accounts) = (GatewayConfig::default(), payments::load_accounts(&args.accounts)?);
     let connections_max = open_files::connection_limit(args.limits.connections, defaults.connections_max)?;
     let drain_timeout = Duration::from_secs(args.drain_timeout.into());
-    let config = GatewayConfig { guests: !args.no_guests, connections_max, drain_timeout, ..defaults };
+    let head_timeout = Duration::from_secs(args.idle_timeout.into());
+    let config = GatewayConfig { guests: !args.no_guests, connections_max, drain_timeout, head_timeout, ..defaults };
     let cluster = security::cluster(&args.nodes)?;
     cluster.identify_as("gateway", SystemIds.draw() as u32, VERSION);
     cluster.tell_of_isolation();

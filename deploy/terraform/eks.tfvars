@@ -14,6 +14,8 @@ values = {
     trustedProxies = ["10.0.0.0/16"]
     # The load balancer takes a while to deregister a pod.
     shutdownDelaySeconds = 30
+    # It keeps idle connections for 60 seconds.
+    env = [{ name = "VESTIBULE_IDLE_TIMEOUT", value = "75" }]
   }
   relays = { configSecret = "relay-config" }
   ingress = {

@@ -14,6 +14,8 @@ values = {
     trustedProxies = ["35.191.0.0/16", "130.211.0.0/22", "203.0.113.1"]
     # The load balancer takes a while to deregister a pod.
     shutdownDelaySeconds = 60
+    # It keeps idle connections for 600 seconds.
+    env = [{ name = "VESTIBULE_IDLE_TIMEOUT", value = "620" }]
     service = {
       annotations = {
         "cloud.google.com/neg"            = "{\"ingress\": true}"

@@ -28,6 +28,11 @@ pub(crate) struct GatewayArgs {
     /// Seconds that open requests then have to finish.
     #[arg(long, env = "VESTIBULE_DRAIN_TIMEOUT", value_name = "SECONDS", default_value_t = 20)]
     pub(crate) drain_timeout: u16,
+    /// Seconds that a connection may be idle, or take to send a request's headers. Behind a load balancer, set it above
+    /// the time for which that keeps idle connections.
+    #[arg(long, env = "VESTIBULE_IDLE_TIMEOUT", value_name = "SECONDS", default_value_t = 10)]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..))]
+    pub(crate) idle_timeout: u16,
     /// Reject guests, including those from other gateways, so that only registered users can buy.
     #[arg(long, env = "VESTIBULE_NO_GUESTS")]
     pub(crate) no_guests: bool,
