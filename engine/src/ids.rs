@@ -165,6 +165,33 @@ grouped_id!(HoldId);
 grouped_id!(OrderId);
 grouped_id!(OfferId);
 
+/// A waiting room for an outside site: `room` and 13 characters. It has no underscore, because Queue-it's tokens use
+/// that as a separator.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct RoomId(pub u64);
+
+impl fmt::Display for RoomId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("room")?;
+        write_base32(f, u128::from(self.0), 13)
+    }
+}
+
+/// The text is not a valid [`RoomId`].
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("not an id: expected room and 13 characters of lower-case Crockford base32")]
+#[non_exhaustive]
+pub struct ParseRoomIdError;
+
+impl FromStr for RoomId {
+    type Err = ParseRoomIdError;
+
+    fn from_str(text: &str) -> Result<Self, ParseRoomIdError> {
+        let number = text.strip_prefix("room").and_then(|digits| parse_base32(digits, 13, u64::BITS));
+        number.and_then(|number| u64::try_from(number).ok()).map(Self).ok_or(ParseRoomIdError)
+    }
+}
+
 /// A ticket's number in the queue of its showtime: dense, in join order, from 1.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct TicketNumber(pub u64);
@@ -218,6 +245,7 @@ mod tests {
             assert_eq!(id.to_string().parse(), Ok(id));
             let ticket = TicketId { showtime: ShowtimeId(number), number: TicketNumber(!number) };
             assert_eq!(ticket.to_string().parse(), Ok(ticket));
+            assert_eq!(RoomId(number).to_string().parse(), Ok(RoomId(number)));
         }
         for number in [0, u128::MAX, 1 << 127] {
             assert_eq!(UserId(number).to_string().parse(), Ok(UserId(number)));

@@ -16,7 +16,7 @@
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use vestibule_engine::{ShowtimeId, TicketNumber, TicketState, TicketView, UserId};
+use vestibule_engine::{ShowtimeId, TicketId, TicketNumber, TicketState, TicketView, UserId};
 
 /// Entries are striped by user id to reduce lock contention.
 const STRIPES: usize = 64;
@@ -88,6 +88,12 @@ impl Presence {
     /// Records a request by the ticket's owner, and the ticket's state.
     pub(crate) fn record_ticket(&self, ticket: &TicketView) {
         self.update((ticket.showtime, ticket.user), Some(KnownTicketState::of(ticket)), |entry| entry.idle_rounds = 0);
+    }
+
+    /// Records a request by a visitor who is known to be admitted.
+    pub(crate) fn record_admitted(&self, ticket: TicketId, user: UserId) {
+        let state = Some(KnownTicketState::Inside(ticket.number));
+        self.update((ticket.showtime, user), state, |entry| entry.idle_rounds = 0);
     }
 
     /// Records a user's request for a showtime.

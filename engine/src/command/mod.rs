@@ -13,6 +13,7 @@ mod node_name;
 mod notifications;
 mod order;
 mod relay;
+mod room;
 mod scaling;
 mod shard;
 
@@ -26,6 +27,7 @@ pub use node_name::*;
 pub use notifications::*;
 pub use order::*;
 pub use relay::*;
+pub use room::*;
 pub use scaling::*;
 pub use shard::*;
 

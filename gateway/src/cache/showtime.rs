@@ -27,7 +27,7 @@ use vestibule_api::media::Media;
 use vestibule_api::since::Since;
 use vestibule_cluster::{ClusterCalls, Consistency, Position};
 use vestibule_engine::{
-    Currency, EventId, EventRecord, GroupId, Money, OrganisationId, QueueState, SeatsView, Sequence, ShardAnswer,
+    Currency, EventId, EventRecord, GroupId, Money, OrganisationId, QueueState, RoomId, SeatsView, Sequence, ShardAnswer,
     ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
 };
 
@@ -49,6 +49,8 @@ pub(crate) struct ShowtimeInfo {
     pub(crate) currency: Currency,
     /// The id that the showtime had before it moved to a dedicated group.
     pub(crate) relocated_from: Option<ShowtimeId>,
+    /// The room whose run this showtime is. A run has no event or venue: their ids are 0.
+    pub(crate) room: Option<RoomId>,
 }
 
 impl From<&ShowtimeRecord> for ShowtimeInfo {
@@ -61,6 +63,7 @@ impl From<&ShowtimeRecord> for ShowtimeInfo {
             seat_map_version: record.seat_map_version,
             currency: record.prices.first().map_or(Currency(*b"XXX"), |price| price.currency),
             relocated_from: relocated_from(record),
+            room: None,
         }
     }
 }

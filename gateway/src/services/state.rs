@@ -14,6 +14,7 @@ use super::organisations::OrganisationService;
 use super::passes::PassService;
 use super::payments::PaymentService;
 use super::queue::QueueService;
+use super::rooms::RoomService;
 use super::sales::SalesService;
 use super::sessions::SessionService;
 use crate::cache::PageCache;
@@ -36,6 +37,7 @@ pub(crate) struct AppState {
     pub(crate) catalogue: Arc<CatalogueService>,
     pub(crate) queue: Arc<QueueService>,
     pub(crate) sales: Arc<SalesService>,
+    pub(crate) rooms: Arc<RoomService>,
     pub(crate) inventory: Arc<InventoryService>,
     pub(crate) payments: Arc<PaymentService>,
     pub(crate) bank_transfers: Arc<BankTransferService>,
@@ -66,6 +68,7 @@ impl AppState {
         let catalogue = CatalogueService::new(&ctx, &sessions);
         let queue = QueueService::new(&ctx, &notifications, &sessions);
         let sales = SalesService::new(&ctx, &queue);
+        let rooms = RoomService::new(&ctx, &queue);
         let inventory = InventoryService::new(&ctx, &sales);
         let payments = PaymentService::new(&ctx);
         let bank_transfers = BankTransferService::new(&ctx, &payments);
@@ -86,6 +89,7 @@ impl AppState {
             catalogue,
             queue,
             sales,
+            rooms,
             inventory,
             payments,
             bank_transfers,

@@ -1,0 +1,154 @@
+//! Looks up rooms through a cache that is refreshed in the background.
+
+use super::room::Room;
+use super::service::RoomService;
+use crate::common::error::{ServiceError, no_such_room};
+use crate::common::single_flight::SingleFlight;
+use lru::LruCache;
+use parking_lot::{Mutex, RwLock};
+use std::collections::BTreeMap;
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{QueueState, RoomId, RoomRecord, ShardCommand};
+
+/// A room this old is refreshed in the background.
+const REFRESH_AFTER: Duration = Duration::from_secs(2);
+/// Beyond this age, callers wait up to [`WAIT_MAX`] for the refresh.
+const STALE_AFTER: Duration = Duration::from_secs(10);
+const WAIT_MAX: Duration = Duration::from_secs(1);
+/// The TTL of negative cache entries, which keep repeated requests for an unknown id from reaching the directory.
+const ABSENT_AGE_MAX: Duration = Duration::from_secs(1);
+const ABSENT_MAX: usize = 10_000;
+/// The directory holds no more rooms than this, so only deleted rooms can fill the cache.
+const ROOMS_MAX: usize = 10_000;
+
+/// Rooms by id, each with the time of its last refresh.
+pub(super) struct RoomCache {
+    rooms: RwLock<BTreeMap<RoomId, (Arc<Room>, Instant)>>,
+    absent: Mutex<LruCache<RoomId, Instant>>,
+    loading: SingleFlight<RoomId, Arc<Room>>,
+}
+
+impl Default for RoomCache {
+    fn default() -> Self {
+        let absent = Mutex::new(LruCache::sparse(NonZeroUsize::new(ABSENT_MAX).unwrap_or(NonZeroUsize::MIN)));
+        Self { rooms: RwLock::default(), absent, loading: SingleFlight::default() }
+    }
+}
+
+impl RoomCache {
+    /// Stores a room, unless a later version is cached. Returns the cached room.
+    fn put(&self, room: Room) -> Arc<Room> {
+        let (id, room) = (room.record.room, Arc::new(room));
+        self.absent.lock().pop(&id);
+        let mut rooms = self.rooms.write();
+        if rooms.len() >= ROOMS_MAX && !rooms.contains_key(&id) {
+            let oldest = rooms.iter().min_by_key(|(_, (_, at))| *at).map(|(id, _)| *id);
+            rooms.retain(|id, _| Some(*id) != oldest);
+        }
+        let later = rooms.get(&id).map(|(known, _)| known).filter(|known| known.record.version > room.record.version);
+        let room = later.cloned().unwrap_or(room);
+        rooms.insert(id, (Arc::clone(&room), Instant::now()));
+        room
+    }
+
+    pub(super) fn remove(&self, id: RoomId) {
+        self.rooms.write().remove(&id);
+        self.absent.lock().put(id, Instant::now());
+    }
+
+    /// Keeps a room's settings in use while the cluster does not answer, so that admitted visitors still get in.
+    fn mark_unavailable(&self, id: RoomId) -> Option<Arc<Room>> {
+        let mut room = Room::clone(&self.rooms.read().get(&id)?.0);
+        room.state = None;
+        Some(self.put(room))
+    }
+}
+
+impl RoomService {
+    /// A room, if a recent copy is in memory. It never waits. On `None`, call [`room`](Self::room).
+    pub(crate) fn cached_room(self: &Arc<Self>, id: RoomId) -> Option<Arc<Room>> {
+        let (room, age) = self.cache.rooms.read().get(&id).map(|(room, at)| (Arc::clone(room), at.elapsed()))?;
+        if (REFRESH_AFTER..STALE_AFTER).contains(&age) {
+            drop(self.cache.loading.start(id, || Arc::clone(self).refresh_room(id)));
+        }
+        (age < STALE_AFTER).then_some(room)
+    }
+
+    /// A room, a few seconds stale at most. While the cluster does not answer, this returns the last known settings
+    /// without a [state](Room::state), and fails only for a room that this gateway has never loaded.
+    pub(crate) async fn room(self: &Arc<Self>, id: RoomId) -> Result<Arc<Room>, ServiceError> {
+        if let Some(room) = self.cached_room(id) {
+            return Ok(room);
+        }
+        if self.cache.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX) {
+            return Err(no_such_room());
+        }
+        let loading = self.cache.loading.join(id, || Arc::clone(self).refresh_room(id));
+        if !self.cache.rooms.read().contains_key(&id) {
+            return loading.await;
+        }
+        match tokio::time::timeout(WAIT_MAX, loading).await {
+            Ok(loaded) => loaded,
+            Err(_) => self.cache.mark_unavailable(id).ok_or_else(no_such_room),
+        }
+    }
+
+    async fn refresh_room(self: Arc<Self>, id: RoomId) -> Result<Arc<Room>, ServiceError> {
+        let mut loaded = self.load_room(id, Consistency::AppliedMin(0)).await;
+        // A replica that lags may not have a new room yet.
+        if loaded.as_ref().is_err_and(ServiceError::is_not_found) {
+            loaded = self.load_room(id, Consistency::Linearizable).await;
+        }
+        match loaded {
+            Err(error) if error.is_not_found() => {
+                self.cache.remove(id);
+                Err(error)
+            }
+            Err(error) => self.cache.mark_unavailable(id).ok_or(error),
+            loaded => loaded,
+        }
+    }
+
+    /// Reads a room and the state of its run, and caches them.
+    pub(super) async fn load_room(&self, id: RoomId, consistency: Consistency) -> Result<Arc<Room>, ServiceError> {
+        let is_linearizable = matches!(consistency, Consistency::Linearizable);
+        let record = self.ctx.cluster.room(id, consistency).await?.ok_or_else(no_such_room)?;
+        if record.ends_at() <= self.ctx.clock.now() {
+            let sale = record.sale.clone();
+            return Ok(self.cache.put(Room::new(*record, sale, Some(QueueState::Closed))));
+        }
+        let mut run = self.run_state(&record, is_linearizable).await;
+        if run.as_ref().is_err_and(ServiceError::is_not_found) {
+            if !is_linearizable {
+                return Err(no_such_room());
+            }
+            // Provisioning was interrupted, or a restored backup of the run's group is older than the directory's.
+            self.provision_run(&record).await?;
+            run = self.run_state(&record, true).await;
+        }
+        let (sale, state) = run.unwrap_or_else(|_| (record.sale.clone(), None));
+        Ok(self.cache.put(Room::new(*record, sale, state)))
+    }
+
+    async fn run_state(
+        &self,
+        record: &RoomRecord,
+        is_linearizable: bool,
+    ) -> Result<(vestibule_engine::Sale, Option<QueueState>), ServiceError> {
+        let run = self.ctx.cache.showtime(record.run).await?;
+        let status = if is_linearizable { run.status_now().await? } else { run.status().await? };
+        Ok((status.view.sale.clone(), Some(status.view.state).filter(|_| status.stale_age().is_none())))
+    }
+
+    /// Creates a room's current run in its group, or updates its idle timeout and purge deadline. Idempotent.
+    pub(super) async fn provision_run(&self, record: &RoomRecord) -> Result<(), ServiceError> {
+        let command = ShardCommand::PutRoomRun(Box::new(record.put_run()));
+        self.ctx.cluster.tell_shard(record.run.group(), command).await?.outcome()?;
+        self.ctx.cache.record_created(record.run);
+        Ok(())
+    }
+}

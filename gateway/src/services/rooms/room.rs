@@ -1,0 +1,56 @@
+//! A room as the gateway uses it.
+
+use url::Url;
+use vestibule_api::hex;
+use vestibule_engine::{Millis, QueueState, RoomRecord, RoomSecret, Sale, Timestamp};
+
+/// How long the previous secret stays valid after a rotation. No session lasts longer.
+const PREVIOUS_SECRET_TTL: Millis = Millis::from_secs(24 * 60 * 60);
+
+/// A room with the state of its current run.
+#[derive(Clone)]
+pub(crate) struct Room {
+    /// The id, the settings and the current run.
+    pub(crate) record: RoomRecord,
+    /// The run's current settings. A session lasts `admission.session_ttl`, and can be extended up to `hold_total_max`.
+    pub(crate) sale: Sale,
+    /// The state of the run's queue, which is closed once the run has ended. `None` while the cluster does not answer.
+    pub(crate) state: Option<QueueState>,
+    /// The current secret as the organiser copies it: 64 hexadecimal digits.
+    pub(crate) secret: String,
+    previous_secret: Option<(String, Timestamp)>,
+    return_urls: Vec<Url>,
+}
+
+impl Room {
+    pub(super) fn new(record: RoomRecord, sale: Sale, state: Option<QueueState>) -> Self {
+        let text = |secret: RoomSecret| hex::encode(&secret.0);
+        Self {
+            secret: text(record.secret),
+            previous_secret: record.previous_secret.map(|(secret, at)| (text(secret), at + PREVIOUS_SECRET_TTL)),
+            return_urls: record.settings.return_urls.iter().filter_map(|url| Url::parse(url).ok()).collect(),
+            record,
+            sale,
+            state,
+        }
+    }
+
+    /// The secret before the last rotation and the end of its validity, if it is still valid.
+    pub(crate) fn previous_secret(&self, now: Timestamp) -> Option<(&str, Timestamp)> {
+        self.previous_secret.as_ref().filter(|(_, until)| now < *until).map(|(secret, until)| (&**secret, *until))
+    }
+
+    /// The allowed return URLs. The first one is where visitors go if they asked for no page.
+    pub(crate) fn return_urls(&self) -> &[Url] {
+        &self.return_urls
+    }
+
+    /// Whether a visitor may be sent to this URL: it has the origin of an allowed URL, and is at or below its path.
+    pub(crate) fn allows_return_to(&self, url: &Url) -> bool {
+        let is_below = |allowed: &Url| {
+            let rest = url.path().strip_prefix(allowed.path().trim_end_matches('/'));
+            allowed.origin() == url.origin() && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        };
+        url.username().is_empty() && url.password().is_none() && self.return_urls.iter().any(is_below)
+    }
+}

@@ -1,0 +1,19 @@
+//! The state and dependencies of [`RoomService`].
+
+use super::lookup::RoomCache;
+use crate::services::context::Context;
+use crate::services::queue::QueueService;
+use std::sync::Arc;
+
+/// Waiting rooms for outside sites: their settings, runs and visitors.
+pub(crate) struct RoomService {
+    pub(super) ctx: Arc<Context>,
+    pub(super) queue: Arc<QueueService>,
+    pub(super) cache: RoomCache,
+}
+
+impl RoomService {
+    pub(in crate::services) fn new(ctx: &Arc<Context>, queue: &Arc<QueueService>) -> Arc<Self> {
+        Arc::new(Self { ctx: Arc::clone(ctx), queue: Arc::clone(queue), cache: RoomCache::default() })
+    }
+}
