@@ -47,13 +47,14 @@ features:
 
 # Regenerates the Rust code of the `.proto` files.
 proto:
-    cargo run --locked -q -p vestibule-proto-codegen -- proto/src/generated
+    cargo run --locked -q -p vestibule-proto-codegen -- proto/src/generated gateway/grpc/src/generated
 
 # Fails if that code is out of date.
 proto-check:
     rm -rf {{target}}/proto
-    cargo run --locked -q -p vestibule-proto-codegen -- {{target}}/proto
-    diff -r {{target}}/proto proto/src/generated
+    cargo run --locked -q -p vestibule-proto-codegen -- {{target}}/proto/cluster {{target}}/proto/api
+    diff -r {{target}}/proto/cluster proto/src/generated
+    diff -r {{target}}/proto/api gateway/grpc/src/generated
 
 # Builds all that is tested, as `test` needs it.
 build:
