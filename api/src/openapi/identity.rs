@@ -139,6 +139,11 @@ fn accounts() -> Vec<Call> {
             .returns::<UserBody>(200, "The account")
             .errors(&[Code::OutOfBounds]),
         call("listOwnOrders", "GET /account/orders", "Lists orders placed with your account or confirmed email.")
+            .query(
+                "view",
+                super::call::one_of(&["full", "summary"]),
+                "`summary` is faster, and omits the buyer's name and the shop's reference. Default `full`.",
+            )
             .returns::<OwnOrderList>(200, "The orders"),
         call("exportAccount", "GET /account/export", "Exports all your personal data.")
             .returns::<AccountExportBody>(200, "The export, as a download"),

@@ -27,8 +27,8 @@ use vestibule_api::media::Media;
 use vestibule_api::since::Since;
 use vestibule_cluster::{ClusterCalls, Consistency, Position};
 use vestibule_engine::{
-    Currency, EventId, EventRecord, GroupId, Money, OrganisationId, QueueState, RoomId, SeatsView, Sequence, ShardAnswer,
-    ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
+    Currency, EventId, EventRecord, GroupId, Money, OrganisationId, QueueState, RoomId, SeatsView, Sequence,
+    ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
 };
 
 /// Stale-while-revalidate: during a refresh, the old status is served for up to this multiple of its TTL.

@@ -50,7 +50,7 @@ struct Counters {
 }
 
 /// The kinds of streams.
-const STREAMS: [&str; 2] = ["queue", "seats"];
+const STREAMS: [&str; 3] = ["queue", "seats", "protocol"];
 
 /// Why a stream ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -187,7 +187,11 @@ impl Metrics {
         let mirror_snapshots = Counter::default();
         registry.register("mirror_snapshots", "Times the seats of a showtime were loaded", mirror_snapshots.clone());
         let streams = Family::<StreamLabels, Gauge>::default();
-        registry.register("streams", "Open live streams, by `stream`: `queue` or `seats`", streams.clone());
+        registry.register(
+            "streams",
+            "Open live streams, by `stream`: `queue`, `seats`, or `protocol` for GraphQL and gRPC",
+            streams.clone(),
+        );
         let streams_ended = Family::<StreamEndLabels, Counter>::default();
         registry.register(
             "streams_ended",

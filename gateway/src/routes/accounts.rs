@@ -4,7 +4,7 @@ use super::address_records::records_body;
 use super::orders::order_body;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::extract::{Body, Id, NoBody};
+use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
@@ -70,11 +70,16 @@ async fn membership_bodies(app: &AppState, user: UserId) -> Result<Vec<Membershi
         .collect())
 }
 
-async fn order_list(app: &AppState, caller: Caller) -> Result<OwnOrderList, ServiceError> {
+async fn order_list(app: &AppState, caller: Caller, is_summary: bool) -> Result<OwnOrderList, ServiceError> {
     let ((orders, complete), mut items) = (app.accounts.list_own_orders(caller).await?, Vec::new());
     for own in orders {
         let tickets_url = own.code.as_deref().map(|code| app.ctx.site().url(&short_link(code)));
-        items.push(OwnOrderBody { order: order_body(&app.accounts.load_account_order(own).await?), tickets_url });
+        let order = if is_summary {
+            app.accounts.load_order_summary(own).await?
+        } else {
+            app.accounts.load_account_order(own).await?
+        };
+        items.push(OwnOrderBody { order: order_body(&order), tickets_url });
     }
     Ok(OwnOrderList { items, complete })
 }
@@ -118,14 +123,19 @@ pub(super) async fn close(State(app): State<Arc<AppState>>, caller: Caller, _: N
 }
 
 /// `GET /account/orders`
-pub(super) async fn orders(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    json(StatusCode::OK, &order_list(&app, caller).await?)
+pub(super) async fn orders(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
+    let is_summary = match query.text("view") {
+        None | Some("full") => false,
+        Some("summary") => true,
+        Some(_) => return Err(Problem::malformed("view: expected full or summary").with("field", "view")),
+    };
+    json(StatusCode::OK, &order_list(&app, caller, is_summary).await?)
 }
 
 /// `GET /account/export`
 pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
     let (SignedIn { user, session: own, account }, orders) =
-        (app.sessions.get_own_account(caller).await?, order_list(&app, caller).await?);
+        (app.sessions.get_own_account(caller).await?, order_list(&app, caller, false).await?);
     if !orders.complete {
         return Err(Problem::new(
             Code::Unavailable,

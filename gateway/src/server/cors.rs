@@ -37,12 +37,18 @@ impl Cors {
 
     /// Returns `None` if CORS does not apply to the path.
     pub(super) fn evaluate<B>(&self, request: &Request<B>) -> Option<CorsDecision<'_>> {
-        let (path, headers) = (request.uri().path(), request.headers());
-        PATHS.iter().any(|shared| path.starts_with(shared)).then(|| CorsDecision {
+        let path = request.uri().path();
+        PATHS.iter().any(|shared| path.starts_with(shared)).then(|| self.decide(request))
+    }
+
+    /// Like [`Self::evaluate`], for any path.
+    pub(super) fn decide<B>(&self, request: &Request<B>) -> CorsDecision<'_> {
+        let headers = request.headers();
+        CorsDecision {
             origin: headers.get(header::ORIGIN).and_then(|origin| self.0.iter().find(|known| *known == origin)),
             is_preflight: request.method() == Method::OPTIONS
                 && headers.contains_key(header::ACCESS_CONTROL_REQUEST_METHOD),
-        })
+        }
     }
 }
 

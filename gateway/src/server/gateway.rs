@@ -31,6 +31,8 @@ const DIRECT_ACCOUNT: &str = "card";
 pub struct Gateway {
     pub(super) app: Arc<AppState>,
     pub(super) edge: Arc<Edge>,
+    /// The routes of [other protocols](Self::with_protocol).
+    pub(super) protocols: Vec<Router>,
     /// The drand URLs, until the fetch task takes them.
     drand: Arc<Mutex<Option<DrandSources>>>,
 }
@@ -91,7 +93,7 @@ impl Gateway {
             app.payments.set_payment_accounts(Accounts::only(DIRECT_ACCOUNT, Arc::new(Direct(payments))));
         }
         let edge = Arc::new(Edge::new(Arc::clone(&app)));
-        Self { app, edge, drand: Arc::default() }
+        Self { app, edge, protocols: Vec::new(), drand: Arc::default() }
     }
 
     /// Replaces the payment provider with these payment accounts, which must be the same on all gateways of a cluster.
@@ -226,7 +228,7 @@ impl Gateway {
 
     /// All routes, without a socket.
     pub fn router(&self) -> Router {
-        router(Arc::clone(&self.edge))
+        self.protocols.iter().cloned().fold(router(Arc::clone(&self.edge)), Router::merge)
     }
 
     /// Runs payment reconciliation forever: polls unconfirmed payments, cancels the payments of expiring orders, and

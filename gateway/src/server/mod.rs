@@ -4,6 +4,7 @@
 //! `connection` accepts connections, bounds their cost and closes them without losing a response. `edge` runs the
 //! middleware on every request (header limits, request ids, load shedding, rate limits, CORS, security headers),
 //! renders problems and records metrics. `fast_path` serves the queue status ahead of `router`.
+//! `protocols` mounts GraphQL and gRPC beside it.
 
 mod connection;
 mod cors;
@@ -15,6 +16,7 @@ mod header_limits;
 mod identity;
 mod load_shed;
 mod organisations;
+mod protocols;
 mod rate_limit;
 mod request_id;
 mod request_span;

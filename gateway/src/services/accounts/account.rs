@@ -188,6 +188,14 @@ impl AccountService {
         Ok(self.ctx.find_order_with_showtime(own.order.order).await?.0)
     }
 
+    /// Like [`Self::load_account_order`], but without the buyer's name, which takes a query for each order.
+    pub(crate) async fn load_order_summary(
+        &self,
+        own: AccountOrderEntry,
+    ) -> Result<crate::services::context::orders::OrderWithShowtime, ServiceError> {
+        self.ctx.with_showtime(Box::new(own.order), None).await
+    }
+
     /// The orders placed by the caller or with their confirmed email address, newest first, and whether the list is
     /// complete.
     pub(crate) async fn list_own_orders(&self, caller: Caller) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
