@@ -102,6 +102,10 @@ pub enum DirectoryCommand {
     RecordBackup(crate::RecordBackup),
     /// See [`RegisterNamedNode`](crate::RegisterNamedNode).
     RegisterNamedNode(crate::RegisterNamedNode),
+    /// See [`MoveShowtimeFrom`](crate::MoveShowtimeFrom).
+    MoveShowtimeFrom(crate::MoveShowtimeFrom),
+    /// See [`AmendVenue`](crate::AmendVenue).
+    AmendVenue(crate::AmendVenue),
 }
 
 impl DirectoryCommand {
@@ -154,6 +158,8 @@ impl DirectoryCommand {
             | Self::ScheduleAccessible(_)
             | Self::ScheduleOverlapping(_)
             | Self::MoveShowtime(_)
+            | Self::MoveShowtimeFrom(_)
+            | Self::AmendVenue(_)
             | Self::ChangeProfile(_)
             | Self::PutSetting(_)
             | Self::KeepGroup(_) => false,
@@ -200,6 +206,7 @@ impl DirectoryCommand {
             | Self::PlanGroups(_)
             | Self::KeepGroup(_) => Needs::level(3),
             Self::RecordBackup(_) | Self::RegisterNamedNode(_) => Needs::level(4),
+            Self::MoveShowtimeFrom(_) | Self::AmendVenue(_) => Needs::level(4),
             Self::Staff(args) => Needs::level(args.level()),
             _ => Needs::level(1),
         }

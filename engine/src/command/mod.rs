@@ -5,6 +5,7 @@
 
 mod amend;
 mod backup;
+mod conditional;
 mod directory;
 mod draft;
 mod group;
@@ -19,6 +20,7 @@ mod shard;
 
 pub use amend::*;
 pub use backup::*;
+pub use conditional::*;
 pub use directory::*;
 pub use draft::*;
 pub use group::*;

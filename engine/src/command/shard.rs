@@ -191,6 +191,8 @@ pub enum ShardCommand {
     ReturnPasses(ReturnPasses),
     /// See [`RefundPasses`].
     RefundPasses(RefundPasses),
+    /// See [`AmendSale`](crate::AmendSale).
+    AmendSale(crate::AmendSale),
 }
 
 impl ShardCommand {
@@ -271,6 +273,7 @@ impl ShardCommand {
             | Self::SetTransferDeadline(_)
             | Self::ReverseEntry(_)
             | Self::ParkRefund(_)
+            | Self::AmendSale(_)
             | Self::SetWaitlistTerms(_)
             | Self::EnterWaitlist(_)
             | Self::RecordScans(_)
@@ -300,6 +303,7 @@ impl ShardCommand {
         match self {
             Self::RaiseLevel(args) => args.needs(),
             Self::CreateShowtime(args) => args.seat_map.needs(),
+            Self::People(args) if matches!(**args, crate::PeopleCommand::WithdrawCodes(..)) => Needs::level(4),
             Self::ChangeHold(_)
             | Self::BeginPayment(_)
             | Self::GiveUpPayment(_)
@@ -346,6 +350,7 @@ impl ShardCommand {
             | Self::SetTransferDeadline(_)
             | Self::ReverseEntry(_)
             | Self::ParkRefund(_)
+            | Self::AmendSale(_)
             | Self::SetWaitlistTerms(_)
             | Self::EnterWaitlist(_)
             | Self::RecordScans(_)

@@ -37,11 +37,16 @@ impl Directory {
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
     }
 
-    pub(super) fn change_profile(&mut self, args: &ChangeProfile) -> Result<Outcome, Refusal> {
-        for (name, text) in &args.texts {
+    pub(super) fn check_profile_texts(&self, texts: &crate::Profile) -> Result<(), Refusal> {
+        for (name, text) in texts {
             check_text("texts", name, 1, 40)?;
             check_user_text(self.state.rules(), name, text, 0, PROFILE_TEXT_LEN_MAX)?;
         }
+        Ok(())
+    }
+
+    pub(super) fn change_profile(&mut self, args: &ChangeProfile) -> Result<Outcome, Refusal> {
+        self.check_profile_texts(&args.texts)?;
         self.require_profile_owner(args.of)?;
         let mut profile = self.profiles.get(&args.of).cloned().unwrap_or_default();
         profile.extend(args.texts.clone());

@@ -8,6 +8,7 @@ mod accessible;
 mod amend;
 mod backup;
 mod catalogue;
+mod conditional;
 mod draft;
 mod event;
 mod groups;
@@ -270,6 +271,8 @@ impl Directory {
             DirectoryCommand::ScheduleAccessible(args) => self.schedule_accessible(args, events),
             DirectoryCommand::ScheduleOverlapping(args) => self.schedule_overlapping(args, events),
             DirectoryCommand::MoveShowtime(args) => self.move_showtime(args, events),
+            DirectoryCommand::MoveShowtimeFrom(args) => self.move_showtime_from(args, events),
+            DirectoryCommand::AmendVenue(args) => self.amend_venue(args, events),
             DirectoryCommand::ChangeProfile(args) => self.change_profile(args),
             DirectoryCommand::PutSetting(args) => self.put_setting(args),
             DirectoryCommand::RecordBackup(args) => Ok(self.record_backup(args)),

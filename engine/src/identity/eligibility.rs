@@ -131,6 +131,8 @@ pub enum PeopleCommand {
     /// Erases one batch of a past showtime's personal data, starting at this order index. Returns
     /// [`Mended`](crate::Outcome::Mended) with the next index and whether to continue.
     Forget(ShowtimeId, ErasureLevel, u64),
+    /// Removes unused invitation codes. Used and unknown codes are skipped. Requires level 4.
+    WithdrawCodes(ShowtimeId, Vec<Fingerprint>),
 }
 
 impl PeopleCommand {
@@ -171,6 +173,9 @@ pub enum PeopleQuery {
     Orders(ExactAddress),
     /// The showtimes that have a gate or belong to one of these organisations, and are not fully erased.
     Unforgotten(Vec<OrganisationId>),
+    /// Scans up to this many of a sale's codes, starting at this fingerprint, for unused ones. The number is capped at
+    /// [`CODES_AT_ONCE_MAX`].
+    UnusedCodes(ShowtimeId, Fingerprint, u32),
 }
 
 /// The answer to a [`PeopleQuery`].
@@ -192,4 +197,6 @@ pub enum PeopleAnswer {
     Orders(Vec<(OrderView, u8)>),
     /// The showtimes, each with its organisation (if listed in the query) and its erasure level.
     Unforgotten(Vec<(ShowtimeId, Option<OrganisationId>, Option<ErasureLevel>)>),
+    /// The unused codes in ascending order, and the fingerprint at which the next scan starts.
+    UnusedCodes(Vec<Fingerprint>, Option<Fingerprint>),
 }

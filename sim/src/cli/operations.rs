@@ -17,6 +17,10 @@ const BY_OTHERS: &[&str] = &[
     "SetTransferDeadline",
     "ReverseEntry",
     "ParkRefund",
+    // Sent by gateways for requests with `If-Match`.
+    "AmendSale",
+    "AmendVenue",
+    "MoveShowtimeFrom",
     // Sent by nodes as time passes.
     "Tick",
     // Sent by `ctl backup`.

@@ -1,6 +1,6 @@
 //! Model of rescheduling and profile changes.
 
-use super::{Model, check_len, check_text_len};
+use super::{Model, check_len, check_text_len, check_version};
 use crate::*;
 
 impl Model {
@@ -9,6 +9,8 @@ impl Model {
         let result = match command {
             DirectoryCommand::MoveShowtime(args) => self.move_showtime(args),
             DirectoryCommand::ChangeProfile(args) => self.change_profile(args),
+            DirectoryCommand::MoveShowtimeFrom(args) => self.move_showtime_from(args),
+            DirectoryCommand::AmendVenue(args) => self.amend_venue(args),
             _ => return Ok(None),
         };
         result.map(Some)
@@ -46,11 +48,46 @@ impl Model {
         Ok(Outcome::ShowtimeStored { showtime: Box::new(self.showtimes[at].clone()) })
     }
 
-    fn change_profile(&mut self, args: &ChangeProfile) -> Result<Outcome, Refusal> {
-        for (name, text) in &args.texts {
-            check_len("texts", name, 1, 40)?;
-            check_text_len(self.level, name, text, 0, 1_000)?;
+    fn move_showtime_from(&mut self, args: &MoveShowtimeFrom) -> Result<Outcome, Refusal> {
+        check_text_len(self.level, "reason", &args.to.reason, 0, 200)?;
+        if let Some(record) = self.showtimes.iter().find(|record| record.showtime == args.to.showtime) {
+            check_version(args.expected_start_secs, record.starts_at.0 / 1_000)?;
         }
+        self.move_showtime(&args.to)
+    }
+
+    pub(in crate::directory) fn venue_digest(&self, id: VenueId) -> Option<u64> {
+        let found = self.venues.iter().find(|it| it.record.venue == id)?;
+        let VenueRecord { venue, organisation, name, city, country, .. } = found.record.clone();
+        let details = VenueDetails { venue, organisation, name, city, country, time_zone: found.time_zone.clone() };
+        Some(venue_digest(&details, &self.profile(ProfileOf::Venue(id))))
+    }
+
+    fn amend_venue(&mut self, args: &AmendVenue) -> Result<Outcome, Refusal> {
+        let AmendVenue { by, venue, expected_digest, name, city, time_zone, texts } = args.clone();
+        name.iter().try_for_each(|text| check_text_len(self.level, "name", text, 1, 200))?;
+        city.iter().try_for_each(|text| check_text_len(self.level, "city", text, 0, 200))?;
+        time_zone.iter().try_for_each(|text| check_len("timeZone", text, 1, 64))?;
+        self.check_profile_texts(&texts)?;
+        check_version(expected_digest, self.venue_digest(venue).ok_or(Refusal::NoSuchVenue)?)?;
+        self.change_profile(&ChangeProfile { by, of: ProfileOf::Venue(venue), texts })?;
+        let update = UpdateVenue { by, venue, expected_version: None, name, city, country: None, map: None };
+        self.update_venue(&update).unwrap();
+        if let Some(time_zone) = time_zone {
+            self.describe_venue(&DescribeVenue { by, venue, time_zone }).unwrap();
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn check_profile_texts(&self, texts: &Profile) -> Result<(), Refusal> {
+        texts.iter().try_for_each(|(name, text)| {
+            check_len("texts", name, 1, 40)?;
+            check_text_len(self.level, name, text, 0, 1_000)
+        })
+    }
+
+    fn change_profile(&mut self, args: &ChangeProfile) -> Result<Outcome, Refusal> {
+        self.check_profile_texts(&args.texts)?;
         match args.of {
             ProfileOf::Organisation(id) => drop(self.organisation(id)?),
             ProfileOf::Venue(id) if !(1..=self.venues.len() as u64).contains(&id.0) => {

@@ -41,3 +41,23 @@ fn profile_is_bounded_and_deleted_with_its_event() {
         0s tell event1 text=a          => refused: there is no such event
     "#]]);
 }
+
+#[test]
+fn conditional_changes_require_the_state_that_was_read() {
+    check(expect![[r#"
+        0s raise 4 => done
+        0s found Opera => org1
+        0s groups 1 => done
+        0s build org1 => venue1 map 1
+        0s announce org1 title=Aida => event1 v1
+        0s schedule event1 venue1 price=1 starts=100000s => x
+        0s activate g1/1 => x
+        0s movefrom g1/1 from=100000 to=200000s => x
+        0s movefrom g1/1 from=100000 to=300000s => x
+        0s amend venue1 if=7 => x
+        0s amend venue1 count=17 => x
+        0s amend venue1 if=7 => x
+        0s amend venue1 => done
+        0s amend venue1 if=7 => x
+    "#]]);
+}

@@ -63,12 +63,12 @@ fn identity_encoding_matches_level_3() {
         { use PeopleCommand::*; format_all_variants([
             Register(args), Change(user, AccountChange::Close), Address(key, AddressStep::Try), SetGate(show, gate.clone()), AddCodes(show, vec![7]),
             Qualify { showtime: show, user, credentials: shown, joins: false }, Adopt { former: user, heir: UserId(7), showtimes: vec![show] },
-            Erase(organisation, exact, at), Forget(show, ErasureLevel::All, 7),
+            Erase(organisation, exact, at), Forget(show, ErasureLevel::All, 7), WithdrawCodes(show, vec![7]),
         ]) },
-        { use PeopleQuery::*; format_all_variants([Account(user), Address(key), Gate(show), Acting(user, ResourceId::Showtime(show)), Traces(user), Orders(exact), Unforgotten(vec![organisation])]) },
+        { use PeopleQuery::*; format_all_variants([Account(user), Address(key), Gate(show), Acting(user, ResourceId::Showtime(show)), Traces(user), Orders(exact), Unforgotten(vec![organisation]), UnusedCodes(show, 7, 8)]) },
         { use PeopleAnswer::*; format_all_variants([
             Account(Some(Box::new(account))), Address(address), Gate(GateView { gate, codes: 7, codes_used: 8, version: 9 }), Acting(user),
-            Traces(vec![show]), Orders(vec![]), Unforgotten(vec![(show, Some(organisation), Some(ErasureLevel::All))]),
+            Traces(vec![show]), Orders(vec![]), Unforgotten(vec![(show, Some(organisation), Some(ErasureLevel::All))]), UnusedCodes(vec![7], Some(8)),
         ]) },
         format_all_variants(MemberRole::ALL),
         format_all_variants([Actor::Person(user, text()), Actor::Key(7, text()), Actor::Operator]),

@@ -1,6 +1,7 @@
 //! The shard's commands, one per file. `queue_state` has the four that open, pause, resume and close the queue, and the
 //! queue's scheduled transitions.
 
+mod amend_sale;
 mod await_opening;
 pub(crate) mod begin_payment;
 mod block_seats;
@@ -93,6 +94,7 @@ impl Shard {
             ShardCommand::SizeArea(args) => self.size_area(args, events),
             ShardCommand::CancelShowtime(args) => self.cancel_showtime(args, events),
             ShardCommand::SetPrices(args) => self.set_prices(args, events),
+            ShardCommand::AmendSale(args) => self.amend_sale(args, events),
             ShardCommand::RenewLink(args) => self.renew_link(args),
             ShardCommand::PutPicture(args) => self.put_picture(args),
             ShardCommand::OpenPayment(args) => self.open_payment(args),

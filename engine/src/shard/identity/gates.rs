@@ -1,11 +1,11 @@
-//! Sale eligibility (gates) and invitation codes: `SetGate`, `AddCodes` and `Qualify`.
+//! Sale eligibility (gates) and invitation codes: `SetGate`, `AddCodes`, `WithdrawCodes` and `Qualify`.
 
 use crate::group_state::{Events, check_text};
-use crate::identity::{check_capacity, split_u128};
+use crate::identity::{check_capacity, join_u128, split_u128};
 use crate::shard::Shard;
 use crate::{
-    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, JoinQueue, Outcome, Refusal, SaleAudience, ShowtimeId,
-    UserId,
+    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, JoinQueue, Outcome, PeopleAnswer, Refusal, SaleAudience,
+    ShowtimeId, UserId,
 };
 
 /// The maximum number of invitation codes per sale.
@@ -16,6 +16,13 @@ const PASSED_MAX: usize = 10_000_000;
 fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {
     let [high, low] = split_u128(id);
     [showtime.0, high, low]
+}
+
+fn check_code_count(codes: &[Fingerprint]) -> Result<(), Refusal> {
+    if codes.len() > CODES_AT_ONCE_MAX {
+        return Err(Refusal::out_of_bounds("codes", format!("there are more than {CODES_AT_ONCE_MAX}")));
+    }
+    Ok(())
 }
 
 impl Shard {
@@ -34,9 +41,7 @@ impl Shard {
     }
 
     pub(super) fn add_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
-        if codes.len() > CODES_AT_ONCE_MAX {
-            return Err(Refusal::out_of_bounds("codes", format!("there are more than {CODES_AT_ONCE_MAX}")));
-        }
+        check_code_count(codes)?;
         self.showtime(id)?;
         let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         check_capacity("invitation codes", (view.codes as usize).saturating_add(codes.len()), CODES_MAX + 1)?;
@@ -49,6 +54,27 @@ impl Shard {
         }
         self.identity.gates.insert([id.0], view);
         Ok(Outcome::Done)
+    }
+
+    pub(super) fn withdraw_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
+        check_code_count(codes)?;
+        self.showtime(id)?;
+
+        for &code in codes {
+            if self.identity.claims.get(&key(id, code)) == Some(&None) {
+                self.identity.claims.remove(key(id, code));
+                self.identity.gates.get_mut([id.0]).into_iter().for_each(|view| view.codes -= 1);
+            }
+        }
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn unused_codes(&self, id: ShowtimeId, from: Fingerprint, count: u32) -> PeopleAnswer {
+        let claims = self.identity.claims.range(key(id, from)..=key(id, Fingerprint::MAX));
+        let mut rest = claims.map(|(&[_, high, low], user)| (join_u128([high, low]), user.is_none()));
+        let scanned = rest.by_ref().take((count as usize).min(CODES_AT_ONCE_MAX));
+        let unused = scanned.filter_map(|(code, is_unused)| is_unused.then_some(code)).collect();
+        PeopleAnswer::UnusedCodes(unused, rest.next().map(|(code, _)| code))
     }
 
     pub(super) fn qualify(

@@ -106,6 +106,7 @@ impl Shard {
         match *command {
             PeopleCommand::SetGate(showtime, ref gate) => self.set_gate(showtime, gate),
             PeopleCommand::AddCodes(showtime, ref codes) => self.add_codes(showtime, codes),
+            PeopleCommand::WithdrawCodes(showtime, ref codes) => self.withdraw_codes(showtime, codes),
             PeopleCommand::Qualify { showtime, user, ref credentials, joins } => {
                 self.qualify(showtime, user, credentials, joins, events)
             }
@@ -122,6 +123,7 @@ impl Shard {
             PeopleQuery::Account(user) => PeopleAnswer::Account(people.register.account(user, now).map(Box::new)),
             PeopleQuery::Address(key) => PeopleAnswer::Address(people.register.address(key, now)),
             PeopleQuery::Gate(id) => PeopleAnswer::Gate(people.gates.get(&[id.0]).cloned().unwrap_or_default()),
+            PeopleQuery::UnusedCodes(id, from, count) => self.unused_codes(id, from, count),
             PeopleQuery::Acting(user, thing) => PeopleAnswer::Acting(self.acting_user(user, thing)),
             PeopleQuery::Traces(user) => {
                 return self.find_user_showtimes(people.with_merged_guests(user).collect(), None, BTreeSet::new());

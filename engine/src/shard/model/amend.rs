@@ -18,6 +18,7 @@ impl Model {
         let result = match command {
             ShardCommand::CancelShowtime(args) => self.cancel_showtime(args),
             ShardCommand::SetPrices(args) => self.set_prices(args),
+            ShardCommand::AmendSale(args) => self.amend_sale(args),
             ShardCommand::RenewLink(args) => self.renew_link(args.order),
             ShardCommand::PutPicture(args) => self.put_picture(args),
             _ => return Ok(None),
@@ -89,6 +90,40 @@ impl Model {
             self.emit_for(args.showtime, Event::PricesChanged { prices });
         }
         Ok(Outcome::Done)
+    }
+
+    pub(crate) fn sale_digest(&self, id: ShowtimeId) -> Result<u32, Refusal> {
+        let show = self.show(id)?;
+        Ok(sale_digest(&show.sale, &show.prices, show.accessible_hours, show.counts_addresses))
+    }
+
+    fn amend_sale(&mut self, args: &AmendSale) -> Result<Outcome, Refusal> {
+        let showtime = args.showtime;
+        let check_digest = |model: &Self| match (args.expected_digest, model.sale_digest(showtime)?) {
+            (Some(expected), actual) if expected != actual => {
+                Err(Refusal::VersionMismatch { expected: expected.into(), actual: actual.into() })
+            }
+            _ => Ok(()),
+        };
+        match args.change.clone() {
+            SaleAmendment::Prices(prices) => {
+                crate::shard::check_each_price(&prices.iter().flatten().copied().collect::<Vec<_>>())?;
+                check_digest(self)?;
+                self.set_prices(&SetPrices { showtime, prices })
+            }
+            SaleAmendment::Settings { patch, accessible_hours, counts_addresses } => {
+                patch.validate()?;
+                if let Some(Some(hours @ 8_761..)) = accessible_hours {
+                    return Err(bounds("accessibleOpensHours", format!("{hours} is not between 0 and 8760")));
+                }
+                check_digest(self)?;
+                let outcome = self.update_sale(&UpdateSale { showtime, patch: *patch })?;
+                let show = self.show_mut(showtime);
+                show.accessible_hours = accessible_hours.unwrap_or(show.accessible_hours);
+                show.counts_addresses = counts_addresses.unwrap_or(show.counts_addresses);
+                Ok(outcome)
+            }
+        }
     }
 
     fn renew_link(&mut self, order: OrderId) -> Result<Outcome, Refusal> {

@@ -68,6 +68,7 @@ impl Model {
             }
             PeopleCommand::SetGate(id, ref gate) => self.set_gate(id, gate),
             PeopleCommand::AddCodes(id, ref codes) => self.add_codes(id, codes),
+            PeopleCommand::WithdrawCodes(id, ref codes) => self.withdraw_codes(id, codes),
             PeopleCommand::Qualify { showtime, user, ref credentials, joins } => {
                 self.qualify(showtime, user, credentials, joins)
             }
@@ -105,6 +106,18 @@ impl Model {
         let before = self.people.claims.len();
         codes.iter().for_each(|code| _ = self.people.claims.entry((id, *code)).or_default());
         self.people.gates.entry(id).or_default().codes += (self.people.claims.len() - before) as u64;
+        Ok(Outcome::Done)
+    }
+
+    fn withdraw_codes(&mut self, id: ShowtimeId, codes: &[u128]) -> Result<Outcome, Refusal> {
+        if codes.len() > 10_000 {
+            return Err(bounds("codes", "there are more than 10000"));
+        }
+        self.show(id)?;
+        let before = self.people.claims.len();
+        self.people.claims.retain(|(of, code), user| *of != id || user.is_some() || !codes.contains(code));
+        let withdrawn = (before - self.people.claims.len()) as u64;
+        self.people.gates.entry(id).and_modify(|view| view.codes -= withdrawn);
         Ok(Outcome::Done)
     }
 
@@ -283,6 +296,12 @@ impl Model {
             PeopleQuery::Account(user) => PeopleAnswer::Account(register.account(user, self.now).map(Box::new)),
             PeopleQuery::Address(key) => PeopleAnswer::Address(register.address(key, self.now)),
             PeopleQuery::Gate(id) => PeopleAnswer::Gate(self.gate(id)),
+            PeopleQuery::UnusedCodes(id, from, count) => {
+                let rest = Vec::from_iter(self.people.claims.iter().filter(|(key, _)| key.0 == id && key.1 >= from));
+                let unused = rest.iter().take(count as usize).filter(|(_, user)| user.is_none());
+                let next = rest.get(count as usize).map(|(key, _)| key.1);
+                PeopleAnswer::UnusedCodes(unused.map(|(key, _)| key.1).collect(), next)
+            }
             PeopleQuery::Acting(user, thing) => {
                 let owner = match thing {
                     ResourceId::Showtime(id) => self.shows.get(&id).map(|_| self.users_by_relevance(id, user)[0]),

@@ -92,3 +92,16 @@ fn picture_storage_is_limited_per_organisation() {
         0s org picture 3 4 1      => done
     "#]]);
 }
+
+#[test]
+fn amendment_requires_the_current_digest() {
+    check(expect![[r#"
+        0s org raise 4 => done
+        0s org sale passthrough => created 1
+        1s org amend first=8000 if=7 => x
+        1s org amend first=8000 => done
+        1s org amend hours=9000 => x
+        1s org amend hours=48 => x
+        2s ann hold A1 => x
+    "#]]);
+}

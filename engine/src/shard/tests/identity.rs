@@ -49,6 +49,22 @@ fn code_or_mailbox_qualifies_only_one_user() {
 }
 
 #[test]
+fn only_unused_codes_are_withdrawn() {
+    check(expect![[r#"
+        0s org raise 4                         => done
+        0s org sale fifo prequeue=0s opens=99s => created 1
+        0s org people gate invited             => done
+        0s org people codes 1 2 3              => done
+        1s ann people qualify code=1           => #1 prequeue
+        1s org people withdraw 1 2 9           => done
+        1s org restart                         => restarted
+        2s bob people qualify code=1           => refused: somebody else has used this for this sale
+        2s bob people qualify code=2           => refused: there is no such invitation code
+        2s bob people qualify code=3           => #2 prequeue
+    "#]]);
+}
+
+#[test]
 fn merged_account_keeps_its_best_queue_position() {
     check(expect![[r#"
         0s org raise 3          => done

@@ -3,7 +3,7 @@
 use super::*;
 
 pub(super) fn entries() -> Vec<Entry> {
-    vec![move_showtime_entry(), change_profile_entry()]
+    vec![move_showtime_entry(), move_from_entry(), change_profile_entry(), amend_venue_entry()]
 }
 
 const FIRST: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
@@ -113,6 +113,82 @@ fn change_profile_entry() -> Entry {
                 of,
                 (0..count).map(|number| (number.to_string(), dice.text(0, 1_000))).collect::<Vec<_>>(),
             )
+        },
+    }
+}
+
+fn move_from_command(expected_start_secs: Option<u64>, command: DirectoryCommand) -> DirectoryCommand {
+    let DirectoryCommand::MoveShowtime(to) = command else { unreachable!("another command") };
+    DirectoryCommand::MoveShowtimeFrom(MoveShowtimeFrom { expected_start_secs, to })
+}
+
+fn move_from_entry() -> Entry {
+    let plain = move_showtime_entry();
+    let (valid, prepare) = plain.valid_cases[0].clone();
+    Entry {
+        verb: "movefrom",
+        read: |words| move_from_command(words.number("from"), (move_showtime_entry().read)(words)),
+        samples: vec![(480, move_from_command(Some(900_000), plain.samples[0].1.clone()))],
+        valid_cases: vec![(move_from_command(None, valid), prepare)],
+        refusal_cases: || {
+            vec![
+                row!(MoveShowtimeFrom, "OutOfBounds", |args| args.to.reason = text_of_len(201)),
+                row!(MoveShowtimeFrom, "NoSuchShowtime", |args| args.to.showtime = ShowtimeId(9)),
+                row!(MoveShowtimeFrom, "VersionMismatch", |args| args.expected_start_secs = Some(u64::MAX)),
+                row!(MoveShowtimeFrom, "VenueTaken", |world| run(world, schedule(2, 100, 1)).unwrap(), |_ask| {}),
+                row!(
+                    MoveShowtimeFrom,
+                    "InUse",
+                    |world| {
+                        let archive = ArchiveShowtime { showtime: FIRST, expected_version: None };
+                        run(world, DirectoryCommand::ArchiveShowtime(archive)).unwrap()
+                    },
+                    |_ask| {}
+                ),
+            ]
+        },
+        generate: |dice, model| {
+            let expected = dice.pick(&[None, None, Some(0), Some(3_600)]);
+            move_from_command(expected, (move_showtime_entry().generate)(dice, model))
+        },
+    }
+}
+
+fn amend_venue_command(venue: u64, expected_digest: Option<u64>, name: String, texts: u32) -> DirectoryCommand {
+    DirectoryCommand::AmendVenue(AmendVenue {
+        by: ADMIN,
+        venue: VenueId(venue),
+        expected_digest,
+        name: Some(name),
+        city: Some("Graz".into()),
+        time_zone: Some("Europe/Vienna".into()),
+        texts: (0..texts).map(|number| (number.to_string(), "x".to_owned())).collect(),
+    })
+}
+
+fn amend_venue_entry() -> Entry {
+    Entry {
+        verb: "amend",
+        read: |words| {
+            let (venue, count) = (words.find_id("venue").unwrap(), words.number("count").unwrap_or(1));
+            amend_venue_command(venue, words.number("if"), "Hall".into(), count)
+        },
+        samples: vec![(481, amend_venue_command(1, None, "Hall".into(), 1))],
+        valid_cases: vec![(amend_venue_command(1, None, "Hall".into(), 1), no_setup)],
+        refusal_cases: || {
+            vec![
+                row!(AmendVenue, "OutOfBounds", |args| args.name = Some(String::new())),
+                row!(AmendVenue, "NoSuchVenue", |args| args.venue = VenueId(9)),
+                row!(AmendVenue, "VersionMismatch", |args| args.expected_digest = Some(7)),
+                row!(AmendVenue, "AtCapacity", |args| args.texts =
+                    (0..17).map(|it| (it.to_string(), text_of_len(1))).collect()),
+            ]
+        },
+        generate: |dice, model| {
+            let venue = dice.number(model.venues.len() as u64);
+            let digest = model.venue_digest(VenueId(venue));
+            let expected = dice.pick(&[digest, digest, None, Some(7)]);
+            amend_venue_command(venue, expected, dice.text(1, 200), dice.pick(&[0, 1, 2, 17]))
         },
     }
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 pub(super) fn entries() -> Vec<Entry> {
-    vec![cancel_showtime(), set_prices(), renew_link(), put_picture()]
+    vec![cancel_showtime(), set_prices(), amend_sale(), renew_link(), put_picture()]
 }
 
 fn cancel_command(showtime: ShowtimeId, reason: &str) -> ShardCommand {
@@ -61,6 +61,58 @@ fn set_prices() -> Entry {
                 model.shows.get(&of.showtime).map_or(3, |show| show.prices.len()) + usize::from(dice.one_in(15));
             let amounts = [None, None, None, Some(0), Some(700), Some(2_500), Some(5_000), Some(9_900), Some(-1)];
             set_prices_command(of.showtime, (0..count).map(|_| dice.pick(&amounts)).collect::<Vec<_>>())
+        },
+    }
+}
+
+fn amend_command(showtime: ShowtimeId, expected_digest: Option<u32>, change: SaleAmendment) -> ShardCommand {
+    ShardCommand::AmendSale(AmendSale { showtime, expected_digest, change })
+}
+
+fn first_price(amount: i64, categories: usize) -> SaleAmendment {
+    SaleAmendment::Prices((0..categories).map(|at| (at == 0).then(|| eur(amount))).collect())
+}
+
+fn settings(rate: u32, hours: Option<u32>) -> SaleAmendment {
+    let patch = Box::new(SalePatch { rate_per_minute: Some(rate), ..SalePatch::default() });
+    SaleAmendment::Settings { patch, accessible_hours: hours.map(Some), counts_addresses: hours.map(|it| it > 24) }
+}
+
+fn amend_sale() -> Entry {
+    Entry {
+        verb: "amend",
+        read: |Line { words, showtime, .. }| {
+            let number = |name| value_of(words, name).map(|it| it.parse::<u32>().unwrap());
+            let change = match number("first") {
+                Some(amount) => first_price(amount.into(), 3),
+                None => settings(60, number("hours")),
+            };
+            amend_command(showtime, number("if"), change)
+        },
+        samples: vec![
+            (8_001, amend_command(SHOWTIME, Some(7), first_price(1, 3))),
+            (8_002, amend_command(SHOWTIME, Some(7), settings(60, Some(48)))),
+        ],
+        valid_cases: vec![(amend_command(SHOWTIME, None, first_price(1, 3)), no_setup)],
+        refusal_cases: |_| {
+            vec![
+                row!(AmendSale, "OutOfBounds", |args| args.change = first_price(-1, 3)),
+                row!(AmendSale, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                row!(AmendSale, "VersionMismatch", |args| args.expected_digest = Some(7)),
+                row!(AmendSale, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+            ]
+        },
+        weight: 8,
+        may_have_effect: |_, _| true,
+        generate: |dice, model, of| {
+            let digest = model.sale_digest(of.showtime).ok();
+            let terms = digest.map(|_| model.terms(of.showtime));
+            // `SetPrices` covers the limit on price changes.
+            let change = match terms.filter(|terms| terms.earlier.len() < PRICE_CHANGES_MAX && !dice.one_in(3)) {
+                Some(terms) => first_price(dice.pick(&[0, 700, 5_000, -1]), terms.prices.len()),
+                None => settings(6_000, dice.pick(&[None, Some(1), Some(48), Some(9_000)])),
+            };
+            amend_command(of.showtime, dice.pick(&[digest, digest, digest, None, Some(7)]), change)
         },
     }
 }

@@ -45,6 +45,9 @@ fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> 
         ["gate", "confirmed", ..] => gate(SaleAudience::Confirmed),
         ["gate", ..] => gate(SaleAudience::Anybody),
         ["codes", ..] => PeopleCommand::AddCodes(showtime, words[1..].iter().map(|it| it.parse().unwrap()).collect()),
+        ["withdraw", ..] => {
+            PeopleCommand::WithdrawCodes(showtime, words[1..].iter().map(|it| it.parse().unwrap()).collect())
+        }
         ["qualify", ..] => {
             let credentials = Credentials {
                 code: value_of(words, "code").map(|code| code.parse().unwrap()),
@@ -94,7 +97,8 @@ fn random_identity_command(
             PeopleCommand::SetGate(showtime, Gate { admits: dice.pick(&all), needs_work: dice.one_in(8) })
         }
         5..7 => PeopleCommand::AddCodes(showtime, (0..dice.pick(&[1, 3, 3, 300])).collect()),
-        7..20 => {
+        7 => PeopleCommand::WithdrawCodes(showtime, vec![number, number, 200]),
+        8..20 => {
             let credentials = Credentials {
                 address: (!dice.one_in(6)).then_some(key),
                 logins: vec![Login { key: AddressKey(100 + number), provider: dice.pick(&["uni", "uni", "x"]).into() }],

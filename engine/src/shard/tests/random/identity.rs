@@ -33,6 +33,7 @@ impl MachineAndModel {
         }
         let showtimes = [1, 2, 9].map(|number| ShowtimeId::new(GROUP, number));
         queries.extend(showtimes.map(PeopleQuery::Gate));
+        queries.extend(showtimes.map(|id| PeopleQuery::UnusedCodes(id, 1, 3)));
         for number in 1..=6 {
             let user = UserId(number.into());
             queries.extend([PeopleQuery::Traces(user), PeopleQuery::Account(account_id(user.0 - 1))]);
