@@ -1,12 +1,15 @@
 //! Venues, and validation messages for their seating plans.
 
+use super::seating_plan::SeatingPlan;
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use serde_json::value::RawValue;
+use std::collections::BTreeSet;
 use utoipa::ToSchema;
 use vestibule_engine::SeatMap;
 use vestibule_engine::plan::{ExtraArea, PlanProblems};
 
-/// The body of `POST /venues`.
+/// A venue with its seating plan. See [`NewVenueInput::with_plan`].
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct VenueInput {
@@ -28,6 +31,47 @@ pub struct VenueInput {
     pub time_zone: Option<String>,
 }
 
+/// The body of `POST /venues`.
+// In the released `VenueInput` the plan is required, so this type takes its place in the OpenAPI document.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schema(as = VenueInput)]
+#[non_exhaustive]
+pub struct NewVenueInput {
+    #[schema(min_length = 1, max_length = 200)]
+    pub name: String,
+    #[schema(max_length = 200)]
+    pub city: String,
+    #[schema(max_length = 200)]
+    pub country: String,
+    /// A seating plan in the format of pretix. `POST /venues/preview` converts a seat list into one. A venue with only
+    /// `areas` needs none.
+    #[serde(default)]
+    #[schema(value_type = SeatingPlan, required = false)]
+    pub plan: Option<Box<RawValue>>,
+    /// Unnumbered areas to add to those in the plan.
+    #[serde(default)]
+    #[schema(value_type = Vec<AreaInput>)]
+    pub areas: Vec<ExtraArea>,
+    /// The time zone for displaying times, such as `Europe/Vienna`.
+    pub time_zone: Option<String>,
+}
+
+impl NewVenueInput {
+    /// Supplies a missing plan, whose categories are those of the areas. `None` if there are no areas either.
+    pub fn with_plan(self) -> Option<VenueInput> {
+        let Self { name, city, country, plan, areas, time_zone } = self;
+        let plan = plan.or_else(|| {
+            let mut seen = BTreeSet::new();
+            let names = areas.iter().map(|area| area.category.trim()).filter(|name| seen.insert(*name));
+            let categories: Vec<_> = names.map(|name| json!({"name": name})).collect();
+            let plan = json!({"name": areas.first()?.name, "categories": categories});
+            RawValue::from_string(plan.to_string()).ok()
+        })?;
+        Some(VenueInput { name, city, country, plan, areas, time_zone })
+    }
+}
+
 /// An area without numbered seats.
 #[derive(ToSchema)]
 // The OpenAPI schema for the engine's type.
@@ -36,7 +80,7 @@ pub struct AreaInput {
     /// The number of standing places on sale.
     #[schema(minimum = 1, maximum = 1000000)]
     pub capacity: u32,
-    /// The name of one of the plan's categories.
+    /// The price category. If there is a plan, it must be one of the plan's.
     pub category: String,
 }
 

@@ -23,12 +23,14 @@ fn corrections() -> Vec<Call> {
                  Any showtimes replaced by this one are also rescheduled.",
             )
             .takes_idempotency_key()
+            .takes_if_match()
             .takes::<MoveInput>(json!({"startsAt": "2027-04-10T18:30:00Z", "reason": "The singer is ill."}))
             .returns::<ShowtimeBody>(200, "The updated showtime")
             .errors(&[Code::OutOfBounds, Code::VenueTaken, Code::ShowtimeCanceled, Code::Replaced, Code::InUse]),
         call("changePrices", "PATCH /showtimes/{showtime}/prices", "Changes prices, up to 100 times.")
             .about("Existing holds and orders keep their original prices, also for refunds.")
             .takes_idempotency_key()
+            .takes_if_match()
             .takes::<PricesInput>(json!({"prices": {"Stalls": {"amount": 4500, "currency": "EUR"}}}))
             .returns::<ShowtimeBody>(200, "The updated showtime")
             .errors(&[Code::OutOfBounds, Code::NoSuchCategory, Code::ShowtimeCanceled, Code::AtCapacity]),
@@ -52,6 +54,7 @@ fn about() -> Vec<Call> {
             .about("Cached for up to ten seconds.")
             .returns::<AboutBody<'_>>(200, "Facts, picture, venues and seller"),
         call("setFacts", "POST /events/{event}/facts", "Sets running time, interval, door time and minimum age.")
+            .about("Omitted fields are cleared. To keep them, use `changeFacts`.")
             .takes_idempotency_key()
             .takes::<FactsInput>(json!({"lengthMinutes": 165, "intervalMinutes": 20, "ageMin": 12}))
             .returns_empty(204, "Updated")
@@ -72,6 +75,7 @@ fn about() -> Vec<Call> {
             .errors(&[Code::NoGroups]),
         call("changeVenue", "PATCH /venues/{venue}", "Changes the name, the time zone or the address of a venue.")
             .takes_idempotency_key()
+            .takes_if_match()
             .takes::<VenuePatch>(json!({"address": "12 Market Street"}))
             .returns_empty(204, "Updated")
             .errors(&[Code::OutOfBounds, Code::UnknownTimeZone]),

@@ -35,27 +35,33 @@ pub(super) const GROUPS: &[Group] = &[
 const STREAM_TOKEN_DESCRIPTION: &str = "The buyer's token, for clients that cannot send `Authorization`. The buyer counts as present while the stream is open. \
      An invalid token is ignored.";
 
+/// Declares the filters and the response of a list of events.
+pub(super) fn event_search(call: Call) -> Call {
+    call.about("If the gateway's cache is more than one second old, the `Age` header gives its age.")
+        .query(
+            "q",
+            text(),
+            "Searches title, description, city, performers and venue. Queries over 1,000 bytes match nothing.",
+        )
+        .query("order", super::call::one_of(&["made", "next"]), "`next` sorts by next showtime. Default `made`.")
+        .query("city", text(), "Only events in this city.")
+        .query("category", text(), "Only events of this category.")
+        .query("from", text(), "Only events with a showtime at or after this time or venue-local date.")
+        .query("to", text(), "Only events with a showtime up to this time or date (`2027-03-13`).")
+        .query("limit", number(1, 1_000), "The page size. Default 50.")
+        .query("cursor", text(), "The `nextCursor` of the previous page.")
+        .returns::<EventList<'_>>(200, "A page of events")
+}
+
 fn catalogue() -> Vec<Call> {
     vec![
-        call("listEvents", "GET /events", "Lists the events of the catalogue.")
-            .about("If the gateway's cache is more than one second old, the `Age` header gives its age.")
-            .query(
-                "q",
-                text(),
-                "Searches title, description, city, performers and venue. Queries over 1,000 bytes match nothing.",
-            )
-            .query("order", super::call::one_of(&["made", "next"]), "`next` sorts by next showtime. Default `made`.")
-            .query("city", text(), "Only events in this city.")
-            .query("category", text(), "Only events of this category.")
-            .query("from", text(), "Only events with a showtime at or after this time or venue-local date.")
-            .query("to", text(), "Only events with a showtime up to this time or date (`2027-03-13`).")
-            .query("limit", number(1, 1_000), "The page size. Default 50.")
-            .query("cursor", text(), "The `nextCursor` of the previous page.")
-            .returns::<EventList<'_>>(200, "A page of events"),
+        event_search(call("listEvents", "GET /events", "Lists the events of the catalogue.")),
         call("getEvent", "GET /events/{event}", "Returns an event with its showtimes.")
             .returns::<EventWithShowtimes<'_>>(200, "The event"),
         call("getShowtime", "GET /showtimes/{showtime}", "Returns a showtime with its prices and sale settings.")
-            .about("Organisers can also read their own drafts, in the format of `GET /api/v1/drafts`.")
+            .about(
+                "Organisers get an `ETag`, and can also read their own drafts, in the format of `GET /api/v1/drafts`.",
+            )
             .returns_as(200, JSON, Some(showtime_or_draft), "The showtime"),
         call("getSeatMap", "GET /venues/{venue}/seatmap", "Returns a venue's seat map, which is immutable.")
             .about("Request the compact form with `Accept`: 60,000 seats then take less than 60 kB with gzip.")

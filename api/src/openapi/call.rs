@@ -46,6 +46,8 @@ pub(super) struct Call {
     body: Option<(SchemaOf, &'static str, Required, Value)>,
     responses: Vec<ResponseSpec>,
     problems: Vec<Code>,
+    /// Whether the response has `nextCursor` if the request has `limit`.
+    is_paged: bool,
 }
 
 struct ResponseSpec {
@@ -69,6 +71,7 @@ pub(super) fn call(id: &'static str, route: &'static str, summary: &'static str)
         body: None,
         responses: Vec::new(),
         problems: Vec::new(),
+        is_paged: false,
     }
 }
 
@@ -126,6 +129,27 @@ impl Call {
     /// Declares a query parameter.
     pub(super) fn query(self, name: &'static str, schema: impl Into<RefOr<Schema>>, about: &'static str) -> Self {
         self.parameter(ParameterIn::Query, name, schema, about)
+    }
+
+    /// Declares optional pagination. `about` describes `limit`.
+    pub(super) fn paged_as(self, about: &'static str) -> Self {
+        let cursor = "The `nextCursor` of the previous page.";
+        Self { is_paged: true, ..self }.query("limit", number(0, u32::MAX), about).query("cursor", text(), cursor)
+    }
+
+    /// Declares optional pagination of `items`.
+    pub(super) fn paged(self) -> Self {
+        self.paged_as("The page size. If omitted or 0, all items are returned.")
+    }
+
+    /// Makes the declared request body optional.
+    pub(super) fn with_optional_body(self) -> Self {
+        Self { body: self.body.map(|(schema, media, _, example)| (schema, media, Required::False, example)), ..self }
+    }
+
+    /// The declared query parameters.
+    pub(super) fn query_parameters(self) -> Vec<Parameter> {
+        self.parameters.into_iter().filter(|it| matches!(it.parameter_in, ParameterIn::Query)).collect()
     }
 
     /// Declares a request header.
@@ -211,7 +235,11 @@ impl Call {
                 responses.remove(&answer.status).unwrap_or_else(|| ResponseBuilder::new().description(answer.about));
             let response = match answer.schema {
                 Some(schema) => {
-                    response.content(answer.media, ContentBuilder::new().schema(Some(schema(schemas))).build())
+                    let schema = schema(schemas);
+                    if self.is_paged {
+                        schemas.mark_paged(&schema);
+                    }
+                    response.content(answer.media, ContentBuilder::new().schema(Some(schema)).build())
                 }
                 None if answer.media.is_empty() => response,
                 None => response.content(answer.media, ContentBuilder::new().build()),
@@ -275,7 +303,9 @@ const fn describe_callers(who: Who) -> &'static str {
     match who {
         Who::Anybody => "Anybody, without a token",
         Who::Owner => "Any authenticated caller, for their own resources",
-        Who::OwnerOrHouse => "The buyer who owns the resource, and organisers of the showtime",
+        Who::OwnerOrHouse => {
+            "The buyer who owns the resource, and its organisation's members and API keys with the required scope"
+        }
         Who::House => "Members and API keys with the required scope, for their own organisation",
         Who::Admin => "Operators of the cluster",
     }

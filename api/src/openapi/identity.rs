@@ -4,6 +4,7 @@ use super::call::{Call, Group, call, flag, number, text};
 use super::schemas::Schemas;
 use crate::bodies::accounts::*;
 use crate::bodies::address_records::{AccountExportBody, AddressRecordsBody};
+use crate::bodies::invitation_codes::{InvitationCodesBody, WithdrawCodesInput};
 use crate::bodies::teams::*;
 use crate::code::Code;
 use serde_json::json;
@@ -144,6 +145,7 @@ fn accounts() -> Vec<Call> {
                 super::call::one_of(&["full", "summary"]),
                 "`summary` is faster, and omits the buyer's name and the shop's reference. Default `full`.",
             )
+            .paged()
             .returns::<OwnOrderList>(200, "The orders"),
         call("exportAccount", "GET /account/export", "Exports all your personal data.")
             .returns::<AccountExportBody>(200, "The export, as a download"),
@@ -188,7 +190,9 @@ fn invitation(id: &'static str, route: &'static str, summary: &'static str) -> C
 fn teams() -> Vec<Call> {
     vec![
         call("listMembers", "GET /members", "Lists members and pending invitations.")
+            .paged()
             .returns::<TeamBody>(200, "The team"),
+        call("getMember", "GET /members/{member}", "Returns a member.").returns::<MemberBody>(200, "The member"),
         invitation("invite", "POST /invitations", "Invites a member by email."),
         call("withdrawInvitation", "DELETE /invitations/{invitation}", "Withdraws an invitation.")
             .returns_empty(204, "The invitation link is revoked"),
@@ -255,8 +259,18 @@ fn oauth() -> Vec<Call> {
             .errors(&[Code::UnauthorizedClient, Code::MalformedRequest])
     };
     vec![
-        authorize("authorize", "GET /auth/authorize"),
-        authorize("authorizeByForm", "POST /auth/authorize"),
+        authorize("authorize", "GET /auth/authorize")
+            .query("response_type", text(), "`code`.")
+            .query("client_id", text(), "The `keyId` of the API key.")
+            .query("redirect_uri", text(), "One of the key's `redirectUris`.")
+            .query("scope", text(), "`openid`, and optionally `email` and `profile`, separated by spaces.")
+            .query("code_challenge", text(), "The PKCE challenge.")
+            .query("code_challenge_method", text(), "`S256`.")
+            .query("state", text(), "A value that the redirect returns.")
+            .query("nonce", text(), "A value that the ID token returns."),
+        authorize("authorizeByForm", "POST /auth/authorize")
+            .takes_as(FORM, free_form_object, json!({"response_type": "code"}))
+            .with_optional_body(),
         call(
             "exchangeCode",
             "POST /auth/token",
@@ -322,17 +336,30 @@ fn entry_rules() -> Vec<Call> {
         )
         .takes_idempotency_key()
         .takes::<CodesInput>(json!({"count": 100}))
-        .returns::<CodesBody>(201, "The codes")
+        .returns::<InvitationCodesBody>(201, "The codes")
         .errors(&[Code::OutOfBounds]),
         call("countInvitationCodes", "GET /showtimes/{showtime}/invitation-codes", "Counts a sale's invitation codes.")
-            .returns::<CodesBody>(200, "The counts, without the codes"),
+            .about("With `limit`, also lists the ids of the unused codes. A page may be short although more follow.")
+            .paged_as("The page size, at most 10,000. If omitted or 0, no codes are listed.")
+            .returns::<InvitationCodesBody>(200, "The counts, without the codes"),
+        call(
+            "withdrawInvitationCodes",
+            "POST /showtimes/{showtime}/invitation-codes/withdraw",
+            "Withdraws unused invitation codes. Used and unknown codes are skipped.",
+        )
+        .takes::<WithdrawCodesInput>(json!({"codes": ["7Q2M-X9AB-CDEF"]}))
+        .returns::<InvitationCodesBody>(200, "The remaining counts")
+        .errors(&[Code::OutOfBounds]),
     ]
 }
 
 fn organisations() -> Vec<Call> {
     vec![
         call("listOrganisations", "GET /admin/organisations", "Lists the organisations.")
-            .returns::<OrganisationList>(200, "All organisations"),
+            .paged()
+            .returns::<OrganisationList>(200, "The organisations"),
+        call("getOrganisation", "GET /admin/organisations/{organisation}", "Returns an organisation.")
+            .returns::<OrganisationBody>(200, "The organisation"),
         call("addOrganisation", "POST /admin/organisations", "Creates an organisation, unless its name is taken.")
             .takes_idempotency_key()
             .takes::<OrganisationInput>(json!({"name": "Theatre Royal"}))

@@ -18,6 +18,8 @@ mod organisers;
 mod pass_transfers;
 mod problems;
 mod schemas;
+mod scopes;
+mod settings;
 #[cfg(test)]
 mod tests;
 mod waitlist;
@@ -27,6 +29,8 @@ use call::{Call, Group};
 pub use problems::{COMMON, GENERAL};
 use schemas::Schemas;
 pub use schemas::{description, is_nullable, name_of};
+pub use scopes::add_scopes;
+use utoipa::openapi::path::Parameter;
 use utoipa::openapi::security::{ApiKey, ApiKeyValue, HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::tag::TagBuilder;
 use utoipa::openapi::{ComponentsBuilder, InfoBuilder, License, OpenApi, OpenApiBuilder, Paths, Server};
@@ -65,7 +69,12 @@ pub const RULES: &[(&str, &str)] = &[
          units: this is 120.50 EUR. Ids are opaque. String lengths are counted in UTF-8 bytes. Responses \
          may gain new fields; unknown fields in requests are rejected.",
     ),
-    ("Lists", "For pagination, send a list's `nextCursor` as `cursor`. On the last page it is `null`."),
+    (
+        "Lists",
+        "For pagination, send `limit`, and a list's `nextCursor` as `cursor`. On the last page it is `null`. \
+         An unknown query parameter is ignored, so a misspelt filter returns too much. The response then has a \
+         `Vestibule-Warning` header.",
+    ),
 ];
 
 const GROUPS: &[&[Group]] = &[
@@ -73,6 +82,7 @@ const GROUPS: &[&[Group]] = &[
     waitlist::GROUPS,
     organisers::GROUPS,
     amend::GROUPS,
+    settings::GROUPS,
     pass_transfers::GROUPS,
     check_in::GROUPS,
     money::GROUPS,
@@ -88,6 +98,11 @@ fn calls() -> impl Iterator<Item = Call> {
 /// The method and path of every documented operation.
 pub fn routes() -> Vec<(&'static str, String)> {
     calls().map(|call| (call.method, call.path())).collect()
+}
+
+/// The method, path and query parameters of every documented operation.
+pub fn query_parameters() -> Vec<(&'static str, String, Vec<Parameter>)> {
+    calls().map(|call| (call.method, call.path(), call.query_parameters())).collect()
 }
 
 /// Builds the OpenAPI document for a gateway with these routes.

@@ -122,6 +122,7 @@ fn accounting() -> Vec<Call> {
             .query("to", text(), "The last day. Default: today.")
             .query("timeZone", text(), "The time zone of the dates. Default: that of your organisation.")
             .query("way", text(), "Only this payment method or account.")
+            .paged()
             .query("format", one_of(&["json", "csv", "xlsx"]), "Default `json`.")
             .returns::<LedgerBody>(200, "The ledger")
             .returns_as(200, "text/csv", Some(file), "The ledger")
@@ -129,6 +130,7 @@ fn accounting() -> Vec<Call> {
             .errors(&[Code::OutOfBounds, Code::UnknownTimeZone]),
         call("getBalance", "GET /ledger/balance", "Lists your refunds due and part payments, in all currencies.")
             .about("Also returns your time zone and currency, which `changeSeller` sets.")
+            .paged_as("The page size of `debts`. If omitted or 0, all are returned.")
             .returns::<BalanceBody>(200, "The balance"),
         call(
             "resolveUnmatchedPayment",

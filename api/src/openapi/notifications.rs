@@ -4,6 +4,7 @@ use super::call::{Call, Group, call, file, flag};
 use crate::bodies::mail::{
     BounceList, ColourInput, ContactBody, ContactInput, HolderMessageList, MailsBody, TrialMailInput, WordingInput,
 };
+use crate::bodies::settings::{EmailPreviewBody, WordingPatch};
 use crate::bodies::webhooks::{
     DeadLetterActionBody, DeadLetterActionInput, DeadLettersBody, DeliveryBody, DeliveryList, EndpointBody,
     EndpointInput, EndpointList, EndpointPatch, SecretInput,
@@ -75,6 +76,16 @@ fn mail() -> Vec<Call> {
             .takes::<WordingInput>(wording())
             .returns_empty(204, "Updated")
             .errors(&[Code::OutOfBounds]),
+        call("previewEmail", "POST /mails/{kind}/{language}/preview", "Renders an email with sample data.")
+            .about("Nothing is stored or sent.")
+            .takes_optional::<WordingPatch>(json!({"subject": "Your tickets for {show}"}))
+            .returns::<EmailPreviewBody>(200, "The email")
+            .errors(&[Code::OutOfBounds]),
+        call("previewMessage", "POST /showtimes/{showtime}/messages/preview", "Renders a message to ticket holders.")
+            .about("Nothing is stored or sent. `Accept-Language` selects the language.")
+            .takes::<WordingInput>(wording())
+            .returns::<EmailPreviewBody>(200, "The email")
+            .errors(&[Code::OutOfBounds]),
         call("resetWording", "DELETE /mails/{kind}/{language}", "Restores the default email template.")
             .takes_idempotency_key()
             .returns_empty(204, "Restored"),
@@ -86,7 +97,7 @@ fn mail() -> Vec<Call> {
         .takes_idempotency_key()
         .takes::<TrialMailInput>(json!({"email": "office@theatre.example"}))
         .returns_empty(202, "Queued for delivery")
-        .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::NoGroups]),
+        .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::NoGroups, Code::TooManyRequests]),
         call("listMessages", "GET /showtimes/{showtime}/messages", "Lists your messages to ticket holders.")
             .returns::<HolderMessageList>(200, "All messages"),
         call(

@@ -5,6 +5,7 @@ use super::schemas::Schemas;
 use crate::bodies::blocked::{
     AreaChange, AreaList, BlockInput, BlockList, CodeBody, CodeInput, SeatsNamed, UnblockInput,
 };
+use crate::bodies::bulk_refunds::{BulkRefundBody, BulkRefundInput};
 use crate::bodies::catalogue::{EventBody, EventInput, EventPatch, MadeEvent};
 use crate::bodies::drafts::{CopyInput, DraftBody, DraftInput, DraftList, PublishInput};
 use crate::bodies::draw::BeaconInput;
@@ -13,8 +14,9 @@ use crate::bodies::preview::Preview;
 use crate::bodies::queue::{LinkBody, MessageInput, StatusBody};
 use crate::bodies::reports::{FiguresBody, FiguresList, GuestList, SalesBody, ShowtimeReport};
 use crate::bodies::sale::{SaleBody, SaleInput};
+use crate::bodies::settings::OwnShowtimeList;
 use crate::bodies::showtimes::{MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput};
-use crate::bodies::venues::{MadeVenue, VenueInput, VenueList};
+use crate::bodies::venues::{MadeVenue, NewVenueInput, VenueList};
 use crate::code::Code;
 use crate::words::OrderStates;
 use serde_json::{Value, json};
@@ -46,10 +48,10 @@ fn venues() -> Vec<Call> {
             .query("limit", number(0, u32::MAX), "The page size. If omitted or 0, all items are returned.")
             .query("cursor", text(), "The `nextCursor` of the previous page.")
             .returns::<VenueList<'_>>(200, "The venues"),
-        call("createVenue", "POST /venues", "Creates a venue from a seating plan.")
+        call("createVenue", "POST /venues", "Creates a venue from a seating plan, or from standing areas.")
             .about("The body is limited to 16 MiB.")
             .takes_idempotency_key()
-            .takes::<VenueInput>(json!({
+            .takes::<NewVenueInput>(json!({
                 "name": "Theatre Royal", "city": "London", "country": "GB", "timeZone": "Europe/London",
                 "plan": {
                     "name": "Main hall",
@@ -76,6 +78,11 @@ fn venues() -> Vec<Call> {
 
 fn events() -> Vec<Call> {
     vec![
+        super::buyers::event_search(call(
+            "listOwnEvents",
+            "GET /seller/events",
+            "Lists your organisation's events, including those that have only drafts.",
+        )),
         call("createEvent", "POST /events", "Creates an event.")
             .takes_idempotency_key()
             .takes::<EventInput>(json!({"title": "Hamlet", "category": "Theatre", "city": "London"}))
@@ -107,7 +114,8 @@ fn showtimes() -> Vec<Call> {
     vec![
         call("createShowtime", "POST /showtimes", "Publishes a new showtime, or creates a `draft`.")
             .about(
-                "A draft may omit any field until it is published. A second showtime with the same event, \
+                "Buyers can join the queue once it opens: set `sale.opensAt`, or call `openLine`. \
+                 A draft may omit any field until it is published. A second showtime with the same event, \
                  time and venue is refused unless `replaces` or `alongside` names the first.",
             )
             .takes_idempotency_key()
@@ -123,6 +131,9 @@ fn showtimes() -> Vec<Call> {
             .returns::<MadeShowtime>(201, "The showtime")
             .errors(SALE)
             .errors(&[Code::VenueTaken, Code::NoSuchShowtime]),
+        call("listShowtimes", "GET /showtimes", "Lists your organisation's published showtimes, the earliest first.")
+            .paged()
+            .returns::<OwnShowtimeList>(200, "The showtimes"),
         call("listDrafts", "GET /drafts", "Lists your organisation's draft showtimes.")
             .query("limit", number(0, u32::MAX), "The page size. If omitted or 0, all items are returned.")
             .query("cursor", text(), "The `nextCursor` of the previous page.")
@@ -245,6 +256,7 @@ fn blocked_seats() -> Vec<Call> {
             .returns::<AreaList>(200, "The updated areas")
             .errors(&[Code::NoSuchArea, Code::OutOfBounds]),
         call("listBlocks", "GET /showtimes/{showtime}/blocks", "Lists blocked seats, grouped by reason.")
+            .paged()
             .returns::<BlockList<'_>>(200, "The seats"),
         call("blockSeats", "POST /showtimes/{showtime}/blocks", "Blocks seats atomically.")
             .about("With a `channel`, buyers who have its access code can hold the seats.")
@@ -288,6 +300,12 @@ fn box_office() -> Vec<Call> {
         call("linkOrder", "POST /orders/{order}/link", "Creates a link that opens an order's tickets on any device.")
             .returns::<LinkBody>(200, "The link")
             .errors(&[Code::WrongOrderState]),
+        call("refundOrders", "POST /refunds", "Refunds up to 100 orders in full.")
+            .about("Each order is refunded separately. After a 503, retry with the same key to refund the rest.")
+            .requires_idempotency_key()
+            .takes::<BulkRefundInput>(json!({"orderIds": ["order_0008000000005"], "reason": "The balcony is closed."}))
+            .returns::<BulkRefundBody>(202, "The result for each order")
+            .errors(&[Code::OutOfBounds]),
         call("refundOrder", "POST /orders/{order}/refunds", "Refunds an order in full or in part.")
             .about(
                 "Send `seats`, `places` or `amount`, or none of them for a full refund. \
@@ -339,10 +357,12 @@ fn reports() -> Vec<Call> {
         ),
         table(
             call("getSales", "GET /showtimes/{showtime}/sales", "Lists sales by day, channel and category.")
+                .paged()
                 .returns::<SalesBody<'_>>(200, "The sales"),
         ),
         table(
             call("listGuests", "GET /showtimes/{showtime}/guests", "Returns the guest list, sorted by last name.")
+                .paged()
                 .returns::<GuestList<'_>>(200, "The guest list"),
         ),
     ]

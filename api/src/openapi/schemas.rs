@@ -16,6 +16,8 @@ pub(super) struct Schemas {
     by_name: BTreeMap<String, RefOr<Schema>>,
     request: BTreeSet<String>,
     response: BTreeSet<String>,
+    /// The responses that have `nextCursor` if the request has `limit`.
+    paged: BTreeSet<String>,
     /// Names shared by two different schemas.
     pub(super) clashes: BTreeSet<String>,
 }
@@ -52,6 +54,13 @@ impl Schemas {
         to.into()
     }
 
+    /// Adds the optional field `nextCursor` to a registered response.
+    pub(super) fn mark_paged(&mut self, schema: &RefOr<Schema>) {
+        if let RefOr::Ref(to) = schema {
+            self.paged.insert(name_of(to).to_owned());
+        }
+    }
+
     fn add<T: ToSchema>(&mut self) -> Ref {
         let mut found = vec![(T::name().into_owned(), T::schema())];
         T::schemas(&mut found);
@@ -77,7 +86,7 @@ impl Schemas {
         if let Some(RefOr::T(Schema::Object(problem))) = self.by_name.get_mut("Problem") {
             problem.additional_properties = Some(Box::new(AdditionalProperties::FreeForm(true)));
         }
-        let Self { by_name: mut found, request: asked, response: answered, .. } = self;
+        let Self { by_name: mut found, request: asked, response: answered, paged, .. } = self;
         let simple: BTreeMap<_, _> = found
             .iter()
             .filter(|(_, schema)| is_simple(schema))
@@ -94,6 +103,13 @@ impl Schemas {
         let parts = found.clone();
         found.values_mut().for_each(|schema| merge_all_of(schema, &parts));
         share_descriptions(&mut found);
+        for name in &paged {
+            if let Some(RefOr::T(Schema::Object(list))) = found.get_mut(name) {
+                let about = "The `cursor` of the next page, or `null` on the last. Present if the request has `limit`.";
+                let cursor = ObjectBuilder::new().schema_type(SchemaType::from_iter([Type::String, Type::Null]));
+                list.properties.insert("nextCursor".to_owned(), cursor.description(Some(about)).into());
+            }
+        }
         let needed = reachable_from(&found, &asked.union(&answered).cloned().collect());
         found.retain(|name, _| needed.contains(name));
         found
