@@ -69,6 +69,7 @@ codes! {
     403 NoPaymentProvider "no_payment_provider" "The order is not free, and no payment provider is configured.";
     403 OnlyOperators "only_operators" "The nodes accept this only from operators. `detail` names the command.";
     404 NoSuchShowtime "no_such_showtime" "There is no such showtime.";
+    404 NoSuchRoom "no_such_room" "There is no such room.";
     404 NoSuchTicket "no_such_ticket" "There is no such ticket, or it is somebody else's.";
     404 NoSuchHold "no_such_hold" "There is no such hold, or it is somebody else's.";
     404 NoSuchOrder "no_such_order" "There is no such order, or it is somebody else's.";

@@ -21,6 +21,7 @@ macro_rules! named {
 
 named! {
     ShowtimeId: "showtime", NoSuchShowtime;
+    RoomId: "room", NoSuchRoom;
     TicketId: "ticket", NoSuchTicket;
     HoldId: "hold", NoSuchHold;
     OfferId: "entry", NoSuchEntry;

@@ -44,6 +44,8 @@ pub(crate) struct Bounds {
     pub(crate) refunded_per_step: u64,
     /// The number of orders scanned per step of an announcement. This bounds latency.
     pub(crate) notified_per_step: u64,
+    /// The number of pages of queue tickets deleted per step of a purge. This bounds latency.
+    pub(crate) purged_pages_per_step: usize,
     /// The maximum number of queue contacts across all showtimes of a group.
     pub(crate) contacts_max: usize,
     /// The maximum size in bytes of dead-lettered deliveries.
@@ -81,6 +83,10 @@ pub(crate) struct Bounds {
     pub(crate) starts_scanned_max: usize,
     /// The maximum number of drafts per organisation.
     pub(crate) drafts_max: usize,
+    /// The maximum number of rooms.
+    pub(crate) rooms_max: usize,
+    /// The maximum number of rooms per organisation.
+    pub(crate) organisation_rooms_max: usize,
     /// The maximum number of users.
     pub(crate) users_max: usize,
     /// The maximum number of roles per user.
@@ -111,6 +117,7 @@ impl Bounds {
         ended_per_step: 1_024,
         refunded_per_step: 64,
         notified_per_step: 256,
+        purged_pages_per_step: 64,
         contacts_max: 1_000_000,
         parked_len_max: 64 << 20,
         lanes_max: 50_000,
@@ -128,6 +135,8 @@ impl Bounds {
         showtimes_max: 1_000_000,
         starts_scanned_max: 4_096,
         drafts_max: 200,
+        rooms_max: 10_000,
+        organisation_rooms_max: 50,
         users_max: 20_000_000,
         roles_max: 1_000,
         sign_ins_max: 10_000,
@@ -153,6 +162,7 @@ impl Bounds {
         ended_per_step: 3,
         refunded_per_step: 2,
         notified_per_step: 2,
+        purged_pages_per_step: 1,
         contacts_max: 6,
         parked_len_max: 4 << 10,
         lanes_max: 4,
@@ -170,6 +180,8 @@ impl Bounds {
         showtimes_max: 12,
         starts_scanned_max: 3,
         drafts_max: 4,
+        rooms_max: 3,
+        organisation_rooms_max: 2,
         users_max: 6,
         roles_max: 3,
         sign_ins_max: 3,

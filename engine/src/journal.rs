@@ -177,7 +177,9 @@ impl Journal {
                 return Err(format!("event {} is out of order", number + 1));
             }
             last = record.at;
-            if let Some(previous) = chains.insert(record.showtime, record.chain)
+            // A purged showtime that is created again starts a new chain.
+            let is_first = matches!(record.event, Event::ShowtimeCreated { .. });
+            if let Some(previous) = chains.insert(record.showtime, record.chain).filter(|_| !is_first)
                 && link(&previous, &bytes[..bytes.len() - LINK_LEN]) != record.chain
             {
                 return Err(format!("event {} does not follow in its chain", number + 1));

@@ -29,6 +29,7 @@ pub mod passes;
 pub mod preview;
 pub mod queue;
 pub mod reports;
+pub mod rooms;
 pub mod sale;
 pub mod seat_map;
 pub mod seating;

@@ -17,6 +17,7 @@ mod operators;
 mod organisers;
 mod pass_transfers;
 mod problems;
+mod rooms;
 mod schemas;
 mod scopes;
 mod settings;
@@ -83,6 +84,7 @@ const GROUPS: &[&[Group]] = &[
     organisers::GROUPS,
     amend::GROUPS,
     settings::GROUPS,
+    rooms::GROUPS,
     pass_transfers::GROUPS,
     check_in::GROUPS,
     money::GROUPS,

@@ -29,6 +29,16 @@ impl ClusterCalls {
         Ok(if let DirectoryAnswer::Showtime(record) = answer { record } else { None })
     }
 
+    /// The answer to a query for rooms. Empty if the node is too old for the query.
+    pub async fn rooms(
+        &self,
+        query: &DirectoryQuery,
+        consistency: Consistency,
+    ) -> Result<Vec<vestibule_engine::RoomRecord>, CallError> {
+        let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, query, consistency).await?;
+        Ok(if let Some(DirectoryAnswer::Rooms(rooms)) = answer { rooms } else { Vec::new() })
+    }
+
     /// The draft with this id (linearizable read). `None` if the node is too old for the query.
     pub async fn draft(&self, id: ShowtimeId) -> Result<Option<Box<DraftRecord>>, CallError> {
         let query = DirectoryQuery::Draft(id);

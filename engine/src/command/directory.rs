@@ -106,6 +106,8 @@ pub enum DirectoryCommand {
     MoveShowtimeFrom(crate::MoveShowtimeFrom),
     /// See [`AmendVenue`](crate::AmendVenue).
     AmendVenue(crate::AmendVenue),
+    /// See [`ChangeRoom`](crate::ChangeRoom).
+    ChangeRoom(Box<crate::ChangeRoom>),
 }
 
 impl DirectoryCommand {
@@ -162,6 +164,7 @@ impl DirectoryCommand {
             | Self::AmendVenue(_)
             | Self::ChangeProfile(_)
             | Self::PutSetting(_)
+            | Self::ChangeRoom(_)
             | Self::KeepGroup(_) => false,
         }
     }
@@ -179,6 +182,7 @@ impl DirectoryCommand {
             // Earlier layouts of a venue are kept.
             Self::UpdateVenue(args) => args.map.is_some(),
             Self::PutDraft(args) => args.draft.is_none(),
+            Self::ChangeRoom(args) => matches!(args.change, crate::RoomChange::Create { .. }),
             _ => false,
         };
         adds.then_some(Growth::Catalogue)
@@ -205,8 +209,8 @@ impl DirectoryCommand {
             | Self::PutSetting(_)
             | Self::PlanGroups(_)
             | Self::KeepGroup(_) => Needs::level(3),
-            Self::RecordBackup(_) | Self::RegisterNamedNode(_) => Needs::level(4),
             Self::MoveShowtimeFrom(_) | Self::AmendVenue(_) => Needs::level(4),
+            Self::RecordBackup(_) | Self::RegisterNamedNode(_) | Self::ChangeRoom(_) => Needs::level(4),
             Self::Staff(args) => Needs::level(args.level()),
             _ => Needs::level(1),
         }

@@ -3,8 +3,12 @@
 //! The directory stores a room's settings and the id of its current *run*. A run is a showtime that only its shard
 //! knows, so it is in no catalogue. It has a queue, refuses holds, and is purged after its end.
 
-use crate::{Millis, OrganisationId, Refusal, RoomId, Sale, ShowtimeId, Timestamp};
+use crate::{
+    Area, Category, CategoryId, CreateShowtime, Currency, Millis, Money, OrganisationId, Refusal, RoomId, Sale,
+    SeatMap, ShowtimeId, Timestamp,
+};
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 
 /// The maximum number of return URLs of a room.
 pub const RETURN_URLS_MAX: usize = 20;
@@ -138,6 +142,9 @@ pub enum RoomChange {
 }
 
 /// Creates a room's run in its shard. If the run exists, only its idle timeout and purge deadline change.
+///
+/// A run refuses holds. It counts as missing for commands that would store data outside it, such as contacts, gates and
+/// waitlist entries, so that a purge leaves nothing behind.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutRoomRun {
     /// The id assigned by the directory. It must belong to this shard's group.
@@ -153,6 +160,23 @@ pub struct PutRoomRun {
     pub idle_timeout: Option<Millis>,
     /// When the run is purged, unless [`PurgeShowtime`] does so earlier. It must be in the future.
     pub purge_at: Timestamp,
+}
+
+impl PutRoomRun {
+    /// The run as a showtime. Its one standing area is never held, so free seats never limit admission.
+    pub fn as_showtime(&self) -> CreateShowtime {
+        let name = || "visitors".to_owned();
+        let categories = vec![Category { name: name(), color: String::new() }];
+        let areas = vec![Area { name: name(), capacity: VISITORS_MAX, category: CategoryId(0) }];
+        CreateShowtime {
+            showtime: self.showtime,
+            organisation: self.organisation,
+            seat_map: Arc::new(SeatMap { name: name(), categories, sections: Vec::new(), areas }),
+            prices: vec![Money::zero(Currency(*b"XXX"))],
+            sale: self.sale.clone(),
+            draw_secret: self.draw_secret,
+        }
+    }
 }
 
 /// Deletes a temporary showtime, which is a room's run, before its purge deadline. The showtime disappears at once, and

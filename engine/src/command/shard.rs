@@ -193,6 +193,10 @@ pub enum ShardCommand {
     RefundPasses(RefundPasses),
     /// See [`AmendSale`](crate::AmendSale).
     AmendSale(crate::AmendSale),
+    /// See [`PutRoomRun`](crate::PutRoomRun).
+    PutRoomRun(Box<crate::PutRoomRun>),
+    /// See [`PurgeShowtime`](crate::PurgeShowtime).
+    PurgeShowtime(crate::PurgeShowtime),
 }
 
 impl ShardCommand {
@@ -282,6 +286,8 @@ impl ShardCommand {
             | Self::CancelPassTransfer(_)
             | Self::SetReturnTerms(_)
             | Self::ReturnPasses(_)
+            | Self::PutRoomRun(_)
+            | Self::PurgeShowtime(_)
             | Self::RefundPasses(_) => false,
         }
     }
@@ -359,6 +365,8 @@ impl ShardCommand {
             | Self::CancelPassTransfer(_)
             | Self::SetReturnTerms(_)
             | Self::ReturnPasses(_)
+            | Self::PutRoomRun(_)
+            | Self::PurgeShowtime(_)
             | Self::RefundPasses(_) => Needs::level(4),
             _ => Needs::level(1),
         }

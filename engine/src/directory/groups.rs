@@ -153,6 +153,14 @@ impl Directory {
         homes.map(&mut choose).collect()
     }
 
+    /// The group for a room's next run. The groups that are not reserved take turns, since runs count in no load.
+    pub(super) fn group_for_run(&self) -> Result<GroupId, Refusal> {
+        let mut groups = self.candidates();
+        groups.retain(|candidate| !candidate.is_reserved);
+        let at = self.counters.showtime.checked_rem(groups.len() as u64).ok_or(Refusal::NoGroups)?;
+        Ok(groups[at as usize].group)
+    }
+
     /// Reserves a new showtime's group, if it was chosen as a dedicated group.
     pub(super) fn reserve_chosen_group(&mut self, chosen: ChosenGroup, record: &ShowtimeRecord) {
         if chosen.is_dedicated {

@@ -3,8 +3,8 @@
 use super::Directory;
 use super::rows::Dirty;
 use crate::{
-    DraftRecord, EventEntry, EventId, GroupId, OrganisationId, ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp,
-    VenueId,
+    DraftRecord, EventEntry, EventId, GroupId, OrganisationId, RoomId, RoomRecord, ShowtimeId, ShowtimeRecord,
+    ShowtimeState, Timestamp, VenueId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, RangeInclusive};
@@ -23,6 +23,9 @@ pub(super) struct Index {
     /// Events that have drafts and no showtime.
     planned: BTreeSet<EventId>,
     pub(super) provisioning: BTreeSet<ShowtimeId>,
+    rooms: BTreeSet<(OrganisationId, RoomId)>,
+    /// The room of each current run.
+    pub(super) runs: BTreeMap<ShowtimeId, RoomId>,
     loads: BTreeMap<GroupId, Load>,
     /// The showtimes of each group that are not archived, by start.
     showtimes_by_group: BTreeSet<(GroupId, Timestamp, ShowtimeId)>,
@@ -53,6 +56,8 @@ impl Index {
         let mut index = Self {
             events: directory.events.values().map(|entry| (entry.organisation, entry.event)).collect(),
             venues: directory.venues.values().map(|venue| (venue.organisation, venue.venue)).collect(),
+            rooms: directory.rooms.values().map(|room| (room.organisation, room.room)).collect(),
+            runs: directory.rooms.values().map(|room| (room.run, room.room)).collect(),
             ..Self::default()
         };
         directory.showtimes.values().for_each(|record| index.add_showtime(record));
@@ -106,6 +111,10 @@ impl Index {
         } else {
             self.planned.remove(&event);
         }
+    }
+
+    pub(super) fn rooms_of(&self, organisation: OrganisationId) -> impl Iterator<Item = &RoomId> {
+        self.rooms.range((organisation, RoomId(0))..=(organisation, RoomId(u64::MAX))).map(|(_, room)| room)
     }
 
     /// How many drafts an organisation has.
@@ -199,6 +208,20 @@ impl Directory {
         if let Some(draft) = self.drafts.remove(&id) {
             self.dirty.insert(Dirty::Draft(id));
             self.index.remove_draft(&draft);
+        }
+    }
+
+    pub(super) fn put_room(&mut self, room: RoomRecord) {
+        self.remove_room(room.room);
+        self.index.rooms.insert((room.organisation, room.room));
+        self.index.runs.insert(room.run, room.room);
+        self.rooms.insert([room.room.0], room);
+    }
+
+    pub(super) fn remove_room(&mut self, id: RoomId) {
+        if let Some(room) = self.rooms.remove([id.0]) {
+            self.index.rooms.remove(&(room.organisation, id));
+            self.index.runs.remove(&room.run);
         }
     }
 

@@ -1,7 +1,7 @@
 //! The directory, or metadata group (group 0): organisations, venues, events, and which group holds which showtime.
 //!
 //! There is one file per topic: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`]
-//! (scheduling conflicts), [`accessible`], [`amend`] (rescheduling and profiles), [`settings`], [`user`], [`sign_in`],
+//! (scheduling conflicts), [`accessible`], [`amend`] (rescheduling and profiles), [`room`], [`settings`], [`user`], [`sign_in`],
 //! [`staff`], [`node`] (nodes and placement), [`groups`], [`keys`] and [`restore`]. Secondary indexes are in [`index`].
 
 mod accessible;
@@ -21,6 +21,7 @@ mod organisation;
 mod overlap;
 mod queries;
 mod restore;
+mod room;
 mod rows;
 mod settings;
 mod showtime;
@@ -103,6 +104,8 @@ pub struct Directory {
     profiles: BTreeMap<ProfileOf, Profile>,
     /// Settings by organisation and name. Organisations without settings have no entry.
     settings: BTreeMap<OrganisationId, BTreeMap<String, crate::Setting>>,
+    /// Rooms by id.
+    rooms: crate::stored_map::StoredMap<1, crate::RoomRecord>,
     roster: crate::identity::roster::Roster,
     /// Secondary indexes, derived from the records.
     index: Index,
@@ -151,6 +154,7 @@ fn encode_request_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
             codec::encode_into(&(&args.beside, &args.replaced), bytes);
             encode_planned_body(&args.planned, bytes);
         }
+        DirectoryCommand::ChangeRoom(args) => room::encode_request_body(args, bytes),
         command => codec::encode_into(command, bytes),
     }
 }
@@ -197,6 +201,7 @@ impl Directory {
             moves: BTreeMap::new(),
             profiles: BTreeMap::new(),
             settings: BTreeMap::new(),
+            rooms: Default::default(),
             roster: Default::default(),
             index: Index::default(),
             search_texts: BTreeMap::new(),
@@ -278,6 +283,7 @@ impl Directory {
             DirectoryCommand::RecordBackup(args) => Ok(self.record_backup(args)),
             DirectoryCommand::PlanGroups(args) => self.plan_groups(args),
             DirectoryCommand::KeepGroup(args) => self.keep_group(args),
+            DirectoryCommand::ChangeRoom(args) => self.change_room(args),
             DirectoryCommand::Staff(args) => self.change_staff(args, events),
         }
     }

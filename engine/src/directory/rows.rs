@@ -59,6 +59,8 @@ const TABLE_GROUPS_PLANNED: u8 = 0x24;
 const TABLE_RESERVED_GROUPS: u8 = 0x25;
 /// The new showtime id of each draft that was published in a different group.
 const TABLE_RENAMED: u8 = 0x26;
+/// Rooms.
+const TABLE_ROOMS: u8 = 0x72;
 
 /// The size of one layout chunk, in bytes.
 const CHUNK_LEN: usize = 32 << 10;
@@ -289,6 +291,7 @@ impl Directory {
         self.profiles.keys().for_each(|&of| self.write_row(Dirty::Profile(of), rows));
         self.settings.keys().for_each(|&id| self.write_row(Dirty::Settings(id), rows));
         self.roster.write_all(rows);
+        self.rooms.write_all(TABLE_ROOMS, rows);
         self.write_row(Dirty::LastBackup, rows);
         self.write_row(Dirty::GroupsPlanned, rows);
         self.reserved_groups.keys().for_each(|&id| self.write_row(Dirty::ReservedGroup(id), rows));
@@ -298,6 +301,7 @@ impl Directory {
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
         self.state.write_dirty(rows);
         self.roster.write_dirty(rows);
+        self.rooms.write_dirty(TABLE_ROOMS, rows);
         for dirty in std::mem::take(&mut self.dirty) {
             self.write_row(dirty, rows);
         }
@@ -416,6 +420,7 @@ impl Directory {
                 let [id] = row.key_parts()?;
                 self.renamed.insert(ShowtimeId(id), row.decode()?);
             }
+            TABLE_ROOMS => self.rooms.load(row)?,
             _ if crate::identity::roster::has_table(table) => self.roster.load(table, row)?,
             TABLE_MOVES => {
                 let [id] = row.key_parts()?;
@@ -440,6 +445,7 @@ impl Directory {
     pub(super) fn audit_all(&self) -> Result<(), String> {
         self.state.audit()?;
         self.audit_groups()?;
+        self.audit_rooms()?;
         let fail = |what: String| Err(what);
         if self.keys.is_empty() != (self.keys_version == 0) {
             return fail("the token keys do not match their version".into());

@@ -15,6 +15,7 @@ mod identity;
 mod incremental;
 mod overlap;
 pub(crate) mod precedence;
+mod rooms;
 mod scaling;
 mod script;
 mod settings;

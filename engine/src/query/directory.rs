@@ -111,6 +111,12 @@ pub enum DirectoryQuery {
     LastBackup,
     /// The names of nodes, including removed ones: [`DirectoryAnswer::NodeNames`].
     NodeNames,
+    /// A room, if it exists: [`DirectoryAnswer::Rooms`].
+    Room(crate::RoomId),
+    /// The room whose current run this showtime is, if any: [`DirectoryAnswer::Rooms`].
+    RoomOfRun(ShowtimeId),
+    /// The rooms of an organisation, in order of id: [`DirectoryAnswer::Rooms`].
+    Rooms(OrganisationId),
 }
 
 impl DirectoryQuery {
@@ -231,6 +237,8 @@ pub enum DirectoryAnswer {
     LastBackup(Option<Timestamp>),
     /// The answer to [`DirectoryQuery::NodeNames`].
     NodeNames(std::collections::BTreeMap<crate::NodeNumber, String>),
+    /// The answer to [`DirectoryQuery::Room`], [`DirectoryQuery::RoomOfRun`] and [`DirectoryQuery::Rooms`].
+    Rooms(Vec<crate::RoomRecord>),
 }
 
 /// The shard groups of a cluster.

@@ -22,6 +22,8 @@ impl Shard {
     pub(super) fn audit_all(&self) -> Result<(), String> {
         for (showtime, link) in self.state.audit()? {
             let chain = match showtime {
+                // The events of a purged showtime outlive it.
+                Some(id) if !self.showtimes.contains_key(&id) => continue,
                 Some(id) => self.showtimes.get(&id).map(|showtime| showtime.chain),
                 None => Some(self.state.chain),
             };
@@ -40,6 +42,7 @@ impl Shard {
         self.audit_passes()?;
         self.audit_relays()?;
         self.audit_notifications()?;
+        self.audit_purges()?;
         self.showtimes.iter().try_for_each(|(id, showtime)| {
             showtime.audit().and_then(|()| self.audit_addresses(showtime)).map_err(|reason| format!("{id}: {reason}"))
         })

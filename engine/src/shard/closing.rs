@@ -24,7 +24,9 @@ impl Showtime {
         let (id, queue) = (self.id, &self.queue);
         let claims = queue.live_segments().map(|(number, segment)| (segment.claim_by, Due::Claims(id, number)));
         let again = queue.called_again().map(|(ticket, claim_by)| (claim_by, Due::RecallClaim(id, ticket)));
-        let sessions = queue.sessions().map(|(ticket, until)| (until, Due::Session(id, ticket)));
+        // The limit spares a queue without active buyers the scan of its tickets.
+        let sessions =
+            queue.sessions().take(queue.head.active as usize).map(|(ticket, until)| (until, Due::Session(id, ticket)));
         claims.chain(again).chain(sessions).collect()
     }
 }

@@ -37,6 +37,8 @@ pub(crate) enum Due {
     Notifications(ShowtimeId),
     /// A buyer is reminded of an unpaid bank transfer.
     TransferReminder(OrderId),
+    /// A temporary showtime is purged, or the next batch of its queue tickets is deleted.
+    Purge(ShowtimeId),
 }
 
 /// The ordered set of deadlines. Derived from the rest of the state, and rebuilt at load.

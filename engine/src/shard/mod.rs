@@ -3,7 +3,8 @@
 //! `commands` has one file per command. The commands work on [`showtime`] (settings and seat map), [`seating`] (seat
 //! states and best-seat caches), [`queue`] (cursor and queue tickets), [`hold`], [`order`] and [`deadlines`].
 //! [`notifications`] schedules messages to buyers, and [`relays`] tracks outbox delivery. [`identity`] has accounts and
-//! gates. [`passes`] has order lines, check-in, transfers and returns. [`compression`] compresses old data.
+//! gates. [`passes`] has order lines, check-in, transfers and returns. [`compression`] compresses old data, and [`purge`] deletes the
+//! runs of rooms.
 //!
 //! All due deadlines are processed in time order before and after each command. The result therefore depends only on
 //! the commands and their timestamps, not on how they were batched.
@@ -37,6 +38,7 @@ mod payment_queries;
 mod pictures;
 mod poll_queues;
 mod prices;
+mod purge;
 mod queries;
 mod queue;
 mod ranks;
@@ -112,6 +114,7 @@ pub struct Shard {
     entries: Table<Entry>,
     waitlist_records: waitlist_entry::WaitlistRecords,
     passes: passes::Passes,
+    purges: purge::Purges,
     counters: Counters,
     counters_dirty: bool,
     /// The pending deadlines, derived from the rest of the state.
@@ -171,6 +174,7 @@ impl Shard {
             entries: Table::default(),
             waitlist_records: waitlist_entry::WaitlistRecords::default(),
             passes: passes::Passes::default(),
+            purges: purge::Purges::default(),
             counters: Counters::default(),
             counters_dirty: false,
             deadlines: Deadlines::default(),
@@ -278,6 +282,7 @@ impl Shard {
                 Due::Unfreeze(showtime) => self.end_freeze(showtime),
                 Due::RefundBatch(showtime) => self.refund_next_batch(showtime, &mut events),
                 Due::TransferReminder(order) => self.remind_of_transfer(order, &mut events),
+                Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),
             }
             self.make_offers(&mut events);

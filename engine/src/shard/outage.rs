@@ -81,6 +81,7 @@ impl Shard {
             Due::Session(showtime, _) | Due::Claims(showtime, _) | Due::RecallClaim(showtime, _) => Some(showtime),
             Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) | Due::TransferReminder(_) => None,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,
+            Due::Purge(_) => None,
         }
     }
 
@@ -103,6 +104,7 @@ impl Shard {
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;
             }
+            Due::Purge(_) => return,
         };
         let hold = self.holds.get_mut(hold.counter()).expect("a live hold has a deadline");
         hold.expires_at = at;

@@ -4,12 +4,14 @@ use super::closing::FREEZE_MAX;
 use super::deadlines::Deadlines;
 use super::hold::count;
 use super::pictures::TABLE_PICTURES;
-use super::showtime::rows::{ShowtimeLoader, TABLE_SEAT_MAP, TABLE_SETTINGS, parse_key};
+use super::purge::TABLE_PURGES;
+use super::showtime::Showtime;
+use super::showtime::rows::{ShowtimeLoader, TABLE_SEAT_MAP, TABLE_SETTINGS, TABLE_TICKETS, parse_key};
 use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS, TABLE_REMINDERS};
 use super::{Counters, Due, Shard, identity, notifications, passes, relays, waitlist_entry};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
-use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId};
+use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId, Timestamp};
 use std::collections::BTreeMap;
 
 /// The counters of ids.
@@ -83,6 +85,7 @@ impl Shard {
         if self.counters != Counters::default() {
             rows.put(row_key(TABLE_COUNTERS, &[]), row_value(&self.counters));
         }
+        self.purges.write_all(rows);
         self.showtimes.write_all(rows);
         self.holds.write_all(TABLE_HOLDS, &[], rows);
         self.orders.write_all(TABLE_ORDERS, &[], rows);
@@ -110,6 +113,7 @@ impl Shard {
         if std::mem::take(&mut self.counters_dirty) {
             rows.put(row_key(TABLE_COUNTERS, &[]), row_value(&self.counters));
         }
+        self.purges.write_dirty(rows);
         self.showtimes.write_dirty(rows);
         self.holds.write_dirty(TABLE_HOLDS, &[], rows);
         self.orders.write_dirty(TABLE_ORDERS, &[], rows);
@@ -201,6 +205,7 @@ impl Shard {
                 let [page] = row.key_parts()?;
                 self.links.load_page(page, row)?;
             }
+            TABLE_PURGES => self.purges.load(row)?,
             TABLE_PICTURES => self.pictures.load(row)?,
             TABLE_PAYMENT_HISTORY | TABLE_POLLS | TABLE_REMINDERS => self.transactions.load(table, row)?,
             _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
@@ -219,8 +224,11 @@ impl Shard {
             _ => {
                 self.finish_showtimes(loading)?;
                 let (id, page) = parse_key(table, row)?;
-                let showtime = self.showtimes.get_mut(&id);
-                showtime.ok_or_else(|| row.corrupt("its showtime is missing"))?.load_row(table, page, row)?;
+                match self.showtimes.get_mut(&id) {
+                    Some(showtime) => showtime.load_row(table, page, row)?,
+                    None if table == TABLE_TICKETS => self.purges.load_tickets(id, page, row)?,
+                    None => return Err(row.corrupt("its showtime is missing")),
+                }
             }
         }
         Ok(())
@@ -228,6 +236,7 @@ impl Shard {
 
     fn finish_load(&mut self) -> Result<(), CorruptRow> {
         self.state.finish_load()?;
+        self.audit_purges().map_err(corrupt_state)?;
         let rules = self.state.rules();
         for (id, showtime) in self.showtimes.iter_mut_for_load() {
             showtime.finish_load().map_err(|reason| corrupt_state(format!("{id}: {reason}")))?;
@@ -299,31 +308,41 @@ impl Shard {
 
     /// Computes all deadlines from the state.
     pub(super) fn compute_deadlines(&self) -> Deadlines {
-        let mut deadlines = Deadlines::from_all(self.notifications.deadlines().collect());
+        let mut deadlines =
+            Deadlines::from_all(self.notifications.deadlines().chain(self.purges.deadlines()).collect());
         for (counter, &at) in self.transactions.reminders.iter() {
             deadlines.insert(at, Due::TransferReminder(OrderId::new(self.state.group, counter)));
         }
         for (counter, hold) in self.holds.iter() {
             deadlines.insert(hold.expires_at, hold.order.map_or(Due::Hold(self.hold_id(counter)), Due::Order));
         }
-        for (&id, showtime) in self.showtimes.iter() {
-            let (state, sale) = (showtime.queue.head.state, showtime.sale());
-            let is_ahead = matches!(state, QueueState::Scheduled | QueueState::Prequeue);
-            for (at, due) in [
-                (sale.prequeue_at.filter(|_| state == QueueState::Scheduled), Due::Prequeue(id)),
-                (sale.opens_at.filter(|_| is_ahead && !showtime.queue.head.awaits_beacon), Due::Opening(id)),
-                (sale.closes_at.filter(|_| state != QueueState::Closed), Due::Closing(id)),
-                (showtime.step_due, Due::Admission(id)),
-                (showtime.lottery_due, Due::Lottery(id)),
-                (showtime.offers_due(), Due::Offers(id)),
-                (showtime.refund_batch_due(), Due::RefundBatch(id)),
-            ] {
-                deadlines.replace(None, at, due);
-            }
-            match showtime.frozen_since() {
-                Some(since) => deadlines.insert(since + FREEZE_MAX, Due::Unfreeze(id)),
-                None => showtime.admission_deadlines().into_iter().for_each(|(at, due)| deadlines.insert(at, due)),
-            }
+        for (_, showtime) in self.showtimes.iter() {
+            showtime.deadlines().into_iter().for_each(|(at, due)| deadlines.insert(at, due));
+        }
+        deadlines
+    }
+}
+
+impl Showtime {
+    /// The deadlines that follow from the showtime's own state.
+    pub(super) fn deadlines(&self) -> Vec<(Timestamp, Due)> {
+        let (id, state, sale) = (self.id, self.queue.head.state, self.sale());
+        let is_ahead = matches!(state, QueueState::Scheduled | QueueState::Prequeue);
+        let mut deadlines = match self.frozen_since() {
+            Some(since) => vec![(since + FREEZE_MAX, Due::Unfreeze(id))],
+            None => self.admission_deadlines(),
+        };
+        for (at, due) in [
+            (sale.prequeue_at.filter(|_| state == QueueState::Scheduled), Due::Prequeue(id)),
+            (sale.opens_at.filter(|_| is_ahead && !self.queue.head.awaits_beacon), Due::Opening(id)),
+            (sale.closes_at.filter(|_| state != QueueState::Closed), Due::Closing(id)),
+            (self.step_due, Due::Admission(id)),
+            (self.lottery_due, Due::Lottery(id)),
+            (self.offers_due(), Due::Offers(id)),
+            (self.refund_batch_due(), Due::RefundBatch(id)),
+            (self.room_run.get().map(|run| run.purge_at), Due::Purge(id)),
+        ] {
+            deadlines.extend(at.map(|at| (at, due)));
         }
         deadlines
     }

@@ -125,6 +125,17 @@ impl Showtimes {
         self.map.insert(id, Slot::Active(Box::new(showtime)));
     }
 
+    /// Removes a showtime. The caller removes its rows.
+    pub(crate) fn remove(&mut self, id: ShowtimeId) -> Option<Box<Showtime>> {
+        let showtime = match self.map.remove(&id)? {
+            Slot::Active(showtime) => showtime,
+            Slot::Compressed(mut compressed) => compressed.take_decompressed(&self.bounds),
+        };
+        self.of_organisation.remove(&(showtime.organisation(), id));
+        self.move_opening(id, showtime.sale().opens_at, None);
+        Some(showtime)
+    }
+
     /// Updates the index after a showtime's announced opening changes.
     pub(crate) fn move_opening(&mut self, id: ShowtimeId, from: Option<Timestamp>, to: Option<Timestamp>) {
         if let Some(from) = from {

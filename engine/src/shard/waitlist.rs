@@ -177,7 +177,7 @@ impl Shard {
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         check_text("category", args.category.as_deref().unwrap_or_default(), 0, 400)?;
-        let showtime = self.showtime(args.showtime)?;
+        let showtime = self.seated_showtime(args.showtime)?;
         let sale = showtime.sale();
         if !(1..=sale.seats_per_hold_max).contains(&args.quantity) {
             let reason = format!("{} is not between 1 and {}", args.quantity, sale.seats_per_hold_max);

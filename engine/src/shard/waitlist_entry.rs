@@ -78,7 +78,7 @@ impl Shard {
         if args.terms.offer_ttl > OFFER_TTL_MAX {
             return Err(Refusal::out_of_bounds("offerTtl", "it is longer than seven days"));
         }
-        self.showtime(args.showtime)?;
+        self.seated_showtime(args.showtime)?;
 
         let settings = Settings { terms: Some(args.terms), ..self.waitlist_records.settings_of(args.showtime) };
         self.waitlist_records.settings.insert([args.showtime.0], settings);

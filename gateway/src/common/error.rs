@@ -150,6 +150,8 @@ pub(crate) enum ServiceError {
     NotRelayed(&'static str),
     #[error("there is no such endpoint")]
     NoSuchEndpoint,
+    #[error("there is no such room")]
+    NoSuchRoom,
 
     // Cluster administration.
     #[error("this gateway is not configured to manage the cluster")]
@@ -289,6 +291,7 @@ impl ServiceError {
             Self::CannotMove(_) => Code::CannotMove,
             Self::NotRelayed(_) => Code::NotRelayed,
             Self::NoSuchEndpoint => Code::NoSuchEndpoint,
+            Self::NoSuchRoom => Code::NoSuchRoom,
             Self::AdminNotConfigured => Code::NoWayToNodes,
             Self::UseCommand { .. } | Self::OnlyOperators(_) => Code::OnlyOperators,
             Self::NoSuchNode(_) => Code::NoSuchNode,
@@ -400,6 +403,10 @@ pub(crate) fn no_such_event() -> ServiceError {
 
 pub(crate) fn no_such_showtime() -> ServiceError {
     Refusal::NoSuchShowtime.into()
+}
+
+pub(crate) fn no_such_room() -> ServiceError {
+    ServiceError::NoSuchRoom
 }
 
 pub(crate) fn no_such_ticket() -> ServiceError {

@@ -98,6 +98,7 @@ fn contains_record(answer: &DirectoryAnswer) -> bool {
         | DirectoryAnswer::Settings(_)
         | DirectoryAnswer::LastBackup(_)
         | DirectoryAnswer::NodeNames(_)
+        | DirectoryAnswer::Rooms(_)
         | DirectoryAnswer::Starts(_)
         | DirectoryAnswer::Staff(_)
         | DirectoryAnswer::Showtimes(_)

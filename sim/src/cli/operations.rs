@@ -21,6 +21,10 @@ const BY_OTHERS: &[&str] = &[
     "AmendSale",
     "AmendVenue",
     "MoveShowtimeFrom",
+    // Sent by gateways when organisers manage rooms.
+    "ChangeRoom",
+    "PutRoomRun",
+    "PurgeShowtime",
     // Sent by nodes as time passes.
     "Tick",
     // Sent by `ctl backup`.

@@ -46,6 +46,10 @@ impl Model {
             questions.extend([DirectoryQuery::Event(id), DirectoryQuery::Showtimes(id)]);
         }
         let unknown = ShowtimeId::new(GroupId(1), self.last_showtime_number + 1);
+        questions.extend([DirectoryQuery::Room(RoomId(1)), DirectoryQuery::RoomOfRun(unknown)]);
+        for room in &self.rooms {
+            questions.extend([DirectoryQuery::RoomOfRun(room.run), DirectoryQuery::Rooms(room.organisation)]);
+        }
         let showtimes = self.showtimes.iter().map(|record| record.showtime).chain([unknown]);
         questions.extend(showtimes.flat_map(|id| {
             [
@@ -176,6 +180,9 @@ impl Model {
             DirectoryQuery::UserByEmail(email) => {
                 DirectoryAnswer::User(self.user_by_email(email).cloned().map(Box::new))
             }
+            DirectoryQuery::Room(id) => self.rooms_where(|room| room.room == *id),
+            DirectoryQuery::RoomOfRun(id) => self.rooms_where(|room| room.run == *id),
+            DirectoryQuery::Rooms(id) => self.rooms_where(|room| room.organisation == *id),
             DirectoryQuery::NodeNames => DirectoryAnswer::NodeNames(self.node_names.clone()),
             DirectoryQuery::Nodes => DirectoryAnswer::Nodes(self.nodes.values().cloned().collect()),
             DirectoryQuery::Placements => DirectoryAnswer::Placements(self.placements.values().cloned().collect()),

@@ -20,6 +20,7 @@ mod identity;
 mod overlap;
 #[cfg(test)]
 mod random;
+mod rooms;
 mod scaling;
 mod settings;
 mod staff;
@@ -97,6 +98,7 @@ pub struct Model {
     profile_changes: Vec<ChangeProfile>,
     /// Every change of a setting, the newest last.
     setting_changes: Vec<PutSetting>,
+    pub(super) rooms: Vec<RoomRecord>,
     /// New showtimes get higher numbers than this.
     last_showtime_number: u64,
     pub(super) users: Vec<UserRecord>,
@@ -191,6 +193,7 @@ impl Model {
             moves: Vec::new(),
             profile_changes: Vec::new(),
             setting_changes: Vec::new(),
+            rooms: Vec::new(),
             last_showtime_number: 0,
             users: Vec::new(),
             roster: Default::default(),
@@ -237,6 +240,7 @@ impl Model {
             Self::execute_backup,
             Self::execute_groups,
             Self::execute_staff,
+            Self::execute_rooms,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

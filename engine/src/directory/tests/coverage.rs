@@ -8,7 +8,8 @@ use crate::precedence::name_of;
 use crate::transcript::{lines, matches_refusal, refusals};
 use std::collections::BTreeMap;
 
-const TRANSCRIPTS: [&str; 10] = [
+const TRANSCRIPTS: [&str; 11] = [
+    include_str!("rooms.rs"),
     include_str!("amend.rs"),
     include_str!("catalogue.rs"),
     include_str!("cluster.rs"),

@@ -247,6 +247,11 @@ fn show(answer: &DirectoryAnswer) -> String {
             format!("{} {email}|{name}|{password_hash}{}{out} v{version}", user_name(*user), roles.concat())
         }),
         DirectoryAnswer::NodeNames(names) => show_list(&Vec::from_iter(names), |(node, name)| format!("{node} {name}")),
+        DirectoryAnswer::Rooms(rooms) => show_list(rooms, |room| {
+            let (name, run, version) = (&room.settings.name, room.run, room.version);
+            let previous = room.previous_secret.map(|(secret, _)| format!(" after {}", secret.0[0])).unwrap_or_default();
+            format!("{name} in {}/{}, secret {}{previous} v{version}", run.group(), run.counter(), room.secret.0[0])
+        }),
         DirectoryAnswer::Nodes(nodes) => {
             show_list(nodes, |node| format!("{} at {} {} v{}", node.node, node.address, node.state, node.version))
         }
@@ -379,6 +384,7 @@ impl World {
             "passkeys" => DirectoryQuery::PassKeys,
             "organisations" => DirectoryQuery::Organisations,
             "nodes" => DirectoryQuery::Nodes,
+            "rooms" => DirectoryQuery::Rooms(words.organisation()),
             "names" => DirectoryQuery::NodeNames,
             "placements" => DirectoryQuery::Placements,
             "provisioning" => DirectoryQuery::Provisioning,

@@ -46,7 +46,7 @@ impl Shard {
             .map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
         check_prices(&args.seat_map, &args.prices)?;
         args.sale.validate()?;
-        if known.is_some() {
+        if known.is_some() || self.purges.contains(args.showtime) {
             return Err(Refusal::AlreadyExists);
         }
         if self.showtimes.len() >= self.state.bounds.group_showtimes_max {

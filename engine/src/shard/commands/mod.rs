@@ -134,6 +134,8 @@ impl Shard {
             ShardCommand::SetReturnTerms(args) => self.set_return_terms(args),
             ShardCommand::ReturnPasses(args) => self.return_passes(args, events),
             ShardCommand::RefundPasses(args) => self.refund_passes(args, events),
+            ShardCommand::PutRoomRun(args) => self.put_room_run(args, events),
+            ShardCommand::PurgeShowtime(args) => self.purge_showtime(args),
         }
     }
 }

@@ -1,7 +1,10 @@
 //! `ReportPresence`: a gateway reports which called or admitted buyers it has recently seen.
 
 use crate::shard::Shard;
-use crate::{HEARD_MAX, Outcome, Refusal, ReportPresence};
+use crate::{HEARD_MAX, Millis, Outcome, Refusal, ReportPresence};
+
+/// The idle timeout after which a buyer counts as absent. A room's run has its own.
+const IDLE_TIMEOUT: Millis = Millis(60_000);
 
 impl Shard {
     pub(crate) fn report_presence(&mut self, args: &ReportPresence) -> Result<Outcome, Refusal> {
@@ -9,10 +12,11 @@ impl Shard {
             let reason = format!("{} tickets are more than {HEARD_MAX}", args.heard.len());
             return Err(Refusal::out_of_bounds("heard", reason));
         }
-        self.showtime(args.showtime)?;
+        let idle_timeout =
+            self.showtime(args.showtime)?.room_run.get().map_or(Some(IDLE_TIMEOUT), |run| run.idle_timeout);
 
         let now = self.state.now;
-        self.showtime_mut(args.showtime).queue.report(&args.heard, now);
+        self.showtime_mut(args.showtime).queue.report(&args.heard, now, idle_timeout);
         self.schedule_step(args.showtime);
         Ok(Outcome::Done)
     }

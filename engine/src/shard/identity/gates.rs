@@ -30,7 +30,7 @@ impl Shard {
         if let SaleAudience::Provider(name) = &gate.admits {
             check_text("provider", name, 1, 40)?;
         }
-        self.showtime(id)?;
+        self.seated_showtime(id)?;
 
         let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         if view.gate != *gate {
@@ -42,7 +42,7 @@ impl Shard {
 
     pub(super) fn add_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
         check_code_count(codes)?;
-        self.showtime(id)?;
+        self.seated_showtime(id)?;
         let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         check_capacity("invitation codes", (view.codes as usize).saturating_add(codes.len()), CODES_MAX + 1)?;
 

@@ -47,6 +47,10 @@ pub(super) struct IdentityState {
 }
 
 impl IdentityState {
+    pub(super) fn remove_erasure_level(&mut self, id: ShowtimeId) {
+        self.erasure_levels.remove([id.0]);
+    }
+
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
         self.register.write_all(rows);
         self.gates.write_all(TABLE_GATES, rows);

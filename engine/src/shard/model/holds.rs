@@ -316,6 +316,7 @@ impl Model {
         let show = self.show(id)?;
         match show.sale.method {
             Method::Reject => Err(Refusal::SaleRejects),
+            _ if self.runs.contains_key(&id) => Err(Refusal::SaleRejects),
             Method::Passthrough if show.state == QueueState::Open => Ok(None),
             Method::Draw | Method::Fifo if show.allows_hold(ticket) => {
                 let index = ticket.map(|number| show.ticket_of(number, user)).transpose()?;

@@ -21,7 +21,7 @@ pub(super) struct ModelIdentity {
     /// Merged guests with their accounts, in merge order.
     merged_guests: Vec<(UserId, UserId)>,
     /// All completed retention purges.
-    purges: Vec<(ShowtimeId, ErasureLevel)>,
+    pub(super) purges: Vec<(ShowtimeId, ErasureLevel)>,
 }
 
 fn is_open(order: &OrderView) -> bool {
@@ -87,7 +87,7 @@ impl Model {
         if let SaleAudience::Provider(name) = &gate.admits {
             check_len("provider", name, 1, 40)?;
         }
-        self.show(id)?;
+        self.seated_show(id)?;
         let before = self.gate(id);
         if before.gate != *gate {
             self.people.gates.insert(id, GateView { gate: gate.clone(), version: before.version + 1, ..before });
@@ -99,7 +99,7 @@ impl Model {
         if codes.len() > 10_000 {
             return Err(bounds("codes", "there are more than 10000"));
         }
-        self.show(id)?;
+        self.seated_show(id)?;
         if self.gate(id).codes as usize + codes.len() > 200_000 {
             return Err(limit_refusal("invitation codes"));
         }

@@ -22,6 +22,7 @@ mod queue;
 mod refunds;
 mod relays;
 mod reversals;
+mod rooms;
 mod sale;
 mod show;
 mod transactions;
@@ -109,6 +110,10 @@ pub struct Model {
     /// The showtimes whose waitlist was entered while they were sold out.
     sold_out_once: BTreeSet<ShowtimeId>,
     pub(crate) passes: passes::ModelPasses,
+    /// The latest `PutRoomRun` of each run.
+    runs: BTreeMap<ShowtimeId, PutRoomRun>,
+    /// The next step of each unfinished purge, and the number of tickets left.
+    purges: BTreeMap<ShowtimeId, (Timestamp, usize)>,
     /// How many more offers the current step may make.
     offers_left: usize,
     /// Idempotency records, oldest first.
@@ -156,6 +161,7 @@ enum ModelTimer {
     Repayment(ShowtimeId),
     Post(ShowtimeId),
     TransferReminder(OrderId),
+    Purge(ShowtimeId),
 }
 
 /// Counts seats and standing places.
@@ -219,6 +225,8 @@ impl Model {
             waitlist_terms: BTreeMap::new(),
             sold_out_once: BTreeSet::new(),
             passes: passes::ModelPasses::default(),
+            runs: BTreeMap::new(),
+            purges: BTreeMap::new(),
             offers_left: 0,
             idempotency_records: Vec::new(),
             requests_max: 1_000_000,
@@ -252,6 +260,7 @@ impl Model {
     fn emit(&mut self, showtime: Option<ShowtimeId>, event: Event) {
         let sequence = self.records.len() as u64 + 1;
         let before = self.records.iter().rev().find(|record| record.showtime == showtime);
+        let before = before.filter(|_| !matches!(event, Event::ShowtimeCreated { .. }));
         let mut bytes = before.map_or([0; 32], |record| record.chain).to_vec();
         bytes.extend(codec::encode(&(sequence, self.now, showtime, &event)));
         let chain = Sha256::digest(&bytes).into();
@@ -328,6 +337,8 @@ impl Model {
             dues.push((hold.expires_at, hold.order.map_or(ModelTimer::Hold(id), ModelTimer::Order)));
         }
         dues.extend(self.reminders.iter().map(|(&order, &at)| (at, ModelTimer::TransferReminder(order))));
+        dues.extend(self.runs.iter().map(|(&id, run)| (run.purge_at, ModelTimer::Purge(id))));
+        dues.extend(self.purges.iter().map(|(&id, &(at, _))| (at, ModelTimer::Purge(id))));
         dues
     }
 
@@ -367,6 +378,7 @@ impl Model {
                 ModelTimer::Admission(id) => self.admit(id),
                 ModelTimer::Offers(id) => self.show_mut(id).offers_due = None,
                 ModelTimer::Repayment(id) => self.refund_batch(id),
+                ModelTimer::Purge(id) => self.purge_batch(id),
                 ModelTimer::Post(id) => self.notify_batch(id),
                 ModelTimer::TransferReminder(id) => self.remind_of_transfer(id),
                 ModelTimer::Resumption(id) => {
@@ -396,6 +408,7 @@ impl Model {
             Self::execute_notifications,
             Self::execute_relays,
             Self::execute_identity,
+            Self::execute_rooms,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -106,7 +106,7 @@ impl Model {
 
     fn put_contact(&mut self, args: &PutContact) -> Result<(), Refusal> {
         args.contact.iter().try_for_each(check_contact)?;
-        if self.show(args.showtime)?.tickets.iter().all(|ticket| ticket.user != args.user) {
+        if self.seated_show(args.showtime)?.tickets.iter().all(|ticket| ticket.user != args.user) {
             return Err(Refusal::NoSuchTicket);
         }
         let all = self.shows.values().flat_map(|show| &show.notifications.contacts).count();
@@ -121,7 +121,7 @@ impl Model {
     }
 
     fn set_start(&mut self, args: &SetStart) -> Result<(), Refusal> {
-        let (id, now, known) = (args.showtime, self.now, self.show(args.showtime)?.notifications.start.clone());
+        let (id, now, known) = (args.showtime, self.now, self.seated_show(args.showtime)?.notifications.start.clone());
         if known.as_ref().is_some_and(|known| args.version <= known.version) {
             return Ok(());
         }
@@ -142,7 +142,7 @@ impl Model {
     fn write_to_holders(&mut self, args: &WriteToHolders) -> Result<(), Refusal> {
         check_text_len(self.level, "subject", &args.subject, 1, 150)?;
         check_text_len(self.level, "text", &args.text, 1, 5_000)?;
-        self.show(args.showtime)?;
+        self.seated_show(args.showtime)?;
         let message = HolderMessage { at: self.now, subject: args.subject.clone(), text: args.text.clone() };
         let messages = &mut self.show_mut(args.showtime).notifications.messages;
         let index = messages.len() as u32;

@@ -41,7 +41,7 @@ impl Model {
                 self.end_transfer(order, transfer, Some(by))
             }
             &ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms }) => {
-                self.show(showtime)?;
+                self.seated_show(showtime)?;
                 self.passes.return_terms.remove(&showtime);
                 self.passes.return_terms.extend(terms.map(|terms| (showtime, terms)));
                 Ok(Outcome::Done)

@@ -60,6 +60,7 @@ impl Model {
             return Err(bounds("heard", format!("{} tickets are more than 10000", args.heard.len())));
         }
         self.show(args.showtime)?;
+        let idle_timeout = self.runs.get(&args.showtime).map_or(Some(Millis(60_000)), |run| run.idle_timeout);
         let (now, is_noted) = (self.now, self.level >= 3);
         let show = self.show_mut(args.showtime);
         for number in args.heard.iter().filter(|_| is_noted) {
@@ -68,6 +69,7 @@ impl Model {
                 (ticket.is_idle, ticket.last_active_at) = (false, Some(now));
             }
         }
+        let Some(idle_timeout) = idle_timeout else { return Ok(Outcome::Done) };
         if show.reports.last().is_some_and(|last| now.0 - last.0 > 45_000) {
             show.presence_samples.clear();
         }
@@ -75,8 +77,8 @@ impl Model {
         if show.presence_samples.last().is_none_or(|mark| now.0 - mark.0.0 >= 5_000) {
             show.presence_samples.push((now, show.steps_made));
         }
-        // A buyer counts as gone only if inactive since before a report that is at least a minute old.
-        let Some(&(at, steps)) = show.presence_samples.iter().rfind(|mark| mark.0.0 + 60_000 <= now.0) else {
+        // A buyer counts as gone only if inactive since before a report that is as old as the idle timeout.
+        let Some(&(at, steps)) = show.presence_samples.iter().rfind(|mark| mark.0.0 + idle_timeout.0 <= now.0) else {
             return Ok(Outcome::Done);
         };
         for ticket in show.tickets.iter_mut().filter(|ticket| ticket.is_admitted() && !ticket.is_holding) {

@@ -73,7 +73,7 @@ impl Model {
             return Err(bounds("prices", format!("{prices} prices for {categories} categories")));
         }
         args.sale.validate()?;
-        if self.shows.contains_key(&id) {
+        if self.shows.contains_key(&id) || self.purges.contains_key(&id) {
             return Err(Refusal::AlreadyExists);
         }
         self.shows.insert(id, ModelShowtime { skips_leavers: self.level >= 2, ..ModelShowtime::new(args, self.level) });

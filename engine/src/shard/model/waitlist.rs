@@ -33,7 +33,7 @@ impl Model {
                 if terms.offer_ttl.0 > 7 * 86_400_000 {
                     return Err(bounds("offerTtl", "it is longer than seven days"));
                 }
-                self.show(showtime)?;
+                self.seated_show(showtime)?;
                 self.waitlist_terms.insert(showtime, terms);
                 Ok(Outcome::Done)
             }
@@ -150,7 +150,7 @@ impl Model {
 
     pub(super) fn join_waitlist(&mut self, args: &JoinWaitlist, is_open: bool) -> Result<Outcome, Refusal> {
         let id = args.showtime;
-        let show = self.show(id)?;
+        let show = self.seated_show(id)?;
         let max = show.sale.seats_per_hold_max;
         if args.quantity == 0 || args.quantity > max {
             return Err(bounds("quantity", format!("{} is not between 1 and {max}", args.quantity)));

@@ -65,7 +65,7 @@ impl Notifications {
 impl Shard {
     pub(crate) fn set_start(&mut self, args: &SetStart, events: &mut Events) -> Result<Outcome, Refusal> {
         let (id, now, starts_at) = (args.showtime, self.state.now, args.starts_at);
-        let showtime = self.showtime(id)?;
+        let showtime = self.seated_showtime(id)?;
         let mut schedule = self.notifications.schedule(id);
         if schedule.start.is_some_and(|(_, version)| version >= args.version) {
             return Ok(Outcome::Done);
@@ -89,7 +89,7 @@ impl Shard {
         check_user_text(self.state.rules(), "subject", &args.subject, 1, SUBJECT_LEN_MAX)?;
         check_user_text(self.state.rules(), "text", &args.text, 1, MESSAGE_LEN_MAX)?;
         let (id, now) = (args.showtime, self.state.now);
-        let showtime = self.showtime(id)?;
+        let showtime = self.seated_showtime(id)?;
         let index = self.notifications.messages_of(id).count();
         if index >= MESSAGES_MAX {
             return Err(Refusal::AtCapacity { what: "messages to ticket holders".into() });

@@ -32,7 +32,7 @@ pub(crate) fn check_contact(contact: &Contact) -> Result<(), Refusal> {
 impl Shard {
     pub(crate) fn put_contact(&mut self, args: &PutContact) -> Result<Outcome, Refusal> {
         args.contact.as_ref().map(check_contact).transpose()?;
-        self.showtime(args.showtime)?.queue.ticket_of(args.user).ok_or(Refusal::NoSuchTicket)?;
+        self.seated_showtime(args.showtime)?.queue.ticket_of(args.user).ok_or(Refusal::NoSuchTicket)?;
         let (key, contacts) = (key(args.showtime, args.user), &self.notifications.contacts);
         if args.contact.is_some() && !contacts.contains_key(&key) && contacts.len() >= self.state.bounds.contacts_max {
             return Err(Refusal::AtCapacity { what: "contacts".into() });

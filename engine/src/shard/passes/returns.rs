@@ -22,7 +22,7 @@ fn distinct_spots(spots: &[SpotId]) -> Result<Vec<SpotId>, Refusal> {
 
 impl Shard {
     pub(crate) fn set_return_terms(&mut self, args: &SetReturnTerms) -> Result<Outcome, Refusal> {
-        self.showtime(args.showtime)?;
+        self.seated_showtime(args.showtime)?;
 
         match args.terms {
             Some(terms) => self.passes.return_terms.insert([args.showtime.0], terms),

@@ -37,7 +37,7 @@ use ticket::{Flag, Ticket};
 
 pub(crate) use admission::Step;
 pub(crate) use progress::Progress;
-pub(crate) use rows::QueueTables;
+pub(crate) use rows::{QueueTables, TicketPages};
 
 /// Tickets per page.
 const PAGE_LEN: usize = 1_024;

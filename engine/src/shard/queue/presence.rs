@@ -12,8 +12,6 @@ use crate::{Millis, TicketNumber, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The idle timeout after which a buyer counts as absent.
-const IDLE_TIMEOUT: Millis = Millis(60_000);
 /// The maximum gap between presence reports. A longer gap restarts every buyer's idle timer.
 const REPORT_GAP_MAX: Millis = Millis(45_000);
 /// The minimum interval between entries of `Reports::marks`.
@@ -23,7 +21,7 @@ const MARK_EVERY: Millis = Millis(5_000);
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Reports {
     last: Timestamp,
-    /// The times of the last minute's reports, oldest first, each with the next segment number at that time.
+    /// The times of the reports within the idle timeout, oldest first, each with the next segment number at that time.
     marks: Vec<(Timestamp, u64)>,
     /// Buyers called in segments before this number count as absent until they are seen.
     silent_before: u64,
@@ -177,14 +175,15 @@ impl Queue {
         seen.into_iter().for_each(|number| self.presence.remove(number));
     }
 
-    /// Applies a gateway's report of the buyers seen since its previous report. Buyers unseen during a minute of
-    /// continuous reporting become absent.
-    pub(crate) fn report(&mut self, seen: &[TicketNumber], now: Timestamp) {
+    /// Applies a gateway's report of the buyers seen since its previous report. Buyers unseen during `idle_timeout`
+    /// of continuous reporting become absent.
+    pub(crate) fn report(&mut self, seen: &[TicketNumber], now: Timestamp, idle_timeout: Option<Millis>) {
         for &number in seen {
             if self.ticket(number).is_some() {
                 self.mark_seen(number, now);
             }
         }
+        let Some(idle_timeout) = idle_timeout else { return };
         let reports = &mut self.presence.reports;
         if now - reports.last > REPORT_GAP_MAX {
             reports.marks.clear();
@@ -194,7 +193,7 @@ impl Queue {
             reports.marks.push((now, self.head.next_segment));
         }
         self.attendance_dirty = true;
-        let old = reports.marks.partition_point(|&(at, _)| at + IDLE_TIMEOUT <= now);
+        let old = reports.marks.partition_point(|&(at, _)| at + idle_timeout <= now);
         let Some(latest) = old.checked_sub(1) else { return };
         reports.marks.drain(..latest);
         let (listened_at, next_segment) = reports.marks[0];

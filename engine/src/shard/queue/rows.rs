@@ -31,22 +31,70 @@ struct Attendance {
     sells_openly: bool,
 }
 
+fn page_row(page: &[Ticket]) -> Vec<u8> {
+    let mut value = Vec::with_capacity(1 + 24 * page.len());
+    value.push(ROW_VERSION);
+    for ticket in page {
+        value.extend_from_slice(&ticket.user);
+        value.extend_from_slice(&ticket.packed.to_le_bytes());
+    }
+    value
+}
+
+fn write_pages(pages: &[Vec<Ticket>], table: u8, showtime: u64, rows: &mut RowWriter) {
+    for (number, page) in pages.iter().enumerate() {
+        rows.put(row_key(table, &[showtime, number as u64]), page_row(page));
+    }
+}
+
+fn load_page(pages: &mut Vec<Vec<Ticket>>, page: u64, row: &Row) -> Result<(), CorruptRow> {
+    let (tickets, rest) = row.payload()?.as_chunks::<24>();
+    let before = pages.last().map_or(PAGE_LEN, Vec::len);
+    if page != pages.len() as u64 || before != PAGE_LEN || tickets.len() > PAGE_LEN || !rest.is_empty() {
+        return Err(row.corrupt("a page of tickets is missing, misplaced or misshapen"));
+    }
+    let mut loaded = Vec::with_capacity(tickets.len());
+    for ticket in tickets {
+        let mut user = [0; 16];
+        user.copy_from_slice(&ticket[..16]);
+        let packed = u64::from_le_bytes(*ticket.last_chunk().expect("8 is less than 24"));
+        loaded.push(Ticket { user, packed });
+    }
+    pages.push(loaded);
+    Ok(())
+}
+
+/// The pages of tickets that a purge has yet to delete.
+#[derive(Debug, Default)]
+pub(crate) struct TicketPages(Vec<Vec<Ticket>>);
+
+impl TicketPages {
+    pub(crate) fn write_all(&self, table: u8, showtime: u64, rows: &mut RowWriter) {
+        write_pages(&self.0, table, showtime, rows);
+    }
+
+    pub(crate) fn load(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
+        load_page(&mut self.0, page, row)
+    }
+
+    /// Deletes the last `count` pages and their rows. Returns whether any pages remain.
+    pub(crate) fn remove_last(&mut self, count: usize, table: u8, showtime: u64, rows: &mut RowWriter) -> bool {
+        let left = self.0.len().saturating_sub(count);
+        (left..self.0.len()).for_each(|page| rows.remove(row_key(table, &[showtime, page as u64])));
+        self.0.truncate(left);
+        left > 0
+    }
+}
+
 impl Queue {
-    fn page_row(page: &[Ticket]) -> Vec<u8> {
-        let mut value = Vec::with_capacity(1 + 24 * page.len());
-        value.push(ROW_VERSION);
-        for ticket in page {
-            value.extend_from_slice(&ticket.user);
-            value.extend_from_slice(&ticket.packed.to_le_bytes());
-        }
-        value
+    /// Takes the tickets out of a queue that is being purged. Afterwards the queue is fit only for listing its rows.
+    pub(crate) fn take_tickets(&mut self) -> TicketPages {
+        TicketPages(std::mem::take(&mut self.pages))
     }
 
     /// Writes the pages of tickets and segments; the head is written by the showtime.
     pub(crate) fn write_all(&self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
-        for (number, page) in self.pages.iter().enumerate() {
-            rows.put(row_key(tables.tickets, &[showtime, number as u64]), Self::page_row(page));
-        }
+        write_pages(&self.pages, tables.tickets, showtime, rows);
         self.segments.write_all(tables.segments, &[showtime], rows);
         self.roots.write_all(tables.roots, &[showtime], rows);
         self.write_calls(tables, showtime, rows);
@@ -72,7 +120,7 @@ impl Queue {
 
     pub(crate) fn write_dirty(&mut self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
         for page in std::mem::take(&mut self.dirty) {
-            rows.put(row_key(tables.tickets, &[showtime, page]), Self::page_row(&self.pages[page as usize]));
+            rows.put(row_key(tables.tickets, &[showtime, page]), page_row(&self.pages[page as usize]));
         }
         self.segments.write_dirty(tables.segments, &[showtime], rows);
         self.roots.write_dirty(tables.roots, &[showtime], rows);
@@ -87,20 +135,7 @@ impl Queue {
     }
 
     pub(crate) fn load_tickets(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        let (tickets, rest) = row.payload()?.as_chunks::<24>();
-        let before = self.pages.last().map_or(PAGE_LEN, Vec::len);
-        if page != self.pages.len() as u64 || before != PAGE_LEN || tickets.len() > PAGE_LEN || !rest.is_empty() {
-            return Err(row.corrupt("a page of tickets is missing, misplaced or misshapen"));
-        }
-        let mut loaded = Vec::with_capacity(tickets.len());
-        for ticket in tickets {
-            let mut user = [0; 16];
-            user.copy_from_slice(&ticket[..16]);
-            let packed = u64::from_le_bytes(*ticket.last_chunk().expect("8 is less than 24"));
-            loaded.push(Ticket { user, packed });
-        }
-        self.pages.push(loaded);
-        Ok(())
+        load_page(&mut self.pages, page, row)
     }
 
     pub(crate) fn load_segments(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {

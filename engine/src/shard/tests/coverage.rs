@@ -10,7 +10,8 @@ use crate::precedence::name_of;
 use crate::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 20] = [
+const TRANSCRIPTS: [&str; 21] = [
+    include_str!("rooms.rs"),
     include_str!("passes.rs"),
     include_str!("corrections.rs"),
     include_str!("amend.rs"),

@@ -34,6 +34,7 @@ mod presence;
 mod random;
 mod refusals;
 mod relays;
+mod rooms;
 mod sinks;
 mod storage;
 mod transactions;

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{QueueState, RoomId, RoomRecord, ShardCommand};
+use vestibule_engine::{DirectoryQuery, QueueState, RoomId, RoomRecord, ShardCommand};
 
 /// A room this old is refreshed in the background.
 const REFRESH_AFTER: Duration = Duration::from_secs(2);
@@ -113,13 +113,17 @@ impl RoomService {
         }
     }
 
+    pub(super) async fn read_room(&self, id: RoomId, consistency: Consistency) -> Result<RoomRecord, ServiceError> {
+        self.ctx.cluster.rooms(&DirectoryQuery::Room(id), consistency).await?.pop().ok_or_else(no_such_room)
+    }
+
     /// Reads a room and the state of its run, and caches them.
     pub(super) async fn load_room(&self, id: RoomId, consistency: Consistency) -> Result<Arc<Room>, ServiceError> {
         let is_linearizable = matches!(consistency, Consistency::Linearizable);
-        let record = self.ctx.cluster.room(id, consistency).await?.ok_or_else(no_such_room)?;
+        let record = self.read_room(id, consistency).await?;
         if record.ends_at() <= self.ctx.clock.now() {
             let sale = record.sale.clone();
-            return Ok(self.cache.put(Room::new(*record, sale, Some(QueueState::Closed))));
+            return Ok(self.cache.put(Room::new(record, sale, Some(QueueState::Closed))));
         }
         let mut run = self.run_state(&record, is_linearizable).await;
         if run.as_ref().is_err_and(ServiceError::is_not_found) {
@@ -131,7 +135,7 @@ impl RoomService {
             run = self.run_state(&record, true).await;
         }
         let (sale, state) = run.unwrap_or_else(|_| (record.sale.clone(), None));
-        Ok(self.cache.put(Room::new(*record, sale, state)))
+        Ok(self.cache.put(Room::new(record, sale, state)))
     }
 
     async fn run_state(

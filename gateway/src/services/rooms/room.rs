@@ -1,7 +1,7 @@
 //! A room as the gateway uses it.
 
 use url::Url;
-use vestibule_api::hex;
+use vestibule_api::hex::hex;
 use vestibule_engine::{Millis, QueueState, RoomRecord, RoomSecret, Sale, Timestamp};
 
 /// How long the previous secret stays valid after a rotation. No session lasts longer.
@@ -24,7 +24,7 @@ pub(crate) struct Room {
 
 impl Room {
     pub(super) fn new(record: RoomRecord, sale: Sale, state: Option<QueueState>) -> Self {
-        let text = |secret: RoomSecret| hex::encode(&secret.0);
+        let text = |secret: RoomSecret| hex(&secret.0);
         Self {
             secret: text(record.secret),
             previous_secret: record.previous_secret.map(|(secret, at)| (text(secret), at + PREVIOUS_SECRET_TTL)),

@@ -30,6 +30,7 @@ mod catalogue;
 mod cluster;
 mod group;
 mod identity;
+mod rooms;
 mod scaling;
 mod settings;
 mod showtimes;
@@ -76,6 +77,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         backup::entries(),
         scaling::entries(),
         staff::entries(),
+        rooms::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

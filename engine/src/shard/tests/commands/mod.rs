@@ -31,6 +31,7 @@ mod notifications;
 mod passes;
 mod queue;
 mod relays;
+mod rooms;
 mod sale;
 mod transactions;
 
@@ -104,6 +105,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         notifications::entries(),
         relays::entries(),
         identity::entries(),
+        rooms::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

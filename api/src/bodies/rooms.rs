@@ -1,0 +1,172 @@
+//! Rooms: waiting rooms for outside sites.
+
+use super::sale::{AdmissionBody, AdmissionInput};
+use crate::serde_helpers::{clearable, some};
+use crate::time::Time;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use vestibule_engine::{QueueState, RoomRecord, Sale, Timestamp};
+
+/// How a room orders its visitors: by a random draw at the opening, or as they arrive.
+#[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum RoomMethod {
+    Draw,
+    Fifo,
+}
+
+/// The settings of a room. A new room needs `name` and `returnUrls`. In a change, absent fields stay as they are.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct RoomInput {
+    /// The name that visitors see.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false, min_length = 1, max_length = 200)]
+    pub name: Option<String>,
+    /// 1 to 20 `https` or `http` URLs. Visitors may return to these and to the pages below them.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub return_urls: Option<Vec<String>>,
+    /// Default `fifo`. A draw needs `opensAt`. Cannot change once a visitor has joined the run.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub method: Option<RoomMethod>,
+    /// When visitors can start joining. If `null`, they can join a draw immediately, and a FIFO queue when it opens.
+    #[serde(default, deserialize_with = "clearable")]
+    #[schema(value_type = Option<Time>)]
+    pub prequeue_at: Option<Option<Time>>,
+    /// When admission begins. Default now.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub opens_at: Option<Time>,
+    /// When the run ends: at most a year from now. Default 30 days after the opening. It is purged a day later.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub closes_at: Option<Time>,
+    /// In a room, `maxActive` is at most 1000000, and `sessionSeconds` defaults to 1800.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub admission: Option<AdmissionInput>,
+    /// The maximum length of a session, including renewals. Default four sessions, and at most a day.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false, minimum = 1, maximum = 86400)]
+    pub session_total_seconds: Option<u64>,
+    /// A visitor whom `/guard` has not seen for this long stops counting against `maxActive`. Default 300. Send `null`
+    /// if the site uses a connector, which reports no activity: a visitor then counts until the session ends.
+    #[serde(default, deserialize_with = "clearable")]
+    #[schema(value_type = Option<u64>, minimum = 60, maximum = 3600)]
+    pub idle_seconds: Option<Option<u64>>,
+    /// Lets new visitors through while the queue is unavailable. Default `true`.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub fail_open: Option<bool>,
+    /// Accepts a session only from the network address that began it. Default `false`.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub bind_address: Option<bool>,
+}
+
+/// The schedule of a new run. The other settings stay as they are.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct RoomRunInput {
+    /// Default `fifo`. A draw needs `opensAt`.
+    pub method: Option<RoomMethod>,
+    /// When visitors can start joining. By default, they can join a draw immediately, and a FIFO queue when it opens.
+    pub prequeue_at: Option<Time>,
+    /// When admission begins. Default now.
+    pub opens_at: Option<Time>,
+    /// When the run ends: at most a year from now. Default 30 days after the opening.
+    pub closes_at: Option<Time>,
+}
+
+/// How to replace a room's secret.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct RoomSecretInput {
+    /// Rejects the old secret at once, which sends all admitted visitors back to the queue page. By default it stays
+    /// valid for a day.
+    #[serde(default)]
+    pub revoke_previous: bool,
+}
+
+/// A waiting room for an outside site.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct RoomBody {
+    pub room_id: String,
+    pub name: String,
+    pub return_urls: Vec<String>,
+    /// The current run. The calls that control a showtime's queue and read its status accept this id.
+    pub showtime_id: String,
+    /// The state of the run's queue: `scheduled`, `prequeue`, `open`, `paused` or `closed`. `null` if it is unavailable.
+    pub state: Option<String>,
+    #[schema(value_type = RoomMethod)]
+    pub method: String,
+    pub prequeue_at: Option<Time>,
+    pub opens_at: Option<Time>,
+    pub closes_at: Time,
+    pub admission: AdmissionBody,
+    pub session_total_seconds: u64,
+    pub idle_seconds: Option<u64>,
+    pub fail_open: bool,
+    pub bind_address: bool,
+    /// The URL that the site's proxy asks before each request.
+    pub guard_url: String,
+    /// The key that signs cookies and tokens. A connector needs it; a proxy does not.
+    pub secret: String,
+    /// Until when the secret before the last rotation is accepted, if it still is.
+    pub previous_secret_expires_at: Option<Time>,
+    pub version: u64,
+}
+
+impl RoomBody {
+    /// `sale` and `state` are those of the current run, and `origin` is the gateway's public address.
+    pub fn new(
+        room: &RoomRecord,
+        sale: &Sale,
+        state: Option<QueueState>,
+        previous_secret_expires_at: Option<Timestamp>,
+        origin: &str,
+    ) -> Self {
+        let settings = &room.settings;
+        Self {
+            room_id: room.room.to_string(),
+            name: settings.name.clone(),
+            return_urls: settings.return_urls.clone(),
+            showtime_id: room.run.to_string(),
+            state: state.map(|state| state.to_string()),
+            method: sale.method.to_string(),
+            prequeue_at: sale.prequeue_at.map(Time),
+            opens_at: sale.opens_at.map(Time),
+            closes_at: Time(room.ends_at()),
+            admission: AdmissionBody::from(&sale.admission),
+            session_total_seconds: sale.hold_total_max.0 / 1_000,
+            idle_seconds: settings.idle_timeout.map(|timeout| timeout.0 / 1_000),
+            fail_open: settings.fails_open,
+            bind_address: settings.binds_address,
+            guard_url: format!("{origin}/guard/{}", room.room),
+            secret: crate::hex::hex(&room.secret.0),
+            previous_secret_expires_at: previous_secret_expires_at.map(Time),
+            version: room.version,
+        }
+    }
+}
+
+/// All rooms of an organisation, by name.
+#[derive(Debug, Serialize, ToSchema)]
+#[non_exhaustive]
+pub struct RoomsBody {
+    pub rooms: Vec<RoomBody>,
+}
+
+impl From<Vec<RoomBody>> for RoomsBody {
+    fn from(rooms: Vec<RoomBody>) -> Self {
+        Self { rooms }
+    }
+}
