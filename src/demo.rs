@@ -7,7 +7,7 @@ use crate::demo_shows::create_extra_shows;
 use crate::demo_waitlist::create_sold_out_show;
 use crate::sale::{OnSale, put_on_sale};
 use crate::shutdown::shutdown_signal;
-use crate::{cluster_admin, gateway, node, open_files, payments, relay, security};
+use crate::{cluster_admin, gateway, node, open_files, payments, protocols, relay, security};
 use anyhow::Context;
 use futures::FutureExt;
 use serde::{Deserialize, Serialize};
@@ -82,7 +82,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let (stop_relay, relay_stopped) = tokio::sync::oneshot::channel::<()>();
     let relaying = tokio::spawn(Arc::clone(&relay).run(relay_stopped.map(drop)));
     let (stop, stopped) = tokio::sync::oneshot::channel::<()>();
-    let serving = tokio::spawn(serve(http, gateway.clone(), async {
+    let serving = tokio::spawn(serve(http, protocols::mount(gateway.clone()), async {
         // An error means that the sender is gone, which also ends the demo.
         let _ = stopped.await;
     }));

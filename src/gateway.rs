@@ -4,7 +4,7 @@ use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl, VERSION};
 use crate::limits::apply_limits;
 use crate::replacement::{Stop, serve_until_shutdown};
 use crate::shutdown::shutdown_signal;
-use crate::{metrics, open_files, payments, security};
+use crate::{metrics, open_files, payments, protocols, security};
 use anyhow::Context;
 use axum::Router;
 use axum::routing::get;
@@ -120,7 +120,7 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
                 Stop::Replaced => kept_socket = Some(socket),
             }
         };
-        serve(listener, gateway, delayed).await;
+        serve(listener, protocols::mount(gateway), delayed).await;
         metrics_server.shutdown().await;
         Ok(())
     };

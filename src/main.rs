@@ -40,6 +40,7 @@ mod node;
 mod open_files;
 mod payments;
 mod plan;
+mod protocols;
 mod reconcile;
 mod recover;
 mod relay;
