@@ -667,4 +667,27 @@ pub enum Event {
         /// The transfer's number.
         transfer: u32,
     },
+    /// `passes.voided`: passes were refunded, returned or withdrawn, and admit nobody any more.
+    PassesVoided {
+        /// The order.
+        order: OrderId,
+        /// The lines, in order of id.
+        spots: Vec<crate::SpotId>,
+        /// Their seats and standing places.
+        places: Places,
+    },
+    /// `orders.refunded`: an order has no places left, and is owed nothing any more.
+    OrderRefunded {
+        /// The order.
+        order: OrderId,
+        /// The buyer.
+        user: UserId,
+        /// The sum of its refunds, in its own currency.
+        amount: Money,
+    },
+    /// `orders.buyer.changed`: staff changed an order's name or email address.
+    BuyerChanged {
+        /// The order.
+        order: OrderId,
+    },
 }

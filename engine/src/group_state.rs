@@ -89,7 +89,7 @@ impl Limits {
 const TIME_MAX: Timestamp = Timestamp(1 << 56);
 
 /// The maximum number of sinks per group.
-const SINKS_MAX: usize = 100;
+pub(crate) const SINKS_MAX: usize = 100;
 
 /// Events of one command, before they are numbered.
 #[derive(Debug, Default)]

@@ -5,6 +5,7 @@ mod back_office;
 mod directory;
 mod money;
 mod notifications;
+mod shops;
 mod views;
 
 use crate::{
@@ -18,6 +19,7 @@ pub use directory::*;
 pub use money::*;
 pub use notifications::*;
 use serde::{Deserialize, Serialize};
+pub use shops::*;
 use std::sync::Arc;
 pub use views::*;
 
@@ -269,6 +271,19 @@ pub enum ShardQuery {
     WaitlistOffers(Option<OfferId>),
     /// The waitlist entries and received transfers of an email address: [`ShardAnswer::AddressRecords`].
     AddressRecords(crate::ExactAddress),
+    /// Like [`Self::Orders`], but only the orders with this key, which are found by an index: [`ShardAnswer::Orders`].
+    OrdersByKey(Box<OrderFilter>, OrderKey),
+    /// What shops have attached to these orders, of which the first 1,000 count: [`ShardAnswer::ShopData`].
+    ShopData(Vec<OrderId>),
+    /// An organisation's orders in the order of their last change: [`ShardAnswer::OrderChanges`].
+    OrderChanges {
+        /// The organisation.
+        organisation: OrganisationId,
+        /// Only orders that last changed after this position.
+        after: ChangePosition,
+        /// The maximum number of orders to return. The answer may have fewer although more follow.
+        limit: u32,
+    },
 }
 
 /// A filter for orders. All conditions must hold.
@@ -280,7 +295,7 @@ pub struct OrderFilter {
     pub showtime: Option<ShowtimeId>,
     /// Only orders in this state.
     pub state: Option<OrderState>,
-    /// Text to find in the email address or name, ignoring case and accents.
+    /// Text to find in the email address or name, ignoring case and accents, or a whole external reference.
     pub text: Option<String>,
     /// Orders containing any of these seats also match, regardless of `text`.
     pub seats: Vec<(ShowtimeId, SeatId)>,
@@ -446,6 +461,10 @@ pub enum ShardAnswer {
     WaitlistOffers(crate::WaitlistOffers),
     /// The answer to [`ShardQuery::AddressRecords`].
     AddressRecords(crate::AddressRecords),
+    /// The answer to [`ShardQuery::ShopData`]. Orders without any are left out.
+    ShopData(Vec<(OrderId, ShopData)>),
+    /// The answer to [`ShardQuery::OrderChanges`]. `None` below level 4, where changes are not tracked.
+    OrderChanges(Option<OrderChanges>),
 }
 
 /// A showtime's sales, grouped by order date.

@@ -119,6 +119,8 @@ pub struct Rules {
     pub reminds_of_transfers: bool,
     /// Erasure also removes the memos of bank transfers and manual refunds, and the reasons for refunds.
     pub erases_memos: bool,
+    /// Each order records when it last changed. Events report voided passes, refunded orders and changed buyers.
+    pub tracks_order_changes: bool,
 }
 
 impl Rules {
@@ -164,6 +166,7 @@ impl Rules {
             reports_payment_problems: is_fourth,
             reminds_of_transfers: is_fourth,
             erases_memos: is_fourth,
+            tracks_order_changes: is_fourth,
         }
     }
 

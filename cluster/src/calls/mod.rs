@@ -17,6 +17,7 @@ mod payments;
 mod restore;
 mod sender;
 mod shard;
+mod shops;
 mod showtime_changes;
 mod waitlist;
 

@@ -160,3 +160,31 @@ pub struct ReaddressOrder {
     /// The email address for the tickets, 3 to 254 bytes with an @ inside.
     pub email: String,
 }
+
+/// The maximum length of an order's external reference, in characters.
+pub const EXTERNAL_REFERENCE_LEN_MAX: usize = 200;
+/// The maximum length of a payment's return URL, in characters.
+pub const RETURN_URL_LEN_MAX: usize = 2_000;
+
+/// Places an order together with a shop's own reference for it, and optionally the buyer's name.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlaceReferencedOrder {
+    /// The order.
+    pub order: PlaceOrder,
+    /// The buyer's name, as in [`PlaceNamedOrder`].
+    pub name: Option<String>,
+    /// 1 to [`EXTERNAL_REFERENCE_LEN_MAX`] characters without control characters. It need not be unique.
+    pub reference: String,
+}
+
+/// Stores where the buyer goes after a hosted payment. An order keeps only the latest URL. The gateway checks that the
+/// URL is allowed; the group does not. Idempotent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SetReturnUrl {
+    /// The order.
+    pub order: OrderId,
+    /// The payment.
+    pub payment: PaymentId,
+    /// 1 to [`RETURN_URL_LEN_MAX`] characters without control characters.
+    pub url: String,
+}

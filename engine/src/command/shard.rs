@@ -197,6 +197,10 @@ pub enum ShardCommand {
     PutRoomRun(Box<crate::PutRoomRun>),
     /// See [`PurgeShowtime`](crate::PurgeShowtime).
     PurgeShowtime(crate::PurgeShowtime),
+    /// See [`PlaceReferencedOrder`](crate::PlaceReferencedOrder).
+    PlaceReferencedOrder(Box<crate::PlaceReferencedOrder>),
+    /// See [`SetReturnUrl`](crate::SetReturnUrl).
+    SetReturnUrl(crate::SetReturnUrl),
 }
 
 impl ShardCommand {
@@ -278,6 +282,8 @@ impl ShardCommand {
             | Self::ReverseEntry(_)
             | Self::ParkRefund(_)
             | Self::AmendSale(_)
+            | Self::PlaceReferencedOrder(_)
+            | Self::SetReturnUrl(_)
             | Self::SetWaitlistTerms(_)
             | Self::EnterWaitlist(_)
             | Self::RecordScans(_)
@@ -357,6 +363,8 @@ impl ShardCommand {
             | Self::ReverseEntry(_)
             | Self::ParkRefund(_)
             | Self::AmendSale(_)
+            | Self::PlaceReferencedOrder(_)
+            | Self::SetReturnUrl(_)
             | Self::SetWaitlistTerms(_)
             | Self::EnterWaitlist(_)
             | Self::RecordScans(_)

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::collections::btree_map::Entry;
 
 /// The limit on the number of token keys. It also limits the pass keys in one command.
-const KEYS_MAX: usize = 16;
+pub(crate) const KEYS_MAX: usize = 16;
 /// The longest token key, in bytes.
 const KEY_LEN_MAX: usize = 8 << 10;
 

@@ -13,7 +13,7 @@ mod draft;
 mod event;
 mod groups;
 mod index;
-mod keys;
+pub(crate) mod keys;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
 mod node;

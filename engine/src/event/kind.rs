@@ -102,6 +102,9 @@ impl Event {
             Self::PassesReturned { .. } => "passes.returned",
             Self::RecipientInformed { .. } => "passes.transfer.news",
             Self::TransferredPassVoided { .. } => "passes.transfer.voided",
+            Self::PassesVoided { .. } => "passes.voided",
+            Self::OrderRefunded { .. } => "orders.refunded",
+            Self::BuyerChanged { .. } => "orders.buyer.changed",
         }
     }
 }

@@ -320,5 +320,8 @@ pub(super) fn events() -> Vec<Event> {
         Event::PassesReturned { order, spots: vec![SpotId::standing(AreaId(1), 2)], amount },
         Event::RecipientInformed { order, transfer: 3, news: News::Moved },
         Event::TransferredPassVoided { order, transfer: 3 },
+        Event::PassesVoided { order, spots: vec![SpotId(9)], places: self::places() },
+        Event::OrderRefunded { order, user, amount },
+        Event::BuyerChanged { order },
     ]
 }

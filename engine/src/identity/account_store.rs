@@ -20,7 +20,7 @@ const TABLE_ADDRESSES: u8 = 0x4b;
 pub(crate) const TABLES: [u8; 2] = [TABLE_ACCOUNTS, TABLE_ADDRESSES];
 
 /// The maximum number of accounts per group.
-const ACCOUNTS_MAX: usize = 16_000_000;
+pub(crate) const ACCOUNTS_MAX: usize = 16_000_000;
 /// The maximum number of unowned addresses for which a group tracks attempts. Those closest to expiry are evicted
 /// first.
 const UNOWNED_ADDRESSES_MAX: usize = 1_000_000;

@@ -12,9 +12,11 @@ use crate::{Millis, Outcome};
 
 const SESSIONS_MAX: usize = 20;
 const LINKS_MAX: usize = 8;
-const LOGINS_MAX: usize = 8;
+pub(crate) const LOGINS_MAX: usize = 8;
 const MERGED_GUESTS_MAX: usize = 8;
-const RECOVERY_MAX: usize = 10;
+pub(crate) const RECOVERY_MAX: usize = 10;
+/// The maximum size of a passkey's public key, in bytes.
+pub(crate) const PASSKEY_LEN_MAX: usize = 2_048;
 
 pub(super) fn check_preferences(preferences: &AccountPreferences) -> Result<(), Refusal> {
     check_text("name", &preferences.name, 0, 400)?;
@@ -122,7 +124,7 @@ impl Account {
             }
             AccountChange::AddPasskey(passkey, session) => {
                 check_text("device", &passkey.device, 0, 60)?;
-                check_capacity("bytes of a passkey", passkey.key.len(), 2_049)?;
+                check_capacity("bytes of a passkey", passkey.key.len(), PASSKEY_LEN_MAX + 1)?;
                 self.check_session(*session)?;
                 self.passkeys.retain(|other| other.id != passkey.id);
                 check_capacity("passkeys of the account", self.passkeys.len(), PASSKEYS_MAX)?;

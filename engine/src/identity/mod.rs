@@ -10,7 +10,7 @@
 mod account;
 pub(crate) mod account_store;
 mod audit_log;
-mod changes;
+pub(crate) mod changes;
 mod eligibility;
 mod keys;
 pub(crate) mod restore;

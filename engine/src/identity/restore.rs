@@ -16,7 +16,7 @@ const TABLE_UNMATCHED_PAYMENTS: u8 = 0x6e;
 pub(crate) const TABLES: std::ops::RangeInclusive<u8> = TABLE_STATUS..=TABLE_UNMATCHED_PAYMENTS;
 
 /// The maximum number of unmatched payments, including resolved ones.
-const UNMATCHED_PAYMENTS_MAX: usize = 200_000;
+pub(crate) const UNMATCHED_PAYMENTS_MAX: usize = 200_000;
 /// The maximum number of unmatched payments in one answer.
 const PAGE_LEN: usize = 200;
 /// The second part of an unmatched payment's key.

@@ -23,7 +23,12 @@ pub(crate) fn has_table(table: u8) -> bool {
 const ERASURE_TTL: Millis = Millis::from_secs(400 * 24 * 60 * 60);
 const ERASURES_MAX: usize = 1_000_000;
 /// The limit on the number of retired keys. Issuers have the same limit.
-const RETAINED_MAX: usize = 64;
+pub(crate) const RETAINED_MAX: usize = 64;
+pub(crate) const INVITATIONS_MAX: usize = 100;
+pub(crate) const MEMBERS_MAX: usize = 500;
+pub(crate) const API_KEYS_MAX: usize = 50;
+/// The maximum size of a public key, in bytes.
+pub(crate) const PUBLIC_KEY_LEN_MAX: usize = 2_048;
 
 /// The directory state that roster commands need.
 pub(crate) struct DirectoryContext<'a> {
@@ -76,7 +81,7 @@ fn check_key(key: &TokenKey) -> Result<(), Refusal> {
 
 fn check_operator(private: &TokenKey, public: &OperatorKey) -> Result<(), Refusal> {
     check_key(private).and(check_text("kid", &public.kid, 1, 64))?;
-    check_capacity("bytes of a key", public.modulus.len() + public.exponent.len(), 2_049)
+    check_capacity("bytes of a key", public.modulus.len() + public.exponent.len(), PUBLIC_KEY_LEN_MAX + 1)
 }
 
 impl Roster {
@@ -413,7 +418,7 @@ impl Team {
                     return Err(Refusal::AlreadyExists);
                 }
                 self.invitations.retain(|_, other| AddressKey::of_mail(&other.email) != key);
-                check_capacity("invitations", self.invitations.len(), 100)?;
+                check_capacity("invitations", self.invitations.len(), INVITATIONS_MAX)?;
                 let (email, by, ends_at) = (email.clone(), by.clone(), now + INVITATION_TTL);
                 self.invitations
                     .insert(id, Invitation { email: email.clone(), rank, language, by, ends_at, secrets: Vec::new() });
@@ -435,7 +440,7 @@ impl Team {
                 if AddressKey::of_mail(&email) != AddressKey::of_mail(confirmed) {
                     return Err(Denial::OtherAddress.into());
                 }
-                check_capacity("members", self.members.len(), 500)?;
+                check_capacity("members", self.members.len(), MEMBERS_MAX)?;
                 let logged = logged("join", &[&email, rank.as_str()]);
                 self.members
                     .insert(*user, Member { name: name.clone(), email, rank, since: now, signed_out_at: Timestamp(0) });
@@ -474,7 +479,7 @@ impl Team {
                     return Err(Refusal::out_of_bounds("expiresAt", "a key has to end within a year"));
                 }
                 self.keys.retain(|_, key| now < key.ends_at);
-                check_capacity("API keys", self.keys.len(), 50)?;
+                check_capacity("API keys", self.keys.len(), API_KEYS_MAX)?;
                 self.keys.insert(*id, key.clone());
                 logged("add-key", &[&key.name])
             }

@@ -43,6 +43,8 @@ impl Shard {
         self.audit_relays()?;
         self.audit_notifications()?;
         self.audit_purges()?;
+        self.audit_order_keys()?;
+        self.audit_changes()?;
         self.showtimes.iter().try_for_each(|(id, showtime)| {
             showtime.audit().and_then(|()| self.audit_addresses(showtime)).map_err(|reason| format!("{id}: {reason}"))
         })

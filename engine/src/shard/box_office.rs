@@ -8,8 +8,8 @@ use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
 use crate::text_folding::{Words, spellings};
 use crate::{
-    BlockView, BoughtView, CategoryId, Money, OrderFilter, OrderId, OrderState, OrderView, PaymentOutcome, QueryStep,
-    RefundProgress, Report, ReturnedOnDay, SalesView, SeatId, ShardAnswer, ShowtimeId, SoldOnDay, Timestamp,
+    BlockView, BoughtView, CategoryId, Money, OrderFilter, OrderId, OrderKey, OrderState, OrderView, PaymentOutcome,
+    QueryStep, RefundProgress, Report, ReturnedOnDay, SalesView, SeatId, ShardAnswer, ShowtimeId, SoldOnDay, Timestamp,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,6 +21,7 @@ const FAILURES_MAX: usize = 100;
 /// The state of an incremental order search.
 struct OrderSearch {
     filter: OrderFilter,
+    key: OrderKey,
     limit: usize,
     text: Option<Words>,
     seats: BTreeMap<ShowtimeId, BTreeSet<SeatId>>,
@@ -64,7 +65,7 @@ struct DaySums {
 }
 
 impl Shard {
-    pub(super) fn find_orders(&self, filter: &OrderFilter) -> QueryStep<Self> {
+    pub(super) fn find_orders(&self, filter: &OrderFilter, key: OrderKey) -> QueryStep<Self> {
         let mut seats: BTreeMap<ShowtimeId, BTreeSet<SeatId>> = BTreeMap::new();
         for &(showtime, seat) in &filter.seats {
             seats.entry(showtime).or_default().insert(seat);
@@ -79,6 +80,7 @@ impl Shard {
             looked: 0,
             found: Vec::new(),
             filter: filter.clone(),
+            key,
         };
         if search.showtimes.is_empty() {
             return QueryStep::Answer(ShardAnswer::Orders { orders: Vec::new(), next: None });
@@ -89,14 +91,16 @@ impl Shard {
     fn find_more_orders(&self, mut search: OrderSearch) -> QueryStep<Self> {
         let mut budget = QueryBudget::new(&self.state.bounds);
         let only = search.filter.showtime.and_then(|id| self.showtimes.get(&id));
-        let orders: Box<dyn Iterator<Item = &OrderView>> = match only {
-            Some(showtime) => {
-                let earlier = showtime.orders.partition_point(|&counter| counter < search.before);
-                let earlier = showtime.orders[..earlier].iter().rev();
-                Box::new(earlier.filter_map(|&counter| self.orders.get(counter)))
-            }
-            None => Box::new(self.orders.iter_before(search.before).map(|(_, order)| order)),
-        };
+        let orders: Box<dyn Iterator<Item = &OrderView>> =
+            match (self.shops.candidates(&search.key, search.before), only) {
+                (Some(counters), _) => Box::new(counters.filter_map(|counter| self.orders.get(counter))),
+                (None, Some(showtime)) => {
+                    let earlier = showtime.orders.partition_point(|&counter| counter < search.before);
+                    let earlier = showtime.orders[..earlier].iter().rev();
+                    Box::new(earlier.filter_map(|&counter| self.orders.get(counter)))
+                }
+                (None, None) => Box::new(self.orders.iter_before(search.before).map(|(_, order)| order)),
+            };
         let mut next = None;
         for order in orders {
             if search.looked == self.state.bounds.orders_scanned_max || search.found.len() == search.limit {
@@ -109,9 +113,12 @@ impl Shard {
             search.looked += 1;
             search.before = order.order.counter();
             budget.spend(self.orders.read_cost(search.before) * if search.text.is_some() { 2 } else { 1 });
+            let is_reference = |text: &str| self.shops.reference_of(order.order) == Some(text);
             let is_found = search.showtimes.contains(&order.showtime)
                 && search.filter.state.is_none_or(|state| state == order.state)
-                && search.matches(order, self.names.get(order.order.counter()));
+                && self.shops.has_key(order, &search.key)
+                && (search.matches(order, self.names.get(order.order.counter()))
+                    || search.filter.text.as_deref().is_some_and(is_reference));
             if is_found {
                 budget.spend(cost::COPY);
                 search.found.push(self.bought_view(order));

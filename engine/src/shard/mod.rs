@@ -21,14 +21,15 @@ mod deadlines;
 mod demand;
 mod due_refunds;
 mod hold;
-mod identity;
+pub(crate) mod identity;
 mod layouts;
 mod lottery;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
 mod notifications;
 mod optional_field;
-mod order;
+pub(crate) mod order;
+mod order_changes;
 mod order_notes;
 mod orphans;
 mod outage;
@@ -45,6 +46,7 @@ mod ranks;
 mod relays;
 mod rows;
 pub(crate) mod seating;
+mod shop_data;
 mod showtime;
 mod showtimes;
 mod transactions;
@@ -115,6 +117,8 @@ pub struct Shard {
     waitlist_records: waitlist_entry::WaitlistRecords,
     passes: passes::Passes,
     purges: purge::Purges,
+    shops: shop_data::ShopRecords,
+    changes: order_changes::ChangeTracker,
     counters: Counters,
     counters_dirty: bool,
     /// The pending deadlines, derived from the rest of the state.
@@ -175,6 +179,8 @@ impl Shard {
             waitlist_records: waitlist_entry::WaitlistRecords::default(),
             passes: passes::Passes::default(),
             purges: purge::Purges::default(),
+            shops: shop_data::ShopRecords::default(),
+            changes: order_changes::ChangeTracker::default(),
             counters: Counters::default(),
             counters_dirty: false,
             deadlines: Deadlines::default(),
@@ -220,6 +226,9 @@ impl Shard {
         let (rules, now) = (self.state.rules(), self.state.now);
         if rules.seats_by_place != before.seats_by_place {
             self.layouts.rebuild(rules);
+        }
+        if rules.tracks_order_changes && !before.tracks_order_changes {
+            self.start_tracking_changes();
         }
         // Levels 2 and 3 migrate every showtime and order, which decompresses them. Later levels must not need that.
         if level_before < 3 && rules != before {

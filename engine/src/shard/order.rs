@@ -23,9 +23,9 @@ use crate::{
 };
 
 /// The maximum amount that an order can capture in one currency. The limit prevents sums from overflowing.
-pub(super) const CAPTURED_MAX: i64 = 100 * AMOUNT_MAX;
+pub(crate) const CAPTURED_MAX: i64 = 100 * AMOUNT_MAX;
 /// The maximum number of foreign currencies per order. This exceeds the number of currency codes in use.
-const FOREIGN_MAX: usize = 200;
+pub(crate) const FOREIGN_MAX: usize = 200;
 /// The highest amount of a payment, in minor units.
 pub(super) const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 
@@ -96,9 +96,25 @@ impl Shard {
         self.order(id).ok().filter(|order| order.user == user).ok_or(Refusal::NoSuchOrder)
     }
 
-    /// Returns an order, which must exist.
+    /// Returns an order, which must exist, and marks it as changed.
     pub(super) fn order_mut(&mut self, id: OrderId) -> &mut OrderView {
+        self.mark_changed(id);
         self.orders.get_mut(id.counter()).expect("the caller found the order")
+    }
+
+    /// Reports an order that has just reached the state `Refunded`. `before` is its previous state.
+    pub(super) fn report_if_refunded(&self, id: OrderId, before: OrderState, events: &mut Events) {
+        let order = self.order(id).expect("the caller found the order");
+        if order.state == OrderState::Refunded && before != order.state && self.state.rules().tracks_order_changes {
+            events.push(order.showtime, Event::OrderRefunded { order: id, user: order.user, amount: order.refunded });
+        }
+    }
+
+    /// Reports that an order has another name or email address.
+    pub(super) fn report_buyer_change(&mut self, id: OrderId, events: &mut Events) {
+        if self.state.rules().tracks_order_changes {
+            events.push(self.order_mut(id).showtime, Event::BuyerChanged { order: id });
+        }
     }
 
     /// Ends an order that was not paid in time, and its hold. The deadline is already removed.

@@ -5,9 +5,9 @@ use super::queue::TicketStanding;
 use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
 use crate::{
-    BoughtView, BuyerHoldings, BuyerView, DrawView, HoldAnswer, HoldId, Holder, Method, OrderView, PlannedBeacon,
-    QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber, TicketState,
-    TicketView, UserId,
+    BoughtView, BuyerHoldings, BuyerView, DrawView, HoldAnswer, HoldId, Holder, Method, OrderKey, OrderView,
+    PlannedBeacon, QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber,
+    TicketState, TicketView, UserId,
 };
 
 /// The maximum number of orders per showtime in a buyer's holdings.
@@ -32,7 +32,12 @@ impl Shard {
             }
             ShardQuery::People(query) => return self.query_identity(query),
             ShardQuery::Beacons => return self.planned_beacons(None, Vec::new()),
-            ShardQuery::Orders(filter) => return self.find_orders(filter),
+            ShardQuery::Orders(filter) => return self.find_orders(filter, OrderKey::default()),
+            ShardQuery::OrdersByKey(filter, key) => return self.find_orders(filter, key.clone()),
+            ShardQuery::ShopData(orders) => ShardAnswer::ShopData(self.shop_data(orders)),
+            &ShardQuery::OrderChanges { organisation, after, limit } => {
+                ShardAnswer::OrderChanges(self.order_changes(organisation, after, limit))
+            }
             ShardQuery::Sales { showtime, days } => return self.sales(*showtime, days),
             ShardQuery::Takings { showtime, days } => return self.sales_with_revenue(*showtime, days),
             ShardQuery::Repayment(id) => return self.refund_progress(*id),

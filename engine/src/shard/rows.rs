@@ -7,8 +7,9 @@ use super::pictures::TABLE_PICTURES;
 use super::purge::TABLE_PURGES;
 use super::showtime::Showtime;
 use super::showtime::rows::{ShowtimeLoader, TABLE_SEAT_MAP, TABLE_SETTINGS, TABLE_TICKETS, parse_key};
+use super::shop_data::TABLE_SHOP_DATA;
 use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS, TABLE_REMINDERS};
-use super::{Counters, Due, Shard, identity, notifications, passes, relays, waitlist_entry};
+use super::{Counters, Due, Shard, identity, notifications, order_changes, passes, relays, waitlist_entry};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId, Timestamp};
@@ -105,6 +106,8 @@ impl Shard {
         self.notifications.write_all(rows);
         self.identity.write_all(rows);
         self.passes.write_all(rows);
+        self.shops.write_all(rows);
+        self.changes.write_all(rows);
         self.waitlist_records.write_all(rows);
     }
 
@@ -133,6 +136,8 @@ impl Shard {
         self.notifications.write_dirty(rows);
         self.identity.write_dirty(rows);
         self.passes.write_dirty(rows);
+        self.shops.write_dirty(rows);
+        self.changes.write_dirty(rows);
         self.waitlist_records.write_dirty(rows);
     }
 
@@ -213,6 +218,8 @@ impl Shard {
             _ if identity::TABLES.contains(&table) => self.identity.load(table, row)?,
             _ if passes::TABLES.contains(&table) => self.passes.load(table, row)?,
             _ if waitlist_entry::TABLES.contains(&table) => self.waitlist_records.load(table, row)?,
+            TABLE_SHOP_DATA => self.shops.load(row)?,
+            _ if order_changes::TABLES.contains(&table) => self.changes.load(table, row)?,
             TABLE_NOTES => {
                 let [page] = row.key_parts()?;
                 self.notes.load_page(page, row)?;
@@ -300,6 +307,7 @@ impl Shard {
             showtime.lottery_due = showtime.compute_lottery_due(rules);
         }
         self.load_addresses();
+        self.load_order_keys().and_then(|()| self.load_change_index()).map_err(corrupt_state)?;
         self.deadlines = self.compute_deadlines();
         self.audit_holds().map_err(corrupt_state)?;
         self.audit_passes().and_then(|()| self.audit_waitlist_records()).map_err(corrupt_state)?;

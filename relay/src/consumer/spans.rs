@@ -51,6 +51,9 @@ fn order_of(event: &Event) -> Option<OrderId> {
         | Event::BuyerInformed { order, .. }
         | Event::TicketsRequested { order, .. }
         | Event::TicketsWithdrawn { order, .. }
+        | Event::OrderRefunded { order, .. }
+        | Event::BuyerChanged { order }
+        | Event::PassesVoided { order, .. }
         | Event::PassScanned { order, .. }
         | Event::PassTransferChanged { order, .. }
         | Event::PassesReturned { order, .. } => Some(*order),

@@ -25,6 +25,9 @@ const BY_OTHERS: &[&str] = &[
     "ChangeRoom",
     "PutRoomRun",
     "PurgeShowtime",
+    // Sent by gateways for shops that use the API.
+    "PlaceReferencedOrder",
+    "SetReturnUrl",
     // Sent by nodes as time passes.
     "Tick",
     // Sent by `ctl backup`.

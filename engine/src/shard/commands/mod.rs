@@ -19,7 +19,7 @@ pub(crate) mod keep_accessible;
 mod leave_queue;
 mod note_transaction;
 mod open_transaction;
-mod place_named_order;
+pub(super) mod place_named_order;
 pub(crate) mod place_order;
 mod queue_state;
 mod readdress_order;
@@ -82,9 +82,11 @@ impl Shard {
             ShardCommand::BeginPayment(args) => self.begin_payment(args),
             ShardCommand::GiveUpPayment(args) => self.give_up_payment(args),
             ShardCommand::KeepAccessible(args) => self.keep_accessible(args),
-            ShardCommand::ReaddressOrder(args) => self.readdress_order(args),
+            ShardCommand::ReaddressOrder(args) => self.readdress_order(args, events),
             ShardCommand::PlaceNamedOrder(args) => self.place_named_order(args, events),
-            ShardCommand::RenameOrder(args) => self.rename_order(args),
+            ShardCommand::RenameOrder(args) => self.rename_order(args, events),
+            ShardCommand::PlaceReferencedOrder(args) => self.place_referenced_order(args, events),
+            ShardCommand::SetReturnUrl(args) => self.set_return_url(args),
             ShardCommand::RefundPart(args) => self.refund_part(args, events),
             ShardCommand::AwaitOpening(args) => self.await_opening(args, events),
             ShardCommand::ReportPresence(args) => self.report_presence(args),

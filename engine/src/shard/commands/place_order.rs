@@ -57,6 +57,8 @@ impl Shard {
         showtime.buyers.get_mut(&order.user).expect("a buyer with a hold is known").orders.push(id);
         showtime.orders.push(id.counter());
         self.orders.insert(id.counter(), order.clone());
+        self.mark_changed(id);
+        self.shops.index_buyer(&order);
         self.identity.index_order(&order, self.showtimes[&order.showtime].organisation(), true);
         self.update_address_count(id, |taken| taken + count(&order.places));
 

@@ -1,16 +1,17 @@
 //! `ReaddressOrder`: changes the email address of an order.
 
-use crate::group_state::check_email;
+use crate::group_state::{Events, check_email};
 use crate::shard::Shard;
 use crate::{OrderChanged, Outcome, ReaddressOrder, Refusal};
 
 impl Shard {
-    pub(crate) fn readdress_order(&mut self, args: &ReaddressOrder) -> Result<Outcome, Refusal> {
+    pub(crate) fn readdress_order(&mut self, args: &ReaddressOrder, events: &mut Events) -> Result<Outcome, Refusal> {
         check_email(&args.email)?;
         let from = self.order(args.order)?.email.clone();
 
         if from != args.email {
             self.record_order_change(args.order, OrderChanged::Readdressed { from });
+            self.report_buyer_change(args.order, events);
         }
         self.move_address(args.order, &args.email);
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(args.order).clone()) })

@@ -28,11 +28,13 @@ impl Shard {
         if is_new {
             self.close_transaction(args.order, (args.refund, TransactionKind::Refund), args.outcome, args.amount);
         }
+        let state_before = self.order(args.order)?.state;
         let outcome = match effect {
             RefundEffect::None(outcome) => outcome,
             RefundEffect::Ended(known) => self.book_refund(args, known, events),
             RefundEffect::Bounced(known) => self.bounce_refund(args, known, events),
         };
+        self.report_if_refunded(args.order, state_before, events);
         self.plan_refund(args.order, Some((args.refund, args.outcome)));
         let RecordRefund { order, refund, amount, .. } = *args;
         let has_failed = is_new && args.outcome == PaymentOutcome::Failed;

@@ -99,6 +99,7 @@ impl Shard {
             events.push(showtime, Event::RefundDue { order: id, amount, reason: reason.to_owned() });
             self.plan_refund(id, None);
         }
+        self.report_if_refunded(id, OrderState::Completed, events);
         Outcome::Ordered { order }
     }
 

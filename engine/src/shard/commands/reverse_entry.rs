@@ -37,7 +37,7 @@ impl Shard {
         let Some((index, _)) = recorded.filter(|_| entry.is_manual() && entry.state == TransactionState::Done) else {
             return Err(Refusal::out_of_bounds("id", "only a bank transfer or a manual refund can be reversed"));
         };
-        let (amount, showtime) = (entry.amount, order.showtime);
+        let (amount, showtime, state_before) = (entry.amount, order.showtime, order.state);
         let due = due_in(order, amount.currency);
         if !is_refund {
             if let Some(open) = self.open_refund_of(id) {
@@ -64,6 +64,7 @@ impl Shard {
         let (state, returned_at, memo) = (TransactionState::Ended, Some(now), args.memo.clone());
         self.put_transaction(id, Transaction { state, returned_at, memo, ..entry });
         self.plan_refund(id, None);
+        self.report_if_refunded(id, state_before, events);
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })
     }
 

@@ -9,9 +9,9 @@ use crate::{
 };
 
 /// The maximum number of invitation codes per sale.
-const CODES_MAX: usize = 200_000;
+pub(crate) const CODES_MAX: usize = 200_000;
 /// The maximum number of buyer qualifications stored per group. Each is kept until `Forget` purges its showtime.
-const PASSED_MAX: usize = 10_000_000;
+pub(crate) const PASSED_MAX: usize = 10_000_000;
 
 fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {
     let [high, low] = split_u128(id);

@@ -17,7 +17,7 @@ use crate::{
 use std::collections::BTreeSet;
 
 /// The maximum number of merged guests per account in one group.
-const MERGED_GUESTS_MAX: usize = 64;
+pub(crate) const MERGED_GUESTS_MAX: usize = 64;
 const USER_SHOWTIMES_MAX: usize = 200;
 
 impl IdentityState {

@@ -1,8 +1,8 @@
 //! Identity data in a shard: accounts, sale eligibility (`gates`), merged guests (`guest_merge`) and data erasure
 //! (`privacy`).
 
-mod gates;
-mod guest_merge;
+pub(crate) mod gates;
+pub(crate) mod guest_merge;
 mod privacy;
 
 use super::Shard;

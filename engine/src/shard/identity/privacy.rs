@@ -1,5 +1,5 @@
-//! Personal data erasure and retention: `Erase` and `Forget` remove names and email addresses from orders,
-//! pass transfers and waitlists. Seats, amounts and payments are kept for accounting.
+//! Personal data erasure and retention: `Erase` and `Forget` remove names, email addresses and shops' data from
+//! orders, pass transfers and waitlists. Seats, amounts and payments are kept for accounting.
 
 use super::IdentityState;
 use crate::group_state::Events;
@@ -117,7 +117,10 @@ impl Shard {
         let from = usize::try_from(from).unwrap_or(usize::MAX).min(counters.len());
         let (to, len) = ((from + BATCH_LEN).min(counters.len()), counters.len());
         let orders = counters[from..to].iter().filter_map(|&counter| self.orders.get(counter));
-        let is_personal = |it: &&OrderView| it.email != ERASED_ADDRESS || self.names.get(it.order.counter()).is_some();
+        let is_personal = |it: &&OrderView| {
+            let counter = it.order.counter();
+            it.email != ERASED_ADDRESS || self.names.get(counter).is_some() || self.shops.data.get(counter).is_some()
+        };
         let found: Vec<OrderId> =
             orders.filter(is_personal).filter(|it| should_anonymise(it, what)).map(|it| it.order).collect();
         let with_recipients = if what == ErasureLevel::All { counters[from..to].to_vec() } else { Vec::new() };
@@ -137,6 +140,7 @@ impl Shard {
     fn anonymise_order(&mut self, id: OrderId) {
         self.move_address(id, ERASED_ADDRESS);
         self.names.remove(id.counter());
+        self.shops.erase(id);
         let erases_memos = self.state.rules().erases_memos;
         for mut note in self.notes.remove(id.counter()).unwrap_or_default() {
             if let OrderChanged::Refunded { reason, .. } = &mut note.change {

@@ -230,6 +230,7 @@ impl Model {
         let OrderView { order, showtime, user, .. } = self.orders[index];
         self.orders[index].email = ERASED_ADDRESS.into();
         self.names.remove(&order);
+        self.shop_data.remove(&order);
         let transactions = self.payment_history.get_mut(&order).into_iter().flat_map(|it| &mut it.transactions);
         transactions.filter(|it| self.level >= 4 && it.is_manual()).for_each(|it| it.memo.clear());
         self.show_mut(showtime).notifications.contacts.remove(&user);
@@ -274,7 +275,9 @@ impl Model {
             let order = &self.orders[index];
             let is_unpaid =
                 matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
-            let is_personal = order.email != ERASED_ADDRESS || self.names.contains_key(&order.order);
+            let is_personal = order.email != ERASED_ADDRESS
+                || self.names.contains_key(&order.order)
+                || self.shop_data.contains_key(&order.order);
             if is_personal && !is_open(order) && (is_unpaid || what == ErasureLevel::All) {
                 self.anonymise_order(index);
             }

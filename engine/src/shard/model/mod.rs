@@ -24,6 +24,7 @@ mod relays;
 mod reversals;
 mod rooms;
 mod sale;
+mod shop_data;
 mod show;
 mod transactions;
 mod views;
@@ -80,6 +81,7 @@ pub struct Model {
     pub(crate) refunded: BTreeMap<OrderId, Places>,
     /// Buyers' names by order.
     names: BTreeMap<OrderId, String>,
+    pub(crate) shop_data: BTreeMap<OrderId, ShopData>,
     /// The prices of every hold that was ever made.
     pub(crate) hold_prices: BTreeMap<HoldId, Vec<Money>>,
     /// An order's id is appended here each time its link is renewed.
@@ -208,6 +210,7 @@ impl Model {
             older_payments: Vec::new(),
             refunded: BTreeMap::new(),
             names: BTreeMap::new(),
+            shop_data: BTreeMap::new(),
             hold_prices: BTreeMap::new(),
             renewed_links: Vec::new(),
             pictures: Vec::new(),
@@ -399,6 +402,7 @@ impl Model {
             Self::execute_queue,
             Self::execute_holds,
             Self::execute_money,
+            Self::execute_shop_data,
             Self::execute_waitlist,
             Self::execute_passes,
             Self::execute_presence,

@@ -98,12 +98,12 @@ pub(super) fn store_payment(
     }
 }
 
-fn check_address(email: &str) -> Result<(), Refusal> {
+pub(super) fn check_address(email: &str) -> Result<(), Refusal> {
     check_len("email", email, 3, 254)?;
     if email.contains('@') { Ok(()) } else { Err(bounds("email", "it is no address")) }
 }
 
-fn check_buyer(level: Level, name: &str) -> Result<(), Refusal> {
+pub(super) fn check_buyer(level: Level, name: &str) -> Result<(), Refusal> {
     super::check_text_len(level, "name", name, 1, 200)?;
     if name.contains(char::is_control) { Err(bounds("name", "it has a control character")) } else { Ok(()) }
 }
@@ -204,7 +204,9 @@ impl Model {
     pub(super) fn readdress(&mut self, args: &ReaddressOrder) -> Result<Outcome, Refusal> {
         check_address(&args.email)?;
         let index = self.order_index(args.order)?;
-        self.orders[index].email = args.email.clone();
+        if std::mem::replace(&mut self.orders[index].email, args.email.clone()) != args.email && self.level >= 4 {
+            self.emit_for(self.orders[index].showtime, Event::BuyerChanged { order: args.order });
+        }
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }
 
@@ -220,7 +222,9 @@ impl Model {
     pub(super) fn rename(&mut self, args: &RenameOrder) -> Result<Outcome, Refusal> {
         check_buyer(self.level, &args.name)?;
         let order = self.orders[self.order_index(args.order)?].clone();
-        self.names.insert(args.order, args.name.clone());
+        if self.names.insert(args.order, args.name.clone()).as_ref() != Some(&args.name) && self.level >= 4 {
+            self.emit_for(order.showtime, Event::BuyerChanged { order: args.order });
+        }
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
 

@@ -174,7 +174,12 @@ impl Model {
             there.sort_by_key(|&spot| (self.is_used(id, spot), !self.recipients(id, spot).is_empty()));
             spots.extend(there.into_iter().take(count as usize));
         }
-        for spot in self.passes.named.take().unwrap_or(spots) {
+        let spots = self.passes.named.take().unwrap_or(spots);
+        if self.level >= 4 {
+            let (spots, places) = (spots.iter().copied().collect(), back.clone());
+            self.emit_for(order.showtime, Event::PassesVoided { order: id, spots, places });
+        }
+        for spot in spots {
             self.passes.void.insert((id, spot));
             for transfer in self.recipients(id, spot) {
                 let event = match self.require_not_cancelled(order.showtime) {

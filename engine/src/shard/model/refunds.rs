@@ -130,7 +130,15 @@ impl Model {
             self.emit_for(showtime, Event::RefundDue { order: id, amount, reason: reason.into() });
             self.plan_refund(id, None);
         }
+        self.report_if_refunded(index, OrderState::Completed);
         Ok((Outcome::Ordered { order: Box::new(order) }, amount))
+    }
+
+    pub(super) fn report_if_refunded(&mut self, index: usize, before: OrderState) {
+        let OrderView { order, showtime, user, state, refunded, .. } = self.orders[index];
+        if self.level >= 4 && state == OrderState::Refunded && before != OrderState::Refunded {
+            self.emit_for(showtime, Event::OrderRefunded { order, user, amount: refunded });
+        }
     }
 
     pub(super) fn note_refunded_places(&mut self, id: OrderId, back: &Places) {
@@ -243,6 +251,7 @@ impl Model {
                 stored.state = OrderState::Refunded;
             }
             self.emit_for(order.showtime, Event::PaymentRefunded { order: args.order, refund, amount });
+            self.report_if_refunded(index, order.state);
         }
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }

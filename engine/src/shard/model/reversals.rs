@@ -64,6 +64,7 @@ impl Model {
         let (state, returned_at, memo) = (TransactionState::Ended, Some(self.now), args.memo.clone());
         self.store(args.order, Transaction { state, returned_at, memo, ..entry })?;
         self.plan_refund(args.order, None);
+        self.report_if_refunded(index, before.state);
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }
 

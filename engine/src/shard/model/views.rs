@@ -96,6 +96,8 @@ impl Model {
                 let name = self.names.get(&order.order).map(|name| name.to_lowercase()).unwrap_or_default();
                 text.split([' ', ',']).all(|word| order.email.to_lowercase().contains(word) || name.contains(word))
             });
+            let reference = self.shop_data.get(&order.order).and_then(|data| data.reference.as_ref());
+            let has_text = has_text || reference.is_some() && reference == filter.text.as_ref();
             self.shows[&order.showtime].created.organisation == filter.organisation
                 && filter.showtime.is_none_or(|showtime| order.showtime == showtime)
                 && filter.state.is_none_or(|state| order.state == state)

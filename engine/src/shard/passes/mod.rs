@@ -234,10 +234,22 @@ impl Shard {
     /// Voids the lines of places that an order is about to lose. `exact` names the lines. Without it, an area loses its
     /// highest numbers, but used and transferred passes last.
     pub(super) fn void_lines(&mut self, id: OrderId, places: &Places, exact: Option<&[SpotId]>, events: &mut Events) {
+        let order = self.order(id).expect("the caller found the order");
+        let (showtime, is_reported) = (order.showtime, self.state.rules().tracks_order_changes);
+        let report = |spots: &BTreeSet<SpotId>, events: &mut Events| {
+            if is_reported {
+                let (spots, places) = (spots.iter().copied().collect(), places.clone());
+                events.push(showtime, Event::PassesVoided { order: id, spots, places });
+            }
+        };
         if exact.is_none() && self.passes.lines.get(id.counter()).is_none() {
+            let standing = places.areas.iter().flat_map(|&(area, count)| {
+                let end = count_in(&order.places, area);
+                (end.saturating_sub(count)..end).map(move |index| SpotId::standing(area, index as u16))
+            });
+            report(&places.seats.iter().map(|&seat| SpotId::seat(seat)).chain(standing).collect(), events);
             return;
         }
-        let showtime = self.order(id).expect("the caller found the order").showtime;
         let is_cancelled = self.showtimes[&showtime].require_not_cancelled().is_err();
         let all = self.lines_mut(id);
         let choose = |&(area, count): &(AreaId, u32)| {
@@ -252,6 +264,7 @@ impl Shard {
                 places.seats.iter().map(|&it| SpotId::seat(it)).chain(places.areas.iter().flat_map(choose)).collect()
             }
         };
+        report(&spots, events);
         for spot in spots {
             all.line_mut(spot).is_void = true;
             for &PassTransfer { number: transfer, .. } in all.live_transfers(spot) {

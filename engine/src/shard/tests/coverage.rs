@@ -10,8 +10,9 @@ use crate::precedence::name_of;
 use crate::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 21] = [
+const TRANSCRIPTS: [&str; 22] = [
     include_str!("rooms.rs"),
+    include_str!("shop_data.rs"),
     include_str!("passes.rs"),
     include_str!("corrections.rs"),
     include_str!("amend.rs"),

@@ -35,6 +35,7 @@ mod random;
 mod refusals;
 mod relays;
 mod rooms;
+mod shop_data;
 mod sinks;
 mod storage;
 mod transactions;

@@ -33,6 +33,7 @@ mod queue;
 mod relays;
 mod rooms;
 mod sale;
+mod shop_data;
 mod transactions;
 
 use super::*;
@@ -98,6 +99,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         queue::entries(),
         holds::entries(),
         money::entries(),
+        shop_data::entries(),
         amend::entries(),
         transactions::entries(),
         corrections::entries(),

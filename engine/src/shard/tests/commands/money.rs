@@ -505,7 +505,7 @@ fn record_refund() -> Entry {
 }
 
 /// Places orders for Ann up to the limit per buyer.
-fn order_up_to_limit(world: &mut World) {
+pub(super) fn order_up_to_limit(world: &mut World) {
     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
     let orders = (100..200).map(|counter| OrderId::new(GROUP, counter));
     showtime.buyers.entry(user_id("ann")).or_default().orders.extend(orders);

@@ -7,6 +7,7 @@
 mod identity;
 mod kinds;
 mod notifications;
+mod shop_data;
 
 use super::commands::{self, ENTRIES, any};
 use super::{GROUP, load, precedence, seat_names, time};
@@ -57,6 +58,8 @@ struct MachineAndModel {
     since: Vec<Step>,
     /// Whether an identity command has been applied.
     has_identity: bool,
+    /// A copy of the orders that is kept up to date only through the list of changes.
+    replica: shop_data::OrderReplica,
 }
 
 fn require_equal<T: PartialEq + Debug>(what: &str, machine: &T, model: &T) -> Result<(), String> {
@@ -66,7 +69,14 @@ fn require_equal<T: PartialEq + Debug>(what: &str, machine: &T, model: &T) -> Re
 impl MachineAndModel {
     fn new(bounds: Bounds) -> Self {
         let (shard, model) = (Shard::with_bounds(GROUP, bounds), Model::with_bounds(GROUP, bounds));
-        Self { shard, model, stored: DirtyRows::default(), since: Vec::new(), has_identity: false }
+        Self {
+            shard,
+            model,
+            stored: DirtyRows::default(),
+            since: Vec::new(),
+            has_identity: false,
+            replica: Default::default(),
+        }
     }
 
     fn run_step(&mut self, step: &RunStep, tally: &mut Coverage) -> Result<(), String> {
@@ -109,6 +119,7 @@ impl MachineAndModel {
         require_equal("oldest fact", &self.shard.events(1, 1).err(), &self.model.events(1).err())?;
         self.shard.audit()?;
         self.compare_state()?;
+        self.compare_shop_data()?;
 
         self.compare_identity(&envelope.command, &reply, tally)?;
 

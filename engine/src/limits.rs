@@ -1,0 +1,60 @@
+//! The values of the fixed limits that [`Refusal::AtCapacity`](crate::Refusal::AtCapacity) names. The refusal itself
+//! cannot carry them, because its text is replicated.
+
+use crate::bounds::Bounds;
+use crate::identity::{account_store, changes, restore, roster};
+use crate::shard::identity::{gates, guest_merge};
+use crate::shard::{order, seating};
+
+/// The value of the limit on `what`. `None` if the name is unknown, or if the limit frees itself as time passes.
+pub fn fixed_limit(what: &str) -> Option<u64> {
+    let bounds = Bounds::PRODUCTION;
+    let max = match what {
+        "API keys" => roster::API_KEYS_MAX,
+        "accounts" => account_store::ACCOUNTS_MAX,
+        "amounts of the order" => return Some(order::CAPTURED_MAX.unsigned_abs()),
+        "blocks" => seating::BLOCKS_MAX,
+        "bytes of a key" => roster::PUBLIC_KEY_LEN_MAX,
+        "bytes of a passkey" => changes::PASSKEY_LEN_MAX,
+        "changes of prices" => crate::PRICE_CHANGES_MAX,
+        "contacts" => bounds.contacts_max,
+        "currencies of the order" => order::FOREIGN_MAX,
+        "doors" => crate::DOORS_MAX,
+        "drafts" => bounds.drafts_max,
+        "entries of the waitlist" => bounds.waitlist_len_max,
+        "events" => bounds.events_max,
+        "former selves of the account" => guest_merge::MERGED_GUESTS_MAX,
+        "invitation codes" => gates::CODES_MAX,
+        "invitations" => roster::INVITATIONS_MAX,
+        "issuers" => roster::RETAINED_MAX,
+        "links of the order" => crate::LINK_RENEWALS_MAX.into(),
+        "members" => roster::MEMBERS_MAX,
+        "messages to ticket holders" => crate::MESSAGES_MAX,
+        "nodes" => bounds.nodes_max,
+        // This many beyond the sale's seat limit per buyer.
+        "orders of the buyer" => bounds.spare_orders_max,
+        "organisations" => bounds.organisations_max,
+        "passkeys of the account" => crate::PASSKEYS_MAX,
+        "payments of the order" | "refunds of the order" => return Some(bounds.successes_max),
+        "people who have passed a gate" => gates::PASSED_MAX,
+        "pictures" => bounds.pictures_len_max,
+        "pictures of the organisation" => bounds.organisation_pictures_len_max,
+        "recovery codes" => changes::RECOVERY_MAX,
+        "roles of the user" => bounds.roles_max,
+        "settings of the organisation" => crate::SETTINGS_MAX,
+        "showtimes" => bounds.showtimes_max,
+        "showtimes of all groups" => bounds.group_showtimes_max,
+        "sign-ins of the account" => changes::LOGINS_MAX,
+        "sinks" => crate::group_state::SINKS_MAX,
+        "subjects" => crate::SUBJECTS_MAX,
+        "texts of a profile" => crate::PROFILE_TEXTS_MAX,
+        "token keys" => crate::directory::keys::KEYS_MAX,
+        "transactions of the order" => bounds.transactions_max,
+        "unmatched payments" => restore::UNMATCHED_PAYMENTS_MAX,
+        "users" => bounds.users_max,
+        "venues" => bounds.venues_max,
+        "versions of the seat map" => return Some(bounds.seat_map_versions_max.into()),
+        _ => return None,
+    };
+    Some(max as u64)
+}

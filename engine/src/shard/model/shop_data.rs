@@ -1,0 +1,35 @@
+//! Model of external references and return URLs.
+
+use super::money::{check_address, check_buyer};
+use super::{Model, bounds, check_text_len};
+use crate::*;
+
+fn check_line(level: Level, field: &str, text: &str, max: usize) -> Result<(), Refusal> {
+    check_text_len(level, field, text, 1, max)?;
+    if text.contains(char::is_control) { Err(bounds(field, "it has a control character")) } else { Ok(()) }
+}
+
+impl Model {
+    /// Executes the command if this module handles it.
+    pub(super) fn execute_shop_data(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        match command {
+            ShardCommand::PlaceReferencedOrder(args) => {
+                check_address(&args.order.email)?;
+                args.name.iter().try_for_each(|name| check_buyer(self.level, name))?;
+                check_line(self.level, "externalReference", &args.reference, 200)?;
+                let outcome = self.order(&args.order)?;
+                let order = self.orders.last().unwrap().order;
+                self.names.extend(args.name.clone().map(|name| (order, name)));
+                self.shop_data.entry(order).or_default().reference = Some(args.reference.clone());
+                Ok(Some(outcome))
+            }
+            ShardCommand::SetReturnUrl(args) => {
+                check_line(self.level, "returnUrl", &args.url, 2_000)?;
+                self.order_index(args.order)?;
+                self.shop_data.entry(args.order).or_default().return_url = Some((args.payment, args.url.clone()));
+                Ok(Some(Outcome::Done))
+            }
+            _ => Ok(None),
+        }
+    }
+}
