@@ -118,6 +118,7 @@ codes! {
     409 SeatsFit "seats_fit" "Matching seats are available: hold them instead of waiting.";
     409 NoLine "no_line" "This sale has no queue: hold seats directly.";
     409 WrongQueueState "wrong_queue_state" "Not allowed in the queue's current state, given in `state`.";
+    409 LimitReached "limit_reached" "A fixed limit is reached, so a retry will not help. `detail` gives the remedy.";
     409 QueueFull "queue_full" "The queue is full.";
     409 NotCalledYet "not_called_yet" "The queue ticket has not been called yet. `ahead` counts those before it.";
     409 SeatsUnavailable "seats_unavailable" "Somebody else has some of the seats. `seats` names them.";
@@ -181,7 +182,7 @@ codes! {
     431 HeadTooLarge "head_too_large" "The URL and headers are too long.";
     500 Internal "internal" "Something went wrong on our side.";
     503 NoGroups "no_groups" "The cluster has no group that can host the showtime.";
-    503 AtCapacity "at_capacity" "The cluster's limit for this kind of resource has been reached.";
+    503 AtCapacity "at_capacity" "The cluster has no room for more of this just now.";
     503 Unavailable "unavailable" "The resource is temporarily unavailable.";
     503 NoLeader "no_leader" "The group has no leader just now. Nothing was done.";
     503 Overloaded "overloaded" "The server is overloaded. Nothing was done.";
@@ -214,7 +215,7 @@ impl Code {
         self.status() == 404
     }
 
-    /// Maps an engine refusal to its code.
+    /// Maps an engine refusal to its code. The gateway narrows `AtCapacity` to `LimitReached` for fixed limits.
     pub const fn of(refusal: &Refusal) -> Self {
         match refusal {
             Refusal::RequestIdReused => Self::IdempotencyKeyReused,

@@ -32,6 +32,30 @@ pub(crate) mod bodies_ledger {
     }
 }
 
+pub(crate) mod bodies_orders {
+    #![allow(missing_docs)]
+
+    use crate::bodies::orders::PaymentMethod;
+    use serde::Deserialize;
+    use utoipa::ToSchema;
+
+    /// Superseded by `NewOrderInput`.
+    #[derive(Debug, Deserialize, ToSchema)]
+    #[serde(rename_all = "camelCase", deny_unknown_fields)]
+    pub struct OrderInput {
+        pub hold_id: String,
+        pub email: String,
+        pub name: Option<String>,
+    }
+
+    /// Superseded by `NewPaymentInput`.
+    #[derive(Debug, Deserialize, ToSchema)]
+    #[serde(deny_unknown_fields)]
+    pub struct PaymentInput {
+        pub method: PaymentMethod,
+    }
+}
+
 pub(crate) mod bodies_teams {
     pub use crate::bodies::teams::{AuditEntryBody as DeedBody, AuditEntryList as DeedList};
 }

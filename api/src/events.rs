@@ -6,10 +6,12 @@
 use crate::bodies::check_in::ScanVerdictName;
 use crate::bodies::draw::DrawnBody;
 use crate::hex::hex;
+use crate::money::MoneyBody;
 use crate::pass_id::PassId;
 use crate::since::Since;
 use crate::time::Time;
 use serde::Serialize;
+use std::collections::BTreeMap;
 use vestibule_engine::{
     Event, EventRecord, HoldId, Money, OrderId, PaymentId, Places, ScanVerdict, SeatId, SeatIndex, SeatMap, Sequence,
     SpotId, UserId,
@@ -58,6 +60,11 @@ const LATER_EVENT_TYPES: &[&str] = &[
     "passes.transfer.canceled",
     "passes.returned",
     "payments.reversed",
+    "passes.voided",
+    "orders.refunded",
+    "orders.reopened",
+    "orders.buyer.changed",
+    "showtimes.prices.changed",
 ];
 
 /// The event types that an organisation can receive.
@@ -127,6 +134,9 @@ struct Data<'a> {
     expires_at: Option<Time>,
     #[serde(skip_serializing_if = "Option::is_none")]
     starts_at: Option<Time>,
+    /// The prices by category name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    prices: Option<BTreeMap<&'a str, MoneyBody>>,
     #[serde(flatten)]
     line: Option<QueueData>,
 }
@@ -336,6 +346,19 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         Event::PassesReturned { order, spots, amount } => {
             let (amount, currency) = (Some(amount.amount), Some(amount.currency.to_string()));
             about(PrivateData { amount, currency, ..PrivateData::passes(*order, spots) }, None)
+        }
+        Event::PassesVoided { order, spots, places } => about(PrivateData::passes(*order, spots), Some(named(places))),
+        Event::OrderRefunded { order, user, amount } => {
+            let (amount, currency) = (Some(amount.amount), Some(amount.currency.to_string()));
+            about(PrivateData { amount, currency, ..PrivateData::order(*order).with_user(*user) }, None)
+        }
+        Event::OrderReopened { order, places, pay_by, .. } => {
+            Data { expires_at: Some(Time(*pay_by)), ..about(PrivateData::order(*order), Some(named(places))) }
+        }
+        Event::BuyerChanged { order } => about(PrivateData::order(*order), None),
+        Event::PricesChanged { prices } => {
+            let named = map.categories.iter().zip(prices).map(|(category, &price)| (&*category.name, price.into()));
+            Data { prices: Some(named.collect()), ..Data::default() }
         }
         _ => return None,
     })

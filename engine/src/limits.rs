@@ -41,6 +41,8 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "pictures of the organisation" => bounds.organisation_pictures_len_max,
         "recovery codes" => changes::RECOVERY_MAX,
         "roles of the user" => bounds.roles_max,
+        "rooms" => bounds.rooms_max,
+        "rooms of the organisation" => bounds.organisation_rooms_max,
         "settings of the organisation" => crate::SETTINGS_MAX,
         "showtimes" => bounds.showtimes_max,
         "showtimes of all groups" => bounds.group_showtimes_max,

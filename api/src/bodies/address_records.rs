@@ -1,6 +1,7 @@
 //! The personal data that is stored under an email address apart from its orders.
 
-use super::accounts::{ExportBody, MembershipBody, OwnOrderBody, SessionBody, UserBody};
+use super::accounts::{MembershipBody, OwnOrderBody, SessionBody, UserBody};
+use super::shop_orders::OwnShopOrderBody;
 use super::waitlist::WaitlistEntryBody;
 use crate::time::Time;
 use serde::Serialize;
@@ -62,7 +63,8 @@ pub struct AccountExportBody {
     pub user: UserBody,
     pub sessions: Vec<SessionBody>,
     pub memberships: Vec<MembershipBody>,
-    pub orders: Vec<OwnOrderBody>,
+    #[schema(value_type = Vec<OwnOrderBody>)]
+    pub orders: Vec<OwnShopOrderBody>,
     /// The showtimes for which the user is queuing or holds seats.
     pub queues: Vec<String>,
     /// The waitlist entries with the user's confirmed email address.
@@ -72,8 +74,14 @@ pub struct AccountExportBody {
 }
 
 impl AccountExportBody {
-    pub fn new(account: ExportBody, records: AddressRecordsBody) -> Self {
-        let ExportBody { user, sessions, memberships, orders, queues } = account;
+    pub fn new(
+        user: UserBody,
+        sessions: Vec<SessionBody>,
+        memberships: Vec<MembershipBody>,
+        orders: Vec<OwnShopOrderBody>,
+        queues: Vec<String>,
+        records: AddressRecordsBody,
+    ) -> Self {
         let AddressRecordsBody { waitlist_entries, received_transfers } = records;
         Self { user, sessions, memberships, orders, queues, waitlist_entries, received_transfers }
     }

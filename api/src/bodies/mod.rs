@@ -36,6 +36,7 @@ pub mod seating;
 mod seating_plan;
 pub mod seats;
 pub mod settings;
+pub mod shop_orders;
 pub mod showtimes;
 pub mod statements;
 pub mod teams;

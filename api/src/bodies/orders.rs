@@ -8,18 +8,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::OrderView;
 
-/// The body of `POST /orders`.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct OrderInput {
-    pub hold_id: String,
-    /// The address to send the tickets to.
-    #[schema(min_length = 3, max_length = 254)]
-    pub email: String,
-    /// The buyer's name, for the guest list.
-    #[schema(min_length = 1, max_length = 200)]
-    pub name: Option<String>,
-}
+#[doc(hidden)]
+pub use crate::compat::bodies_orders::*;
 
 /// An order.
 #[derive(Debug, Serialize, ToSchema)]
@@ -109,13 +99,6 @@ pub struct OrderChange {
     pub email: Option<String>,
     #[schema(min_length = 1, max_length = 200)]
     pub name: Option<String>,
-}
-
-/// The body of `POST /orders/{id}/payments`.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct PaymentInput {
-    pub method: PaymentMethod,
 }
 
 /// The payment method.

@@ -64,7 +64,7 @@ pub struct ApiKeyInput {
     /// If not empty, restricts the key to requests whose path names one of these showtimes or one of their orders.
     #[serde(default)]
     pub showtime_ids: Vec<String>,
-    /// The allowed OAuth redirect URIs, for a key with the `openid` scope.
+    /// The allowed `returnUrl`s of payments and, for a key with the `openid` scope, the allowed OAuth redirect URIs.
     #[serde(default)]
     pub redirect_uris: Vec<String>,
 }

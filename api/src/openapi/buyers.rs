@@ -9,10 +9,11 @@ use crate::bodies::draw::{DrawBody, ReceiptBody};
 use crate::bodies::holds::{ChangeInput, HoldBody, HoldInput};
 use crate::bodies::money::PaymentUnderWayBody;
 use crate::bodies::order_lines::OrderPassList;
-use crate::bodies::orders::{OrderBody, OrderInput, PaidBody, PaymentInput};
+use crate::bodies::orders::{OrderBody, PaidBody};
 use crate::bodies::queue::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
 use crate::bodies::seat_map::SeatMapBody;
 use crate::bodies::seats::{CompactSeats, SeatsBody};
+use crate::bodies::shop_orders::{NewOrderInput, NewPaymentInput};
 use crate::bodies::showtimes::ShowtimeBody;
 use crate::code::Code;
 use crate::media::Media;
@@ -237,7 +238,7 @@ fn orders() -> Vec<Call> {
         call("placeOrder", "POST /orders", "Creates an order from a hold.")
             .about("The seats stay reserved until `payBy`.")
             .requires_idempotency_key()
-            .takes::<OrderInput>(
+            .takes::<NewOrderInput>(
                 json!({"holdId": "hold_0008000000003", "email": "ann@example.org", "name": "Ann Example"}),
             )
             .returns::<OrderBody>(201, "The order, to be paid")
@@ -259,7 +260,7 @@ fn orders() -> Vec<Call> {
                  provider for the payment's status. After `failed`, retry with a new key.",
             )
             .requires_idempotency_key()
-            .takes::<PaymentInput>(json!({"method": {"type": "card", "token": "tok_ok"}}))
+            .takes::<NewPaymentInput>(json!({"method": {"type": "card", "token": "tok_ok"}}))
             .returns::<PaidBody>(200, "The payment's outcome")
             .returns::<PaymentUnderWayBody>(202, "The payment is in progress")
             .errors(&[

@@ -140,13 +140,14 @@ fn accounts() -> Vec<Call> {
             .returns::<UserBody>(200, "The account")
             .errors(&[Code::OutOfBounds]),
         call("listOwnOrders", "GET /account/orders", "Lists orders placed with your account or confirmed email.")
+            .about("With a token from `POST /buyers`, this lists that buyer's orders.")
             .query(
                 "view",
                 super::call::one_of(&["full", "summary"]),
                 "`summary` is faster, and omits the buyer's name and the shop's reference. Default `full`.",
             )
             .paged()
-            .returns::<OwnOrderList>(200, "The orders"),
+            .returns::<crate::bodies::shop_orders::OwnShopOrderList>(200, "The orders"),
         call("exportAccount", "GET /account/export", "Exports all your personal data.")
             .returns::<AccountExportBody>(200, "The export, as a download"),
         call("listSessions", "GET /account/sessions", "Lists your sessions.")

@@ -24,6 +24,7 @@ mod settings;
 #[cfg(test)]
 mod tests;
 mod waitlist;
+mod webhook_events;
 
 use crate::rights::Right;
 use call::{Call, Group};
@@ -135,19 +136,23 @@ pub fn document(rights: &[Right]) -> OpenApi {
         .license(Some(license));
     let components = ComponentsBuilder::new()
         .schemas_from_iter(schemas.finish())
+        .schemas_from_iter(webhook_events::schemas())
         .security_scheme(call::TOKEN, SecurityScheme::Http(HttpBuilder::new().scheme(HttpAuthScheme::Bearer).build()))
         .security_scheme(call::BUYER, cookie("session", "A buyer's session cookie. Prefixed with `__Host-` on HTTPS."))
         .security_scheme(
             call::ORGANISER,
             cookie("organiser", "An organiser's or operator's session cookie. Prefixed with `__Host-` on HTTPS."),
         );
-    OpenApiBuilder::new()
+    let mut document = OpenApiBuilder::new()
         .info(info)
         .servers(Some([Server::new("/")]))
         .paths(paths)
         .components(Some(components.build()))
         .tags(Some(tags))
-        .build()
+        .build();
+    // utoipa has no field for this section, but writes extensions at the top level.
+    document.extensions.get_or_insert_default().insert("webhooks".to_owned(), webhook_events::section());
+    document
 }
 
 fn cookie(name: &str, about: &str) -> SecurityScheme {

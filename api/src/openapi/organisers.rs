@@ -286,12 +286,24 @@ fn box_office() -> Vec<Call> {
     vec![
         call("findOrders", "GET /orders", "Searches your organisation's orders, newest first.")
             .query("showtimeId", text(), "Only orders of this showtime.")
-            .query("q", text(), "Searches by buyer name, email address, seat or order id. Word order is ignored.")
+            .query("q", text(), "Searches by buyer name, email address, seat, order id, user id or whole external reference. Word order is \
+                 ignored.")
+            .query("userId", text(), "Only orders of this buyer.")
+            .query("externalReference", text(), "Only orders with exactly this reference.")
             .query("state", OrderStates::schema(), "Only orders in this state.")
             .query("limit", number(1, 1_000), "The page size. Default 100.")
             .query("cursor", text(), "The `nextCursor` of the previous page.")
             .returns::<OrderList>(200, "A page of orders")
             .errors(&[Code::NoSuchShowtime]),
+        call("listOrderChanges", "GET /order-changes", "Lists your organisation's orders that are new or have changed.")
+            .about(
+                "Store `cursor` and send it next time: no change is missed. An order appears again after each change, \
+                 and occasionally without one. A page may be short although `hasMore` is true.",
+            )
+            .query("since", text(), "Starts at this time (RFC 3339) instead of with all orders. Ignored with `cursor`.")
+            .query("limit", number(1, 1_000), "The page size. Default 100.")
+            .query("cursor", text(), "The `cursor` of the previous response.")
+            .returns::<crate::bodies::shop_orders::OrderChangeList>(200, "A page of orders"),
         call("changeOrder", "PATCH /orders/{order}", "Updates an order's email address or buyer name.")
             .takes_idempotency_key()
             .takes::<OrderChange>(json!({"email": "ann@example.org"}))
@@ -309,7 +321,9 @@ fn box_office() -> Vec<Call> {
         call("refundOrder", "POST /orders/{order}/refunds", "Refunds an order in full or in part.")
             .about(
                 "Send `seats`, `places` or `amount`, or none of them for a full refund. \
-                 `refunded` increases once the refund completes.",
+                 `refunded` increases once the refund completes. Always send an `Idempotency-Key`: without one, a \
+                 repeated request for an `amount` or for `places` refunds again, and the response has a \
+                 `Vestibule-Warning` header.",
             )
             .takes_idempotency_key()
             .takes::<RefundInput>(json!({"seats": ["Stalls-C-12"], "reason": "Ill"}))

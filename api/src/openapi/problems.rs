@@ -17,6 +17,7 @@ pub const GENERAL: &[Code] = &[
     Code::DiskFull,
     Code::ShortOfMemory,
     Code::AtCapacity,
+    Code::LimitReached,
     Code::CommandTooLarge,
     Code::HeadTooLarge,
     Code::TooManyRequests,

@@ -4,6 +4,7 @@
 //! marks nullable response fields as required, inlines simple types such as times, and merges flattened bodies into
 //! their parent.
 
+use crate::bodies::shop_orders::ShopFields;
 use crate::problem::ProblemBody;
 use std::collections::{BTreeMap, BTreeSet};
 use utoipa::openapi::schema::{AdditionalProperties, ArrayItems, ObjectBuilder, Schema, SchemaType, Type};
@@ -85,6 +86,9 @@ impl Schemas {
         // Problems have extra fields that depend on the code.
         if let Some(RefOr::T(Schema::Object(problem))) = self.by_name.get_mut("Problem") {
             problem.additional_properties = Some(Box::new(AdditionalProperties::FreeForm(true)));
+        }
+        if let Some(RefOr::T(Schema::AllOf(order))) = self.by_name.get_mut("Order") {
+            order.items.push(ShopFields::schema());
         }
         let Self { by_name: mut found, request: asked, response: answered, paged, .. } = self;
         let simple: BTreeMap<_, _> = found

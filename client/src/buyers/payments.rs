@@ -19,7 +19,19 @@ impl<C: Connector> Client<C> {
         order: &OrderId,
         key: &IdempotencyKey,
     ) -> Result<PaymentStage, Error> {
-        self.pay_by("card", access, order, key).await
+        self.pay_by(&json!({"method": {"type": "card"}}), access, order, key).await
+    }
+
+    /// Like [`pay_by_redirect`](Self::pay_by_redirect), but the buyer then returns to `return_url`. Apart from its
+    /// query, it must be one of the redirect URIs of the organisation's API keys.
+    pub async fn pay_and_return_to(
+        &self,
+        access: &Token,
+        order: &OrderId,
+        return_url: &str,
+        key: &IdempotencyKey,
+    ) -> Result<PaymentStage, Error> {
+        self.pay_by(&json!({"method": {"type": "card"}, "returnUrl": return_url}), access, order, key).await
     }
 
     /// Keeps an order open for a bank transfer, and returns the transfer instructions.
@@ -29,7 +41,7 @@ impl<C: Connector> Client<C> {
         order: &OrderId,
         key: &IdempotencyKey,
     ) -> Result<PaymentStage, Error> {
-        self.pay_by("transfer", access, order, key).await
+        self.pay_by(&json!({"method": {"type": "transfer"}}), access, order, key).await
     }
 
     /// The payments, refunds and disputes of an order, for its buyer or an organiser.
@@ -45,13 +57,13 @@ impl<C: Connector> Client<C> {
 
     async fn pay_by(
         &self,
-        method: &str,
+        body: &serde_json::Value,
         access: &Token,
         order: &OrderId,
         key: &IdempotencyKey,
     ) -> Result<PaymentStage, Error> {
         let call = Call::post(segments!["orders", order, "payments"]).token(access).key(key);
-        let answer = self.send(call.json(&json!({"method": {"type": method}}))).await?;
+        let answer = self.send(call.json(body)).await?;
         if answer.status == StatusCode::ACCEPTED {
             answer.json().map(PaymentStage::UnderWay)
         } else {

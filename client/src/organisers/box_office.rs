@@ -3,12 +3,13 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Client, Error, IdempotencyKey, Link, List, NewRefund, Order, OrderChange, OrderDetails, OrderFilter, OrderId,
-    Refund, RefundPart, Token,
+    ChangesFrom, Client, Error, IdempotencyKey, Link, List, NewRefund, Order, OrderChange, OrderChanges, OrderDetails,
+    OrderFilter, OrderId, Refund, RefundPart, Token,
 };
 use http::Method;
 use serde::Serialize;
 use serde_json::json;
+use time::format_description::well_known::Rfc3339;
 
 /// The box office. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
@@ -19,8 +20,28 @@ impl<C: Connector> Client<C> {
             .token(token)
             .query("showtimeId", filter.showtime_id.as_ref().map(|id| id.0.as_str()))
             .query("q", filter.q.as_deref())
+            .query("userId", filter.user_id.as_deref())
+            .query("externalReference", filter.external_reference.as_deref())
             .query("state", state.as_str());
         self.fetch_json(call.page(filter.limit, filter.cursor.as_deref())).await
+    }
+
+    /// Lists the organisation's orders that are new or have changed, the oldest change first.
+    pub async fn order_changes(
+        &self,
+        token: &Token,
+        from: &ChangesFrom,
+        limit: Option<u32>,
+    ) -> Result<OrderChanges, Error> {
+        let (since, cursor) = match from {
+            ChangesFrom::Start => (None, None),
+            ChangesFrom::Time(time) => {
+                (Some(time.format(&Rfc3339).map_err(|error| Error::BadCall(error.to_string()))?), None)
+            }
+            ChangesFrom::Cursor(cursor) => (None, Some(cursor.as_str())),
+        };
+        let call = Call::get("/order-changes").token(token).query("since", since.as_deref());
+        self.fetch_json(call.page(limit, cursor)).await
     }
 
     /// Changes an order's email address or buyer name.

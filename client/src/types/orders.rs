@@ -147,12 +147,15 @@ pub struct NewOrder {
     /// The buyer's name, for the list of guests.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// Your own reference for the order, such as a cart id.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub external_reference: Option<String>,
 }
 
 impl NewOrder {
     /// Creates a request with only the required fields.
     pub fn new(hold_id: HoldId, email: impl Into<String>) -> Self {
-        Self { hold_id, email: email.into(), name: None }
+        Self { hold_id, email: email.into(), name: None, external_reference: None }
     }
 }
 
@@ -174,14 +177,43 @@ pub struct OrderChange {
 pub struct OrderFilter {
     /// Only orders of this showtime.
     pub showtime_id: Option<ShowtimeId>,
-    /// A search by buyer name, email address, seat or order id.
+    /// A search by buyer name, email address, seat, order id, user id or external reference.
     pub q: Option<String>,
+    /// Only orders of this buyer.
+    pub user_id: Option<String>,
+    /// Only orders with exactly this reference.
+    pub external_reference: Option<String>,
     /// Only orders in this state.
     pub state: Option<OrderState>,
     /// The number of orders on a page.
     pub limit: Option<u32>,
     /// The cursor of the page.
     pub cursor: Option<String>,
+}
+
+/// Where a list of changed orders starts.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub enum ChangesFrom {
+    /// With all orders.
+    Start,
+    /// With the orders that changed at or after this time.
+    Time(OffsetDateTime),
+    /// After an earlier page, given its [`cursor`](OrderChanges::cursor). This misses no change.
+    Cursor(String),
+}
+
+/// Orders that have changed, each in its current state.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct OrderChanges {
+    /// The orders.
+    pub items: Vec<OrderDetails>,
+    /// Continues after this page, now or at any later time.
+    pub cursor: String,
+    /// Whether more changes are already waiting.
+    pub has_more: bool,
 }
 
 /// An order with all fields of the API response.
@@ -201,6 +233,12 @@ pub struct OrderDetails {
     pub email: String,
     /// The buyer's name, if it was given.
     pub name: Option<String>,
+    /// The buyer. This field and the next two are `None` in the responses to payments, refunds and other changes.
+    pub user_id: Option<String>,
+    /// The reference that the order was placed with.
+    pub external_reference: Option<String>,
+    /// The latest return URL of a payment.
+    pub return_url: Option<String>,
     /// Its seats.
     pub seats: Vec<SeatDetails>,
     /// Standing places, by area.

@@ -3,6 +3,7 @@
 //! Each error has structured fields, a `Display` message and a public [`Code`]. `http/problem.rs` converts it to a
 //! response.
 
+use super::limits::FixedLimit;
 use std::fmt::Display;
 use vestibule_api::Code;
 use vestibule_api::time::time_text;
@@ -176,7 +177,10 @@ pub(crate) enum ServiceError {
     ProviderTimeout,
     #[error("the payment provider cannot be reached just now")]
     ProviderUnavailable,
-    #[error("there are more orders than a report can list")]
+    #[error(
+        "a report covers at most a million orders of a showtime, or 200,000 open amounts: page through GET /orders \
+         instead"
+    )]
     TooManyOrders,
     #[error("too many open streams: poll every few seconds instead")]
     TooManyStreams,
@@ -236,7 +240,7 @@ impl ServiceError {
     /// The public problem code.
     pub(crate) fn code(&self) -> Code {
         match self {
-            Self::Refused { refusal, .. } => Code::of(refusal),
+            Self::Refused { refusal, .. } => code_of_refusal(refusal),
             Self::InField { error: service_error, .. } => service_error.code(),
             Self::Token(TokenError::Guest) => Code::GuestsNotAllowed,
             Self::Token(TokenError::Expired) => Code::TokenExpired,
@@ -300,7 +304,7 @@ impl ServiceError {
             Self::Cluster(error) => code_of_call(error),
             Self::Unavailable(_) => Code::Unavailable,
             Self::ProviderTimeout => Code::OutcomeUnknown,
-            Self::TooManyOrders => Code::AtCapacity,
+            Self::TooManyOrders => Code::LimitReached,
             Self::TooManyStreams => Code::TooManyStreams,
             Self::Internal => Code::Internal,
         }
@@ -365,10 +369,14 @@ impl From<AdminError> for ServiceError {
     }
 }
 
+fn code_of_refusal(refusal: &Refusal) -> Code {
+    if FixedLimit::of(refusal).is_some() { Code::LimitReached } else { Code::of(refusal) }
+}
+
 /// The code of a call to the cluster that failed.
 pub(crate) fn code_of_call(error: &CallError) -> Code {
     match error {
-        CallError::Refused { refusal, .. } => Code::of(refusal),
+        CallError::Refused { refusal, .. } => code_of_refusal(refusal),
         CallError::Unavailable(_) => Code::Unavailable,
         CallError::Upgrading => Code::Upgrading,
         CallError::NoLeader(_) => Code::NoLeader,
@@ -423,6 +431,9 @@ pub(crate) fn no_such_order() -> ServiceError {
 
 /// Formats a refusal, converting the engine's milliseconds for fields whose name ends in `Seconds`.
 fn refusal_message(refusal: &Refusal) -> String {
+    if let Some(limit) = FixedLimit::of(refusal) {
+        return limit.message();
+    }
     let Refusal::OutOfBounds { field, reason } = refusal else { return refusal.to_string() };
     if !field.ends_with("Seconds") {
         return refusal.to_string();

@@ -6,6 +6,7 @@ pub(crate) mod config;
 pub(crate) mod effects;
 pub(crate) mod error;
 pub(crate) mod idempotency;
+pub(crate) mod limits;
 pub(crate) mod metrics;
 pub(crate) mod node_control;
 pub(crate) mod retry_after;

@@ -3,7 +3,6 @@
 use super::error::ServiceError;
 use jiff::civil::Date;
 use rust_xlsxwriter::{DocProperties, ExcelDateTime, Format, Workbook, XlsxError};
-use std::borrow::Cow;
 use vestibule_engine::{Money, Timestamp};
 use vestibule_web::{Language, minor_digits};
 
@@ -68,14 +67,11 @@ impl Table {
         let mut writer = writer.from_writer("\u{feff}".as_bytes().to_vec());
         writer.write_record(&self.heads)?;
         for row in &self.rows {
-            writer.write_record(row.iter().map(|cell| {
-                match cell {
-                    Cell::Text(text) => escape_formula(text),
-                    Cell::Number(number) => number.to_string().into(),
-                    Cell::Money(money) => decimal(*money).replace('.', point).into(),
-                    Cell::Day(day) => day.to_string().into(),
-                }
-                .into_owned()
+            writer.write_record(row.iter().map(|cell| match cell {
+                Cell::Text(text) => escape_formulas(text, char::from(delimiter)),
+                Cell::Number(number) => number.to_string(),
+                Cell::Money(money) => decimal(*money).replace('.', point),
+                Cell::Day(day) => day.to_string(),
             }))?;
         }
         writer.into_inner().map_err(|error| error.into_error().into())
@@ -128,12 +124,21 @@ pub(crate) fn headers(export: &str, keys: &str, language: Language) -> Vec<Strin
     keys.split_whitespace().map(|key| export_text(export, key, language)).collect()
 }
 
-/// Prefixes an apostrophe if a spreadsheet could interpret the text as a formula.
-fn escape_formula(text: &str) -> Cow<'_, str> {
-    let first = text.trim_start_matches([' ', '\u{a0}']).chars().next();
-    // In Chinese and Japanese locales, the full-width forms also start a formula.
-    let begins_formula = matches!(first, Some('=' | '+' | '-' | '@' | '\t' | '\r' | '\n' | '＝' | '＋' | '－' | '＠'));
-    if begins_formula { format!("'{text}").into() } else { text.into() }
+/// Inserts an apostrophe wherever a spreadsheet could see the start of a formula. One that expects another separator
+/// than the file's `delimiter` ignores the quotes, so a cell may also begin after that separator or a line break.
+fn escape_formulas(text: &str, delimiter: char) -> String {
+    let is_separator = |letter: char| letter != delimiter && matches!(letter, ',' | ';' | '\t' | '\r' | '\n');
+    let mut escaped = String::with_capacity(text.len());
+    for part in text.split_inclusive(is_separator) {
+        let first = part.trim_start_matches([' ', '\u{a0}', '"']).chars().next();
+        // In Chinese and Japanese locales, the full-width forms also start a formula.
+        let is_sign = matches!(first, Some('=' | '+' | '-' | '@' | '＝' | '＋' | '－' | '＠'));
+        if is_sign || escaped.is_empty() && matches!(first, Some('\t' | '\r' | '\n')) {
+            escaped.push('\'');
+        }
+        escaped.push_str(part);
+    }
+    escaped
 }
 
 /// `95.50`, with as many digits as the currency has.

@@ -42,6 +42,11 @@ impl<K: Hash + Eq, T: Clone> TtlCache<K, T> {
         self.0.lock().peek(key).map(|(value, _)| value.clone())
     }
 
+    /// Returns the cached value if it is younger than `age_max`, which may exceed the TTL.
+    pub(crate) fn get_younger_than(&self, key: &K, age_max: Duration) -> Option<T> {
+        self.0.lock().peek(key).filter(|(_, at)| at.elapsed() < age_max).map(|(value, _)| value.clone())
+    }
+
     pub(crate) fn evict(&self, key: &K) {
         self.0.lock().pop(key);
     }

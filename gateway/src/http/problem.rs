@@ -1,6 +1,7 @@
 //! Error responses (RFC 9457 problem details), and the only conversion from service errors to responses.
 
 use crate::common::error::ServiceError;
+use crate::common::limits::FixedLimit;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use serde_json::{Map, Value, json};
@@ -181,6 +182,9 @@ impl From<ServiceError> for Problem {
 
 /// Adds a refusal's data as problem fields. `seats` holds the labels of the affected seats.
 fn with_refusal_fields(problem: Problem, refusal: Refusal, seats: Vec<String>) -> Problem {
+    if let Some(limit) = FixedLimit::of(&refusal) {
+        return problem.with("max", limit.max);
+    }
     match refusal {
         Refusal::OutOfBounds { field, .. } => problem.with("field", field),
         Refusal::NoSuchSeat(_) | Refusal::SeatsUnavailable { .. } | Refusal::LeavesOrphan { .. } => {

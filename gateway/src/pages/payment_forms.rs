@@ -50,6 +50,7 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
                     caller,
                     id,
                     (form.text("email"), Some(form.text("name"))),
+                    None,
                     visit.language,
                     &place,
                 )

@@ -14,27 +14,36 @@ use vestibule_engine::{OrderId, PaymentOutcome};
 use vestibule_web::View;
 use vestibule_web::views::PaidElsewhere;
 
-/// `GET /paid/{order}/{payment}`: redirects the buyer's browser to the order. Any other browser sees only the payment
-/// status.
+/// `GET /paid/{order}/{payment}`: redirects to the payment's return URL. Without one, the buyer's browser goes to the
+/// order, and any other browser sees only the payment status.
 pub(super) async fn handle_return(
     Id(id): Id<OrderId>,
     Path((_, payment)): Path<(String, String)>,
     visit: Visit,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    if let Some(caller) = visit.caller {
+    let payment = payment.parse().ok();
+    let return_url = match payment {
+        Some(payment) => with_retry(|| app.payments.get_return_url(id, payment)).await?,
+        None => None,
+    };
+    if let Some(caller) = visit.caller.filter(|_| return_url.is_none()) {
         match with_retry(|| app.checkout.get_order(caller, id)).await {
             Ok(_) => return visit.redirect(&order_path(id), None, None),
             Err(problem) if problem.status().is_server_error() => return Err(problem),
             Err(_) => {}
         }
     }
-    let payment = payment.parse().map_err(|_| no_such_order())?;
+    let payment = payment.ok_or_else(no_such_order)?;
     let state = match with_retry(|| app.payments.handle_payment_return(id, payment)).await? {
         PaymentStage::Finished(PaymentOutcome::Succeeded) => "paid",
         PaymentStage::Pending => "pending",
         PaymentStage::Finished(PaymentOutcome::Failed) | PaymentStage::Redirect(_) => "unpaid",
     };
+    if let Some(url) = return_url {
+        let separator = if url.contains('?') { '&' } else { '?' };
+        return visit.redirect(&format!("{url}{separator}orderId={id}&status={state}"), None, None);
+    }
     let view = View::PaidElsewhere(PaidElsewhere { number: order_number(id), state });
     visit.render(StatusCode::OK, &view, FrameSettings::default()).await
 }

@@ -28,7 +28,10 @@ pub(super) async fn choose(Path(reference): Path<String>, visit: Visit, form: Fo
     let choice = choice.map_err(|field| Problem::malformed(format!("{field}: the sandbox has no such choice")))?;
     let found = with_retry(|| visit.app.payments.visit_sandbox_payment(&reference, Some(choice))).await?;
     let own = format!("{PAGES}{}-{}", found.order, found.payment);
-    visit.redirect(&if form.has("stay") { own } else { return_path(found.order, found.payment) }, None, None)
+    // The content security policy forbids a form's redirect to another site, so a shop's buyer follows a link instead.
+    let stays = form.has("stay")
+        || with_retry(|| visit.app.payments.get_return_url(found.order, found.payment)).await?.is_some();
+    visit.redirect(&if stays { own } else { return_path(found.order, found.payment) }, None, None)
 }
 
 async fn render_page(reference: &str, visit: Visit, asked: Option<&Form>) -> Result<Response, Problem> {

@@ -1,7 +1,7 @@
 //! API handlers for the caller's account.
 
 use super::address_records::records_body;
-use super::orders::order_body;
+use super::orders::{shop_order_bodies, shop_order_body};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody, Query};
@@ -19,8 +19,9 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::accounts::*;
 use vestibule_api::bodies::address_records::AccountExportBody;
+use vestibule_api::bodies::shop_orders::{OwnShopOrderBody, OwnShopOrderList};
 use vestibule_api::time::Time;
-use vestibule_engine::{Account, AuthLevel, OrganisationId, Session, UserId};
+use vestibule_engine::{Account, AuthLevel, OrganisationId, Session, ShopData, UserId};
 use vestibule_web::Language;
 
 type HandlerResult = Result<Response, Problem>;
@@ -70,18 +71,24 @@ async fn membership_bodies(app: &AppState, user: UserId) -> Result<Vec<Membershi
         .collect())
 }
 
-async fn order_list(app: &AppState, caller: Caller, is_summary: bool) -> Result<OwnOrderList, ServiceError> {
-    let ((orders, complete), mut items) = (app.accounts.list_own_orders(caller).await?, Vec::new());
+async fn order_list(app: &AppState, caller: Caller, is_summary: bool) -> Result<OwnShopOrderList, ServiceError> {
+    let (orders, complete) = app.accounts.list_own_orders(caller).await?;
+    let (mut loaded, mut links) = (Vec::new(), Vec::new());
     for own in orders {
-        let tickets_url = own.code.as_deref().map(|code| app.ctx.site().url(&short_link(code)));
+        links.push(own.code.as_deref().map(|code| app.ctx.site().url(&short_link(code))));
         let order = if is_summary {
             app.accounts.load_order_summary(own).await?
         } else {
             app.accounts.load_account_order(own).await?
         };
-        items.push(OwnOrderBody { order: order_body(&order), tickets_url });
+        loaded.push(order);
     }
-    Ok(OwnOrderList { items, complete })
+    let bodies = match is_summary {
+        true => loaded.iter().map(|order| shop_order_body(order, ShopData::default())).collect(),
+        false => shop_order_bodies(app, &loaded).await?,
+    };
+    let items = bodies.into_iter().zip(links);
+    Ok(OwnShopOrderList::new(items.map(|(order, link)| OwnShopOrderBody::new(order, link)).collect(), complete))
 }
 
 fn no_content() -> Response {
@@ -142,15 +149,15 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
             "part of the cluster is unavailable, so the export would be incomplete",
         ));
     }
-    let body = ExportBody {
-        user: user_body(user, &account),
-        sessions: session_bodies(&account, own),
-        memberships: membership_bodies(&app, user).await?,
-        orders: orders.items,
-        queues: app.ctx.get_buyer_holdings(caller).await?.0.places.iter().map(ToString::to_string).collect(),
-    };
-    let records = records_body(&app.accounts.list_own_records(caller).await?);
-    let mut response = json(StatusCode::OK, &AccountExportBody::new(body, records))?;
+    let body = AccountExportBody::new(
+        user_body(user, &account),
+        session_bodies(&account, own),
+        membership_bodies(&app, user).await?,
+        orders.items,
+        app.ctx.get_buyer_holdings(caller).await?.0.places.iter().map(ToString::to_string).collect(),
+        records_body(&app.accounts.list_own_records(caller).await?),
+    );
+    let mut response = json(StatusCode::OK, &body)?;
     response
         .headers_mut()
         .insert(header::CONTENT_DISPOSITION, HeaderValue::from_static("attachment; filename=\"account.json\""));

@@ -1,6 +1,6 @@
 //! API handlers for order management at the box office.
 
-use super::orders::order_body;
+use super::orders::{order_body, shop_order_bodies};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::links::place_link;
@@ -12,11 +12,12 @@ use axum::extract::State;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_api::bodies::orders::{OrderChange, OrderList};
+use vestibule_api::bodies::orders::OrderChange;
 use vestibule_api::bodies::queue::LinkBody;
-use vestibule_api::time::Time;
+use vestibule_api::bodies::shop_orders::{OrderChangeList, ShopOrderList};
+use vestibule_api::time::{Time, parse_time};
 use vestibule_api::words::order_state;
-use vestibule_engine::OrderId;
+use vestibule_engine::{OrderId, OrderKey};
 
 /// The default page size.
 const DEFAULT_PAGE_SIZE: u32 = 100;
@@ -34,13 +35,27 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
     let search = OrderSearch {
         showtime,
         text: query.text("q").unwrap_or_default().to_owned(),
+        key: OrderKey { user: query.parsed("userId")?, reference: query.text("externalReference").map(str::to_owned) },
         state: state.transpose()?,
         limit: query.parsed("limit")?.unwrap_or(DEFAULT_PAGE_SIZE),
         cursor: query.text("cursor").map(str::to_owned),
     };
     let found = app.back_office.search_orders(caller, &search).await?;
-    let items = found.orders.iter().map(order_body).collect();
-    json(StatusCode::OK, &OrderList { items, next_cursor: found.next })
+    json(StatusCode::OK, &ShopOrderList::new(shop_order_bodies(&app, &found.orders).await?, found.next))
+}
+
+/// `GET /order-changes`
+pub(super) async fn list_changes(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    query: Query,
+) -> Result<Response, Problem> {
+    let error = || Problem::malformed("since: expected an RFC 3339 time").with("field", "since");
+    let since = query.text("since").map(|text| parse_time(text).ok_or_else(error)).transpose()?;
+    let (cursor, limit) = (query.text("cursor"), query.parsed("limit")?.unwrap_or(DEFAULT_PAGE_SIZE));
+    let page = app.back_office.list_order_changes(caller, since.unwrap_or_default(), cursor, limit).await?;
+    let items = shop_order_bodies(&app, &page.orders).await?;
+    json(StatusCode::OK, &OrderChangeList::new(items, page.cursor, page.has_more))
 }
 
 /// `PATCH /orders/{id}`: changes the buyer's email address or name.

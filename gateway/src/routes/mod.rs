@@ -189,6 +189,7 @@ table! {
     POST "/holds/{hold}/extend" Owner => holds::extend;
     POST "/orders" Owner => orders::create;
     GET "/orders" Organisation(Orders) => box_office::list;
+    GET "/order-changes" Organisation(Orders) => box_office::list_changes;
     GET "/orders/{order}" OwnerOrOrganisation(Orders) => orders::show;
     PATCH "/orders/{order}" Organisation(Orders, "readdress") => box_office::update_buyer;
     POST "/orders/{order}/link" Organisation(Orders, "link") => box_office::link;

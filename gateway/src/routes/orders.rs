@@ -1,6 +1,6 @@
 //! API handlers for orders, passes and refunds.
 
-use crate::common::error::no_such_hold;
+use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
@@ -10,16 +10,20 @@ use crate::services::{AppState, NextRefundStatus, OrderWithShowtime, RefundSelec
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
-use http::StatusCode;
+use http::{HeaderValue, StatusCode};
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::order_lines::{OrderPassBody, OrderPassList};
-use vestibule_api::bodies::orders::{OrderBody, OrderInput, Payer, PlacesInput, RefundInput, RefundedBody};
+use vestibule_api::bodies::orders::{OrderBody, Payer, PlacesInput, RefundInput, RefundedBody};
 use vestibule_api::bodies::passes::{PassBody, PassState};
 use vestibule_api::bodies::seating::SeatBody;
+use vestibule_api::bodies::shop_orders::{NewOrderInput, ShopOrderBody};
 use vestibule_api::time::Time;
-use vestibule_engine::{CategoryId, OrderId, PassTransfer};
+use vestibule_engine::{CategoryId, OrderId, PassTransfer, ShopData};
 use vestibule_notifications::passes::{OrderPass, Spot};
+
+/// The header `Vestibule-Warning` of a refund without an idempotency key.
+const REFUND_WARNING: &str = "send an Idempotency-Key: without one, repeating this request can refund twice";
 
 /// `POST /orders`
 pub(super) async fn create(
@@ -27,12 +31,15 @@ pub(super) async fn create(
     caller: Caller,
     key: IdempotencyKey,
     ReaderLanguage(language): ReaderLanguage,
-    Body(input): Body<OrderInput>,
+    Body(input): Body<NewOrderInput>,
 ) -> Result<Response, Problem> {
     key.required()?;
     let hold = input.hold_id.parse().map_err(|_| no_such_hold())?;
-    let written = app.checkout.place_order(caller, hold, (&input.email, input.name.as_deref()), language, &key).await?;
-    order_response(StatusCode::CREATED, &written.value, written.replayed)
+    let (buyer, reference) = ((input.email.as_str(), input.name.as_deref()), input.external_reference.as_deref());
+    let written = app.checkout.place_order(caller, hold, buyer, reference, language, &key).await?;
+    let mut data = ShopData::default();
+    data.reference = input.external_reference;
+    Ok(replayed(json(StatusCode::CREATED, &shop_order_body(&written.value, data))?, written.replayed))
 }
 
 /// `GET /orders/{id}`
@@ -42,7 +49,8 @@ pub(super) async fn show(
     caller: Caller,
 ) -> Result<Response, Problem> {
     let value = app.checkout.get_order(caller, id).await?;
-    order_response(StatusCode::OK, &value, false)
+    let data = app.ctx.get_shop_data(vec![id]).await?.remove(&id).unwrap_or_default();
+    json(StatusCode::OK, &shop_order_body(&value, data))
 }
 
 /// `GET /orders/{id}/passes`
@@ -79,7 +87,11 @@ pub(super) async fn refund(
 ) -> Result<Response, Problem> {
     let RefundRequest { part, keeps_places, reason } = parse_refund(input)?;
     let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
-    refund_response(&app, written).await
+    let mut response = refund_response(&app, written).await?;
+    if key.required().is_err() {
+        response.headers_mut().insert("vestibule-warning", HeaderValue::from_static(REFUND_WARNING));
+    }
+    Ok(response)
 }
 
 pub(super) async fn refund_response(
@@ -164,4 +176,18 @@ fn parse_refund(input: RefundInput) -> Result<RefundRequest, Problem> {
 
 pub(super) fn order_body(OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> OrderBody {
     OrderBody::new(order, name.as_deref(), showtime.seating(showtime.terms().prices_of(order.hold)))
+}
+
+pub(super) fn shop_order_body(loaded: &OrderWithShowtime, data: ShopData) -> ShopOrderBody {
+    ShopOrderBody::new(order_body(loaded), loaded.order.user, data)
+}
+
+/// Describes orders with what shops have attached to them, which takes one query per group.
+pub(super) async fn shop_order_bodies(
+    app: &AppState,
+    orders: &[OrderWithShowtime],
+) -> Result<Vec<ShopOrderBody>, ServiceError> {
+    let ids = orders.iter().map(|loaded| loaded.order.order).collect();
+    let mut data = app.ctx.get_shop_data(ids).await?;
+    Ok(orders.iter().map(|it| shop_order_body(it, data.remove(&it.order.order).unwrap_or_default())).collect())
 }

@@ -18,7 +18,8 @@ use vestibule_api::bodies::money::{
     ArrivedInput, OwnRefundInput, OwnWay, PaymentProgress, PaymentUnderWayBody, ReversalInput, SandboxBody,
     SandboxInput, TransactionBody, TransactionList, TransferBody, TransferTermsBody, TransferTermsInput,
 };
-use vestibule_api::bodies::orders::{PaidBody, PaymentInput, PaymentMethod};
+use vestibule_api::bodies::orders::{PaidBody, PaymentMethod};
+use vestibule_api::bodies::shop_orders::NewPaymentInput;
 use vestibule_api::time::Time;
 use vestibule_api::words::payment_status;
 use vestibule_engine::{BY_TRANSFER, OrderId, PaymentId, ShowtimeId, TransferTerms};
@@ -34,7 +35,7 @@ pub(super) async fn pay(
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(input): Body<PaymentInput>,
+    Body(input): Body<NewPaymentInput>,
 ) -> Result<Response, Problem> {
     key.required()?;
     match input.method {
@@ -43,8 +44,10 @@ pub(super) async fn pay(
             Ok(replayed(paid_response(&written.value)?, written.replayed))
         }
         PaymentMethod::Card { token: None } => {
-            let HostedPayment { payment, stage, loaded: here } =
-                app.payments.start_hosted_payment(caller, id, &key).await?;
+            let HostedPayment { payment, stage, loaded: here } = match &input.return_url {
+                Some(url) => Box::pin(app.payments.start_payment_returning_to(caller, id, url, &key)).await?,
+                None => app.payments.start_hosted_payment(caller, id, &key).await?,
+            };
             let (status, redirect_url) = match stage {
                 PaymentStage::Finished(outcome) => {
                     return paid_response(&CardPaymentResult { payment, outcome, order_with_showtime: here });

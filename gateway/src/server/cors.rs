@@ -9,7 +9,7 @@ const PATHS: [&str; 2] = ["/api/", "/.well-known/"];
 const METHODS: &str = "GET, POST, PUT, PATCH, DELETE";
 const ALLOWED: &str = "Accept, Accept-Language, Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Last-Event-ID, X-Request-Id";
 const EXPOSED: &str = "Age, Content-Disposition, Date, ETag, Idempotency-Replayed, Location, RateLimit, RateLimit-Policy, \
-     Retry-After, WWW-Authenticate, X-Request-Id";
+     Retry-After, Vestibule-Warning, WWW-Authenticate, X-Request-Id";
 /// How long a browser may cache a preflight response. This is Chromium's maximum.
 const PREFLIGHT_SECS: &str = "7200";
 

@@ -25,6 +25,9 @@ pub(super) const GUEST: &str = "guest-";
 /// The `jti` prefix that marks staff. The organisation id follows, or nothing for all organisations.
 pub(super) const STAFF: &str = "staff-";
 
+/// The `jti` prefix that marks the queue tokens of a shop's buyer. The organisation id follows.
+pub(super) const SHOP: &str = "shop-";
+
 /// Prefix of the `jti` in the tokens of people who signed in by a link; the time follows, in seconds since 1970.
 pub(super) const SIGNED_IN: &str = "signed-in-";
 
@@ -68,6 +71,9 @@ pub(super) fn jti_prefix(caller: Caller) -> String {
     match caller.staff.filter(|_| caller.via == AuthSource::Token) {
         Some(Staff::Of(organisation)) => format!("{STAFF}{organisation}-"),
         Some(Staff::AllOrganisations) => format!("{STAFF}-"),
-        None => if caller.is_guest { GUEST } else { "" }.to_owned(),
+        None => match caller.via {
+            AuthSource::Shop(organisation) => format!("{SHOP}{organisation}-"),
+            _ => if caller.is_guest { GUEST } else { "" }.to_owned(),
+        },
     }
 }

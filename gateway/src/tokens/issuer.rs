@@ -231,6 +231,12 @@ impl Tokens {
         }
     }
 
+    /// Verifies a token with the keys that are already loaded, so that an invalid one causes no query.
+    pub(crate) fn verify_locally(&self, token: &str) -> Option<Caller> {
+        let ring = Arc::clone(&self.loaded.read().as_ref()?.ring);
+        self.check(&ring, token).ok().map(|verified| verified.caller)
+    }
+
     /// Accepts an expired ticket or place token if its showtime was rescheduled and is not over yet.
     async fn verify_rescheduled(&self, ring: &Keys, token: &str) -> Result<Option<Verified>, ServiceError> {
         let verified = verify(token, ring, &self.config.issuer, self.clock.now(), Duration::from_secs(LIFE_SECS_MAX));

@@ -1,7 +1,7 @@
 //! JWT verification. All tokens are verified here.
 
 use super::caller::{AuthSource, Caller, Grant, Staff};
-use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, STAFF, TICKET};
+use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SHOP, SIGNED_IN, STAFF, TICKET};
 use super::key_ring::{KeyRing, PublicKey};
 use crate::common::error::TokenError;
 use crate::common::secret::RawSecret;
@@ -212,7 +212,12 @@ fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller
 
 /// The credential behind a token, or `None` if its claims are inconsistent.
 fn auth_source(claims: &Claims, user: vestibule_engine::UserId, grant: Grant) -> Option<AuthSource> {
-    let Grant::Access { role, organisation } = grant else { return Some(AuthSource::Token) };
+    let Grant::Access { role, organisation } = grant else {
+        // A link for another device is meant to be passed on, so the shop does not vouch for its holder.
+        let marked = claims.jti.strip_prefix(SHOP).filter(|_| !matches!(grant, Grant::DeviceLink { .. }));
+        let shop = marked.and_then(|rest| rest.split_once('-')?.0.parse().ok());
+        return Some(shop.map_or(AuthSource::Token, AuthSource::Shop));
+    };
     Some(match (role, organisation, &claims.sid, &claims.key, &claims.shop) {
         (Role::Customer, None, Some(id), None, None) | (Role::Staff, Some(_), Some(id), None, None) => {
             AuthSource::Session(user.home().map(|_| user)?, u64::from_str_radix(id, 16).ok()?)

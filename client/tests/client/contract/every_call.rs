@@ -122,7 +122,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         release_hold(token, hold);
         order(token, hold, "ann@example.org", key);
         place_order(token, &NewOrder::new(hold.clone(), text()), key);
-        place_order(token, &with!(NewOrder::new(hold.clone(), text()), name: Some(text())), key);
+        place_order(token, &with!(NewOrder::new(hold.clone(), text()), name: Some(text()), external_reference: Some(text())), key);
         get_order(token, order);
         order_details(token, order);
         passes(token, order);
@@ -296,6 +296,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         showtime_id: Some(showtime.clone()),
         q: Some(text()),
         state: Some(OrderState::RefundDue),
+        user_id: Some(text()),
+        external_reference: Some(text()),
         limit: Some(1),
         cursor: Some(text()),
     );
@@ -314,6 +316,9 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_area(token, showtime, &with!(AreaChange::new(text()), capacity: Some(1), kept_back: Some(1)), key);
         orders(token, &OrderFilter::default());
         orders(token, &order_filter);
+        order_changes(token, &ChangesFrom::Start, None);
+        order_changes(token, &ChangesFrom::Time(OffsetDateTime::UNIX_EPOCH), Some(10));
+        order_changes(token, &ChangesFrom::Cursor(text()), None);
         change_order(token, order, &OrderChange::default(), key);
         change_order(token, order, &with!(OrderChange::default(), email: Some(text()), name: Some(text())), key);
         link_order(token, order);
@@ -383,6 +388,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     );
     calls! {
         pay_by_redirect(token, order, key);
+        pay_and_return_to(token, order, "https://shop.example/done", key);
         pay_by_transfer(token, order, key);
         transactions(token, order);
         play_sandbox("reference_1", &SandboxChoice::new(SandboxAction::Pay));

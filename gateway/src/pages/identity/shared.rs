@@ -84,7 +84,7 @@ pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static
         (Code::LastWay, _) => ("page", "last-way"),
         (Code::LastAdmin, _) => ("page", "last-admin"),
         (Code::AlreadyExists, _) => ("email", "member"),
-        (Code::AtCapacity, _) => ("page", "full"),
+        (Code::AtCapacity | Code::LimitReached, _) => ("page", "full"),
         (Code::NotRelayed, _) => ("page", "no-mail"),
         (Code::InUse, _) => ("page", "has-shows"),
         (Code::NoSuchInvitationCode, _) => ("invitation", "invitation"),

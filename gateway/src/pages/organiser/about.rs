@@ -115,7 +115,7 @@ async fn store_show(
         Err(ServiceError::InvalidImage(ImageError::Kind | ImageError::Damaged)) => Ok(Some("no-picture")),
         Err(ServiceError::InvalidImage(ImageError::TooLarge)) => Ok(Some("large")),
         Err(ServiceError::InvalidImage(ImageError::TooSmall)) => Ok(Some("small")),
-        Err(error) if error.code() == Code::AtCapacity => Ok(Some("quota")),
+        Err(error) if matches!(error.code(), Code::AtCapacity | Code::LimitReached) => Ok(Some("quota")),
         Err(error) => Err(error),
     }
 }

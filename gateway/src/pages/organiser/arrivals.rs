@@ -45,7 +45,7 @@ pub(crate) async fn change_scanners(
     let mut forms = Forms::default();
     let error = match with_retry(|| app.check_in.pair_scanner(caller, id, form.text("door"), &form.key)).await {
         Ok(pairing) => return render_page(id, caller, visit, forms, Some((pairing.scanner.door, pairing.url))).await,
-        Err(problem) if problem.code() == Code::AtCapacity => "scanners-full",
+        Err(problem) if problem.code() == Code::LimitReached => "scanners-full",
         Err(problem) if problem.code() == Code::OutOfBounds => "door",
         Err(problem) => return Err(problem),
     };

@@ -118,6 +118,7 @@ async fn render_page(
     let wanted = OrderSearch {
         showtime: search.showtime.parse().ok(),
         text: search.q.clone(),
+        key: vestibule_engine::OrderKey::default(),
         state: order_state(&search.state),
         limit: PAGE_LEN,
         cursor: cursor.clone(),

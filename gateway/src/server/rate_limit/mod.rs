@@ -6,9 +6,11 @@
 //!
 //! The address limit is off until [`Gateway::with_address_limit`](crate::Gateway::with_address_limit) sets the trusted
 //! proxies, because all clients behind an unknown proxy would share one quota. Each gateway counts separately.
+//! Requests from [shops] count only against their subjects.
 
 mod gcra;
 mod proxies;
+mod shops;
 mod subjects;
 
 use crate::http::links::SHORT_LINKS;
@@ -21,6 +23,7 @@ use gcra::{QuotaExceeded, RateLimiter, address_key};
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode};
 pub(crate) use proxies::TrustedProxies;
 use proxies::is_forwarded;
+use shops::Sender;
 use std::net::{IpAddr, SocketAddr};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -31,6 +34,8 @@ use vestibule_api::Code;
 const WRITE_COST: u32 = 10;
 /// Invalid ticket links allowed per address and minute. Buyers mistype, and many may share an address.
 const LINK_GUESSES_PER_MINUTE: u32 = 20;
+/// Unknown API keys that are looked up per address and minute before the address limit applies.
+const KEY_LOOKUPS_PER_MINUTE: u32 = 60;
 /// Failed sign-ins allowed per address and hour.
 const FAILED_SIGN_INS_PER_HOUR: u32 = 30;
 const SIGN_IN_PATHS: [&str; 3] = ["/api/v1/auth/login", "/api/v1/auth/link", "/account/sign-in"];
@@ -49,6 +54,7 @@ pub(crate) struct AddressLimits {
     quota: Quota,
     link_guesses: RateLimiter,
     failed_sign_ins: RateLimiter,
+    key_lookups: RateLimiter,
     has_warned: AtomicBool,
 }
 
@@ -85,7 +91,15 @@ impl AddressLimits {
         let (quota, guessed) =
             (Quota::new("address", per_minute, salt), RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt));
         let failed = RateLimiter::with_window(Duration::from_secs(60 * 60), FAILED_SIGN_INS_PER_HOUR, salt);
-        Self { proxies, quota, link_guesses: guessed, failed_sign_ins: failed, has_warned: AtomicBool::new(false) }
+        let key_lookups = RateLimiter::new(KEY_LOOKUPS_PER_MINUTE, salt);
+        Self {
+            proxies,
+            quota,
+            link_guesses: guessed,
+            failed_sign_ins: failed,
+            key_lookups,
+            has_warned: AtomicBool::new(false),
+        }
     }
 
     /// The client's IP address. `None` if it is unknown or belongs to a trusted proxy.
@@ -162,17 +176,23 @@ pub(crate) async fn apply_rate_limits(
     request: Request,
     next: Next,
 ) -> Response {
-    let Some(limits) = limits else { return subjects.limit(app, request, next).await };
+    let Some(limits) = limits else { return subjects.limit(app, None, request, next).await };
     let count = request_cost(request.method(), request.uri().path());
     let sender =
         if count == 0 { None } else { peer_of(&request).and_then(|peer| limits.client_ip(peer, request.headers())) };
-    let Some(address) = sender else { return subjects.limit(app, request, next).await };
+    let Some(address) = sender else { return subjects.limit(app, None, request, next).await };
     let (key, failures) = (address_key(address), limits.failure_limiter(request.method(), request.uri().path()));
     if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
         return too_many_requests(app, wait, "too many failed attempts from this address".to_owned());
     }
+    // Guessing a password or a link stays limited by address, whatever credential comes with it.
+    let caller = match shops::identify(app, request.headers(), &limits.key_lookups, key).await {
+        Sender::Shop if failures.is_none() => return subjects.limit(app, None, request, next).await,
+        Sender::Shop => None,
+        Sender::Other(caller) => caller,
+    };
     let (left, mut response) = match limits.quota.limiter.take(key, count) {
-        Ok(left) => (left, subjects.limit(app, request, next).await),
+        Ok(left) => (left, subjects.limit(app, caller.as_ref(), request, next).await),
         Err(QuotaExceeded { left, wait }) => {
             if is_forwarded(request.headers()) {
                 limits.warn_once(|| {

@@ -6,6 +6,7 @@ use super::gcra::QuotaExceeded;
 use super::{Quota, request_cost, too_many_requests};
 use crate::server::credential::{Credential, extract_credential};
 use crate::services::AppState;
+use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::Response;
@@ -31,9 +32,11 @@ impl SubjectLimits {
     }
 
     /// Rejects a request if its subject is over the limit. Does not allocate when limits are disabled.
+    /// `verified` spares a second verification of its token.
     pub(super) fn limit<'a>(
         &'a self,
         app: &'a AppState,
+        verified: Option<&'a Caller>,
         request: Request,
         next: Next,
     ) -> impl Future<Output = Response> + Send + 'a {
@@ -41,7 +44,7 @@ impl SubjectLimits {
         let count = if is_on { request_cost(request.method(), path) } else { 0 };
         let cookie = || if path.starts_with("/organiser") { "organiser" } else { "session" };
         match (count > 0).then(|| extract_credential(app, request.headers(), cookie())).flatten() {
-            Some(credential) => Either::Left(self.count(app, credential, count, request, next).boxed()),
+            Some(credential) => Either::Left(self.count(app, credential, verified, count, request, next).boxed()),
             None => Either::Right(next.run(request)),
         }
     }
@@ -50,11 +53,14 @@ impl SubjectLimits {
         &self,
         app: &AppState,
         credential: Credential,
+        verified: Option<&Caller>,
         count: u32,
         request: Request,
         next: Next,
     ) -> Response {
-        let Some((quota, key, who)) = self.quota_of(app, credential).await else { return next.run(request).await };
+        let Some((quota, key, who)) = self.quota_of(app, credential, verified).await else {
+            return next.run(request).await;
+        };
         let (left, mut response) = match quota.limiter.take(key, count) {
             Ok(left) => (left, next.run(request).await),
             Err(QuotaExceeded { left, wait }) => {
@@ -66,12 +72,20 @@ impl SubjectLimits {
     }
 
     /// Returns the applicable quota, the subject's key and a description for error messages. Operators are not limited.
-    async fn quota_of(&self, app: &AppState, credential: Credential) -> Option<(&Quota, u64, &'static str)> {
+    async fn quota_of(
+        &self,
+        app: &AppState,
+        credential: Credential,
+        verified: Option<&Caller>,
+    ) -> Option<(&Quota, u64, &'static str)> {
         let caller = match credential {
             Credential::ApiKey(key) => {
                 return Some((self.organisations.get()?, fingerprint(&[key.as_bytes()]) as u64, "this key"));
             }
-            Credential::Token(token) => app.ctx.tokens.verify(&token).await.ok()?.caller,
+            Credential::Token(token) => match verified {
+                Some(caller) => *caller,
+                None => app.ctx.tokens.verify(&token).await.ok()?.caller,
+            },
         };
         match caller.organiser() {
             Ok(organiser) => Some((self.organisations.get()?, organiser.organisation().ok()?.0, "this organisation")),

@@ -6,7 +6,7 @@ use crate::common::validation;
 use crate::services::sessions::account_store::{extract_number, parse_link_token};
 use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::language_code;
-use crate::tokens::Caller;
+use crate::tokens::{AuthSource, Caller};
 use std::cmp::Reverse;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
@@ -199,8 +199,12 @@ impl AccountService {
     /// The orders placed by the caller or with their confirmed email address, newest first, and whether the list is
     /// complete.
     pub(crate) async fn list_own_orders(&self, caller: Caller) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
-        let (AddressTickets { mut orders, is_complete: has_all, .. }, (own, has_own)) =
-            (self.list_tickets_by_email(caller).await?, self.ctx.get_buyer_holdings(caller).await?);
+        let AddressTickets { mut orders, is_complete: has_all, .. } = match caller.via {
+            // A shop's buyer has no account, and so no confirmed address.
+            AuthSource::Shop(_) => AddressTickets { is_complete: true, ..AddressTickets::default() },
+            _ => self.list_tickets_by_email(caller).await?,
+        };
+        let (own, has_own) = self.ctx.get_buyer_holdings(caller).await?;
         orders.retain(|found| own.orders.iter().all(|order| order.order != found.order.order));
         orders.extend(own.orders.into_iter().map(|order| AccountOrderEntry { order, code: None }));
         orders.sort_by_key(|found| Reverse((found.order.placed_at, found.order.order)));

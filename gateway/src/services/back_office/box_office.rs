@@ -14,18 +14,18 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderNote, OrderState, OrderView, OrganisationId,
+    BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderKey, OrderNote, OrderState, OrderView, OrganisationId,
     ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
 };
 
 /// The maximum page size.
-const LIMIT_MAX: u32 = 1_000;
+pub(super) const LIMIT_MAX: u32 = 1_000;
 /// The maximum search length in characters, equal to that of an email address.
 const TEXT_LEN_MAX: usize = 254;
 /// The maximum number of queries per group and page. Each query scans a bounded number of orders.
 const QUERIES_MAX: usize = 20;
 /// How many groups or showtimes are queried concurrently.
-const CONCURRENCY: usize = 8;
+pub(super) const CONCURRENCY: usize = 8;
 /// A seat search covers at most this many upcoming events, and `SHOWTIMES_MAX` of their showtimes.
 const EVENTS_MAX: u32 = 100;
 const SHOWTIMES_MAX: usize = 200;
@@ -38,8 +38,9 @@ const SEAT_LEN_MAX: usize = 200;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct OrderSearch {
     pub(crate) showtime: Option<ShowtimeId>,
-    /// Part of a name or email address, a seat, or an order id.
+    /// Part of a name or email address, a seat, an order id, a user id or an external reference.
     pub(crate) text: String,
+    pub(crate) key: OrderKey,
     pub(crate) state: Option<OrderState>,
     pub(crate) limit: u32,
     /// The pagination cursor: `next` from the previous page.
@@ -73,7 +74,11 @@ impl BackOfficeService {
             let detail = format!("the search text must be at most {TEXT_LEN_MAX} characters");
             return Err(ServiceError::Malformed(detail).for_field("q"));
         }
-        if let Some(id) = parse_order_id(text) {
+        let (text, key) = match text.parse() {
+            Ok(user) if search.key.user.is_none() => ("", OrderKey { user: Some(user), ..search.key.clone() }),
+            _ => (text, search.key.clone()),
+        };
+        if let Some(id) = parse_order_id(text).filter(|_| key == OrderKey::default()) {
             let found = self.search_orders_by_id(caller, id, search).await?;
             // If the text looks like an order id but no such order is found, it may be part of an address.
             if !found.orders.is_empty() {
@@ -98,7 +103,7 @@ impl BackOfficeService {
             }
         }
         let pages = stream::iter(group_cursors.clone())
-            .map(|group_cursor| self.search_orders_in_group(&filter, group_cursor))
+            .map(|group_cursor| self.search_orders_in_group(&filter, &key, group_cursor))
             .buffered(CONCURRENCY);
         let (orders, group_cursors) = merge_pages(pages.try_collect().await?, &group_cursors, search.limit as usize);
         let next = group_cursors.iter().any(|group_cursor| group_cursor.counter() > 0).then(|| {
@@ -133,6 +138,7 @@ impl BackOfficeService {
     async fn search_orders_in_group(
         &self,
         filter: &OrderFilter,
+        key: &OrderKey,
         group_cursor: OrderId,
     ) -> Result<(Vec<BoughtView>, OrderId), ServiceError> {
         let (mut found, mut group_cursor, limit) = (Vec::new(), group_cursor, filter.limit as usize);
@@ -142,7 +148,7 @@ impl BackOfficeService {
             }
             let limit = (limit - found.len()) as u32;
             let filter = OrderFilter { before: Some(group_cursor), limit, ..filter.clone() };
-            let (orders, next) = self.ctx.cluster.orders(group_cursor.group(), filter).await?;
+            let (orders, next) = self.ctx.cluster.orders_by_key(group_cursor.group(), filter, key).await?;
             found.extend(orders);
             group_cursor = next.unwrap_or(OrderId::new(group_cursor.group(), 0));
         }

@@ -5,6 +5,7 @@ pub(super) mod debts;
 pub(super) mod demand_report;
 pub(super) mod last_names;
 pub(super) mod ledger;
+mod order_changes;
 mod order_entries;
 pub(super) mod revenue_report;
 pub(super) mod sales_report;

@@ -29,7 +29,8 @@ impl CheckoutService {
         id: OrderId,
     ) -> Result<(OrderWithShowtime, OrderPasses), ServiceError> {
         let mut bought = match self.ctx.get_own_order(caller, id).await {
-            Err(error) if error.is_not_found() && caller.organiser().is_ok() => {
+            // An API key is no buyer, so it has no orders of its own.
+            Err(error) if (error.is_not_found() || caller.buyer().is_err()) && caller.organiser().is_ok() => {
                 let (OrderWithShowtime { order, name, .. }, refunded) =
                     self.ctx.get_organisation_order(caller, id).await?;
                 Box::new(BoughtView { order: *order, refunded, name })

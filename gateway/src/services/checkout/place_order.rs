@@ -11,18 +11,20 @@ use crate::services::payments::card_payments::payment_id;
 use crate::tokens::Caller;
 use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
-    HoldId, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, Refusal, RequestId, ShardCommand,
+    HoldId, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, PlaceReferencedOrder, Refusal, RequestId,
+    ShardCommand,
 };
 use vestibule_trace::Span;
 use vestibule_web::Language;
 
 impl CheckoutService {
-    /// Creates an order from a hold. A free order is marked as paid immediately.
+    /// Creates an order from a hold. A free order is marked as paid immediately. `reference` is a shop's own.
     pub(crate) async fn place_order(
         &self,
         caller: Caller,
         hold: HoldId,
         (email, name): (&str, Option<&str>),
+        reference: Option<&str>,
         language: Language,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
@@ -31,9 +33,15 @@ impl CheckoutService {
         let caller = self.sessions.resolve_acting_user(caller, vestibule_engine::ResourceId::Hold(hold)).await?;
         let user = self.require_hold_owner(caller, hold).await?;
         self.payments.require_payable(hold).await?;
-        let (applied, name) = self
-            .place_named_order(PlaceOrder { hold, user, email }, name, key.request_id(&*self.ctx.ids, user))
-            .await?;
+        let (order, request) = (PlaceOrder { hold, user, email }, key.request_id(&*self.ctx.ids, user));
+        let (applied, name) = match reference {
+            Some(reference) => {
+                let order = PlaceReferencedOrder { order, name: name.clone(), reference: reference.to_owned() };
+                let command = ShardCommand::PlaceReferencedOrder(Box::new(order));
+                (self.ctx.cluster.shard(hold.group(), request, command).await?, name)
+            }
+            None => self.place_named_order(order, name, request).await?,
+        };
         let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
         // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.
         if !caller.covers_showtime(order.showtime) {

@@ -6,8 +6,9 @@ use crate::common::error::{ServiceError, no_such_order};
 use crate::tokens::Caller;
 use futures::future::BoxFuture;
 use futures::stream::{self, StreamExt};
+use std::collections::BTreeMap;
 use std::sync::Arc;
-use vestibule_engine::{BoughtView, BuyerHoldings, GroupId, OrderId, OrderView, Outcome, Places};
+use vestibule_engine::{BoughtView, BuyerHoldings, GroupId, OrderId, OrderView, Outcome, Places, ShopData};
 
 /// An order with its showtime, which provides seat labels and prices.
 pub(crate) struct OrderWithShowtime {
@@ -90,6 +91,21 @@ impl Context {
             all.places.extend(found.places.into_iter().filter(|&showtime| caller.covers_showtime(showtime)));
         }
         Ok((all, is_complete))
+    }
+
+    /// What shops have attached to these orders, at most 1,000 per group. Access must already have been checked.
+    pub(crate) async fn get_shop_data(
+        &self,
+        orders: Vec<OrderId>,
+    ) -> Result<BTreeMap<OrderId, ShopData>, ServiceError> {
+        let mut by_group: BTreeMap<GroupId, Vec<OrderId>> = BTreeMap::new();
+        orders.into_iter().for_each(|order| by_group.entry(order.group()).or_default().push(order));
+        let answers = stream::iter(by_group).map(|(group, orders)| self.cluster.shop_data(group, orders));
+        let (mut answers, mut all) = (answers.buffered(GROUP_CONCURRENCY), BTreeMap::new());
+        while let Some(answer) = answers.next().await {
+            all.extend(answer?);
+        }
+        Ok(all)
     }
 
     pub(in crate::services) fn find_order(&self, id: OrderId) -> BoxFuture<'_, Result<Box<BoughtView>, ServiceError>> {

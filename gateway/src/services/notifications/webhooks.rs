@@ -100,7 +100,7 @@ impl NotificationService {
             }
             Some(_) => return Err(Refusal::RequestIdReused.into()),
             None if organisation.endpoints.len() >= ENDPOINTS_MAX => {
-                return Err(Refusal::AtCapacity { what: "endpoints".into() }.into());
+                return Err(Refusal::AtCapacity { what: crate::common::limits::ENDPOINTS.into() }.into());
             }
             None => {}
         }

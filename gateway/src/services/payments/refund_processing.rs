@@ -72,7 +72,9 @@ impl PaymentService {
                     (Transaction::new(id, TransactionKind::Refund, &account.name, amount, due.from), false)
                 }
                 // The order has since been refunded by other means.
-                Err(error) if !error.is_server_error() => return Ok(None),
+                Err(error) if !error.is_server_error() && error.code() != vestibule_api::Code::LimitReached => {
+                    return Ok(None);
+                }
                 open => (open?, true),
             },
         };

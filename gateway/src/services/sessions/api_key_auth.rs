@@ -8,12 +8,16 @@ use crate::tokens::{AuthSource, Caller, Grant, Verified};
 use futures::future::BoxFuture;
 use sha2::{Digest, Sha256};
 use std::fmt;
+use std::time::Duration;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{Actor, ApiKey, Millis, OrganisationId, Role, StaffCommand, TeamChange, UserId, fingerprint};
 
 /// The minimum interval between updates of a key's last-used time.
 const LAST_USED_INTERVAL: Millis = Millis::from_secs(10 * 60);
+
+/// How long rate limiting relies on the last lookup of a key. Authentication looks it up far more often.
+const KNOWN_FOR: Duration = Duration::from_secs(60);
 
 /// An API key's public id and OAuth `client_id`: the organisation, and the key's id within it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -23,6 +27,12 @@ impl KeyId {
     pub(crate) fn parse(name: &str) -> Option<Self> {
         let digits = name.strip_prefix("key_").filter(|digits| digits.len() == 32)?;
         u128::from_str_radix(digits, 16).ok().map(Self::from_bits)
+    }
+
+    /// The id within a key's secret, which need not be valid.
+    pub(crate) fn of_secret(text: &str) -> Option<Self> {
+        let [id, ..] = text.strip_prefix(API_KEY_PREFIX).and_then(decode_token::<3>)?;
+        Some(Self::from_bits(id))
     }
 
     fn from_bits(bits: u128) -> Self {
@@ -65,6 +75,19 @@ impl SessionService {
         Ok(Scopes(key.scopes))
     }
 
+    /// Whether a key is valid, for rate limiting. Its `secret` is checked if the request has it. A key that was not
+    /// looked up recently is looked up only if `may_query` allows it.
+    pub(crate) async fn is_valid_key(&self, id: KeyId, secret: Option<&str>, may_query: impl FnOnce() -> bool) -> bool {
+        let known = self.teams.get_younger_than(&TeamSubsetKey::api_key(id.0, id.1), KNOWN_FOR);
+        let key = match known.and_then(|team| team.keys.get(&id.1).cloned()) {
+            None if may_query() => self.get_active_api_key(id, false).await.ok(),
+            known => known,
+        };
+        key.is_some_and(|key| {
+            self.ctx.clock.now() < key.ends_at && secret.is_none_or(|text| key.hash == Sha256::digest(text)[..])
+        })
+    }
+
     /// Authenticates a caller by an API key's secret.
     pub(in crate::services) fn verify_api_key<'a>(
         &'a self,
@@ -72,9 +95,7 @@ impl SessionService {
         bypass_cache: bool,
     ) -> BoxFuture<'a, Result<Verified, ServiceError>> {
         Box::pin(async move {
-            let [id, ..] =
-                text.strip_prefix(API_KEY_PREFIX).and_then(decode_token::<3>).ok_or(TokenError::Malformed)?;
-            let id = KeyId::from_bits(id);
+            let id = KeyId::of_secret(text).ok_or(TokenError::Malformed)?;
             let key = self.get_active_api_key(id, bypass_cache).await?;
             if key.hash != Sha256::digest(text)[..] {
                 return Err(TokenError::Revoked.into());

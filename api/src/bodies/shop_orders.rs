@@ -1,0 +1,141 @@
+//! Orders and payments with the fields that tie them to a shop's own records.
+//!
+//! The released [`OrderBody`] cannot gain fields. [`ShopOrderBody`] adds them in JSON, and the OpenAPI document adds
+//! [`ShopFields`] to the schema `Order`, which describes both.
+
+use super::accounts::OwnOrderBody;
+use super::orders::{OrderBody, PaymentMethod};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use vestibule_engine::{ShopData, UserId};
+
+/// The body of `POST /orders`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schema(as = OrderInput)]
+#[non_exhaustive]
+pub struct NewOrderInput {
+    pub hold_id: String,
+    /// The address to send the tickets to.
+    #[schema(min_length = 3, max_length = 254)]
+    pub email: String,
+    /// The buyer's name, for the guest list.
+    #[schema(min_length = 1, max_length = 200)]
+    pub name: Option<String>,
+    /// Your own reference for the order, such as a cart id. It need not be unique, and any buyer can choose it.
+    #[schema(min_length = 1, max_length = 200)]
+    pub external_reference: Option<String>,
+}
+
+/// The body of `POST /orders/{id}/payments`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schema(as = PaymentInput)]
+#[non_exhaustive]
+pub struct NewPaymentInput {
+    pub method: PaymentMethod,
+    /// Where the buyer goes after the provider's page, with `orderId` and `status` (`paid`, `pending` or `unpaid`) added
+    /// to the query. Apart from its query, it must equal one of the `redirectUris` of the organisation's API keys.
+    #[schema(max_length = 2000)]
+    pub return_url: Option<String>,
+}
+
+/// The fields that an order has when it is placed, read, listed or exported.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct ShopFields {
+    /// The buyer, as `POST /buyers` returns it. This field, `externalReference` and `returnUrl` are absent from the
+    /// responses to payments, refunds and other changes.
+    #[schema(required = false)]
+    user_id: String,
+    /// The reference that the order was placed with. Erasure removes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    external_reference: Option<String>,
+    /// The latest `returnUrl` of a payment. Erasure removes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    return_url: Option<String>,
+}
+
+/// An order with its buyer's id and what a shop has attached to it.
+#[derive(Debug, Serialize)]
+pub struct ShopOrderBody {
+    #[serde(flatten)]
+    order: OrderBody,
+    #[serde(flatten)]
+    shop: ShopFields,
+}
+
+impl ShopOrderBody {
+    pub fn new(order: OrderBody, user: UserId, data: ShopData) -> Self {
+        let (external_reference, return_url) = (data.reference, data.return_url.map(|(_, url)| url));
+        Self { order, shop: ShopFields { user_id: user.to_string(), external_reference, return_url } }
+    }
+}
+
+/// The response to `GET /orders`, which the schema `OrderList` describes.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ShopOrderList {
+    pub items: Vec<ShopOrderBody>,
+    pub next_cursor: Option<String>,
+}
+
+impl ShopOrderList {
+    pub fn new(items: Vec<ShopOrderBody>, next_cursor: Option<String>) -> Self {
+        Self { items, next_cursor }
+    }
+}
+
+/// Orders that have changed, each in its current state.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct OrderChangeList {
+    #[schema(value_type = Vec<OrderBody>)]
+    pub items: Vec<ShopOrderBody>,
+    /// Send this as `cursor` to get the changes after this page, now or at any later time.
+    pub cursor: String,
+    /// Whether more changes are already waiting.
+    pub has_more: bool,
+}
+
+impl OrderChangeList {
+    pub fn new(items: Vec<ShopOrderBody>, cursor: String, has_more: bool) -> Self {
+        Self { items, cursor, has_more }
+    }
+}
+
+/// One of a buyer's own orders. It replaces [`OwnOrderBody`], whose schema describes it.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct OwnShopOrderBody {
+    pub order: ShopOrderBody,
+    pub tickets_url: Option<String>,
+}
+
+impl OwnShopOrderBody {
+    pub fn new(order: ShopOrderBody, tickets_url: Option<String>) -> Self {
+        Self { order, tickets_url }
+    }
+}
+
+/// The orders of an account or of a shop's buyer, the newest first.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = OwnOrderList)]
+#[non_exhaustive]
+pub struct OwnShopOrderList {
+    #[schema(value_type = Vec<OwnOrderBody>)]
+    pub items: Vec<OwnShopOrderBody>,
+    /// Whether the list is complete. `false` while part of the cluster is unreachable.
+    pub complete: bool,
+}
+
+impl OwnShopOrderList {
+    pub fn new(items: Vec<OwnShopOrderBody>, complete: bool) -> Self {
+        Self { items, complete }
+    }
+}

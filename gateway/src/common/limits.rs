@@ -1,0 +1,128 @@
+//! Messages for fixed limits, which waiting never lifts: each gives the number and the remedy.
+
+use vestibule_engine::{Refusal, fixed_limit};
+use vestibule_notifications::ENDPOINTS_MAX;
+
+/// The name under which the gateway itself refuses another webhook endpoint.
+pub(crate) const ENDPOINTS: &str = "endpoints";
+
+/// The message for each name in [`Refusal::AtCapacity`]. `{max}` stands for the limit.
+const MESSAGES: &[(&str, &str)] = &[
+    ("API keys", "an organisation can have at most {max} API keys and paired scanners: delete one"),
+    ("accounts", "a shard can store at most {max} accounts: continue as a guest, and tell the operator"),
+    ("amounts of the order", "an order can receive at most {max} minor units: settle this payment outside the order"),
+    ("blocks", "a showtime can have at most {max} blocks: release one, or block more seats at once"),
+    ("bytes of a key", "a public key can have at most {max} bytes: use a shorter key"),
+    ("bytes of a passkey", "a passkey's public key can have at most {max} bytes: use another authenticator"),
+    ("changes of prices", "a showtime's prices can change at most {max} times: replace the showtime to set others"),
+    ("contacts", "a shard can notify at most {max} waiting buyers: poll the queue ticket instead"),
+    ("currencies of the order", "an order can receive at most {max} foreign currencies: pay in its own currency"),
+    ("doors", "a showtime can have at most {max} doors: use the name of an existing door"),
+    ("drafts", "an organisation can have at most {max} drafts: publish or delete one"),
+    (ENDPOINTS, "an organisation can have at most {max} webhook endpoints: remove one"),
+    ("entries of the waitlist", "a waitlist can have at most {max} entries: choose another showtime"),
+    ("events", "a cluster can have at most {max} events: delete an unused one"),
+    ("former selves of the account", "an account can take over at most {max} guests per shard: sign in before buying"),
+    ("invitation codes", "a showtime can have at most {max} invitation codes: add fewer, or use the existing ones"),
+    ("invitations", "an organisation can have at most {max} open invitations: revoke one"),
+    ("issuers", "a cluster can have at most {max} public URLs: use an existing one"),
+    ("links of the order", "an order's ticket link can be renewed at most {max} times: keep the current link"),
+    ("members", "an organisation can have at most {max} members: remove one"),
+    ("messages to ticket holders", "a showtime can send at most {max} messages: write to the guest list yourself"),
+    ("nodes", "a cluster can register at most {max} nodes, removed ones included: restore a backup into a new one"),
+    (
+        "orders of the buyer",
+        "a buyer can place at most {max} more orders than the showtime's seat limit: pay an open order, or contact \
+         the organiser",
+    ),
+    ("organisations", "a cluster can have at most {max} organisations: use another cluster"),
+    ("passkeys of the account", "an account can have at most {max} passkeys: remove one"),
+    ("payments of the order", "an order can have at most {max} payments: settle this payment outside the order"),
+    ("people who have passed a gate", "a shard can admit at most {max} people to restricted sales: use another shard"),
+    ("pictures", "a shard can store at most {max} bytes of pictures: remove one, or tell the operator"),
+    ("pictures of the organisation", "an organisation can store at most {max} bytes of pictures per shard: remove one"),
+    ("recovery codes", "an account can have at most {max} recovery codes: send fewer"),
+    ("refunds of the order", "an order can have at most {max} refunds: pay the rest back outside the order"),
+    ("roles of the user", "a user can have at most {max} roles: revoke one"),
+    ("rooms", "a cluster can have at most {max} rooms: delete one"),
+    ("rooms of the organisation", "an organisation can have at most {max} rooms: delete one"),
+    (
+        "settings of the organisation",
+        "an organisation can store at most {max} email wordings and other settings, of 128 KiB in total: reset or \
+         shorten a wording",
+    ),
+    ("showtimes", "a cluster can have at most {max} showtimes and drafts, and a shard fewer: delete unused drafts"),
+    (
+        "showtimes of all groups",
+        "a shard can have at most {max} showtimes, and all are full: ask the operator for more",
+    ),
+    ("sign-ins of the account", "an account can have at most {max} external sign-ins: remove one"),
+    ("sinks", "a shard can have at most {max} sinks: remove an unused one"),
+    ("subjects", "one action can cover at most {max} resources: select fewer"),
+    ("texts of a profile", "a profile can have at most {max} texts: clear one"),
+    ("token keys", "a cluster can have at most {max} token keys: retire one"),
+    ("transactions of the order", "an order can have at most {max} transactions: settle the rest outside the order"),
+    ("unmatched payments", "a cluster can list at most {max} unmatched payments: compare the rest by hand"),
+    ("users", "a cluster can have at most {max} users: use another cluster"),
+    ("venues", "a cluster can have at most {max} venues: use an existing one"),
+    ("versions of the seat map", "a venue's seat map can have at most {max} versions: create a new venue"),
+];
+
+/// A fixed limit that a request has reached.
+pub(crate) struct FixedLimit {
+    pub(crate) max: u64,
+    template: &'static str,
+}
+
+impl FixedLimit {
+    /// `None` for other refusals, including those for limits that free themselves as time passes.
+    pub(crate) fn of(refusal: &Refusal) -> Option<Self> {
+        let Refusal::AtCapacity { what } = refusal else { return None };
+        let &(_, template) = MESSAGES.iter().find(|(name, _)| *name == what.as_str())?;
+        Some(Self { max: if what == ENDPOINTS { ENDPOINTS_MAX as u64 } else { fixed_limit(what)? }, template })
+    }
+
+    pub(crate) fn message(&self) -> String {
+        self.template.replace("{max}", &self.max.to_string())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::path::Path;
+
+    /// The limits that free themselves, for which 503 is right.
+    const TEMPORARY: [&str; 4] = ["erasures under way", "groups for hot sales", "parked deliveries", "ways to sign in"];
+
+    /// The names of the limits in the source files below `folder`.
+    fn limit_names(folder: &Path) -> Vec<String> {
+        let mut names = Vec::new();
+        for path in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
+            if path.is_dir() {
+                names.extend(limit_names(&path));
+                continue;
+            }
+            let source = std::fs::read_to_string(&path).unwrap_or_default();
+            let uses = ["AtCapacity { what:", "check_capacity("].into_iter().flat_map(|it| source.split(it).skip(1));
+            let literals = uses.filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next());
+            names.extend(literals.map(str::to_owned));
+        }
+        names
+    }
+
+    #[test]
+    fn every_limit_of_the_engine_is_temporary_or_has_a_number_and_a_remedy() {
+        let engine = Path::new(env!("CARGO_MANIFEST_DIR")).join("../engine/src");
+        let names = ["directory", "identity", "shard"].map(|folder| limit_names(&engine.join(folder))).concat();
+        assert!(names.len() > 40, "{names:?}");
+        for what in names.into_iter().chain(MESSAGES.iter().map(|(name, _)| (*name).to_owned())) {
+            let limit = FixedLimit::of(&Refusal::AtCapacity { what: what.clone() });
+            assert_eq!(limit.is_none(), TEMPORARY.contains(&what.as_str()), "{what}");
+            if let Some(limit) = limit {
+                let message = limit.message();
+                assert!(message.contains(&limit.max.to_string()) && message.contains(": "), "{message}");
+            }
+        }
+    }
+}
