@@ -1,0 +1,51 @@
+//! The state that travels from the site through the queue and back: `nonce hash.retry.return URL`.
+
+use crate::url::ReturnUrl;
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use sha2::{Digest, Sha256};
+
+/// The page that a visitor asked for, and the browser that asked. It is not signed, so the gateway checks the URL
+/// against the room's list.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct State {
+    url: ReturnUrl,
+    nonce_hash: u128,
+    /// Whether a callback has failed before.
+    pub(crate) is_retry: bool,
+}
+
+impl State {
+    pub(crate) fn new(url: ReturnUrl, nonce: &str, is_retry: bool) -> Self {
+        Self { url, nonce_hash: hash(nonce), is_retry }
+    }
+
+    /// The page to return to.
+    pub fn url(&self) -> &ReturnUrl {
+        &self.url
+    }
+
+    pub(crate) fn has_nonce(&self, nonce: &str) -> bool {
+        self.nonce_hash == hash(nonce)
+    }
+
+    /// The state as text that needs no escaping in a URL or cookie.
+    pub fn encode(&self) -> String {
+        let url = BASE64_URL_SAFE_NO_PAD.encode(self.url.to_string());
+        format!("{:032x}.{}.{url}", self.nonce_hash, u8::from(self.is_retry))
+    }
+
+    /// Parses the result of [`encode`](Self::encode).
+    pub fn decode(text: &str) -> Option<Self> {
+        let mut parts = text.splitn(3, '.');
+        let (nonce_hash, is_retry) = (u128::from_str_radix(parts.next()?, 16).ok()?, parts.next()? == "1");
+        let url = String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(parts.next()?).ok()?).ok()?;
+        Some(Self { url: ReturnUrl::parse(&url)?, nonce_hash, is_retry })
+    }
+}
+
+fn hash(nonce: &str) -> u128 {
+    let mut bytes = [0; 16];
+    bytes.copy_from_slice(&Sha256::digest(nonce)[..16]);
+    u128::from_be_bytes(bytes)
+}
