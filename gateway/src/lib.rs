@@ -26,6 +26,7 @@ mod cache;
 mod common;
 mod compat;
 pub mod drand;
+mod guard;
 mod http;
 mod live;
 mod pages;

@@ -90,8 +90,10 @@ impl Presence {
         self.update((ticket.showtime, ticket.user), Some(KnownTicketState::of(ticket)), |entry| entry.idle_rounds = 0);
     }
 
-    /// Records a request by a visitor who is known to be admitted.
-    pub(crate) fn record_admitted(&self, ticket: TicketId, user: UserId) {
+    /// Records a request by a visitor who is known to be admitted. The user id is kept from outside sites, so the entry
+    /// gets a key of its own.
+    pub(crate) fn record_admitted(&self, ticket: TicketId) {
+        let user = UserId(u128::MAX - u128::from(ticket.number.0));
         let state = Some(KnownTicketState::Inside(ticket.number));
         self.update((ticket.showtime, user), state, |entry| entry.idle_rounds = 0);
     }

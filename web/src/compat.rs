@@ -194,6 +194,7 @@ fn page_details(old: Details) -> PageDetails {
         queue: old.line,
         waitlist: Default::default(),
         suspended_keys: Vec::new(),
+        room_exit: None,
         draw: old.draw,
         seats: old.seats,
         pay: old.pay,

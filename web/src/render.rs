@@ -69,6 +69,7 @@ fn template(view: &View, details: &PageDetails) -> &'static str {
         return page.template();
     }
     match view {
+        _ if details.room_exit.is_some() => "room-exit.html",
         View::Home(_) => "home.html",
         View::Event(_) => "event.html",
         View::Line(_) => "queue.html",

@@ -207,6 +207,10 @@ fn with_refusal_fields(problem: Problem, refusal: Refusal, seats: Vec<String>) -
     }
 }
 
+/// Marks an error response in another protocol's format, which must not be turned into a problem.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct OwnBody;
+
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
         let mut response = self.status().into_response();

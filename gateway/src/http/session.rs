@@ -9,6 +9,7 @@
 //! | `wanted`           | the showtime that a buyer registered for, until their email is confirmed |
 //! | `place-showtime_…` | a place token, shared from another device, for the buyer's holdings in that showtime |
 //! | `code-showtime_…`  | an access code for a channel of that showtime |
+//! | `return-room…`     | the path that takes the visitor back to that room's site |
 //! | `admitted`         | an admission token, which gives priority during load shedding |
 //! | `queues`           | the queues that this browser has joined, so that every page can show their status |
 //! | `typed`            | checkout form input, until the order is placed |

@@ -3,7 +3,7 @@
 //!
 //! A successful form redirects to the next page (Post/Redirect/Get, 303), so that reloading does not resubmit it. A
 //! rejected form shows its page again, with the entered values and the reason. A GET of a form's URL redirects to the
-//! form's page. No GET changes state.
+//! form's page. No GET changes state, except that a room's site renews or ends a session by a redirect.
 //!
 //! - Requests: `visit` (the visitor and their cookies), `form`, `upload`, `problem` (error pages).
 //! - Showtime pages: `showtime` picks `queue`, `seats` or `checkout`, all built from `showtime_context`. Their forms go
@@ -12,6 +12,7 @@
 //!   `device_link`.
 //! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), `waitlist_access` (invitations
 //!   on other pages, and the authorisation of forms by a link).
+//! - Between a room's site and its queue: `room_entry`, and `queue_it` for Queue-it's connectors.
 //! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_payment`, `short_link`.
 //! - After buying: `pass_transfer`, `received_pass` and `returns`, which share `pass_page` and `pass_rows`.
 //! - Accounts, teams and entry gates: `identity`. Staff: `organiser`. Operators: `cluster`, `deliveries`.
@@ -49,8 +50,10 @@ pub(crate) mod problem;
 mod queue;
 mod queue_banner;
 mod queue_forms;
+mod queue_it;
 mod received_pass;
 mod returns;
+mod room_entry;
 mod sandbox;
 mod saved_buyer;
 mod scanner;
@@ -71,6 +74,7 @@ use axum::response::{IntoResponse, Redirect, Response};
 pub(crate) use html::{HSTS, Page};
 use http::{HeaderMap, Method, Uri};
 pub(crate) use queue_forms::ADMISSION_COOKIE;
+pub(crate) use queue_it::{QUEUE_IT, queue_it_routes};
 
 table! {
     /// The pages and their forms.
@@ -90,6 +94,7 @@ table! {
     POST "/showtimes/{showtime}/waitlist" Owner => waitlist::join;
     POST "/showtimes/{showtime}/waitlist/leave" Owner => waitlist::leave;
     GET "/offer/{code}" Anybody => waitlist_offer::open;
+    GET "/rooms/{room}/enter" Anybody => room_entry::enter;
     GET "/turns" Anybody => queue::show_queue_banner;
     POST "/showtimes/{showtime}/hold" Owner => hold_forms::hold;
     POST "/holds/{hold}/change" Owner => hold_forms::change;

@@ -15,7 +15,7 @@ use vestibule_web::views::{Forms, IdentityPage, PageDetails, Problem as Shown, R
 use vestibule_web::{Frame, View};
 
 /// Path prefixes that always return JSON errors, regardless of the `Accept` header.
-const MACHINE_PATHS: [&str; 4] = ["/api", "/health", "/metrics", "/.well-known"];
+const MACHINE_PATHS: [&str; 5] = ["/api", "/guard", "/health", "/metrics", "/.well-known"];
 
 /// Content negotiation: whether the client should get HTML.
 pub(crate) fn wants_html(uri: &Uri, headers: &HeaderMap) -> bool {

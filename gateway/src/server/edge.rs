@@ -10,7 +10,7 @@ use super::reserved_slots::ReservedSlots;
 use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::metrics::{RouteMetrics, ShedReason};
 use crate::common::secret::RawSecret;
-use crate::http::problem::Problem;
+use crate::http::problem::{OwnBody, Problem};
 use crate::pages;
 use crate::services::AppState;
 use axum::extract::{MatchedPath, Request, State};
@@ -46,6 +46,8 @@ pub(super) struct Edge {
     pub(super) ids: RequestIds,
     /// Metrics for the queue status fast path.
     pub(super) fast_path_metrics: OnceLock<RouteMetrics>,
+    /// Metrics for the guard's fast path.
+    pub(super) guard_metrics: OnceLock<RouteMetrics>,
 }
 
 impl Edge {
@@ -58,6 +60,7 @@ impl Edge {
             cors: OnceLock::new(),
             ids: RequestIds::new(RawSecret::new(app.ctx.ids.draw())),
             fast_path_metrics: OnceLock::new(),
+            guard_metrics: OnceLock::new(),
             app,
         }
     }
@@ -180,7 +183,7 @@ fn ensure_problem(response: Response) -> Response {
     let status = response.status();
     let extensions = response.extensions();
     let is_problem = extensions.get::<Problem>().is_some() || extensions.get::<pages::Page>().is_some();
-    if is_problem || !(status.is_client_error() || status.is_server_error()) {
+    if is_problem || !(status.is_client_error() || status.is_server_error()) || extensions.get::<OwnBody>().is_some() {
         return response;
     }
     let code = match status {

@@ -1,10 +1,11 @@
-//! Fast path for the queue status, which every waiting buyer polls. A cached status is served ahead of the router.
-//! Nothing is awaited, so the request needs no slot, deadline or tracing span.
+//! Fast paths for the queue status, which every waiting buyer polls, and for the guard. Both are served from memory
+//! ahead of the router. Nothing is awaited, so the request needs no slot, deadline or tracing span.
 
 use super::edge::{Edge, STATUS_ROUTE as ROUTE};
 use super::header_limits::is_head_too_large;
 use super::request_id::REQUEST_ID;
 use super::security_headers::add_nosniff;
+use crate::guard::GUARD_PREFIX;
 use crate::routes::cached_status_response;
 use axum::response::Response;
 use http::{Method, Request};
@@ -15,8 +16,12 @@ use tokio::time::Instant;
 impl Edge {
     /// Returns the response that the router would give, or `None` if the router must handle or reject the request.
     pub(super) fn try_fast_path(&self, request: &Request<impl Body>, peer: Option<SocketAddr>) -> Option<Response> {
-        let showtime = request.uri().path().strip_suffix("/queue")?.strip_prefix("/api/v1/showtimes/")?;
-        if request.method() != Method::GET || !request.body().is_end_stream() || is_head_too_large(request) {
+        let path = request.uri().path();
+        if let Some(room) = path.strip_prefix(GUARD_PREFIX) {
+            return is_plain_get(request).then(|| self.try_guard(room, request.headers(), peer))?;
+        }
+        let showtime = path.strip_suffix("/queue")?.strip_prefix("/api/v1/showtimes/")?;
+        if !is_plain_get(request) {
             return None;
         }
         let (started, headers) = (Instant::now(), request.headers());
@@ -35,4 +40,8 @@ impl Edge {
         self.fast_path_metrics.get_or_init(|| self.app.ctx.metrics.for_route("GET", ROUTE, 200)).record(took);
         Some(response)
     }
+}
+
+fn is_plain_get(request: &Request<impl Body>) -> bool {
+    request.method() == Method::GET && request.body().is_end_stream() && !is_head_too_large(request)
 }

@@ -3,7 +3,7 @@
 //!
 //! `connection` accepts connections, bounds their cost and closes them without losing a response. `edge` runs the
 //! middleware on every request (header limits, request ids, load shedding, rate limits, CORS, security headers),
-//! renders problems and records metrics. `fast_path` serves the queue status ahead of `router`.
+//! renders problems and records metrics. `fast_path` serves the queue status and `guard` ahead of `router`.
 //! `protocols` mounts GraphQL and gRPC beside it.
 
 mod connection;
@@ -12,6 +12,7 @@ mod credential;
 mod edge;
 mod fast_path;
 mod gateway;
+mod guard;
 mod header_limits;
 mod identity;
 mod load_shed;

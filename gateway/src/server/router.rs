@@ -1,9 +1,10 @@
 //! Builds the router from all API and page routes, wrapped in the edge middleware.
 
 use super::edge::{Edge, edge_middleware};
+use super::guard::identify_client;
 use crate::http::problem::Problem;
 use crate::http::table::ScopeRequirement;
-use crate::{pages, routes};
+use crate::{guard, pages, routes};
 use axum::Router;
 use axum::response::IntoResponse;
 use http::{HeaderMap, Method, Uri};
@@ -13,7 +14,11 @@ use vestibule_api::rights::{Right, RoutePermission};
 
 /// Lists every route (pages, API and fixed paths) with its access rule.
 pub fn rights() -> Vec<Right> {
-    [pages::PAGES, routes::CALLS, routes::FIXED].concat().into_iter().map(|(right, _)| right).collect()
+    [pages::PAGES, pages::QUEUE_IT, guard::GUARD, routes::CALLS, routes::FIXED]
+        .concat()
+        .into_iter()
+        .map(|(right, _)| right)
+        .collect()
 }
 
 /// Lists the organisation routes, each with its required scope and audit log action.
@@ -26,7 +31,9 @@ pub fn route_permissions() -> Vec<RoutePermission> {
 
 pub(super) fn router(edge: Arc<Edge>) -> Router {
     let app = Arc::clone(&edge.app);
+    let with_client = axum::middleware::from_fn_with_state(Arc::clone(&edge), identify_client);
     Router::new()
+        .merge(guard::routes(&app).merge(pages::queue_it_routes(&app)).route_layer(with_client))
         .merge(routes::calls(&app))
         .merge(pages::pages(&app))
         .merge(routes::fixed(&app))

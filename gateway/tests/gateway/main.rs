@@ -27,6 +27,8 @@ mod draws;
 mod emails;
 mod entry;
 mod figures;
+mod guard;
+mod guard_adapters;
 mod identity_pages;
 mod keys;
 mod ledger;

@@ -7,7 +7,7 @@ use crate::signer::Signer;
 use crate::url::Origin;
 use futures::future::{Either, Ready, ready};
 use http::request::Parts;
-use http::{HeaderValue, Request, Response, StatusCode, header};
+use http::{HeaderValue, Method, Request, Response, StatusCode, header};
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::task::{Context, Poll};
@@ -111,7 +111,9 @@ impl Settings {
         if head.uri.path() == CALLBACK_PATH {
             return None;
         }
-        Session::from_cookies(&head.headers, self.signer(), now, || (self.client_address)(head))
+        let session = Session::from_cookies(&head.headers, self.signer(), now, || (self.client_address)(head))?;
+        let is_renewed = now >= session.renews_at && head.method == Method::GET && is_navigation(&head.headers);
+        (!is_renewed).then_some(session)
     }
 
     fn respond<B: Default>(&self, head: &Parts, now: u64) -> Response<B> {

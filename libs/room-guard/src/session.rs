@@ -1,4 +1,4 @@
-//! The session cookie: `ticket.expiry.binding.signature`.
+//! The session cookie: `ticket.expiry.renewal.binding.signature`.
 
 use crate::signer::Signer;
 use http::HeaderName;
@@ -17,6 +17,9 @@ pub struct Session {
     pub ticket: String,
     /// The end of the session, in Unix seconds.
     pub expires_at: u64,
+    /// From this time on, a page load takes the visitor through the gateway, which extends the session. It equals
+    /// `expires_at` if the session cannot be extended.
+    pub renews_at: u64,
     /// Whether the cookie is valid only from the IP address that received it.
     pub is_bound: bool,
 }
@@ -25,9 +28,9 @@ impl Session {
     /// The ticket of a visitor who was let in without queueing.
     pub const NO_TICKET: &str = "none";
 
-    /// Creates a session. `ticket` may contain letters, digits, `-` and `_`.
+    /// Creates a session that cannot be extended. `ticket` may contain letters, digits, `-` and `_`.
     pub fn new(ticket: impl Into<String>, expires_at: u64, is_bound: bool) -> Self {
-        Self { ticket: ticket.into(), expires_at, is_bound }
+        Self { ticket: ticket.into(), expires_at, renews_at: expires_at, is_bound }
     }
 
     /// The signed cookie value for a visitor at `address`.
@@ -43,13 +46,18 @@ impl Session {
     }
 
     pub(crate) fn encode(&self) -> String {
-        format!("{}.{}.{}", self.ticket, self.expires_at, u8::from(self.is_bound))
+        format!("{}.{}.{}.{}", self.ticket, self.expires_at, self.renews_at, u8::from(self.is_bound))
     }
 
     /// Parses the session at the start of `text`, and returns the text after the next dot.
     pub(crate) fn decode(text: &str) -> Option<(Self, &str)> {
-        let mut parts = text.splitn(4, '.');
-        let session = Self::new(parts.next()?, parts.next()?.parse().ok()?, parts.next()? == "1");
+        let mut parts = text.splitn(5, '.');
+        let session = Self {
+            ticket: parts.next()?.to_owned(),
+            expires_at: parts.next()?.parse().ok()?,
+            renews_at: parts.next()?.parse().ok()?,
+            is_bound: parts.next()? == "1",
+        };
         Some((session, parts.next()?))
     }
 
@@ -74,7 +82,10 @@ mod tests {
     /// Services and gateways of different versions must agree on these bytes.
     #[test]
     fn format_is_stable() {
-        assert_eq!(Session::new("ticket_1", 100, false).sign(signer(), None), "ticket_1.100.0.Hm4QCvx58skPvrJl7g9SDQ");
+        assert_eq!(
+            Session::new("ticket_1", 100, false).sign(signer(), None),
+            "ticket_1.100.100.0.01ecVp6Yfhwa8FplDnyS2A"
+        );
     }
 
     #[test]

@@ -28,6 +28,8 @@ mod planner;
 mod queue_banner;
 #[path = "reports.rs"]
 mod reports;
+#[path = "room_exit.rs"]
+mod room_exit;
 #[path = "seat_selection.rs"]
 mod seat_selection;
 #[path = "waitlist.rs"]
@@ -168,6 +170,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     notifications::add_all(&mut samples);
     passes::add_all(&mut samples);
     identity::add_all(&mut samples);
+    room_exit::add_all(&mut samples);
     waitlist::add_all(&mut samples);
     samples
 }

@@ -42,8 +42,10 @@ const SIGN_IN_PATHS: [&str; 3] = ["/api/v1/auth/login", "/api/v1/auth/link", "/a
 /// Jitter for `Retry-After`, because clients that share an address are rejected together.
 const JITTER_SECS: u128 = 10;
 /// Paths exempt from rate limiting. A page is useless without its assets, monitoring must always work, and payment
-/// providers send all webhooks from a few addresses.
-const EXEMPT_PATHS: [&str; 4] = ["/assets/", "/health/", "/metrics", crate::services::PROVIDER_WEBHOOK_PATH];
+/// providers send all webhooks from a few addresses. The guard is asked about every request to another site, and
+/// charges only for those that reach the cluster.
+const EXEMPT_PATHS: [&str; 5] =
+    ["/assets/", "/health/", "/metrics", crate::guard::GUARD_PREFIX, crate::services::PROVIDER_WEBHOOK_PATH];
 
 const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
 const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
@@ -103,7 +105,7 @@ impl AddressLimits {
     }
 
     /// The client's IP address. `None` if it is unknown or belongs to a trusted proxy.
-    fn client_ip(&self, peer: SocketAddr, headers: &HeaderMap) -> Option<IpAddr> {
+    pub(super) fn client_ip(&self, peer: SocketAddr, headers: &HeaderMap) -> Option<IpAddr> {
         let sender = self.proxies.client_ip(peer.ip(), headers);
         if sender.is_none() && !is_forwarded(headers) {
             self.warn_once(|| {
@@ -122,6 +124,11 @@ impl AddressLimits {
     pub(super) fn allows_read(&self, peer: Option<SocketAddr>, headers: &HeaderMap, answer: &mut HeaderMap) -> bool {
         let Some(address) = peer.and_then(|peer| self.client_ip(peer, headers)) else { return true };
         self.quota.limiter.take(address_key(address), 1).map(|left| self.quota.add_headers(left, answer)).is_ok()
+    }
+
+    /// Charges for a request with this method, on behalf of a handler. Returns `false` if the quota is exhausted.
+    pub(super) fn charge(&self, address: IpAddr, method: &Method) -> bool {
+        self.quota.limiter.take(address_key(address), request_cost(method, "")).is_ok()
     }
 
     /// Warns only once, so that clients cannot flood the log.

@@ -2,12 +2,12 @@
 
 use super::service::RoomService;
 use crate::common::error::{ServiceError, no_such_ticket};
-use vestibule_engine::{LeaveQueue, Refusal, ShardAnswer, ShardCommand, ShardQuery, TicketId, UserId};
+use vestibule_engine::{LeaveQueue, Refusal, ShardAnswer, ShardCommand, ShardQuery, TicketId};
 
 impl RoomService {
     /// Records in memory that an admitted visitor is active. The next presence report restarts their idle timeout.
-    pub(crate) fn record_activity(&self, ticket: TicketId, user: UserId) {
-        self.queue.presence.record_admitted(ticket, user);
+    pub(crate) fn record_activity(&self, ticket: TicketId) {
+        self.queue.presence.record_admitted(ticket);
     }
 
     /// Ends a session, so that the next visitor is admitted. The caller must have checked who asks. Idempotent.

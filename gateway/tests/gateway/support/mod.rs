@@ -3,6 +3,7 @@
 #![allow(unreachable_pub, reason = "it is all for the tests")]
 
 pub mod browser;
+pub mod guarded_site;
 pub mod identity;
 pub mod nodes;
 pub mod notifications;

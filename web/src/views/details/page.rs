@@ -24,6 +24,8 @@ pub struct PageDetails {
     pub waitlist: WaitlistDetails,
     /// For the API key page: the ids of the keys that a restore has suspended.
     pub suspended_keys: Vec<String>,
+    /// The page that leads to a room's site. If set, it is rendered whatever the view is.
+    pub room_exit: Option<super::RoomExit>,
     /// For the draw page.
     pub draw: DrawDetails,
     /// For the seat selection page.

@@ -1,0 +1,170 @@
+//! `/guard/{room}` and its callback.
+//!
+//! | Request                            | Response |
+//! |------------------------------------|----------|
+//! | admitted, or the room fails open   | 200 with `Vestibule-Ticket` |
+//! | any other with `?mode=status`      | 401, since nginx treats a redirect as an error |
+//! | a page load                        | 303 to the queue |
+//! | `Accept: application/json`         | 429 with Cloudflare's JSON |
+//! | anything else                      | 401 |
+//!
+//! A 200 never sets a cookie, because proxies differ in passing that on. A session is renewed by sending one page
+//! load through the queue instead.
+
+use super::admission::{allows, is_failing_open, signer, unix_secs};
+use super::cloudflare;
+use crate::http::client::Client;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::services::{AppState, Room};
+use axum::Extension;
+use axum::body::Body;
+use axum::extract::State;
+use axum::response::Response;
+use http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
+use std::net::IpAddr;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_engine::{QueueState, RoomId, TicketId};
+use vestibule_room_guard::{Guard, Origin, ReturnUrl, Session, Signer, TICKET_HEADER, Visitor, is_navigation};
+
+/// The response for an admitted visitor of a cached room. It neither waits nor calls the cluster.
+pub(crate) fn admit_from_cache(
+    app: &AppState,
+    id: &str,
+    headers: &HeaderMap,
+    address: impl Fn() -> Option<IpAddr>,
+) -> Option<Response> {
+    let room = app.rooms.cached_room(id.parse().ok()?)?;
+    admit(app, &room, id, (&Method::GET, headers), address)
+}
+
+fn admit(
+    app: &AppState,
+    room: &Room,
+    id: &str,
+    (method, headers): (&Method, &HeaderMap),
+    address: impl Fn() -> Option<IpAddr>,
+) -> Option<Response> {
+    let now = app.ctx.clock.now();
+    let (signer, now) = (signer(room, id, now), unix_secs(now));
+    let session = Session::from_cookies(headers, signer, now, &address)
+        .or_else(|| cloudflare::session(headers, signer, now, &address))?;
+    if let Ok(ticket) = session.ticket.parse::<TicketId>() {
+        app.rooms.record_activity(ticket);
+        // Only a page load can go through the gateway and back without being noticed.
+        let is_renewable = ticket.showtime == room.record.run && room.state == Some(QueueState::Open);
+        if now >= session.renews_at && is_renewable && is_get(method, headers) && is_navigation(headers) {
+            return None;
+        }
+    }
+    Some(allowed(HeaderValue::from_str(&session.ticket).ok()?))
+}
+
+/// The ticket header is always set, so that it replaces one that the visitor sent.
+fn allowed(ticket: HeaderValue) -> Response {
+    let mut response = Response::new(Body::empty());
+    *response.headers_mut() = HeaderMap::with_capacity(4);
+    response.headers_mut().insert(TICKET_HEADER, ticket);
+    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    response
+}
+
+/// `/guard/{room}`
+pub(super) async fn check(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<RoomId>,
+    Extension(client): Extension<Client>,
+    method: Method,
+    uri: Uri,
+    query: Query,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let (room, id) = (app.rooms.room(id).await, id.to_string());
+    if let Ok(room) = &room {
+        if let Some(response) = admit(&app, room, &id, (&method, &headers), || client.address) {
+            return Ok(response);
+        }
+        if is_failing_open(room, app.ctx.clock.now()) {
+            return Ok(allowed(HeaderValue::from_static(Session::NO_TICKET)));
+        }
+    }
+    if query.text("mode") == Some("status") {
+        return Err(not_admitted());
+    }
+    let is_form = !is_get(&method, &headers);
+    let redirect = |url| {
+        // The way to the queue is not signed, so it needs no secret.
+        let (signer, site) = (Signer::new(&id, "", None), app.ctx.site());
+        Guard::new(signer, &site.origin)
+            .redirect_to_queue(visitor(&app, &headers, &client), url, is_form)
+            .into_response()
+    };
+    let room = match room {
+        Ok(room) => room,
+        // The gateway's own page explains the outage and retries. It checks the URL once it can.
+        Err(error) if error.is_server_error() && is_navigation(&headers) => {
+            return Ok(redirect(requested_url(&uri, &query, &headers)?));
+        }
+        Err(error) => return Err(error.into()),
+    };
+    if !is_navigation(&headers) && !cloudflare::is_requested(&headers) {
+        return Err(not_admitted());
+    }
+    let url = requested_url(&uri, &query, &headers)?;
+    if !allows(&room, &url) {
+        let detail = format!("{url} is not under one of the room's returnUrls");
+        return Err(Problem::new(Code::Refused, detail).with_status(StatusCode::FORBIDDEN));
+    }
+    if cloudflare::is_requested(&headers) {
+        return cloudflare::respond(&app, &room, &client, &headers, url.origin()).await;
+    }
+    Ok(redirect(url))
+}
+
+/// `GET /guard/{room}/callback`, to which the proxy routes the site's `/.vestibule/callback`.
+pub(super) async fn callback(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<RoomId>,
+    Extension(client): Extension<Client>,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let (room, id, site) = (app.rooms.room(id).await?, id.to_string(), app.ctx.site());
+    let guard = Guard::new(signer(&room, &id, app.ctx.clock.now()), &site.origin);
+    Ok(guard.callback(visitor(&app, &headers, &client), uri.query().unwrap_or_default()).into_response())
+}
+
+fn visitor<'a>(app: &AppState, headers: &'a HeaderMap, client: &Client) -> Visitor<'a> {
+    Visitor { headers, address: client.address, now: unix_secs(app.ctx.clock.now()), random: app.ctx.ids.draw() }
+}
+
+fn not_admitted() -> Problem {
+    let detail = "the visitor is not admitted: load a page of this site to join its queue";
+    Problem::new(Code::NotAdmitted, detail).with_status(StatusCode::UNAUTHORIZED)
+}
+
+/// The URL that the visitor asked for. The `origin` parameter takes precedence over the forwarded host, which a load
+/// balancer in front of the gateway may have replaced.
+fn requested_url(uri: &Uri, query: &Query, headers: &HeaderMap) -> Result<ReturnUrl, Problem> {
+    let forwarded =
+        || Some(format!("{}://{}", text(headers, "x-forwarded-proto")?, text(headers, "x-forwarded-host")?));
+    let origin = query.text("origin").map(str::to_owned).or_else(forwarded).ok_or_else(|| {
+        Problem::malformed("the parameter origin is required, or X-Forwarded-Proto and X-Forwarded-Host")
+            .with("field", "origin")
+    })?;
+    let origin =
+        origin.parse::<Origin>().map_err(|error| Problem::malformed(error.to_string()).with("field", "origin"))?;
+    // Envoy appends the visitor's path and query without escaping them, so `uri` is all the rest.
+    let appended = uri.query().and_then(|query| query.split_once("&uri=")).map(|(_, target)| target);
+    Ok(origin.join(text(headers, "x-forwarded-uri").or(appended).unwrap_or("/")))
+}
+
+/// Whether the visitor's own request is a GET.
+fn is_get(method: &Method, headers: &HeaderMap) -> bool {
+    text(headers, "x-forwarded-method").unwrap_or(method.as_str()) == "GET"
+}
+
+fn text<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+    headers.get(name)?.to_str().ok()
+}

@@ -1,0 +1,20 @@
+//! Samples of the page that leads to a room's site.
+
+use super::Sample;
+use vestibule_web::View;
+use vestibule_web::views::{PageDetails, RoomExit, RoomExitKind, SignIn};
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    for (name, kind) in [
+        ("admitted", RoomExitKind::Admitted),
+        ("needs-cookies", RoomExitKind::NeedsCookies),
+        ("rejected", RoomExitKind::Rejected),
+        ("invalid-link", RoomExitKind::InvalidLink),
+        ("ended", RoomExitKind::Ended),
+    ] {
+        let mut details = PageDetails::default();
+        details.room_exit = Some(RoomExit::new(kind, "Summer sale".to_owned(), "https://shop.example/".to_owned()));
+        let (view, frame) = (View::SignIn(SignIn { code: None, over: false }), samples[0].frame.clone());
+        samples.push(Sample { name: format!("room-exit-{name}"), view, frame, details });
+    }
+}

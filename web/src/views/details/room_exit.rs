@@ -1,0 +1,39 @@
+//! The page that leads from a room's queue to its site.
+
+use serde::Serialize;
+
+/// A page with a link to a room's site.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RoomExit {
+    /// What the page says.
+    pub kind: RoomExitKind,
+    /// The room's name.
+    pub name: String,
+    /// The target of the link.
+    pub url: String,
+}
+
+impl RoomExit {
+    /// Creates the page's data.
+    pub fn new(kind: RoomExitKind, name: String, url: String) -> Self {
+        Self { kind, name, url }
+    }
+}
+
+/// Whether the visitor gets in, or why not.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum RoomExitKind {
+    /// The visitor is on their way to the site.
+    Admitted,
+    /// The browser does not keep the site's cookies.
+    NeedsCookies,
+    /// The site did not accept the admission.
+    Rejected,
+    /// The return URL is not in the room's list.
+    InvalidLink,
+    /// The room's run has ended.
+    Ended,
+}

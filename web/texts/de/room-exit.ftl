@@ -1,0 +1,11 @@
+room-exit-admitted = Es geht los
+room-exit-admitted-lead = Wir leiten Sie zur Website weiter.
+room-exit-needs-cookies = Bitte erlauben Sie Cookies
+room-exit-needs-cookies-lead = Die Website merkt sich mit einem Cookie, dass Sie an der Reihe sind. Erlauben Sie ihr Cookies, und versuchen Sie es noch einmal.
+room-exit-rejected = Die Website konnte Sie nicht einlassen
+room-exit-rejected-lead = Sie sind weiterhin an der Reihe. Bitte versuchen Sie es noch einmal. Wenn das nicht hilft, wenden Sie sich an den Betreiber der Website.
+room-exit-invalid-link = Dieser Link ist ungültig
+room-exit-invalid-link-lead = Er führt zu einer Seite, die nicht zu diesem Warteraum gehört.
+room-exit-ended = Der Warteraum ist geschlossen
+room-exit-ended-lead = Zurzeit wird niemand mehr eingelassen.
+room-exit-continue = Weiter zur Website

@@ -1,0 +1,11 @@
+room-exit-admitted = You’re in
+room-exit-admitted-lead = We’re taking you to the site.
+room-exit-needs-cookies = Please allow cookies
+room-exit-needs-cookies-lead = The site needs a cookie to remember that it’s your turn. Allow cookies for it, then try again.
+room-exit-rejected = The site couldn’t let you in
+room-exit-rejected-lead = Your turn is still valid, so please try again. If this keeps happening, tell the site’s operator.
+room-exit-invalid-link = This link is not valid
+room-exit-invalid-link-lead = It leads to a page that doesn’t belong to this waiting room.
+room-exit-ended = The waiting room is closed
+room-exit-ended-lead = No more visitors are being let in at the moment.
+room-exit-continue = Continue to the site
