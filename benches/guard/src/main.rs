@@ -20,6 +20,7 @@
 mod baseline;
 mod callgrind;
 mod cases;
+mod forward_auth;
 mod keys;
 mod local_cluster;
 mod marker;
@@ -42,7 +43,8 @@ const OPTIONS: &str = "\
 Without an option it compares the counts with the baseline.
   --strict  also fails if it cannot compare: without valgrind, or with another architecture or compiler
   --write   makes the counts the baseline
-  --play    only sends the requests and checks the answers, for a profiler";
+  --play    only sends the requests and checks the answers, for a profiler
+  --forward-auth  instead times /guard for admitted visitors, beside a bare axum";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -51,6 +53,7 @@ fn main() -> ExitCode {
         ["--strict"] => compare(true),
         ["--write"] => write(),
         ["--play"] => cases::run_cases(),
+        ["--forward-auth"] => forward_auth::run(),
         _ => Err(format!("usage: {COMMAND} -- [OPTION]\n{OPTIONS}").into()),
     };
     match done {

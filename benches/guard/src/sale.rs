@@ -21,6 +21,7 @@ const SEATS_PER_ROW: usize = 40;
 /// A gateway, and an organiser who sells there.
 pub(crate) struct Sale {
     cluster: Arc<LocalCluster>,
+    pub(crate) gateway: Gateway,
     router: Router,
     organiser_token: String,
 }
@@ -48,7 +49,7 @@ impl Sale {
         let gateway = Gateway::new(config, cluster.clone(), cluster.clone(), Arc::new(FixedIds(AtomicU64::new(1))))
             .with_public_url("https://tickets.example")?;
         let organiser_token = gateway.organizer_token("Theatre Royal").await?.token;
-        Ok(Self { cluster, router: gateway.router(), organiser_token })
+        Ok(Self { cluster, router: gateway.router(), gateway, organiser_token })
     }
 
     /// Creates a showtime with its own venue and an open queue that admits `active_max` buyers at a time. Returns its
@@ -95,7 +96,7 @@ impl Sale {
         Ok(Answer { status: head.status, body })
     }
 
-    async fn create(&self, path: &str, body: Value) -> Result<Value> {
+    pub(crate) async fn create(&self, path: &str, body: Value) -> Result<Value> {
         let request = post(path, &self.organiser_token).header("content-type", "application/json");
         self.send(request.body(body.to_string().into())?).await?.json(StatusCode::CREATED)
     }
@@ -170,6 +171,6 @@ fn venue() -> Value {
     })
 }
 
-fn text_of(body: &Value, member: &str) -> Result<String> {
+pub(crate) fn text_of(body: &Value, member: &str) -> Result<String> {
     Ok(body[member].as_str().ok_or_else(|| format!("{body} has no {member}"))?.to_owned())
 }
