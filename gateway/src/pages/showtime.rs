@@ -7,6 +7,7 @@
 use super::entry_requirements::entry_path_of;
 use super::form::Form;
 use super::orders::order_path;
+use super::room_entry::exit_path_of;
 use super::showtime_context::{ShowtimeContext, available_count, load_event, path_of, pay_path_of, stale_notice};
 use super::visit::{FrameSettings, Visit, error_notice, is_transient};
 use super::waitlist_access::offer_ended_path_of;
@@ -22,7 +23,7 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId, TicketId};
+use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId, TicketId, TicketState};
 use vestibule_web::View;
 use vestibule_web::views::{Bought, Loss, Notice};
 
@@ -123,6 +124,11 @@ fn render_page<'a>(
             Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &showtime, show).await,
             Err(problem) => return Err(problem),
         };
+        if let Some(room) = showtime.info.room
+            && standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Shopping)
+        {
+            return visit.redirect(&exit_path_of(room), None, None);
+        }
         let context = ShowtimeContext {
             showtime,
             status,
