@@ -73,7 +73,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let gateway = if has_name {
         gateway.with_public_url(&url)?
     } else {
-        gateway::set_public_url(gateway, &args.public_url, listens)?
+        gateway::set_public_url(gateway, &args.public_url, listens)?.with_own_url_as_issuer()
     };
     let gateway = args.sign_in.configure(gateway.with_drand(&[])?)?;
     let gateway = mailbox.iter().cloned().fold(gateway.with_webhook_hosts(hosts.clone()), Gateway::with_mailbox);

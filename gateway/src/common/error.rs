@@ -54,6 +54,8 @@ pub(crate) enum ServiceError {
     /// Holds the number of seconds until a retry is allowed.
     #[error("too many passes of this order were sent in the last hour")]
     TransferRateLimited(u32),
+    #[error("an organisation can send {max} test emails an hour: wait, or use the preview")]
+    TestEmailLimit { max: usize, retry_after_secs: u32 },
     #[error("this belongs to another organisation")]
     WrongOrganisation,
     #[error("{0}")]
@@ -129,10 +131,10 @@ pub(crate) enum ServiceError {
     /// participants.
     #[error("{} has passed: plan another opening, or open now with openNow", time_text(*.0))]
     OpeningPassed(Timestamp),
-    #[error(
-        "this showtime is on sale: its date, prices and venue are promised to buyers, and only its sale can be changed"
-    )]
+    #[error("this showtime is on sale: change it with POST …/move, PATCH …/prices, PATCH …/sale or POST …/cancel")]
     AlreadyOnSale,
+    #[error("the showtime has changed since you read it: read it again, and send the new ETag as If-Match")]
+    ShowtimeChanged,
     /// Holds the overlapping showtimes and their start times.
     #[error(
         "the venue has another show at that time: name it in replaces if this one takes its place, or in alongside if both \
@@ -255,7 +257,7 @@ impl ServiceError {
             Self::OAuth(code, _) => *code,
             Self::Busy(_) => Code::Overloaded,
             Self::Throttled(_) => Code::TooManyTries,
-            Self::TransferRateLimited(_) => Code::TooManyRequests,
+            Self::TransferRateLimited(_) | Self::TestEmailLimit { .. } => Code::TooManyRequests,
             Self::WrongOrganisation => Code::WrongOrganisation,
             Self::NotAdmitted(_) => Code::NotAdmitted,
             Self::CodeRequired => Code::CodeRequired,
@@ -289,6 +291,7 @@ impl ServiceError {
             Self::NoPaymentProvider => Code::NoPaymentProvider,
             Self::OpeningPassed(_) => Code::OpeningPassed,
             Self::AlreadyOnSale => Code::AlreadyOnSale,
+            Self::ShowtimeChanged => Code::VersionMismatch,
             Self::VenueTaken(_) => Code::VenueTaken,
             Self::SoldBefore { .. } => Code::SeatsUnavailable,
             Self::Replaced { .. } => Code::Replaced,
@@ -429,8 +432,31 @@ pub(crate) fn no_such_order() -> ServiceError {
     Refusal::NoSuchOrder.into()
 }
 
+/// The message for a refusal whose remedy depends on the API, which the engine does not know.
+const fn refusal_with_remedy(refusal: &Refusal) -> Option<&'static str> {
+    Some(match refusal {
+        Refusal::RequestIdReused => {
+            "this Idempotency-Key was already used for a different request: use a new key for each new request"
+        }
+        Refusal::NotAdmitted => {
+            "the buyer is not admitted: claim the queue ticket once it is called, and send the admissionToken as the \
+             bearer token"
+        }
+        Refusal::WrongQueueState { state: vestibule_engine::QueueState::Scheduled, opens_at: None } => {
+            "the queue has no opening time: the organiser must set sale.opensAt, or open it with POST …/queue/open"
+        }
+        Refusal::NoSeatsFit => {
+            "no free seats match the request: ask for fewer or other seats, or hold standing places with area and quantity"
+        }
+        _ => return None,
+    })
+}
+
 /// Formats a refusal, converting the engine's milliseconds for fields whose name ends in `Seconds`.
 fn refusal_message(refusal: &Refusal) -> String {
+    if let Some(message) = refusal_with_remedy(refusal) {
+        return message.to_owned();
+    }
     if let Some(limit) = FixedLimit::of(refusal) {
         return limit.message();
     }

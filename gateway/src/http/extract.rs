@@ -157,7 +157,7 @@ pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem>
     let mut deserializer = serde_json::Deserializer::from_slice(bytes);
     let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
         let path = error.path().to_string();
-        let reason = error.inner().to_string();
+        let reason = without_rust_types(error.inner().to_string(), &path);
         let detail = match path.as_str() {
             "." => reason.clone(),
             // The parser failed before it had read a field's name.
@@ -181,6 +181,26 @@ pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem>
     })?;
     deserializer.end().map_err(|error| Problem::malformed(error.to_string()))?;
     Ok(value)
+}
+
+/// Describes the expected value in JSON's terms where serde names a Rust type, as in "expected i64".
+fn without_rust_types(reason: String, path: &str) -> String {
+    let Some((found, rest)) = reason.rsplit_once(", expected ") else { return reason };
+    let (expected, place) = rest.split_at(rest.find(" at line ").unwrap_or(rest.len()));
+    let expected = match expected {
+        "i64" | "u64" if path.ends_with("amount") => "a whole number of minor units, such as 2500 for 25.00",
+        "i32" | "i64" => "a whole number",
+        "u8" => "a whole number from 0 to 255",
+        "u16" => "a whole number from 0 to 65535",
+        "u32" => "a whole number from 0 to 4294967295",
+        "u64" | "usize" => "a whole number that is not negative",
+        "internally tagged enum PaymentMethod" => r#"an object such as {"type":"card"}"#,
+        name if name.starts_with("internally tagged enum ") => "an object with a type",
+        name if name.starts_with("struct ") => "an object",
+        "a sequence" => "an array",
+        _ => return reason,
+    };
+    format!("{found}, expected {expected}{place}")
 }
 
 /// Parses a date. `name` identifies the parameter or field in errors.

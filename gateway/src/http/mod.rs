@@ -14,6 +14,7 @@ pub(crate) mod links;
 pub(crate) mod negotiation;
 pub(crate) mod optional_caller;
 pub(crate) mod problem;
+pub(crate) mod query_warnings;
 pub(crate) mod responses;
 pub(crate) mod session;
 pub(crate) mod table;

@@ -142,6 +142,7 @@ impl From<ServiceError> for Problem {
             ServiceError::Throttled(secs) | ServiceError::TransferRateLimited(secs) => {
                 problem.with_retry_after(|| secs)
             }
+            ServiceError::TestEmailLimit { retry_after_secs, .. } => problem.with_retry_after(|| retry_after_secs),
             ServiceError::TooManySeats { max } => problem.with("max", max),
             ServiceError::DuplicateSeats { seats }
             | ServiceError::UnknownSeats { seats }

@@ -3,7 +3,7 @@
 
 use super::extract::{ForwardedShowtime, Id, PathParams};
 use super::problem::Problem;
-use super::session;
+use super::{query_warnings, session};
 use crate::common::effects;
 use crate::services::AppState;
 use crate::tokens::{AuthSource, Caller};
@@ -15,11 +15,16 @@ use axum::routing::MethodRouter;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use std::sync::Arc;
-use vestibule_api::rights::{Scope, Who};
+use vestibule_api::rights::{Right, RoutePermission, Scope, Who};
 use vestibule_engine::ShowtimeId;
 
 /// A route's required scope and audit log action.
 pub(crate) type ScopeRequirement = Option<(Scope, Option<&'static str>)>;
+
+/// The scope and audit log action of a table's route, if it is an organisation's.
+pub(crate) fn permission(&(Right { method, path, .. }, need): &(Right, ScopeRequirement)) -> Option<RoutePermission> {
+    need.map(|(scope, action)| RoutePermission { method, path, scope, action })
+}
 
 /// Audited actions that send no command. A successful response means that they took effect.
 const STATELESS_ACTIONS: [&str; 2] = ["code", "link"];
@@ -40,7 +45,7 @@ macro_rules! table {
         pub(crate) fn $router(app: &std::sync::Arc<$crate::services::AppState>) -> axum::Router<std::sync::Arc<$crate::services::AppState>> {
             axum::Router::new()$(.route(concat!($base, $path), $crate::http::table::guarded(
                 app,
-                $path,
+                concat!($base, $path),
                 ($crate::http::table::table!(@who $who), $crate::http::table::table!(@need $who $($($need)+)?)),
                 axum::routing::on(
                     axum::routing::MethodFilter::$method,
@@ -83,6 +88,10 @@ pub(crate) fn guarded(
     (who, need): (Who, ScopeRequirement),
     route: MethodRouter<Arc<AppState>>,
 ) -> MethodRouter<Arc<AppState>> {
+    let route = match query_warnings::applies_to(path, who) {
+        true => route.route_layer(middleware::from_fn(query_warnings::check_query)),
+        false => route,
+    };
     let route = match who {
         Who::Anybody | Who::Owner => route,
         _ => route.route_layer(middleware::from_fn_with_state((Arc::clone(app), who, need), guard)),

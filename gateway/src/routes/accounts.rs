@@ -2,6 +2,7 @@
 
 use super::address_records::records_body;
 use super::orders::{shop_order_bodies, shop_order_body};
+use super::pagination::Page;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody, Query};
@@ -71,8 +72,14 @@ async fn membership_bodies(app: &AppState, user: UserId) -> Result<Vec<Membershi
         .collect())
 }
 
-async fn order_list(app: &AppState, caller: Caller, is_summary: bool) -> Result<OwnShopOrderList, ServiceError> {
-    let (orders, complete) = app.accounts.list_own_orders(caller).await?;
+async fn order_list(
+    app: &AppState,
+    caller: Caller,
+    is_summary: bool,
+    page: &mut Page,
+) -> Result<OwnShopOrderList, ServiceError> {
+    let (mut orders, complete) = app.accounts.list_own_orders(caller).await?;
+    page.select(&mut orders, |own| own.order.order.to_string());
     let (mut loaded, mut links) = (Vec::new(), Vec::new());
     for own in orders {
         links.push(own.code.as_deref().map(|code| app.ctx.site().url(&short_link(code))));
@@ -136,13 +143,15 @@ pub(super) async fn orders(State(app): State<Arc<AppState>>, caller: Caller, que
         Some("summary") => true,
         Some(_) => return Err(Problem::malformed("view: expected full or summary").with("field", "view")),
     };
-    json(StatusCode::OK, &order_list(&app, caller, is_summary).await?)
+    let mut page = Page::of(&query);
+    let list = order_list(&app, caller, is_summary, &mut page).await?;
+    page.respond(&list)
 }
 
 /// `GET /account/export`
 pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
     let (SignedIn { user, session: own, account }, orders) =
-        (app.sessions.get_own_account(caller).await?, order_list(&app, caller, false).await?);
+        (app.sessions.get_own_account(caller).await?, order_list(&app, caller, false, &mut Page::default()).await?);
     if !orders.complete {
         return Err(Problem::new(
             Code::Unavailable,

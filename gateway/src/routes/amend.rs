@@ -1,6 +1,6 @@
 //! API handlers for rescheduling, repricing and cancelling a showtime that is on sale.
 
-use super::showtimes::showtime_response;
+use super::showtimes::{precondition, versioned_response};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
@@ -9,7 +9,7 @@ use crate::services::{AppState, RescheduleRequest};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
-use http::{HeaderValue, StatusCode, header};
+use http::{HeaderMap, StatusCode};
 use std::sync::Arc;
 use vestibule_api::bodies::amend::{CancelInput, MoveInput, PricesInput, RepaymentBody};
 use vestibule_api::money::amounts;
@@ -43,11 +43,13 @@ pub(super) async fn reschedule(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
+    headers: HeaderMap,
     Body(MoveInput { starts_at, reason, alongside }): Body<MoveInput>,
 ) -> Result<Response, Problem> {
-    let start = RescheduleRequest { starts_at: starts_at.0, reason: reason.trim().to_owned(), alongside };
+    let precondition = precondition(&app, caller, id, &headers).await?;
+    let start = RescheduleRequest { starts_at: starts_at.0, reason: reason.trim().to_owned(), alongside, precondition };
     let written = app.sales.move_showtime(caller, id, &key, start).await?;
-    current_showtime_response(&app, id, written.replayed).await
+    Ok(replayed(versioned_response(&app, caller, id).await?, written.replayed))
 }
 
 /// `PATCH /showtimes/{id}/prices`
@@ -56,14 +58,10 @@ pub(super) async fn change_prices(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
+    headers: HeaderMap,
     Body(input): Body<PricesInput>,
 ) -> Result<Response, Problem> {
-    let written = app.sales.update_prices(caller, id, &key, amounts(input.prices)).await?;
-    current_showtime_response(&app, id, written.replayed).await
-}
-
-async fn current_showtime_response(app: &AppState, id: ShowtimeId, was_replayed: bool) -> Result<Response, Problem> {
-    let mut response = showtime_response(app, id).await?;
-    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
-    Ok(replayed(response, was_replayed))
+    let precondition = precondition(&app, caller, id, &headers).await?;
+    let written = app.sales.update_prices(caller, id, &key, amounts(input.prices), precondition).await?;
+    Ok(replayed(versioned_response(&app, caller, id).await?, written.replayed))
 }

@@ -1,7 +1,8 @@
 //! API handlers for blocked seats.
 
+use super::pagination::Page;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::extract::{Body, Id};
+use crate::http::extract::{Body, Id, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{AppState, seat_ids};
@@ -19,6 +20,7 @@ pub(super) async fn list(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
+    query: Query,
 ) -> Result<Response, Problem> {
     let (showtime, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
     let items = blocks.iter().map(|block| BlockBody {
@@ -26,7 +28,9 @@ pub(super) async fn list(
         channel: block.channel.as_deref(),
         seats: showtime.layout.labels(&block.seats),
     });
-    json(StatusCode::OK, &BlockList { items: items.collect() })
+    let (mut page, mut body) = (Page::of(&query), BlockList { items: items.collect() });
+    page.select(&mut body.items, |block| format!("{:?} {:?}", block.reason, block.channel));
+    page.respond(&body)
 }
 
 /// `POST /showtimes/{id}/blocks`

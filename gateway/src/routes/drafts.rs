@@ -110,8 +110,7 @@ pub(super) async fn update_sale(
     change: SaleChange,
 ) -> Result<Response, Problem> {
     draft.outline.change_sale(change)?;
-    let hours = draft.outline.accessible.and_then(|accessible| accessible.hours);
-    let body = json(StatusCode::OK, &SaleBody::new(&draft.outline.sale, hours))?;
+    let body = json(StatusCode::OK, &sale_body(&draft.outline))?;
     let written = save(app, caller, &key, headers, draft).await?;
     Ok(replayed(body, written.replayed))
 }
@@ -177,6 +176,10 @@ pub(super) async fn draft_response(app: &AppState, draft: &Draft) -> Result<Resp
     Ok(with_version(json(StatusCode::OK, &draft_body(app, draft).await?)?, draft.version))
 }
 
+pub(super) fn sale_body(outline: &Outline) -> SaleBody {
+    SaleBody::new(&outline.sale, outline.accessible.and_then(|accessible| accessible.hours))
+}
+
 async fn draft_body(app: &AppState, draft: &Draft) -> Result<DraftBody, Problem> {
     let outline = &draft.outline;
     let layout = app.sales.draft_layout(outline).await?;
@@ -193,7 +196,7 @@ async fn draft_body(app: &AppState, draft: &Draft) -> Result<DraftBody, Problem>
         starts_at: dates.first().copied(),
         dates,
         prices: outline.prices.iter().map(|(name, &price)| (name.clone(), price.into())).collect(),
-        sale: SaleBody::new(&outline.sale, outline.accessible.and_then(|accessible| accessible.hours)),
+        sale: sale_body(outline),
         seats: layout.map(|layout| layout.index.seat_count()),
         missing: missing.collect(),
         changed_at: Time(draft.changed_at),

@@ -1,9 +1,10 @@
 //! API handlers for order documents, queue contact details, email templates and messages to buyers.
 
 use super::queue::require_ticket_in;
+use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::email_path::EmailPath;
-use crate::http::extract::{Body, Id, NoBody, Query};
+use crate::http::extract::{Body, Id, NoBody, OptionalBody, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::{download, json, replayed};
@@ -17,9 +18,10 @@ use vestibule_api::bodies::mail::{
     BounceBody, BounceList, ColourInput, ContactBody, ContactInput, HolderMessageBody, HolderMessageList, MailsBody,
     TrialMailInput, WordingBody, WordingInput,
 };
+use vestibule_api::bodies::settings::{EmailPreviewBody, WordingPatch};
 use vestibule_api::time::Time;
 use vestibule_engine::{Contact, HolderMessage, OrderId, ShowtimeId, TicketId};
-use vestibule_notifications::{EmailKind, EmailTemplate, colour_text};
+use vestibule_notifications::{Email, EmailKind, EmailTemplate, OrganisationSettings, colour_text};
 use vestibule_web::Language;
 
 type HandlerResult = Result<Response, Problem>;
@@ -84,14 +86,16 @@ pub(super) async fn set_contact(
     Ok(replayed(contact_response(written.value)?, written.replayed))
 }
 
+fn wording_body(organisation: &OrganisationSettings, (kind, language): (EmailKind, Language)) -> WordingBody {
+    let (EmailTemplate { subject, text }, own) =
+        (organisation.wording(kind, language), organisation.own_wording(kind, language).is_some());
+    WordingBody { kind: kind.name(), language: language.code(), subject, text, own }
+}
+
 /// `GET /mails`
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
     let organisation = app.notifications.get_notification_settings(caller).await?;
-    let body = |kind: EmailKind, language: Language| {
-        let (EmailTemplate { subject, text }, own) =
-            (organisation.wording(kind, language), organisation.own_wording(kind, language).is_some());
-        WordingBody { kind: kind.name(), language: language.code(), subject, text, own }
-    };
+    let body = |kind, language| wording_body(&organisation, (kind, language));
     let items =
         EmailKind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| body(kind, language))).collect();
     let sent =
@@ -107,6 +111,67 @@ pub(super) async fn set_colour(
     Body(input): Body<ColourInput>,
 ) -> HandlerResult {
     empty_response(StatusCode::NO_CONTENT, &app.notifications.update_brand_colour(caller, &key, &input.colour).await?)
+}
+
+/// `GET /mails/{kind}/{language}`
+pub(super) async fn show_template(
+    State(app): State<Arc<AppState>>,
+    EmailPath(which): EmailPath,
+    caller: Caller,
+) -> HandlerResult {
+    json(StatusCode::OK, &wording_body(&*app.notifications.get_notification_settings(caller).await?, which))
+}
+
+/// The stored template with `patch` applied.
+async fn patched_template(
+    app: &AppState,
+    caller: Caller,
+    (kind, language): (EmailKind, Language),
+    patch: WordingPatch,
+) -> Result<EmailTemplate, ServiceError> {
+    let stored = app.notifications.get_notification_settings(caller).await?.wording(kind, language);
+    validate_email_template(Some(kind), &patch.subject.unwrap_or(stored.subject), &patch.text.unwrap_or(stored.text))
+}
+
+/// `PATCH /mails/{kind}/{language}`
+pub(super) async fn change_template(
+    State(app): State<Arc<AppState>>,
+    EmailPath(which): EmailPath,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(patch): Body<WordingPatch>,
+) -> HandlerResult {
+    let wording = patched_template(&app, caller, which, patch).await?;
+    let written = app.notifications.update_email_template(caller, which, &key, Some(&wording)).await?;
+    Ok(replayed(show_template(State(app), EmailPath(which), caller).await?, written.replayed))
+}
+
+/// `POST /mails/{kind}/{language}/preview`
+pub(super) async fn preview(
+    State(app): State<Arc<AppState>>,
+    EmailPath(which): EmailPath,
+    caller: Caller,
+    OptionalBody(patch): OptionalBody<WordingPatch>,
+) -> HandlerResult {
+    let wording = patched_template(&app, caller, which, patch).await?;
+    preview_response(&app, app.notifications.preview_email(caller, which.0, which.1, Some(&wording)).await?).await
+}
+
+/// `POST /showtimes/{id}/messages/preview`
+pub(super) async fn preview_message(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    ReaderLanguage(language): ReaderLanguage,
+    Body(input): Body<WordingInput>,
+) -> HandlerResult {
+    let wording = validate_email_template(None, &input.subject, &input.text)?;
+    preview_response(&app, app.notifications.preview_announcement(caller, id, language, wording).await?).await
+}
+
+async fn preview_response(app: &AppState, email: Email) -> HandlerResult {
+    let render = move || email.html_alone().map(|html| EmailPreviewBody::new(email.subject, email.text, html));
+    json(StatusCode::OK, &app.notifications.render_pool.run(render).await?.map_err(ServiceError::from)?)
 }
 
 /// `POST /mails/{kind}/{language}`

@@ -1,18 +1,20 @@
 //! API handlers for a sale's entry rules, invitation codes and proof of work.
 
+use super::pagination::Page;
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::extract::{Body, Id, OptionalBody};
+use crate::http::extract::{Body, Id, OptionalBody, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::json;
-use crate::services::{AppState, GateProofs};
+use crate::services::{AppState, GateProofs, invitation_code_id};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
+use vestibule_api::bodies::invitation_codes::{InvitationCodeBody, InvitationCodesBody, WithdrawCodesInput};
 use vestibule_api::bodies::teams::{AdmitsName, CodesBody, CodesInput, EntryBody, EntryInput, PassInput};
-use vestibule_engine::{Gate, SaleAudience, ShowtimeId};
+use vestibule_engine::{Fingerprint, Gate, SaleAudience, ShowtimeId};
 
 type HandlerResult = Result<Response, Problem>;
 
@@ -88,20 +90,60 @@ pub(super) async fn add_codes(
     Body(input): Body<CodesInput>,
 ) -> HandlerResult {
     let own: Vec<&str> = input.codes.iter().map(String::as_str).collect();
-    let (codes, gate) = (
-        app.queue.add_invitation_codes(caller, id, &own, input.count as usize, &key).await?,
-        app.queue.get_gate(id, true).await?,
-    );
-    json(StatusCode::CREATED, &CodesBody { codes, total: gate.codes, used: gate.codes_used })
+    let codes = app.queue.add_invitation_codes(caller, id, &own, input.count as usize, &key).await?;
+    let items = input.codes.iter().chain(&codes);
+    let items = items.map(|code| InvitationCodeBody::new(id_text(invitation_code_id(id, code)), Some(code.clone())));
+    let items = Some(items.collect());
+    json(StatusCode::CREATED, &codes_body(&app, id, codes, items).await?)
 }
 
 /// `GET /showtimes/{id}/invitation-codes`
-pub(super) async fn count_codes(
+pub(super) async fn list_codes(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
+    query: Query,
 ) -> HandlerResult {
     app.ctx.get_own_showtime(caller, id).await?;
+    let (mut page, mut items) = (Page::of(&query), None);
+    if let Some(limit) = page.limit {
+        let from = page.take_cursor(parse_id).unwrap_or(0);
+        let (codes, next) = app.queue.list_unused_codes(caller, id, from, limit).await?;
+        items = Some(codes.into_iter().map(|code| InvitationCodeBody::new(id_text(code), None)).collect());
+        page.next_cursor = next.map(id_text);
+    }
+    page.respond(&codes_body(&app, id, Vec::new(), items).await?)
+}
+
+/// `POST /showtimes/{id}/invitation-codes/withdraw`
+pub(super) async fn withdraw_codes(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    Body(input): Body<WithdrawCodesInput>,
+) -> HandlerResult {
+    let mut codes: Vec<_> = input.codes.iter().map(|code| invitation_code_id(id, code)).collect();
+    for (index, text) in input.code_ids.iter().enumerate() {
+        codes.push(parse_id(text).ok_or_else(|| out_of_bounds("codeIds", format!("index {index} is not a codeId")))?);
+    }
+    app.queue.withdraw_invitation_codes(caller, id, codes).await?;
+    json(StatusCode::OK, &codes_body(&app, id, Vec::new(), None).await?)
+}
+
+fn id_text(code: Fingerprint) -> String {
+    format!("code_{code:032x}")
+}
+
+fn parse_id(text: &str) -> Option<Fingerprint> {
+    Fingerprint::from_str_radix(text.strip_prefix("code_")?, 16).ok()
+}
+
+async fn codes_body(
+    app: &AppState,
+    id: ShowtimeId,
+    codes: Vec<String>,
+    items: Option<Vec<InvitationCodeBody>>,
+) -> Result<InvitationCodesBody, Problem> {
     let gate = app.queue.get_gate(id, true).await?;
-    json(StatusCode::OK, &CodesBody { codes: Vec::new(), total: gate.codes, used: gate.codes_used })
+    Ok(InvitationCodesBody::new(CodesBody { codes, total: gate.codes, used: gate.codes_used }, items))
 }

@@ -19,7 +19,7 @@ use vestibule_api::bodies::catalogue::{
 };
 use vestibule_api::media::Media;
 use vestibule_api::time::{Time, day_begins, day_ends};
-use vestibule_engine::{EventFilter, EventId};
+use vestibule_engine::{EventFilter, EventId, OrganisationId, ShowtimeRecord};
 
 /// `POST /events`
 pub(super) async fn create(
@@ -75,10 +75,29 @@ pub(super) async fn list(
     query: Query,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
+    search(&app, None, query, headers).await
+}
+
+/// `GET /seller/events`
+pub(super) async fn list_own(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    query: Query,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    search(&app, Some(caller.organiser()?.organisation()?), query, headers).await
+}
+
+async fn search(
+    app: &AppState,
+    organisation: Option<OrganisationId>,
+    query: Query,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
     let limit = query.parsed("limit")?.unwrap_or(50);
     let text = |name: &str| query.text(name).filter(|text| !text.trim().is_empty()).map(str::to_owned);
     let filter = EventFilter {
-        organisation: None,
+        organisation,
         text: text("q"),
         city: text("city"),
         category: text("category"),
@@ -117,13 +136,17 @@ pub(super) async fn show(
     OptionalOrganiser(asked_by): OptionalOrganiser,
 ) -> Result<Response, Problem> {
     let (event, showtimes) = app.catalogue.get_event(id, asked_by).await?;
-    let showtimes = showtimes.iter().map(|showtime| ShowtimeOfEvent {
+    let showtimes = showtimes.iter().map(showtime_of_event);
+    let body = EventWithShowtimes { event: EventBody::new(&event), showtimes: showtimes.collect() };
+    Ok(with_version(json(StatusCode::OK, &body)?, event.version))
+}
+
+pub(super) fn showtime_of_event(showtime: &ShowtimeRecord) -> ShowtimeOfEvent {
+    ShowtimeOfEvent {
         showtime_id: showtime.showtime.to_string(),
         venue_id: showtime.venue.to_string(),
         starts_at: Time(showtime.starts_at),
         opens_at: showtime.sale.opens_at.map(Time),
         state: showtime.state.as_str(),
-    });
-    let body = EventWithShowtimes { event: EventBody::new(&event), showtimes: showtimes.collect() };
-    Ok(with_version(json(StatusCode::OK, &body)?, event.version))
+    }
 }

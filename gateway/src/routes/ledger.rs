@@ -1,11 +1,13 @@
 //! API handlers for the ledger and payout reconciliation.
 
+use super::pagination::Page;
 use super::reports::{export_response, parse_format, slug};
 use crate::common::spreadsheet::export_text;
 use crate::common::validation::order_number;
 use crate::http::extract::{Body, Query, read_body};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
+use crate::http::query_warnings::warn;
 use crate::http::responses::json;
 use crate::services::{
     AppState, Ledger, LedgerSelection, NextRefundStatus, PayoutMatch, PayoutReconciliation, debt_totals,
@@ -37,13 +39,30 @@ pub(super) async fn show(
         .back_office
         .get_ledger(caller, &LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: way })
         .await?;
-    let Some(kind) = kind else { return app.ctx.file_pool.run(move || json(StatusCode::OK, &body(&ledger))).await? };
-    let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
-    export_response(&app, move || ledger.table(language), kind, &name).await
+    let is_way_unknown = query.text("way").is_some() && ledger.lines.is_empty();
+    let mut response = if let Some(kind) = kind {
+        let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
+        export_response(&app, move || ledger.table(language), kind, &name).await?
+    } else {
+        let render = move || {
+            let (mut page, mut body) = (Page::of(&query), body(&ledger));
+            page.select(&mut body.items, |it| format!("{} {} {} {}", it.order_id, it.payment_id, it.kind, it.at.0.0));
+            page.respond(&body)
+        };
+        app.ctx.file_pool.run(render).await??
+    };
+    if is_way_unknown {
+        warn(&mut response, "no entry of these days has this way; the sums of the unfiltered ledger list the ways");
+    }
+    Ok(response)
 }
 
 /// `GET /ledger/balance`
-pub(super) async fn balance(State(app): State<Arc<AppState>>, caller: Caller) -> Result<Response, Problem> {
+pub(super) async fn balance(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    query: Query,
+) -> Result<Response, Problem> {
     let organisation = caller.organiser()?.organisation()?;
     let zone = app.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned());
     let currency = app.ctx.organisation_currency(organisation).await?.map(|currency| currency.to_string());
@@ -65,7 +84,9 @@ pub(super) async fn balance(State(app): State<Arc<AppState>>, caller: Caller) ->
             };
             DebtBody::new(debt.order.to_string(), order_number(debt.order), debt.amount.into(), status)
         }));
-        json(StatusCode::OK, &body)
+        let mut page = Page::of(&query);
+        page.select(&mut body.debts, |debt| format!("{} {}", debt.order_id, debt.status));
+        page.respond(&body)
     };
     app.ctx.file_pool.run(render).await?
 }

@@ -9,6 +9,7 @@ mod areas;
 mod auth;
 mod blocks;
 mod box_office;
+mod bulk_refunds;
 mod channels;
 mod check_in;
 mod drafts;
@@ -42,7 +43,7 @@ pub(crate) use queue::cached_status_response;
 
 use crate::common::shared_body::TaggedBody;
 use crate::http::problem::Problem;
-use crate::http::table::table;
+use crate::http::table::{permission, table};
 use crate::live;
 use crate::services::{AppState, QueueControl};
 use axum::extract::State;
@@ -87,6 +88,7 @@ table! {
     POST "/account/memberships" Owner => accounts::accept_invitation;
     DELETE "/account/memberships/{organisation}" Owner => accounts::leave_organisation;
     GET "/members" Organisation(Team) => teams::members;
+    GET "/members/{member}" Organisation(Team) => teams::show_member;
     PATCH "/members/{member}" Organisation(Team) => teams::set_role;
     DELETE "/members/{member}/sessions" Organisation(Team) => teams::sign_out;
     DELETE "/members/{member}" Organisation(Team) => teams::remove;
@@ -100,6 +102,7 @@ table! {
     POST "/buyers" Organisation(Buyers) => teams::create_buyer_token;
     GET "/audit-log" Organisation(Audit) => teams::list_audit_log;
     GET "/retention" Organisation(Privacy) => teams::retention;
+    PATCH "/retention" Organisation(Privacy) => teams::change_retention;
     POST "/retention" Organisation(Privacy) => teams::set_retention;
     GET "/address-records" Organisation(Privacy) => address_records::find;
     POST "/erasures" Organisation(Privacy, "erase") => teams::erase;
@@ -108,12 +111,16 @@ table! {
     POST "/showtimes/{showtime}/entry" Owner => entry::request_entry;
     GET "/showtimes/{showtime}/challenge" Owner => entry::challenge;
     POST "/showtimes/{showtime}/invitation-codes" Organisation(Sales, "entry") => entry::add_codes;
-    GET "/showtimes/{showtime}/invitation-codes" Organisation(Sales) => entry::count_codes;
+    GET "/showtimes/{showtime}/invitation-codes" Organisation(Sales) => entry::list_codes;
+    POST "/showtimes/{showtime}/invitation-codes/withdraw" Organisation(Sales, "entry") => entry::withdraw_codes;
     GET "/venues" Organisation(Sales) => venues::list;
     POST "/venues" Organisation(Sales, "venue") => venues::create;
     POST "/venues/preview" Organisation(Sales) => preview::show;
     GET "/venues/{venue}/seatmap" Anybody => venues::seat_map;
+    GET "/venues/{venue}" Organisation(Sales) => about::show_venue;
     PATCH "/venues/{venue}" Organisation(Sales, "venue") => about::change_venue;
+    GET "/seller" Organisation(Sales) => about::show_seller;
+    GET "/seller/events" Organisation(Shows) => events::list_own;
     PATCH "/seller" Organisation(Sales, "seller") => about::change_seller;
     GET "/events" Anybody => events::list;
     POST "/events" Organisation(Sales, "event") => events::create;
@@ -121,9 +128,13 @@ table! {
     PATCH "/events/{event}" Organisation(Sales, "event") => events::update;
     DELETE "/events/{event}" Organisation(Sales, "event") => events::delete;
     GET "/events/{event}/about" Anybody => about::show;
+    GET "/events/{event}/facts" Organisation(Sales) => about::show_facts;
+    PATCH "/events/{event}/facts" Organisation(Sales, "event") => about::change_facts;
     POST "/events/{event}/facts" Organisation(Sales, "event") => about::set_facts;
+    GET "/events/{event}/picture" Organisation(Sales) => about::show_picture;
     POST "/events/{event}/picture" Organisation(Sales, "event") => about::set_picture;
     DELETE "/events/{event}/picture" Organisation(Sales, "event") => about::remove_picture;
+    GET "/showtimes" Organisation(Shows) => showtimes::list;
     POST "/showtimes" Organisation(Sales, "publish") => showtimes::create;
     GET "/showtimes/{showtime}" Anybody => showtimes::show;
     PATCH "/showtimes/{showtime}" Organisation(Sales, "draft") => drafts::change;
@@ -133,10 +144,12 @@ table! {
     GET "/showtimes/{showtime}/group" Organisation(Sales) => showtimes::get_dedicated_group;
     POST "/showtimes/{showtime}/group" Organisation(Sales, "sale") => showtimes::set_dedicated_group;
     POST "/showtimes/{showtime}/move" Organisation(Sales, "move") => amend::reschedule;
+    GET "/showtimes/{showtime}/prices" Organisation(Sales) => showtimes::show_prices;
     PATCH "/showtimes/{showtime}/prices" Organisation(Sales, "prices") => amend::change_prices;
     POST "/showtimes/{showtime}/cancel" Organisation(Sales, "cancel-show") => amend::cancel;
     GET "/showtimes/{showtime}/repayment" Organisation(Reports) => amend::repayment;
     GET "/drafts" Organisation(Sales) => drafts::list;
+    GET "/showtimes/{showtime}/sale" Organisation(Sales) => showtimes::show_sale;
     PATCH "/showtimes/{showtime}/sale" Organisation(Sales, "sale") => showtimes::update_sale;
     GET "/showtimes/{showtime}/report" Organisation(Reports) => reports::sale_report;
     GET "/showtimes/{showtime}/figures" Organisation(Reports) => reports::demand;
@@ -201,9 +214,10 @@ table! {
     POST "/passes/{pass}/accept" Anybody => pass_transfers::accept;
     POST "/passes/{pass}/forward" Anybody => pass_transfers::forward;
     POST "/passes/{pass}/forward/cancel" Anybody => pass_transfers::cancel_forward;
-    POST "/orders/{order}/cancel" Owner => orders::cancel;
+    POST "/orders/{order}/cancel" OwnerOrOrganisation(Money, "cancel-order") => orders::cancel;
     POST "/orders/{order}/payments" Owner => payments::pay;
     POST "/orders/{order}/refunds" Organisation(Money, "refund") => orders::refund;
+    POST "/refunds" Organisation(Money, "refund") => bulk_refunds::create;
     POST "/orders/{order}/pass-refunds" Organisation(Money, "refund") => returns::refund_passes;
     GET "/orders/{order}/return-quote" Owner => returns::quote;
     POST "/orders/{order}/returns" Owner => returns::return_passes;
@@ -216,6 +230,7 @@ table! {
     POST "/orders/{order}/own-refunds" Organisation(Money, "refund") => payments::record_manual_refund;
     GET "/showtimes/{showtime}/transfer" Organisation(Sales) => payments::transfer_terms;
     POST "/showtimes/{showtime}/transfer" Organisation(Sales, "sale") => payments::offer_transfer;
+    PATCH "/showtimes/{showtime}/transfer" Organisation(Sales, "sale") => payments::change_transfer_terms;
     DELETE "/showtimes/{showtime}/transfer" Organisation(Sales, "sale") => payments::stop_transfers;
     POST "/webhooks/payments/{provider}" Anybody => payments::receive_webhook;
     POST "/sandbox/payments/{reference}" Anybody => payments::simulate_payment;
@@ -230,11 +245,15 @@ table! {
     POST "/showtimes/{showtime}/queue/entries/{ticket}/contact" Owner => emails::set_contact;
     GET "/mails" Organisation(Post) => emails::list;
     PATCH "/mails" Organisation(Post, "mail") => emails::set_colour;
+    GET "/mails/{kind}/{language}" Organisation(Post) => emails::show_template;
+    PATCH "/mails/{kind}/{language}" Organisation(Post, "mail") => emails::change_template;
     POST "/mails/{kind}/{language}" Organisation(Post, "mail") => emails::set_template;
     DELETE "/mails/{kind}/{language}" Organisation(Post, "mail") => emails::reset_template;
+    POST "/mails/{kind}/{language}/preview" Organisation(Post) => emails::preview;
     POST "/mails/{kind}/{language}/test" Organisation(Post, "mail") => emails::test;
     GET "/showtimes/{showtime}/messages" Organisation(Sales) => emails::messages;
     POST "/showtimes/{showtime}/messages" Organisation(Sales, "message") => emails::send_message;
+    POST "/showtimes/{showtime}/messages/preview" Organisation(Sales) => emails::preview_message;
     POST "/orders/{order}/resend" Organisation(Orders, "resend") => emails::resend;
     GET "/orders/{order}/bounces" Organisation(Orders) => emails::bounces;
     POST "/webhook-endpoints" Organisation(Post, "webhook") => webhooks::add;
@@ -248,6 +267,7 @@ table! {
     POST "/webhook-endpoints/{endpoint}/deliveries/{delivery}/replay" Organisation(Post, "webhook") => webhooks::replay;
     GET "/admin/organisations" Admin => teams::list_organisations;
     POST "/admin/organisations" Admin => teams::add_organisation;
+    GET "/admin/organisations/{organisation}" Admin => teams::show_organisation;
     PATCH "/admin/organisations/{organisation}" Admin => teams::change_organisation;
     POST "/admin/organisations/{organisation}/invitations" Admin => teams::invite_to;
     POST "/admin/sign-outs" Admin => teams::sign_account_out;
@@ -278,7 +298,10 @@ table! {
 
 /// The OpenAPI document of the routes above.
 pub(crate) static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| {
-    vestibule_api::openapi::document(&CALLS.iter().chain(FIXED).map(|(right, _)| *right).collect::<Vec<_>>())
+    let rights: Vec<_> = CALLS.iter().chain(FIXED).map(|(right, _)| *right).collect();
+    let mut document = vestibule_api::openapi::document(&rights);
+    vestibule_api::openapi::add_scopes(&mut document, CALLS.iter().filter_map(permission));
+    document
 });
 
 /// The OpenAPI document, as served by `GET /api/v1/openapi.json`.

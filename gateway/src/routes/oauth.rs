@@ -1,5 +1,6 @@
 //! OAuth 2 and OpenID Connect endpoints for API clients.
 
+use crate::common::error::ServiceError;
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
@@ -90,7 +91,13 @@ pub(super) async fn token(State(app): State<Arc<AppState>>, request: Request) ->
     let parameters = Parameters::of(request, &app).await?;
     let posted = ["client_id", "client_secret"].map(|name| parameters.text(name).unwrap_or_default()).into();
     let client = basic.as_ref().map_or(posted, |(id, secret)| (id.as_str(), secret.as_str()));
-    json(StatusCode::OK, &app.organisations.issue_oauth_token(client, |name| parameters.text(name)).await?)
+    let is_json = parameters.0.first().is_some_and(|(name, _)| name.trim_start().starts_with('{'));
+    match app.organisations.issue_oauth_token(client, |name| parameters.text(name)).await {
+        Err(ServiceError::OAuth(code, _)) if is_json => {
+            Err(ServiceError::OAuth(code, "send a form (application/x-www-form-urlencoded), not JSON").into())
+        }
+        issued => json(StatusCode::OK, &issued?),
+    }
 }
 
 /// `GET /auth/userinfo`

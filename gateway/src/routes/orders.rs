@@ -5,12 +5,13 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
+use crate::http::query_warnings::warn;
 use crate::http::responses::{json, replayed};
 use crate::services::{AppState, NextRefundStatus, OrderWithShowtime, RefundSelection, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
-use http::{HeaderValue, StatusCode};
+use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::order_lines::{OrderPassBody, OrderPassList};
@@ -73,6 +74,10 @@ pub(super) async fn cancel(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
+    if caller.organiser().is_ok() && app.checkout.get_order(caller, id).await?.order.user != caller.user {
+        let written = app.checkout.cancel_order_as_organiser(caller, id, &key).await?;
+        return order_response(StatusCode::OK, &app.checkout.get_order(caller, id).await?, written.replayed);
+    }
     let written = app.checkout.cancel_order(caller, id, &key).await?;
     order_response(StatusCode::OK, &written.value, written.replayed)
 }
@@ -89,7 +94,7 @@ pub(super) async fn refund(
     let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
     let mut response = refund_response(&app, written).await?;
     if key.required().is_err() {
-        response.headers_mut().insert("vestibule-warning", HeaderValue::from_static(REFUND_WARNING));
+        warn(&mut response, REFUND_WARNING);
     }
     Ok(response)
 }

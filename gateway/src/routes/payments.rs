@@ -1,6 +1,7 @@
 //! API handlers for payments, bank transfers and provider webhooks.
 
 use super::orders::{order_body, order_response};
+use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody, day, read_body};
 use crate::http::problem::Problem;
@@ -19,6 +20,7 @@ use vestibule_api::bodies::money::{
     SandboxInput, TransactionBody, TransactionList, TransferBody, TransferTermsBody, TransferTermsInput,
 };
 use vestibule_api::bodies::orders::{PaidBody, PaymentMethod};
+use vestibule_api::bodies::settings::TransferTermsPatch;
 use vestibule_api::bodies::shop_orders::NewPaymentInput;
 use vestibule_api::time::Time;
 use vestibule_api::words::payment_status;
@@ -200,6 +202,23 @@ pub(super) async fn offer_transfer(
 ) -> Result<Response, Problem> {
     let terms = TransferTerms { days: input.days, until: input.until.0 };
     Ok(no_content(&app.bank_transfers.offer_transfer(caller, id, &key, Some(terms)).await?))
+}
+
+/// `PATCH /showtimes/{id}/transfer`
+pub(super) async fn change_transfer_terms(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(patch): Body<TransferTermsPatch>,
+) -> Result<Response, Problem> {
+    let (before, _) = app.bank_transfers.get_transfer_terms(caller, id).await?;
+    let missing = |field| out_of_bounds(field, "required, because this sale does not offer transfers yet");
+    let days = patch.days.or(before.map(|it| it.days)).ok_or_else(|| missing("days"))?;
+    let until = patch.until.map(|it| it.0).or(before.map(|it| it.until)).ok_or_else(|| missing("until"))?;
+    let written = app.bank_transfers.offer_transfer(caller, id, &key, Some(TransferTerms { days, until })).await?;
+    let body = TransferTermsBody { days: Some(days), until: Some(Time(until)) };
+    Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
 }
 
 /// `DELETE /showtimes/{id}/transfer`

@@ -1,5 +1,6 @@
 //! API handlers for statistics, sales reports and guest lists, as JSON or spreadsheets.
 
+use super::pagination::Page;
 use crate::cache::Showtime;
 use crate::common::spreadsheet::{ExportFormat, Table, export_text};
 use crate::common::time_zones;
@@ -183,7 +184,10 @@ pub(super) async fn sales(
         channel: returned.channel.as_deref(),
         amount: returned.amount.into(),
     });
-    json(StatusCode::OK, &SalesBody { items: items.collect(), returned: returned.collect(), days })
+    let (mut page, mut body) =
+        (Page::of(&query), SalesBody { items: items.collect(), returned: returned.collect(), days });
+    page.select(&mut body.items, |sold| format!("{} {:?} {:?}", sold.day, sold.channel, sold.category));
+    page.respond(&body)
 }
 
 /// `GET /showtimes/{id}/guests`: the guests, by last name.
@@ -200,10 +204,10 @@ pub(super) async fn guests(
         let name = export_file_name(&app, "guests", language, &guests.showtime).await;
         return export_response(&app, move || guests.table(language), kind, &name).await;
     }
-    app.ctx.file_pool.run(move || guest_list_response(&guests)).await?
+    app.ctx.file_pool.run(move || guest_list_response(&guests, Page::of(&query))).await?
 }
 
-fn guest_list_response(guests: &ShowtimeGuestList) -> Result<Response, Problem> {
+fn guest_list_response(guests: &ShowtimeGuestList, mut page: Page) -> Result<Response, Problem> {
     let layout = &guests.showtime.layout;
     let items = guests.list.iter().map(|guest| {
         let areas = guest
@@ -219,7 +223,9 @@ fn guest_list_response(guests: &ShowtimeGuestList) -> Result<Response, Problem> 
             areas: areas.collect(),
         }
     });
-    json(StatusCode::OK, &GuestList { items: items.collect(), complete: guests.is_complete })
+    let mut body = GuestList { items: items.collect(), complete: guests.is_complete };
+    page.select(&mut body.items, |guest| format!("{} {}", guest.order_id, guest.email));
+    page.respond(&body)
 }
 
 /// Parses the requested export format, such as `?format=csv`. `None` means JSON.

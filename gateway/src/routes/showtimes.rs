@@ -1,25 +1,29 @@
 //! API handlers for publishing showtimes and changing their sale settings.
 
 use super::drafts;
+use super::events::showtime_of_event;
+use super::pagination::Page;
 use crate::common::error::no_such_event;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::etag::expected_version;
-use crate::http::extract::{Body, Id, OptionalBody, read_body, read_json};
+use crate::http::etag::{expected_version, with_version};
+use crate::http::extract::{Body, Id, OptionalBody, Query, read_body, read_json};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, json_bytes, replayed, with_age};
 use crate::http::session::OptionalOrganiser;
 use crate::services::{
-    AppState, DedicatedGroupStatus, Draft, ExpectedDemand, FullSaleSettings, NewShowtime, PublishOptions, SaleChange,
+    AppState, DedicatedGroupStatus, Draft, ExpectedDemand, FullSaleSettings, NewShowtime, Precondition, PublishOptions,
+    SaleChange, SaleSnapshot,
 };
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use axum::response::Response;
-use http::{HeaderMap, HeaderValue, StatusCode};
+use http::{HeaderMap, HeaderValue, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::amend::{CancellationBody, MovedBody};
 use vestibule_api::bodies::drafts::PublishInput;
 use vestibule_api::bodies::sale::{SaleBody, SaleInput};
+use vestibule_api::bodies::settings::{OwnShowtimeBody, OwnShowtimeList, PriceListBody};
 use vestibule_api::bodies::showtimes::{MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput};
 use vestibule_api::money::{amounts, price_list};
 use vestibule_api::time::Time;
@@ -53,12 +57,27 @@ pub(super) async fn create(
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
-/// `GET /showtimes/{id}`. A draft is visible only to its organisation.
+/// `GET /showtimes`
+pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
+    let (mut page, mut all) = (Page::of(&query), app.catalogue.list_own_showtimes(caller).await?);
+    page.select(&mut all, |(record, _)| record.showtime.to_string());
+    let items =
+        all.into_iter().map(|(it, title)| OwnShowtimeBody::new(it.event.to_string(), title, showtime_of_event(&it)));
+    page.respond(&OwnShowtimeList::new(items.collect()))
+}
+
+/// `GET /showtimes/{id}`. A draft is visible only to its organisation, and only the organisation gets an `ETag`: it does
+/// not cover the queue's state, so shared caches must not validate with it.
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     OptionalOrganiser(asked_by): OptionalOrganiser,
 ) -> Result<Response, Problem> {
+    if let Some(caller) = asked_by
+        && let Ok(response) = Box::pin(versioned_response(&app, caller, id)).await
+    {
+        return Ok(response);
+    }
     match (showtime_response(&app, id).await, asked_by) {
         (Err(problem), Some(caller)) if problem.code().is_absence() => {
             drafts::draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await
@@ -67,12 +86,37 @@ pub(super) async fn show(
     }
 }
 
-/// Responds with a published showtime.
-pub(super) async fn showtime_response(app: &AppState, id: ShowtimeId) -> Result<Response, Problem> {
-    let showtime = app.ctx.cache.showtime(id).await?;
-    let status = showtime.status().await?;
-    let (info, billing, terms) = (&showtime.info, showtime.schedule(), showtime.terms());
-    let body = ShowtimeBody {
+/// Responds with a published showtime from the cache.
+async fn showtime_response(app: &AppState, id: ShowtimeId) -> Result<Response, Problem> {
+    let snapshot = SaleSnapshot::cached(&app.sales, id).await?;
+    let body = serde_json::to_vec(&showtime_body(&snapshot)).map_err(Problem::internal)?;
+    let response = json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static("public, max-age=1"));
+    Ok(with_age(response, &snapshot.status))
+}
+
+/// Responds with a published showtime of the caller's organisation, and its `ETag`.
+pub(super) async fn versioned_response(app: &AppState, caller: Caller, id: ShowtimeId) -> Result<Response, Problem> {
+    let (snapshot, version) = SaleSnapshot::current(&app.sales, caller, id).await?;
+    Ok(with_version(json(StatusCode::OK, &showtime_body(&snapshot))?, version))
+}
+
+/// The condition that `If-Match` sets on a change to a published showtime.
+pub(super) async fn precondition(
+    app: &AppState,
+    caller: Caller,
+    id: ShowtimeId,
+    headers: &HeaderMap,
+) -> Result<Option<Precondition>, Problem> {
+    if !headers.contains_key(header::IF_MATCH) {
+        return Ok(None);
+    }
+    let (_, current) = SaleSnapshot::current(&app.sales, caller, id).await?;
+    Ok(expected_version(headers, current)?.map(|expected| Precondition { expected, current }))
+}
+
+fn showtime_body(SaleSnapshot { showtime, status, schedule: billing, terms, settings }: &SaleSnapshot) -> ShowtimeBody {
+    let (id, info) = (showtime.id(), &showtime.info);
+    ShowtimeBody {
         showtime_id: id.to_string(),
         event_id: info.event.to_string(),
         venue_id: info.venue.to_string(),
@@ -80,16 +124,40 @@ pub(super) async fn showtime_response(app: &AppState, id: ShowtimeId) -> Result<
         seat_map_version: info.seat_map_version,
         starts_at: Time(billing.starts_at),
         prices: price_list(&showtime.layout.map, &terms.prices),
-        sale: sale_body(&app.sales.get_sale_settings(&showtime, &status).await?),
+        sale: sale_body(settings),
         state: status.view.state.as_str(),
         seats: showtime.layout.index.seat_count(),
         group: showtime.group().0,
         moved: billing.moved.clone().map(|it| MovedBody { from: Time(it.from), at: Time(it.at), reason: it.reason }),
         cancellation: terms.cancellation.clone().map(|it| CancellationBody { at: Time(it.at), reason: it.reason }),
+    }
+}
+
+/// `GET /showtimes/{id}/prices`
+pub(super) async fn show_prices(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let (SaleSnapshot { showtime, terms, .. }, version) = SaleSnapshot::current(&app.sales, caller, id).await?;
+    let body = PriceListBody::new(price_list(&showtime.layout.map, &terms.prices));
+    Ok(with_version(json(StatusCode::OK, &body)?, version))
+}
+
+/// `GET /showtimes/{id}/sale`
+pub(super) async fn show_sale(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let (body, version) = match SaleSnapshot::current(&app.sales, caller, id).await {
+        Err(error) if error.is_not_found() => {
+            let draft = app.sales.get_own_draft(caller, id).await?;
+            (drafts::sale_body(&draft.outline), draft.version)
+        }
+        found => found.map(|(snapshot, version)| (sale_body(&snapshot.settings), version))?,
     };
-    let body = serde_json::to_vec(&body).map_err(Problem::internal)?;
-    let response = json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static("public, max-age=1"));
-    Ok(with_age(response, &status))
+    Ok(with_version(json(StatusCode::OK, &body)?, version))
 }
 
 /// `PATCH /showtimes/{id}/sale`
@@ -101,14 +169,20 @@ pub(super) async fn update_sale(
     headers: HeaderMap,
     Body(input): Body<SaleInput>,
 ) -> Result<Response, Problem> {
-    let change = SaleChange::from(input);
+    let mut change = SaleChange::from(input);
     change.check()?;
     if app.ctx.get_own_showtime(caller, id).await.is_err_and(|error| error.is_not_found()) {
         return drafts::update_sale(&app, caller, key, &headers, app.sales.get_own_draft(caller, id).await?, change)
             .await;
     }
+    change.precondition = precondition(&app, caller, id, &headers).await?;
     let written = app.sales.update_sale_settings(caller, id, &key, change).await?;
-    Ok(replayed(json(StatusCode::OK, &sale_body(&written.value))?, written.replayed))
+    let response = replayed(json(StatusCode::OK, &sale_body(&written.value))?, written.replayed);
+    // The response has no `ETag` if somebody else has changed the settings already.
+    Ok(match SaleSnapshot::current(&app.sales, caller, id).await {
+        Ok((now, version)) if now.settings == written.value => with_version(response, version),
+        _ => response,
+    })
 }
 
 fn sale_body(settings: &FullSaleSettings) -> SaleBody {

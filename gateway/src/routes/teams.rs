@@ -1,5 +1,6 @@
 //! API handlers for team members, API keys, the audit log and data retention, and for operators managing organisations.
 
+use super::pagination::Page;
 use super::sessions::ACCESS_TOKEN_TTL_SECS;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
@@ -15,11 +16,13 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::accounts::AddressInput;
+use vestibule_api::bodies::settings::RetentionPatch;
 use vestibule_api::bodies::teams::*;
 use vestibule_api::rights::Scopes;
 use vestibule_api::time::Time;
 use vestibule_engine::{
-    Actor, ApiKey, AuditEntry, INVITATION_TTL, Invitation, Member, MemberRole, OrganisationId, TeamChange, UserId,
+    Actor, ApiKey, AuditEntry, INVITATION_TTL, Invitation, Member, MemberRole, OrganisationId, Refusal, TeamChange,
+    UserId,
 };
 
 type HandlerResult = Result<Response, Problem>;
@@ -29,16 +32,23 @@ async fn change(app: &AppState, caller: Caller, change: TeamChange) -> HandlerRe
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
+fn member_body((user, Member { name, email, rank, since, .. }): (UserId, Member)) -> MemberBody {
+    MemberBody { member_id: user.to_string(), name, email, role: rank.as_str(), since: Time(since) }
+}
+
+/// `GET /members/{id}`
+pub(super) async fn show_member(
+    State(app): State<Arc<AppState>>,
+    Id(user): Id<UserId>,
+    caller: Caller,
+) -> HandlerResult {
+    let member = app.organisations.get_team(caller).await?.members.into_iter().find(|(id, _)| *id == user);
+    json(StatusCode::OK, &member_body(member.ok_or(ServiceError::from(Refusal::NoSuchUser))?))
+}
+
 /// `GET /members`
-pub(super) async fn members(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let team = app.organisations.get_team(caller).await?;
-    let member = |(user, Member { name, email, rank, since, .. }): (UserId, Member)| MemberBody {
-        member_id: user.to_string(),
-        name,
-        email,
-        role: rank.as_str(),
-        since: Time(since),
-    };
+pub(super) async fn members(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
+    let (mut page, team) = (Page::of(&query), app.organisations.get_team(caller).await?);
     let invitation = |(id, Invitation { email, rank, ends_at, .. }): (u64, Invitation)| InvitationBody {
         invitation_id: format!("{id:016x}"),
         email,
@@ -46,11 +56,12 @@ pub(super) async fn members(State(app): State<Arc<AppState>>, caller: Caller) ->
         expires_at: Time(ends_at),
     };
     let mut body = TeamBody {
-        items: team.members.into_iter().map(member).collect(),
+        items: team.members.into_iter().map(member_body).collect(),
         invitations: team.invitations.into_iter().map(invitation).collect(),
     };
     body.items.sort_by_key(|member| member.since.0);
-    json(StatusCode::OK, &body)
+    page.select(&mut body.items, |member| member.member_id.clone());
+    page.respond(&body)
 }
 
 /// `POST /invitations`
@@ -265,6 +276,18 @@ pub(super) async fn set_retention(
     json(StatusCode::OK, &RetentionBody { months })
 }
 
+/// `PATCH /retention`
+pub(super) async fn change_retention(
+    app: State<Arc<AppState>>,
+    caller: Caller,
+    Body(patch): Body<RetentionPatch>,
+) -> HandlerResult {
+    match patch.months {
+        Some(months) => set_retention(app, caller, Body(RetentionInput { months })).await,
+        None => retention(app, caller).await,
+    }
+}
+
 /// `POST /erasures`
 pub(super) async fn erase(
     State(app): State<Arc<AppState>>,
@@ -280,13 +303,15 @@ fn organisation_body(OrganisationRow { id, name, members, is_closed }: Organisat
 }
 
 /// `GET /admin/organisations`
-pub(super) async fn list_organisations(State(app): State<Arc<AppState>>) -> HandlerResult {
-    json(
-        StatusCode::OK,
-        &OrganisationList {
-            items: app.organisations.list_organisations().await?.into_iter().map(organisation_body).collect(),
-        },
-    )
+pub(super) async fn list_organisations(State(app): State<Arc<AppState>>, query: Query) -> HandlerResult {
+    let (mut page, mut rows) = (Page::of(&query), app.organisations.list_organisations().await?);
+    page.select(&mut rows, |row| row.id.to_string());
+    page.respond(&OrganisationList { items: rows.into_iter().map(organisation_body).collect() })
+}
+
+/// `GET /admin/organisations/{id}`
+pub(super) async fn show_organisation(State(app): State<Arc<AppState>>, Id(id): Id<OrganisationId>) -> HandlerResult {
+    json(StatusCode::OK, &organisation_body(app.organisations.get_organisation(id).await?))
 }
 
 /// `POST /admin/organisations`

@@ -15,7 +15,9 @@ use http::{HeaderMap, StatusCode};
 use serde_json::json;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::bodies::venues::{MadeVenue, Severity, VenueBody, VenueInput, VenueList, areas_on_sale, remarks};
+use vestibule_api::bodies::venues::{
+    MadeVenue, NewVenueInput, Severity, VenueBody, VenueInput, VenueList, areas_on_sale, remarks,
+};
 use vestibule_api::media::Media;
 use vestibule_engine::VenueId;
 use vestibule_engine::plan::{self, PlanProblems};
@@ -46,8 +48,9 @@ pub(super) async fn create(
         .ctx
         .file_pool
         .run(move || {
-            let input: VenueInput = read_json(decode_body_text(&body)?.as_bytes())?;
-            let VenueInput { name, city, country, plan, areas, time_zone } = input;
+            let input: NewVenueInput = read_json(decode_body_text(&body)?.as_bytes())?;
+            let missing = || Problem::malformed("a venue needs a plan, areas or both").with("field", "plan");
+            let VenueInput { name, city, country, plan, areas, time_zone } = input.with_plan().ok_or_else(missing)?;
             let mut new = NewVenue { name, city, country, time_zone };
             new.check()?;
             let read = plan::read(plan.get().as_bytes(), &areas).map_err(|found| invalid_plan(&found))?;

@@ -136,6 +136,13 @@ impl Gateway {
         Ok(self)
     }
 
+    /// Makes the URL of [`listening_at`](Self::listening_at) the issuer of tokens, as a public URL is. OpenID Connect
+    /// clients require the issuer to be the address that they call. This suits a cluster with a single gateway.
+    pub fn with_own_url_as_issuer(self) -> Self {
+        self.app.ctx.tokens.set_address(&self.app.ctx.site().origin);
+        self
+    }
+
     /// Sets the URLs from which drand rounds are fetched for draws, tried in order. With an empty list, the gateway
     /// fetches nothing and logs a warning for each queue that is waiting for a round.
     pub fn with_drand(self, urls: &[String]) -> Result<Self, GatewayError> {

@@ -3,7 +3,7 @@
 use super::edge::{Edge, edge_middleware};
 use super::guard::identify_client;
 use crate::http::problem::Problem;
-use crate::http::table::ScopeRequirement;
+use crate::http::table::permission;
 use crate::{guard, pages, routes};
 use axum::Router;
 use axum::response::IntoResponse;
@@ -23,9 +23,6 @@ pub fn rights() -> Vec<Right> {
 
 /// Lists the organisation routes, each with its required scope and audit log action.
 pub fn route_permissions() -> Vec<RoutePermission> {
-    let permission = |&(Right { method, path, .. }, need): &(Right, ScopeRequirement)| {
-        need.map(|(scope, action)| RoutePermission { method, path, scope, action })
-    };
     pages::PAGES.iter().chain(routes::CALLS).filter_map(permission).collect()
 }
 

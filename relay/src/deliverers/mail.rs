@@ -151,7 +151,10 @@ impl MailDeliverer {
                 }
                 None => None,
             },
-            RelayJob::TrialMail { .. } => self.composer.about_job(organisation, job).await?.filter(|_| is_allowed()),
+            // Gateways enforce the same limit, but their hour begins earlier, and older ones have none.
+            RelayJob::TrialMail { .. } if !is_allowed() => {
+                return Err(Failure::Later("the organisation has reached its hourly limit of test emails".to_owned()));
+            }
             _ => self.composer.about_job(organisation, job).await?,
         })
     }

@@ -131,7 +131,7 @@ pub(crate) async fn save_venue(
     let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let (texts, wrong) = parse_profile_form(&form, VENUE_PROFILE_FIELDS, &["name"]);
     let [name, city, time_zone] = ["name", "city", "timeZone"].map(|name| edited_value(&form, name));
-    let change = VenueChange { name, city, time_zone, texts };
+    let change = VenueChange { name, city, time_zone, texts, expected_digest: None };
     let mut saved = Ok(());
     if wrong.is_empty() {
         saved = with_retry(|| app.catalogue.update_venue(caller, showtime.info.venue, &form.key, change.clone()))

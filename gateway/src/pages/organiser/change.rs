@@ -51,7 +51,12 @@ pub(crate) async fn reschedule(
         Some(Err(_)) => return render_field_error(id, caller, visit, &form, "starts", "time").await,
         None => return render_field_error(id, caller, visit, &form, "starts", "same").await,
     };
-    let start = RescheduleRequest { starts_at, reason: form.text("why").to_owned(), alongside: form.has("alongside") };
+    let start = RescheduleRequest {
+        starts_at,
+        reason: form.text("why").to_owned(),
+        alongside: form.has("alongside"),
+        precondition: None,
+    };
     match with_retry(|| app.sales.move_showtime(caller, id, &form.key, start.clone())).await {
         Err(problem) if problem.code() == Code::VenueTaken => {
             render_field_error(id, caller, visit, &form, "starts", "taken").await
@@ -87,7 +92,7 @@ pub(crate) async fn reprice(
     if !wrong.is_empty() {
         return render_page(id, caller, visit, None, Some(RejectedForm { form: &form, errors: wrong }), None).await;
     }
-    let changed = with_retry(|| app.sales.update_prices(caller, id, &form.key, prices.clone())).await;
+    let changed = with_retry(|| app.sales.update_prices(caller, id, &form.key, prices.clone(), None)).await;
     redirect_or_render(id, caller, visit, &form, "prices", changed).await
 }
 

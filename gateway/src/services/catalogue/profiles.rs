@@ -13,8 +13,9 @@ use crate::tokens::Caller;
 use bytes::Bytes;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ChangeProfile, DescribeVenue, DirectoryCommand, EventId, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture,
-    Profile, ProfileOf, PutPicture, ShardCommand, UpdateVenue, UserId, VenueId,
+    AmendVenue, ChangeProfile, DescribeVenue, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, GroupId,
+    OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf, PutPicture, Refusal, ShardCommand, UpdateVenue,
+    UserId, VenueDetails, VenueId,
 };
 use vestibule_payments::bank::payee;
 
@@ -128,9 +129,42 @@ pub(crate) struct VenueChange {
     pub(crate) city: Option<String>,
     pub(crate) time_zone: Option<String>,
     pub(crate) texts: Profile,
+    /// The [`venue_digest`](vestibule_engine::venue_digest) that the venue must still have.
+    pub(crate) expected_digest: Option<u64>,
 }
 
 impl CatalogueService {
+    async fn read_profile(&self, of: ProfileOf) -> Result<Profile, ServiceError> {
+        Ok(self.ctx.cluster.profiles(vec![of], Consistency::Linearizable).await?.remove(&of).unwrap_or_default())
+    }
+
+    pub(crate) async fn get_event_profile(&self, event: OwnEvent) -> Result<Profile, ServiceError> {
+        self.read_profile(ProfileOf::Event(event.id)).await
+    }
+
+    /// The profile of the caller's organisation. The bank account needs the scope for money.
+    pub(crate) async fn get_seller_profile(&self, caller: Caller) -> Result<Profile, ServiceError> {
+        let mut profile = self.read_profile(ProfileOf::Organisation(caller.organiser()?.organisation()?)).await?;
+        if caller.require_scope(vestibule_api::rights::Scope::Money).is_err() {
+            profile.retain(|name, _| BANK_ACCOUNT_FIELDS.iter().all(|(field, _)| field != name));
+        }
+        Ok(profile)
+    }
+
+    /// A venue of the caller's organisation, with its profile.
+    pub(crate) async fn get_own_venue(
+        &self,
+        caller: Caller,
+        id: VenueId,
+    ) -> Result<(VenueDetails, Profile), ServiceError> {
+        let organiser = caller.organiser()?;
+        let answer =
+            self.ctx.cluster.ask_directory(&DirectoryQuery::VenueDetails(id), Consistency::Linearizable).await?;
+        let DirectoryAnswer::VenueDetails(Some(venue)) = answer else { return Err(Refusal::NoSuchVenue.into()) };
+        organiser.require_owner(venue.organisation)?;
+        Ok((*venue, self.read_profile(ProfileOf::Venue(id)).await?))
+    }
+
     pub(crate) async fn update_event_profile(
         &self,
         event: OwnEvent,
@@ -164,13 +198,14 @@ impl CatalogueService {
         self.update_profile(organiser.user, key, ProfileOf::Organisation(organisation), texts).await
     }
 
-    /// Updates a venue with up to three commands. A retry completes any that remain.
+    /// Updates a venue. An unconditional change takes up to three commands, which work at any cluster level. A retry
+    /// completes any that remain.
     pub(crate) async fn update_venue(
         &self,
         caller: Caller,
         venue: VenueId,
         key: &IdempotencyKey,
-        VenueChange { name, city, time_zone: zone, texts }: VenueChange,
+        VenueChange { name, city, time_zone: zone, texts, expected_digest }: VenueChange,
     ) -> Result<WriteResult<()>, ServiceError> {
         let organiser = caller.organiser()?;
         check_name("name", name.as_deref().unwrap_or_default())?;
@@ -179,6 +214,12 @@ impl CatalogueService {
             (organiser.user, zone.as_deref().map(time_zone).transpose()?, validate(VENUE_PROFILE_FIELDS, &texts)?);
         organiser.require_owner(self.ctx.cache.layout(venue).await?.organisation)?;
 
+        if expected_digest.is_some() {
+            let amend = AmendVenue { by, venue, expected_digest, name, city, time_zone: zone, texts };
+            let written = self.send_catalogue_update(by, key, DirectoryCommand::AmendVenue(amend)).await?;
+            self.ctx.cache.evict_venue(venue);
+            return Ok(written);
+        }
         let update = UpdateVenue { by, venue, expected_version: None, name, city, country: None, map: None };
         let mut written = self.send_catalogue_update(by, key, DirectoryCommand::UpdateVenue(update)).await?;
         if let Some(time_zone) = zone {
@@ -225,8 +266,11 @@ impl CatalogueService {
 
     /// The name of an event's picture, from a linearizable read.
     pub(super) async fn picture_name(&self, event: EventId) -> Result<Option<PictureName>, ServiceError> {
-        let profiles = self.ctx.cluster.profiles(vec![ProfileOf::Event(event)], Consistency::Linearizable).await?;
-        Ok(profiles.values().find_map(|profile| PictureName::parse(profile.get(PICTURE_FIELD)?)))
+        Ok(self
+            .read_profile(ProfileOf::Event(event))
+            .await?
+            .get(PICTURE_FIELD)
+            .and_then(|name| PictureName::parse(name)))
     }
 
     pub(super) async fn store_picture(

@@ -35,7 +35,21 @@ impl Context {
 
     /// Bypasses the caches, because a missing group would silently hide orders.
     async fn read_organisation_groups(&self, organisation: OrganisationId) -> Result<BTreeSet<GroupId>, ServiceError> {
-        let (mut groups, mut after) = (BTreeSet::new(), None);
+        let events = stream::iter(self.read_organisation_events(organisation).await?);
+        let mut lists = events.map(|event| self.read_showtimes(event)).buffer_unordered(CONCURRENCY);
+        let mut groups = BTreeSet::new();
+        while let Some(showtimes) = lists.try_next().await? {
+            groups.extend(showtimes.iter().map(|record| record.showtime.group()));
+        }
+        Ok(groups)
+    }
+
+    /// All events of an organisation, from linearizable reads.
+    pub(in crate::services) async fn read_organisation_events(
+        &self,
+        organisation: OrganisationId,
+    ) -> Result<Vec<EventId>, ServiceError> {
+        let (mut all, mut after) = (Vec::new(), None);
         loop {
             let organisation = Some(organisation);
             let filter = EventFilter { organisation, after, limit: EVENTS_PAGE_LEN, ..EventFilter::default() };
@@ -43,14 +57,10 @@ impl Context {
             let DirectoryAnswer::Events { events, next } = answer else {
                 return Err(ServiceError::internal("unexpected response to the events query"));
             };
-            let events: Vec<EventId> = events.iter().map(|entry| entry.event).collect();
-            let mut lists = stream::iter(events).map(|event| self.read_showtimes(event)).buffer_unordered(CONCURRENCY);
-            while let Some(showtimes) = lists.try_next().await? {
-                groups.extend(showtimes.iter().map(|record| record.showtime.group()));
-            }
+            all.extend(events.iter().map(|entry| entry.event));
             after = next;
             if after.is_none() {
-                return Ok(groups);
+                return Ok(all);
             }
         }
     }

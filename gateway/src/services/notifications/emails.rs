@@ -168,8 +168,10 @@ impl NotificationService {
             language: to_language_code(language),
             to: validation::parse_email(to)?,
         };
-        let group = self.ctx.organisation_home_group(caller.organiser()?.organisation()?).await?;
+        let organisation = caller.organiser()?.organisation()?;
+        let group = self.ctx.organisation_home_group(organisation).await?;
         self.require_email_relay(group).await?;
+        self.count_test_email(organisation, key.request_id(&*self.ctx.ids, caller.user)).await?;
         Ok(self.enqueue_relay_job(caller, group, key, job).await?.map(drop))
     }
 

@@ -4,6 +4,7 @@ pub(super) mod dead_letters;
 pub(super) mod emails;
 mod outbox;
 mod service;
+mod test_email_quota;
 pub(super) mod webhooks;
 
 pub(crate) use service::NotificationService;

@@ -49,9 +49,10 @@ impl OrganisationService {
         validation::check_name("name", &name)?;
         let scopes: Option<Scopes> =
             scopes.iter().map(|name| Scope::named(name).filter(|scope| *scope != Scope::Team)).collect();
-        let scopes = scopes
-            .filter(|scopes| scopes.0 != 0)
-            .ok_or_else(|| out_of_bounds("scopes", "expected one or more scopes that are available to API keys"))?;
+        let scopes = scopes.filter(|scopes| scopes.0 != 0).ok_or_else(|| {
+            let known: Scopes = Scope::all().filter(|scope| *scope != Scope::Team).collect();
+            out_of_bounds("scopes", format!("expected one or more of {}", known.names().join(", ")))
+        })?;
         if redirect_uris.iter().any(|uri| uri.contains('#') || Address::of_operator(uri).is_err()) {
             return Err(out_of_bounds("redirectUris", "each must be an https URL without a fragment"));
         }

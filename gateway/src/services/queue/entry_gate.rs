@@ -10,8 +10,8 @@ use vestibule_api::hex::hex;
 use vestibule_auth::proof_of_work;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    CODES_AT_ONCE_MAX, Credentials, Denial, Gate, GateView, PeopleAnswer, PeopleCommand, PeopleQuery, Refusal,
-    SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint,
+    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, PeopleAnswer, PeopleCommand, PeopleQuery,
+    Refusal, SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint,
 };
 
 /// The lifetime of a proof-of-work challenge.
@@ -27,6 +27,11 @@ pub(crate) struct GateProofs<'a> {
     pub(crate) code: Option<&'a str>,
     /// The solution to the buyer's ALTCHA challenge.
     pub(crate) altcha: Option<&'a str>,
+}
+
+/// The fingerprint under which a sale stores an invitation code.
+pub(crate) fn invitation_code_id(showtime: ShowtimeId, code: &str) -> Fingerprint {
+    hash_code(&showtime.0.to_be_bytes(), code)
 }
 
 impl QueueService {
@@ -72,13 +77,14 @@ impl QueueService {
                 format!("expected 1 to {CODES_AT_ONCE_MAX} codes per request"),
             ));
         }
-        if own
-            .iter()
-            .any(|code| !(CUSTOM_CODE_LEN_MIN..=100).contains(&code.chars().filter(|it| it.is_alphanumeric()).count()))
-        {
+        let is_invalid = |code: &&str| {
+            !(CUSTOM_CODE_LEN_MIN..=100).contains(&code.chars().filter(|it| it.is_alphanumeric()).count())
+        };
+        if let Some(index) = own.iter().position(is_invalid) {
+            let code: String = own[index].chars().take(100).collect();
             return Err(out_of_bounds(
                 "codes",
-                format!("each code must have {CUSTOM_CODE_LEN_MIN} to 100 letters or digits"),
+                format!("{code:?} (index {index}) must have {CUSTOM_CODE_LEN_MIN} to 100 letters or digits"),
             ));
         }
         let salt = id.0.to_be_bytes();
@@ -86,10 +92,45 @@ impl QueueService {
         let made: Vec<_> = (0..count)
             .map(|at| format_code(fingerprint(&[&seed.expose().to_be_bytes(), &(at as u64).to_be_bytes()]), CODE_LEN))
             .collect();
-        let all = own.iter().copied().chain(made.iter().map(String::as_str)).map(|code| hash_code(&salt, code));
+        let all = own.iter().copied().chain(made.iter().map(String::as_str)).map(|code| invitation_code_id(id, code));
         self.sessions.send_identity_command(id.group(), PeopleCommand::AddCodes(id, all.collect())).await?;
         self.gates.evict(&id);
         Ok(made)
+    }
+
+    /// Scans up to `limit` codes from `from` on. Returns the unused ones, and where the next scan starts.
+    pub(crate) async fn list_unused_codes(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        from: Fingerprint,
+        limit: usize,
+    ) -> Result<(Vec<Fingerprint>, Option<Fingerprint>), ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        let query = PeopleQuery::UnusedCodes(id, from, limit.min(CODES_AT_ONCE_MAX) as u32);
+        match self.ctx.cluster.ask_people(id.group(), query, Consistency::Linearizable).await? {
+            PeopleAnswer::UnusedCodes(codes, next) => Ok((codes, next)),
+            _ => Err(ServiceError::internal("unexpected response to the query for invitation codes")),
+        }
+    }
+
+    /// Withdraws those of the invitation codes that are unused.
+    pub(crate) async fn withdraw_invitation_codes(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        codes: Vec<Fingerprint>,
+    ) -> Result<(), ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        if !(1..=CODES_AT_ONCE_MAX).contains(&codes.len()) {
+            return Err(out_of_bounds(
+                "codes",
+                format!("expected 1 to {CODES_AT_ONCE_MAX} codes and codeIds in total"),
+            ));
+        }
+        self.sessions.send_identity_command(id.group(), PeopleCommand::WithdrawCodes(id, codes)).await?;
+        self.gates.evict(&id);
+        Ok(())
     }
 
     async fn proof_of_work_secret(&self, id: ShowtimeId, user: UserId) -> Result<String, ServiceError> {
@@ -140,7 +181,7 @@ impl QueueService {
             }
             None => false,
         };
-        let code = proofs.code.map(|code| hash_code(&showtime.0.to_be_bytes(), code));
+        let code = proofs.code.map(|code| invitation_code_id(showtime, code));
         let send = async |known: Credentials| {
             let credentials = Credentials { code, has_worked, ..known };
             // Refusals are replayed by request id, so different credentials must yield a different id.

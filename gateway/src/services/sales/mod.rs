@@ -14,5 +14,6 @@ pub(super) mod sale_settings;
 mod service;
 pub(super) mod showtime_changes;
 pub(super) mod transfer_deadlines;
+pub(super) mod versions;
 
 pub(crate) use service::SalesService;

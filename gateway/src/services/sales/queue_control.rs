@@ -116,33 +116,8 @@ impl SalesService {
         key: &IdempotencyKey,
         patch: SalePatch,
     ) -> Result<WriteResult<Box<Sale>>, ServiceError> {
-        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        if let Some(Some(closes_at)) = patch.closes_at
-            && closes_at <= self.ctx.clock.now()
-            && showtime.status().await?.view.sale.closes_at != Some(closes_at)
-        {
-            let reason = format!("{} has passed; to end the sale now, close the queue", time_text(closes_at));
-            return Err(out_of_bounds("closesAt", reason));
-        }
-        let opens_at = patch.opens_at;
-        let command = ShardCommand::UpdateSale(UpdateSale { showtime: id, patch });
-        let applied =
-            self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
-        let (replayed, index) = (applied.replayed, applied.position.index);
-        showtime.record_change(index);
-        match applied.outcome()? {
-            Outcome::SaleUpdated { sale } => {
-                if let Some(opens_at) = opens_at {
-                    self.update_group_reservation(
-                        id,
-                        Some(KeepGroup::usual_end(self.ctx.clock.now(), opens_at, showtime.starts_at())),
-                    )
-                    .await;
-                }
-                Ok(WriteResult { value: sale, replayed, index })
-            }
-            other => Err(unexpected(&other)),
-        }
+        let command = ShardCommand::UpdateSale(UpdateSale { showtime: id, patch: patch.clone() });
+        send_sale_patch(self, caller, id, key, &patch, command).await
     }
 
     pub(crate) async fn get_showtime_report(
@@ -157,5 +132,42 @@ impl SalesService {
             ShardAnswer::Report(Some(report)) => Ok(report),
             _ => Err(no_such_showtime()),
         }
+    }
+}
+
+/// Sends `command`, which applies `patch` to a sale.
+pub(super) async fn send_sale_patch(
+    sales: &SalesService,
+    caller: Caller,
+    id: ShowtimeId,
+    key: &IdempotencyKey,
+    patch: &SalePatch,
+    command: ShardCommand,
+) -> Result<WriteResult<Box<Sale>>, ServiceError> {
+    let (organiser, showtime) = sales.ctx.get_own_showtime(caller, id).await?;
+    if let Some(Some(closes_at)) = patch.closes_at
+        && closes_at <= sales.ctx.clock.now()
+        && showtime.status().await?.view.sale.closes_at != Some(closes_at)
+    {
+        let reason = format!("{} has passed; to end the sale now, close the queue", time_text(closes_at));
+        return Err(out_of_bounds("closesAt", reason));
+    }
+    let opens_at = patch.opens_at;
+    let applied = sales.ctx.cluster.shard(id.group(), key.request_id(&*sales.ctx.ids, organiser.user), command).await?;
+    let (replayed, index) = (applied.replayed, applied.position.index);
+    showtime.record_change(index);
+    match applied.outcome()? {
+        Outcome::SaleUpdated { sale } => {
+            if let Some(opens_at) = opens_at {
+                sales
+                    .update_group_reservation(
+                        id,
+                        Some(KeepGroup::usual_end(sales.ctx.clock.now(), opens_at, showtime.starts_at())),
+                    )
+                    .await;
+            }
+            Ok(WriteResult { value: sale, replayed, index })
+        }
+        other => Err(unexpected(&other)),
     }
 }

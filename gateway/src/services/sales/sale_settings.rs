@@ -1,7 +1,9 @@
 //! Reading and updating sale settings.
 
 use super::accessible_seats::check_opens_hours;
+use super::queue_control::send_sale_patch;
 use super::service::SalesService;
+use super::versions::{Precondition, explain_mismatch};
 use crate::cache::{Showtime, Status};
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
@@ -9,7 +11,7 @@ use crate::drand::with_round;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_api::bodies::sale::{RoundInput, SaleInput};
-use vestibule_engine::{Sale, SalePatch, ShowtimeId};
+use vestibule_engine::{Sale, SaleAmendment, SalePatch, ShowtimeId};
 
 /// A partial update of sale settings. `None` fields are unchanged.
 #[derive(Debug, Default)]
@@ -22,9 +24,12 @@ pub(crate) struct SaleChange {
     pub(crate) accessible_opens_hours: Option<Option<u32>>,
     /// See [`email_limit`](super::email_limit).
     pub(crate) limit_by_address: Option<bool>,
+    /// Applies only to published showtimes.
+    pub(crate) precondition: Option<Precondition>,
 }
 
 /// All settings of a sale.
+#[derive(PartialEq)]
 pub(crate) struct FullSaleSettings {
     pub(crate) sale: Sale,
     pub(crate) accessible_opens_hours: Option<u32>,
@@ -35,7 +40,7 @@ impl From<SaleInput> for SaleChange {
     fn from(input: SaleInput) -> Self {
         let settings = input.settings();
         let SaleInput { beacon: round, accessible_opens_hours, limit_by_address, .. } = input;
-        Self { settings, round, accessible_opens_hours, limit_by_address }
+        Self { settings, round, accessible_opens_hours, limit_by_address, precondition: None }
     }
 }
 
@@ -74,13 +79,25 @@ impl SalesService {
         change: SaleChange,
     ) -> Result<WriteResult<FullSaleSettings>, ServiceError> {
         change.check()?;
-        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let (hours, by_address) = (change.accessible_opens_hours, change.limit_by_address);
+        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let (mut hours, mut by_address) = (change.accessible_opens_hours, change.limit_by_address);
+        let precondition = change.precondition;
         let patch = change.patch(&showtime.status_now().await?.view.sale)?;
         if patch.waitlist == Some(true) {
             self.queue.ensure_waitlist_terms(id).await?;
         }
-        let written = self.update_sale(caller, id, key, patch).await?;
+        let written = match precondition {
+            None => self.update_sale(caller, id, key, patch).await?,
+            Some(precondition) => {
+                // One command makes the whole change, so the steps below only read.
+                let (accessible_hours, counts_addresses) = (hours.take(), by_address.take());
+                let all =
+                    SaleAmendment::Settings { patch: Box::new(patch.clone()), accessible_hours, counts_addresses };
+                let request = key.request_id(&*self.ctx.ids, organiser.user);
+                let command = precondition.command(&self.ctx, id, request, all).await?;
+                send_sale_patch(self, caller, id, key, &patch, command).await.map_err(explain_mismatch)?
+            }
+        };
         let accessible_opens_hours = self.update_accessible_hours(caller, id, key, hours).await?;
         let limit_by_address = self.update_email_limit(caller, id, key, by_address).await?;
         Ok(written.map(|sale| FullSaleSettings { sale: *sale, accessible_opens_hours, limit_by_address }))

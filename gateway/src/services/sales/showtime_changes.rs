@@ -1,6 +1,7 @@
 //! Changes to a showtime that is on sale: rescheduling, price changes and cancellation.
 
 use super::service::SalesService;
+use super::versions::{Precondition, explain_mismatch};
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::effects;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
@@ -13,8 +14,8 @@ use std::sync::Arc;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    CancelShowtime, DirectoryCommand, Money, MoveShowtime, QueueState, RefundProgress, Refusal, SalePatch, SetPrices,
-    SetStart, ShardCommand, ShowtimeId, Timestamp, UserId,
+    CancelShowtime, DirectoryCommand, Money, MoveShowtime, MoveShowtimeFrom, QueueState, RefundProgress, Refusal,
+    SaleAmendment, SalePatch, SetPrices, SetStart, ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
 /// A new start time for a showtime.
@@ -25,6 +26,7 @@ pub(crate) struct RescheduleRequest {
     pub(crate) reason: String,
     /// Whether the new time may overlap another showtime at the venue.
     pub(crate) alongside: bool,
+    pub(crate) precondition: Option<Precondition>,
 }
 
 /// Copies a showtime's current start time to its shard. Relays copy every start time, but a shard notifies ticket
@@ -125,6 +127,7 @@ impl SalesService {
         id: ShowtimeId,
         key: &IdempotencyKey,
         mut given: BTreeMap<String, Money>,
+        precondition: Option<Precondition>,
     ) -> Result<WriteResult<()>, ServiceError> {
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let prices: Vec<_> =
@@ -132,13 +135,14 @@ impl SalesService {
         if let Some(category) = given.into_keys().next() {
             return Err(ServiceError::UnknownCategory { category });
         }
-        self.update_showtime_terms(
-            &showtime,
-            organiser.user,
-            key,
-            ShardCommand::SetPrices(SetPrices { showtime: id, prices }),
-        )
-        .await
+        let command = match precondition {
+            None => ShardCommand::SetPrices(SetPrices { showtime: id, prices }),
+            Some(precondition) => {
+                let request = key.request_id(&*self.ctx.ids, organiser.user);
+                precondition.command(&self.ctx, id, request, SaleAmendment::Prices(prices)).await?
+            }
+        };
+        self.update_showtime_terms(&showtime, organiser.user, key, command).await.map_err(explain_mismatch)
     }
 
     pub(super) async fn update_showtime_terms(
@@ -163,7 +167,7 @@ impl SalesService {
         caller: Caller,
         id: ShowtimeId,
         key: &IdempotencyKey,
-        RescheduleRequest { starts_at, reason, alongside }: RescheduleRequest,
+        RescheduleRequest { starts_at, reason, alongside, precondition }: RescheduleRequest,
     ) -> Result<WriteResult<()>, ServiceError> {
         check_name("reason", &reason)?;
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
@@ -171,6 +175,10 @@ impl SalesService {
         let status = showtime.status_now().await?;
         showtime.read_schedule(Consistency::Linearizable).await?;
         let is_new = showtime.starts_at() != starts_at;
+        // A retry finds the showtime at its new start, and the directory replays the first result.
+        if is_new && precondition.is_some_and(|precondition| !precondition.is_met()) {
+            return Err(ServiceError::ShowtimeChanged);
+        }
         if showtime.terms().cancellation.is_some() {
             return Err(Refusal::ShowtimeCanceled.into());
         }
@@ -188,7 +196,13 @@ impl SalesService {
         let ask = MoveShowtime { by: organiser.user, showtime: id, starts_at, reason, may_overlap };
         let request = key.request_id(&*self.ctx.ids, organiser.user);
         sync_start_time(&self.ctx.cluster, id).await?;
-        let applied = self.ctx.cluster.directory(request, DirectoryCommand::MoveShowtime(ask.clone())).await?;
+        let command = match precondition.map(|precondition| precondition.start_secs(showtime.starts_at().0 / 1_000)) {
+            None => DirectoryCommand::MoveShowtime(ask.clone()),
+            expected_start_secs => {
+                DirectoryCommand::MoveShowtimeFrom(MoveShowtimeFrom { expected_start_secs, to: ask.clone() })
+            }
+        };
+        let applied = self.ctx.cluster.directory(request, command).await?;
         if applied.result == Err(Refusal::VenueTaken) {
             return Err(match self.venue_conflict_error(showtime.info.venue, &[starts_at]).await {
                 ServiceError::VenueTaken(others) => {
@@ -197,7 +211,7 @@ impl SalesService {
                 other => other,
             });
         }
-        let written = applied.into_write_result(None, |_| Ok(()))?;
+        let written = applied.into_write_result(None, |_| Ok(())).map_err(explain_mismatch)?;
         self.ctx.event_cache.evict(showtime.info.event);
         showtime.read_schedule(Consistency::AppliedMin(written.index)).await?;
 

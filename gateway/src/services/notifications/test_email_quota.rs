@@ -1,0 +1,48 @@
+//! The hourly limit on an organisation's test emails, which can go to any address. The count is an organisation setting
+//! in the directory, so that it holds across gateways.
+
+use super::service::NotificationService;
+use crate::common::error::ServiceError;
+use vestibule_engine::{DirectoryCommand, OrganisationId, PutSetting, Refusal, RequestId, Secret};
+
+const PER_HOUR_MAX: usize = 30;
+const HOUR_MILLIS: u64 = 60 * 60 * 1_000;
+/// The setting's value lists the time and the truncated request id of each email, oldest first.
+const SETTING: &str = "test-emails";
+/// How often the count is read again after a concurrent change.
+const ATTEMPTS_MAX: usize = 5;
+
+impl NotificationService {
+    /// Counts a test email, or fails if the limit is reached. A retry with the same request id counts once.
+    pub(super) async fn count_test_email(
+        &self,
+        organisation: OrganisationId,
+        request: RequestId,
+    ) -> Result<(), ServiceError> {
+        for _ in 0..ATTEMPTS_MAX {
+            let setting = self.ctx.cluster.settings(organisation).await?.remove(SETTING);
+            let expected_version = Some(setting.as_ref().map_or(0, |setting| setting.version));
+            let mut sent: Vec<(u64, u64)> =
+                setting.and_then(|setting| serde_json::from_str(&setting.value.0).ok()).unwrap_or_default();
+            let (now, id) = (self.ctx.clock.now().0, request.0 as u64);
+            let millis_left = |at: u64| at.saturating_add(HOUR_MILLIS).saturating_sub(now).min(HOUR_MILLIS);
+            sent.retain(|&(at, _)| millis_left(at) > 0);
+            if sent.iter().any(|&(_, known)| known == id) {
+                return Ok(());
+            }
+            if sent.len() >= PER_HOUR_MAX {
+                let retry_after_secs = millis_left(sent[0].0).div_ceil(1_000) as u32;
+                return Err(ServiceError::TestEmailLimit { max: PER_HOUR_MAX, retry_after_secs });
+            }
+            sent.push((now, id));
+            let value = Some(Secret(serde_json::to_string(&sent).map_err(ServiceError::internal)?));
+            let put = PutSetting { organisation, name: SETTING.to_owned(), expected_version, value };
+            let applied =
+                self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), DirectoryCommand::PutSetting(put)).await?;
+            if !matches!(applied.result, Err(Refusal::VersionMismatch { .. })) {
+                return Ok(applied.outcome().map(drop)?);
+            }
+        }
+        Err(ServiceError::Unavailable("too many test emails are being sent at once".to_owned()))
+    }
+}
