@@ -3,6 +3,7 @@
 use crate::cli::{DemoArgs, Nodes, SecurityArgs, is_private};
 use crate::demo_details::add_details;
 use crate::demo_nodes::{Supervisor, node_directory};
+use crate::demo_room::create_room;
 use crate::demo_shows::create_extra_shows;
 use crate::demo_waitlist::create_sold_out_show;
 use crate::sale::{OnSale, put_on_sale};
@@ -110,6 +111,9 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
         let cluster = vestibule_relay::calls(security::cluster(&nodes_at)?);
         if let Err(error) = create_sold_out_show(&client, &token, &cluster, args.sale.hold_seconds).await {
             tracing::warn!(event = "demo_sold_out_show_failed", %error, "failed to create the demo's sold-out show");
+        }
+        if let Err(error) = create_room(&client, &token, &url).await {
+            tracing::warn!(event = "demo_room_failed", %error, "failed to create the demo's waiting room");
         }
     }
     let asked_to_stop = shutdown_signal()?;

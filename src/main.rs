@@ -27,6 +27,7 @@ mod ctl;
 mod demo;
 mod demo_details;
 mod demo_nodes;
+mod demo_room;
 mod demo_shows;
 mod demo_waitlist;
 mod draw;

@@ -198,6 +198,8 @@ fn page_details(old: Details) -> PageDetails {
         draw: old.draw,
         seats: old.seats,
         pay: old.pay,
+        room: None,
+        rooms: None,
         cluster: old.cluster,
         channels: old.relayed,
         member: old.colleague,

@@ -80,6 +80,10 @@ fn template(view: &View, details: &PageDetails) -> &'static str {
         View::Tickets(_) => "tickets.html",
         View::Place(_) => details.ticket.passes.page.as_ref().map_or("device-transfer.html", |page| page.template()),
         View::SignIn(_) => "organiser/sign-in.html",
+        View::Evenings(_) if details.rooms.as_ref().is_some_and(|page| page.setup.is_some()) => {
+            "organiser/rooms/room.html"
+        }
+        View::Evenings(_) if details.rooms.is_some() => "organiser/rooms/list.html",
         View::Evenings(_) if details.organiser.statistics.showtime.is_some() => "organiser/statistics.html",
         View::Evenings(_) if details.organiser.statistics.comparison.is_some() => "organiser/comparison.html",
         View::Evenings(_) if details.organiser.check_in.arrivals.is_some() => "organiser/check-in.html",
@@ -148,6 +152,7 @@ fn context(view: &View, frame: &Frame, details: &PageDetails) -> Value {
         frame => Serde(seller.as_ref().unwrap_or(frame)),
         details => Serde(details),
         page => organiser_page(view, &details.organiser),
+        in_room => details.room.is_some(),
         path,
         here,
         renew,
@@ -274,12 +279,18 @@ fn add_globals(pages: &mut Environment<'static>, texts: &Texts) {
     pages.add_global("languages", others.collect::<Value>());
 }
 
+/// The id of a message, or of its variant for rooms if the page is about a room.
+fn message_id<'a>(state: &State<'_, '_>, texts: &'a Texts, id: &'a str) -> &'a str {
+    texts.room_variant(id).filter(|_| state.lookup("in_room").is_some_and(|value| value.is_true())).unwrap_or(id)
+}
+
 /// Registers the template functions. Templates get messages only through `t`, so that a test can track which are used.
 fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     let with = |texts: &Arc<Texts>| Arc::clone(texts);
 
     let words = with(texts);
-    pages.add_function("t", move |id: &str, args: Kwargs| -> Result<Value, Error> {
+    pages.add_function("t", move |state: &State<'_, '_>, id: &str, args: Kwargs| -> Result<Value, Error> {
+        let id = message_id(state, &words, id);
         if let Some(text) = words.fixed(id) {
             return Ok(text.clone());
         }
@@ -322,16 +333,19 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
         Ok(if seconds.is_some_and(|seconds| at.is_same_day(seconds)) { at.clock(&words) } else { at.date(&words) })
     });
     let words = with(texts);
-    pages.add_function("opening", move |at: Value, seconds: Option<u64>| -> Result<Value, Error> {
-        let at = moment(&at)?;
-        let id = if seconds.is_some_and(|seconds| at.is_same_day(seconds)) {
-            "queue-opens-today"
-        } else {
-            "queue-opens-later"
-        };
-        let parts = [("clock", at.clock(&words)), ("day", at.day(&words))].into_iter().collect();
-        Ok(Value::from_safe_string(words.format_with(id, &parts)?))
-    });
+    pages.add_function(
+        "opening",
+        move |state: &State<'_, '_>, at: Value, seconds: Option<u64>| -> Result<Value, Error> {
+            let at = moment(&at)?;
+            let id = if seconds.is_some_and(|seconds| at.is_same_day(seconds)) {
+                "queue-opens-today"
+            } else {
+                "queue-opens-later"
+            };
+            let parts = [("clock", at.clock(&words)), ("day", at.day(&words))].into_iter().collect();
+            Ok(Value::from_safe_string(words.format_with(message_id(state, &words, id), &parts)?))
+        },
+    );
 
     let words = with(texts);
     pages.add_function("wait", move |seconds: u64| times::format_wait(seconds, &words));

@@ -19,6 +19,8 @@ pub(crate) struct Texts {
     bundle: FluentBundle<FluentResource>,
     /// A cache of the messages that have no variables. Most messages have none.
     fixed: HashMap<String, Value>,
+    /// The ids of the messages that start with `in-room-`, by the id of the message that they replace.
+    room_variants: HashMap<String, String>,
 }
 
 /// A message is missing, or was given the wrong variables.
@@ -49,7 +51,9 @@ impl Texts {
             }));
             bundle.add_resource_overriding(resource);
         }
-        let mut texts = Self { language, bundle, fixed: HashMap::new() };
+        let room_variants =
+            ids.iter().filter_map(|id| Some((id.strip_prefix("in-room-")?.to_owned(), id.clone()))).collect();
+        let mut texts = Self { language, bundle, fixed: HashMap::new(), room_variants };
         for id in ids {
             if let Ok(text) = texts.format(&id, None) {
                 texts.fixed.insert(id, Value::from_safe_string(text));
@@ -63,6 +67,11 @@ impl Texts {
         #[cfg(test)]
         used::record(id);
         self.fixed.get(id)
+    }
+
+    /// The id of a message's variant for rooms, which speaks of a site instead of a sale.
+    pub(crate) fn room_variant(&self, id: &str) -> Option<&str> {
+        self.room_variants.get(id).map(String::as_str)
     }
 
     /// Formats a message with variables.

@@ -10,6 +10,7 @@ mod mail;
 mod queue;
 mod reports;
 mod returns;
+mod rooms;
 mod showtimes;
 mod transfers;
 mod venues;

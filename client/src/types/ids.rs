@@ -27,6 +27,8 @@ macro_rules! ids {
 ids! {
     /// The id of an organisation.
     OrganisationId
+    /// `room…`
+    RoomId
     /// `venue_…`
     VenueId
     /// `event_…`

@@ -17,6 +17,7 @@ mod layout;
 mod pages;
 mod pictures;
 mod read_your_writes;
+mod room_run;
 mod seats;
 mod showtime;
 mod showtime_cache;

@@ -128,13 +128,14 @@ impl Status {
 impl Showtime {
     pub(crate) fn new(
         record: &ShowtimeRecord,
+        room: Option<RoomId>,
         layout: Arc<Layout>,
         cluster: ClusterCalls,
         config: Arc<GatewayConfig>,
         events: Arc<GroupEvents>,
     ) -> Arc<Self> {
         Arc::new(Self {
-            info: record.into(),
+            info: ShowtimeInfo { room, ..record.into() },
             mutable: MutableDetails::new(record, &layout.name, &layout.city),
             layout,
             broadcasters: Broadcasters::new(),

@@ -6,6 +6,7 @@ use super::forwards::HOPS_MAX;
 use super::holders::HolderCache;
 use super::layout::Layout;
 use super::read_your_writes::SeatWrite;
+use super::room_run::run_as_showtime;
 use super::showtime::Showtime;
 use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, no_such_showtime};
@@ -19,7 +20,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::ClusterCalls;
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     DirectoryAnswer, DirectoryQuery, GroupId, HoldId, Holder, Refusal, ShowtimeId, ShowtimeState, TicketId, UserId,
     VenueId,
@@ -81,8 +82,23 @@ impl ShowtimeCache {
         }
     }
 
-    /// A showtime that is on sale, or was.
-    pub(crate) async fn showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, ServiceError> {
+    /// A showtime that is on sale, or was. A room's run counts as missing.
+    pub(crate) fn showtime(
+        self: &Arc<Self>,
+        id: ShowtimeId,
+    ) -> impl Future<Output = Result<Arc<Showtime>, ServiceError>> {
+        self.find_showtime(id, false)
+    }
+
+    /// Like [`showtime`](Self::showtime), but also finds a room's run. Use it where only the queue matters.
+    pub(crate) fn showtime_or_run(
+        self: &Arc<Self>,
+        id: ShowtimeId,
+    ) -> impl Future<Output = Result<Arc<Showtime>, ServiceError>> {
+        self.find_showtime(id, true)
+    }
+
+    async fn find_showtime(self: &Arc<Self>, id: ShowtimeId, allows_run: bool) -> Result<Arc<Showtime>, ServiceError> {
         let showtime = match self.lookup_showtime(id)? {
             Some(showtime) => showtime,
             None => {
@@ -90,6 +106,9 @@ impl ShowtimeCache {
                 self.showtimes_loading.join(id, || async move { cache.load_showtime(id).await }).await?
             }
         };
+        if !allows_run && showtime.info.room.is_some() {
+            return Err(no_such_showtime());
+        }
         showtime.refresh_schedule_if_stale().await;
         Ok(showtime)
     }
@@ -137,15 +156,23 @@ impl ShowtimeCache {
             DirectoryAnswer::Showtime(found) => found.filter(|record| record.state != ShowtimeState::Provisioning),
             _ => None,
         };
-        let Some((record, _)) = self.cluster.find_in_directory(&DirectoryQuery::Showtime(id), on_sale).await? else {
+        let found = self.cluster.find_in_directory(&DirectoryQuery::Showtime(id), on_sale).await?;
+        let (record, layout, room) = if let Some((record, _)) = found {
+            let layout = self.layout(record.venue).await?;
+            (*record, layout, None)
+        } else if let Some(room) =
+            self.cluster.rooms(&DirectoryQuery::RoomOfRun(id), Consistency::Linearizable).await?.pop()
+        {
+            let (record, venue) = run_as_showtime(&room);
+            (record, Arc::new(Layout::new(&venue)?), Some(room.room))
+        } else {
             self.absent.lock().put(id, Instant::now());
             return Err(no_such_showtime());
         };
         // The showtime's group exists, which saves the first command a directory query.
         self.groups.fetch_max(id.group().0, Ordering::Relaxed);
-        let layout = self.layout(record.venue).await?;
         let (cluster, config) = (self.cluster.clone(), Arc::clone(&self.config));
-        let showtime = Showtime::new(&record, layout, cluster, config, self.events(id.group()));
+        let showtime = Showtime::new(&record, room, layout, cluster, config, self.events(id.group()));
         let mut held = self.in_use.lock();
         held.retain(|_, showtime| showtime.strong_count() > 0);
         // Another request may have loaded it meanwhile, if this one began before the showtime appeared.

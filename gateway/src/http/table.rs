@@ -179,7 +179,7 @@ async fn begin_audit(
         Ok(organisation) => organisation,
         // An operator acts for the organisation that owns the showtime.
         _ => match session::showtime_of(app, &params).await? {
-            Some(id) => match app.ctx.cache.showtime(id).await {
+            Some(id) => match app.ctx.cache.showtime_or_run(id).await {
                 Ok(showtime) => showtime.info.organisation,
                 Err(_) => return Ok(None),
             },
@@ -187,7 +187,7 @@ async fn begin_audit(
         },
     };
     let is_id = |value: &&str| {
-        value.contains('_')
+        (value.contains('_') || value.parse::<vestibule_engine::RoomId>().is_ok())
             && value.len() <= 60
             && value.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
     };

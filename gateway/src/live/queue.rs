@@ -36,7 +36,7 @@ pub(crate) async fn watch(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let open = app.streams.try_open("queue")?;
-    let showtime = app.ctx.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime_or_run(id).await?;
     let updates =
         showtime.broadcasters.queue.subscribe(|readers| drop(tokio::spawn(publish(Arc::clone(&showtime), readers))));
     let status = showtime.status().await?;

@@ -23,9 +23,10 @@ const LINKS: [(&str, &str); 4] = [
 ];
 
 impl Visit {
-    /// Adds the seller and any rescheduling or cancellation to a page about one showtime.
+    /// Adds the seller and any rescheduling or cancellation to a page about one showtime, or the room of a run.
     pub(super) fn add_showtime_info(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
         self.details.about.seller = cached_event.map(seller);
+        self.details.room = showtime.info.room.map(|room| room.to_string());
         self.add_schedule_change(showtime, cached_event);
     }
 

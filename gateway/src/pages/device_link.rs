@@ -38,7 +38,7 @@ pub(super) async fn link(app: &AppState, grant: PlaceGrant) -> Option<PlaceLink>
 pub(super) async fn show_link(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (id, verified, _) = verify_link(&app, &token).await?;
-    let showtime = app.ctx.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime_or_run(id).await?;
     let cached_event = load_event(&app, &showtime).await;
     let status = showtime.status().await?;
     let standing = app.queue.get_buyer_state(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;

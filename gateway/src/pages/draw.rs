@@ -20,7 +20,7 @@ use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, R
 /// `GET /showtimes/{id}/draw`
 pub(super) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let showtime = app.ctx.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime_or_run(id).await?;
     let is_drawn = showtime.status().await?.view.method() == Method::Draw;
     let draw = app.queue.get_draw(&showtime).await?;
     if !is_drawn && draw.lots_until.is_none() {

@@ -9,7 +9,7 @@
 //! - Showtime pages: `showtime` picks `queue`, `seats` or `checkout`, all built from `showtime_context`. Their forms go
 //!   to `queue_forms`, `hold_forms` and `payment_forms`. `about` adds event and seller information.
 //! - Waiting: `position`, `estimate`, `draw`, `queue_banner`, `entry_requirements`, `contact` (turn notifications),
-//!   `device_link`.
+//!   `device_link`, and `room_queue` for a room's run.
 //! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), `waitlist_access` (invitations
 //!   on other pages, and the authorisation of forms by a link).
 //! - Between a room's site and its queue: `room_entry`, and `queue_it` for Queue-it's connectors.
@@ -54,6 +54,7 @@ mod queue_it;
 mod received_pass;
 mod returns;
 mod room_entry;
+mod room_queue;
 mod sandbox;
 mod saved_buyer;
 mod scanner;
@@ -169,6 +170,13 @@ table! {
     POST "/organiser/showtimes/{showtime}/about/show" Organisation(Sales, "event") => organiser::about::save_show;
     POST "/organiser/showtimes/{showtime}/about/venue" Organisation(Sales, "venue") => organiser::about::save_venue;
     POST "/organiser/showtimes/{showtime}/about/seller" Organisation(Sales, "seller") => organiser::about::save_seller;
+    GET "/organiser/rooms" Organisation(Sales) => organiser::rooms::list;
+    POST "/organiser/rooms" Organisation(Sales, "room") => organiser::rooms::create;
+    GET "/organiser/rooms/{room}" Organisation(Sales) => organiser::rooms::show_one;
+    POST "/organiser/rooms/{room}" Organisation(Sales, "room") => organiser::rooms::save;
+    POST "/organiser/rooms/{room}/secret" Organisation(Sales, "room-secret") => organiser::rooms::rotate_secret;
+    POST "/organiser/rooms/{room}/run" Organisation(Sales, "room-run") => organiser::rooms::start_run;
+    POST "/organiser/rooms/{room}/delete" Organisation(Sales, "room-delete") => organiser::rooms::delete;
     GET "/cluster" Admin => cluster::show_cluster;
     POST "/cluster" Admin => cluster::change;
     GET "/cluster/deliveries" Admin => deliveries::show_page;

@@ -117,7 +117,7 @@ pub(super) async fn admit_or_queue(
 async fn current_session(visit: &Visit, room: &Room) -> Result<Option<Session>, Problem> {
     let (app, run) = (&visit.app, room.record.run);
     let Some(caller) = visit.caller else { return Ok(None) };
-    let showtime = app.ctx.cache.showtime(run).await?;
+    let showtime = app.ctx.cache.showtime_or_run(run).await?;
     let state = async {
         let status = showtime.status().await?;
         app.queue.get_buyer_state(caller, &showtime, &status, visit.index_min(run.group())).await

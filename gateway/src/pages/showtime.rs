@@ -7,11 +7,10 @@
 use super::entry_requirements::entry_path_of;
 use super::form::Form;
 use super::orders::order_path;
-use super::room_entry::exit_path_of;
 use super::showtime_context::{ShowtimeContext, available_count, load_event, path_of, pay_path_of, stale_notice};
 use super::visit::{FrameSettings, Visit, error_notice, is_transient};
 use super::waitlist_access::offer_ended_path_of;
-use super::{checkout, expired_hold, queue, queue_banner, seats, view_models};
+use super::{checkout, expired_hold, queue, queue_banner, room_queue, seats, view_models};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::session::code_cookie;
@@ -23,7 +22,7 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId, TicketId, TicketState};
+use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId, TicketId};
 use vestibule_web::View;
 use vestibule_web::views::{Bought, Loss, Notice};
 
@@ -84,7 +83,10 @@ fn render_page<'a>(
 ) -> BoxFuture<'a, Result<Response, Problem>> {
     Box::pin(async move {
         let app = Arc::clone(&visit.app);
-        let showtime = app.ctx.cache.showtime(id).await?;
+        let showtime = app.ctx.cache.showtime_or_run(id).await?;
+        if let Some(room) = showtime.info.room {
+            return room_queue::render(visit, room, showtime, refused.map(|refused| refused.problem)).await;
+        }
         visit.current_showtime = Some(id);
         let cached_event = load_event(&app, &showtime).await;
         let show = view_models::show(&showtime, cached_event.as_deref());
@@ -124,11 +126,6 @@ fn render_page<'a>(
             Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &showtime, show).await,
             Err(problem) => return Err(problem),
         };
-        if let Some(room) = showtime.info.room
-            && standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Shopping)
-        {
-            return visit.redirect(&exit_path_of(room), None, None);
-        }
         let context = ShowtimeContext {
             showtime,
             status,

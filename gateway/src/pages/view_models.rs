@@ -26,6 +26,10 @@ pub(super) fn secs_until(at: Timestamp, now: Timestamp) -> u64 {
 /// The event, time and venue of a showtime. Without the cached event, the title and time zone are missing.
 pub(super) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
     let (info, billing) = (&showtime.info, showtime.schedule());
+    if info.room.is_some() {
+        let (title, starts_at) = (billing.venue.name.clone(), moment(billing.starts_at, None));
+        return Show { showtime: info.showtime.to_string(), event: None, title, starts_at, venue: None, city: None };
+    }
     Show {
         showtime: info.showtime.to_string(),
         event: Some(info.event.to_string()),

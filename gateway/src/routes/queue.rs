@@ -26,7 +26,7 @@ pub(super) async fn status(
     Id(id): Id<ShowtimeId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let status = app.ctx.cache.showtime(id).await?.status().await?;
+    let status = app.ctx.cache.showtime_or_run(id).await?.status().await?;
     Ok(with_age(status.body.respond(&headers, &app.ctx.blocking_pool, Media::Json, CACHE_ONE_SECOND).await?, &status))
 }
 
@@ -134,7 +134,7 @@ pub(super) async fn link(
 /// `GET /showtimes/{id}/queue/draw`: the commitment, plus the entrants once they are fixed, plus the result after the
 /// draw.
 pub(super) async fn draw(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> Result<Response, Problem> {
-    let showtime = app.ctx.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime_or_run(id).await?;
     let body = serde_json::to_vec(&DrawBody::from(app.queue.get_draw(&showtime).await?)).map_err(Problem::internal)?;
     Ok(json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static(CACHE_ONE_SECOND)))
 }

@@ -32,6 +32,8 @@ pub(super) async fn sale_report(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
+    // A room's run has totals for its dashboard, but no report.
+    app.ctx.get_own_showtime(caller, id).await?;
     let ((report, amounts), calls) = futures::try_join!(
         app.back_office.get_showtime_totals(caller, id),
         app.back_office.get_queue_call_history(id)

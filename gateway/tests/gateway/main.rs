@@ -56,6 +56,7 @@ mod reserved_seats;
 mod response_cache;
 mod restore;
 mod returns;
+mod rooms;
 mod sandbox;
 mod seat_selection;
 mod serve;

@@ -131,6 +131,8 @@ async fn queue_actions_can_be_undone() {
 fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
     match (right.method, right.path.strip_prefix("/api/v1").unwrap_or(right.path)) {
         ("POST", "/venues") => support::venue(),
+        ("POST", "/rooms") => json!({"name": "Shop", "returnUrls": ["https://shop.example/"]}),
+        ("PATCH", "/rooms/{room}") => json!({"failOpen": false}),
         ("POST", "/events") => json!({"title": "Macbeth"}),
         ("PATCH", "/events/{event}") => json!({"title": "Othello"}),
         ("POST", "/showtimes") => json!({
@@ -221,6 +223,16 @@ async fn organisations_are_isolated() {
             .replace("{kind}/{language}", "refund/en")
             .replace("{endpoint}", if right.method == "DELETE" { &spare.id } else { &kept.id })
             .replace("{delivery}", &text(&delivery["deliveryId"]));
+        // Calls delete rooms and replace their runs, so each gets a room of its own.
+        let path = if path.contains("{room}") {
+            let body = json!({"name": "Shop", "returnUrls": ["https://shop.example/"]});
+            let room = world.post("/rooms").token(&own).json(body).send().await.expect(StatusCode::CREATED);
+            let join = world.post(&format!("/showtimes/{}/queue/entries", text(&room["showtimeId"])));
+            let ticket = join.token(&guest).send().await.expect(StatusCode::CREATED);
+            path.replace("{room}", &text(&room["roomId"])).replace("{ticket}", &text(&ticket["ticketId"]))
+        } else {
+            path
+        };
         assert!(!path.contains('{'), "{path}: no value for this path parameter");
         let name = format!("{} {}", right.method, right.path);
         let request = async |token: Option<&str>| {

@@ -16,7 +16,8 @@ const ERROR_KEYS: &str = "short long common credentials password code passkey of
     no-mail has-shows name provider within-year showtimes months count codes invitation used entry";
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key confirm-key retention close reopen venue event \
     draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
-    cancel-order bank statement statement-undo reversal sync resolve-payment seller mail webhook entry erase something-new";
+    cancel-order bank statement statement-undo reversal sync resolve-payment seller mail webhook entry erase \
+    room room-secret room-run room-delete something-new";
 const SCOPES: [&str; 13] = [
     "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid",
     "scan",

@@ -30,6 +30,8 @@ mod queue_banner;
 mod reports;
 #[path = "room_exit.rs"]
 mod room_exit;
+#[path = "rooms.rs"]
+mod rooms;
 #[path = "seat_selection.rs"]
 mod seat_selection;
 #[path = "waitlist.rs"]
@@ -172,6 +174,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     identity::add_all(&mut samples);
     room_exit::add_all(&mut samples);
     waitlist::add_all(&mut samples);
+    rooms::add_all(&mut samples);
     samples
 }
 

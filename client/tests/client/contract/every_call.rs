@@ -93,6 +93,45 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_waitlist(token, showtime, waitlist_change, key);
     }
 
+    let room = &RoomId::from("room1");
+    let room_settings = &with!(
+        RoomSettings::new(text(), text()),
+        method: Some(RoomMethod::Draw),
+        prequeue_at: Some(Some(time)),
+        opens_at: Some(time),
+        closes_at: Some(time),
+        admission: Some(AdmissionSettings {
+            rate_per_minute: Some(1),
+            max_active: Some(1),
+            claim_seconds: Some(1),
+            session_seconds: Some(1),
+        }),
+        session_total_seconds: Some(1),
+        idle_seconds: Some(Some(60)),
+        fail_open: Some(true),
+        bind_address: Some(true),
+    );
+    let room_run = &with!(
+        NewRoomRun::default(),
+        method: Some(RoomMethod::Fifo),
+        prequeue_at: Some(time),
+        opens_at: Some(time),
+        closes_at: Some(time),
+    );
+    calls! {
+        create_room(token, &RoomSettings::new(text(), text()), key);
+        create_room(token, room_settings, key);
+        rooms(token);
+        room(token, room);
+        change_room(token, room, &RoomSettings::default(), None, key);
+        change_room(token, room, room_settings, Some(1), key);
+        delete_room(token, room);
+        rotate_room_secret(token, room, true, key);
+        start_room_run(token, room, &NewRoomRun::default(), key);
+        start_room_run(token, room, room_run, key);
+        end_room_session(token, room, ticket);
+    }
+
     let named = &HoldRequest::Seats { seats: seats.to_vec() };
     let any = BestSeats { quantity: 1, ..BestSeats::default() };
     let best = BestSeats {

@@ -13,8 +13,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    GroupId, HoldId, Money, Places, QueueState, ShowtimeRecord, ShowtimeSchedule, ShowtimeTerms, ShowtimeView,
-    Timestamp, VenueDetails,
+    DirectoryQuery, GroupId, HoldId, Money, Places, QueueState, ShowtimeRecord, ShowtimeSchedule, ShowtimeTerms,
+    ShowtimeView, Timestamp, VenueDetails,
 };
 
 /// A value this old is refreshed.
@@ -103,7 +103,14 @@ impl Showtime {
     }
 
     pub(crate) async fn read_schedule(&self, consistency: Consistency) -> Result<(), ServiceError> {
-        let found = self.cluster.showtime_schedule(self.id(), consistency).await;
+        let found = match self.info.room {
+            None => self.cluster.showtime_schedule(self.id(), consistency).await,
+            Some(_) => self.cluster.rooms(&DirectoryQuery::RoomOfRun(self.id()), consistency).await.map(|mut rooms| {
+                let room = rooms.pop()?;
+                let venue = VenueDetails { name: room.settings.name.clone(), ..self.schedule().venue.clone() };
+                Some(Box::new(ShowtimeSchedule { starts_at: room.ends_at(), moved: None, venue }))
+            }),
+        };
         let mut copy = self.mutable.schedule.lock();
         copy.read_at = Some(Instant::now());
         let moved_at = |schedule: &ShowtimeSchedule| schedule.moved.as_ref().map(|moved| moved.at);

@@ -14,6 +14,8 @@ use crate::services::QueueControl;
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::bodies::rooms::RoomInput;
+use vestibule_api::bodies::sale::AdmissionInput;
 use vestibule_engine::{Method, QueueState, SalePatch, ShowtimeId, ShowtimeView, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{Console, QueueAction, SavedField, Undo};
@@ -86,7 +88,7 @@ async fn render_page(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
-    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
     if let Some(path) = super::cancelled::redirect_path(&showtime).await {
         return visit.redirect(&path, None, None);
     }
@@ -124,6 +126,7 @@ async fn render_page(
     // If this fails, only the areas are missing.
     visit.details.areas =
         app.inventory.list_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
+    visit.details.room = showtime.info.room.map(|room| room.to_string());
     visit.details.organiser.console.payments_max =
         app.payments.provider_capabilities(showtime.info.organisation).per_minute;
     visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
@@ -201,7 +204,7 @@ pub(crate) async fn control_queue(
         QueueAction::Close => QueueControl::Close,
         QueueAction::Wait => QueueControl::Wait,
     };
-    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
     let before = with_retry(|| showtime.status_now()).await?.view.state;
     if !is_action_current(&form, given, before) {
         // Another user has closed or opened the sale, so this action was meant for a different state.
@@ -232,7 +235,7 @@ pub(crate) async fn set_admission_rate(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
     let view = with_retry(|| showtime.status_now()).await?.view;
     let before = view.sale.admission;
     let mut both = form.clone();
@@ -247,10 +250,20 @@ pub(crate) async fn set_admission_rate(
         return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &both)), ..Extras::default() })
             .await;
     }
-    match with_retry(|| app.sales.update_sale(caller, id, &form.key, patch.clone())).await {
-        Ok(sale) => {
+    let written = match showtime.info.room {
+        // The room keeps the limits for its next runs.
+        Some(room) => {
+            let (rate_per_minute, max_active) = wanted;
+            let mut input = RoomInput::default();
+            input.admission = Some(AdmissionInput { rate_per_minute, max_active, ..AdmissionInput::default() });
+            with_retry(|| app.rooms.update_room(caller, room, &form.key, &input, None)).await.map(|room| room.index)
+        }
+        None => with_retry(|| app.sales.update_sale(caller, id, &form.key, patch.clone())).await.map(|sale| sale.index),
+    };
+    match written {
+        Ok(index) => {
             let (rate, inside) = (before.rate_per_minute.to_string(), before.active_max.to_string());
-            redirect_with_undo(visit, &form, id, sale.index, &[("did", "pace"), ("rate", &rate), ("inside", &inside)])
+            redirect_with_undo(visit, &form, id, index, &[("did", "pace"), ("rate", &rate), ("inside", &inside)])
         }
         Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,
     }
@@ -266,7 +279,7 @@ pub(crate) async fn set_queue_message(
     let app = visit.app.clone();
     // Browsers submit line breaks as CRLF.
     let text = form.text("text").replace("\r\n", "\n");
-    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
     let view = with_retry(|| showtime.status_now()).await?.view;
     let before = view.message.clone().unwrap_or_default();
     let conflicts = merge_concurrent_changes(fields(&view).1, &mut form.clone());

@@ -8,6 +8,7 @@
 //! - Orders: `orders` (search), `order`, `order_transactions` and `refund_confirmation`.
 //! - Reporting: `report` (sales and guest list), `demand` and `finance` (ledger and manual bookings).
 //! - `arrivals` shows check-ins by door and pairs scanners.
+//! - `rooms` and `room_form` manage waiting rooms for outside sites, whose queues also use `console`.
 //! - `notifications` manages emails and webhooks.
 //! - `edit_conflicts` and `edited_fields` handle concurrent edits.
 
@@ -29,6 +30,8 @@ pub(super) mod planner;
 mod refund_confirmation;
 pub(super) mod report;
 mod return_terms;
+mod room_form;
+pub(super) mod rooms;
 mod sales_chart;
 mod seat_plan;
 pub(super) mod seats;

@@ -33,6 +33,18 @@ impl Context {
         Ok((organiser, showtime))
     }
 
+    /// A showtime or a room's run of the caller's organisation, for controlling its queue.
+    pub(crate) async fn get_own_queue(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<(Organiser, Arc<Showtime>), ServiceError> {
+        let organiser = caller.organiser()?;
+        let showtime = self.cache.showtime_or_run(id).await?;
+        organiser.require_owner(showtime.info.organisation)?;
+        Ok((organiser, showtime))
+    }
+
     /// A cached event with its showtimes, for pages. See [`EventCache::event`](crate::cache::EventCache::event).
     pub(crate) fn cached_event(&self, id: EventId) -> BoxFuture<'_, Result<Arc<CachedEvent>, ServiceError>> {
         Box::pin(async move { self.event_cache.event(&self.cluster, id).await })

@@ -94,8 +94,8 @@ impl OrganisationService {
         Ok(())
     }
 
-    /// Closes or reopens an organisation. Closing fails while it has an upcoming showtime, whose buyers would be left
-    /// without support.
+    /// Closes or reopens an organisation. Closing fails while it has an upcoming showtime or a running room, whose
+    /// buyers and visitors would be left without support.
     pub(crate) async fn set_organisation_closed(
         &self,
         organisation: OrganisationId,
@@ -111,6 +111,12 @@ impl OrganisationService {
                 if showtime.terms().cancellation.is_none() && self.ctx.cluster.succession(id).await?.1.is_none() {
                     return Err(Refusal::InUse.into());
                 }
+            }
+        }
+        if is_closed {
+            let rooms = self.ctx.cluster.rooms(&DirectoryQuery::Rooms(organisation), Consistency::Linearizable).await?;
+            if rooms.iter().any(|room| room.ends_at() > self.ctx.clock.now()) {
+                return Err(Refusal::InUse.into());
             }
         }
         self.send_team_change(organisation, Actor::Operator, TeamChange::SetClosed(is_closed)).await

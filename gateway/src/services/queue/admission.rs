@@ -50,7 +50,7 @@ impl QueueService {
 
     /// A showtime's start time, or 0 if the showtime cannot be loaded.
     pub(crate) async fn showtime_start(&self, showtime: ShowtimeId) -> Timestamp {
-        self.ctx.cache.showtime(showtime).await.map_or(Timestamp::default(), |showtime| showtime.starts_at())
+        self.ctx.cache.showtime_or_run(showtime).await.map_or(Timestamp::default(), |showtime| showtime.starts_at())
     }
 
     /// Returns the grant for a link that opens the caller's queue position, holds and orders in one showtime on another
@@ -61,7 +61,7 @@ impl QueueService {
         ticket: TicketId,
     ) -> Result<PlaceGrant, ServiceError> {
         let ticket = self.get_queue_ticket(caller, ticket).await?;
-        let showtime = self.ctx.cache.showtime(ticket.showtime).await?;
+        let showtime = self.ctx.cache.showtime_or_run(ticket.showtime).await?;
         self.queue_position_grant(caller, &ticket, &showtime)
     }
 
@@ -180,7 +180,7 @@ impl QueueService {
         if ticket.state != TicketState::Prequeue {
             return None;
         }
-        let showtime = self.ctx.cache.showtime(ticket.showtime).await.ok()?;
+        let showtime = self.ctx.cache.showtime_or_run(ticket.showtime).await.ok()?;
         let opens_at = match showtime.opens_at() {
             Some(opens_at) => opens_at,
             None => showtime.status().await.ok()?.view.sale.opens_at?,

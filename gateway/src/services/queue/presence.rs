@@ -60,7 +60,7 @@ impl QueueService {
         showtime: ShowtimeId,
         received: &[ActiveBuyer],
     ) -> Result<(), ServiceError> {
-        let status = self.ctx.cache.showtime(showtime).await?.status().await?.view;
+        let status = self.ctx.cache.showtime_or_run(showtime).await?.status().await?.view;
         let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
         let is_inside = |buyer: &ActiveBuyer| matches!(buyer.ticket, KnownTicketState::Inside(_));
         // Send nothing when no buyer is admitted, so that idle groups can become quiescent.

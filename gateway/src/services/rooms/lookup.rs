@@ -119,8 +119,11 @@ impl RoomService {
 
     /// Reads a room and the state of its run, and caches them.
     pub(super) async fn load_room(&self, id: RoomId, consistency: Consistency) -> Result<Arc<Room>, ServiceError> {
-        let is_linearizable = matches!(consistency, Consistency::Linearizable);
-        let record = self.read_room(id, consistency).await?;
+        self.with_run(self.read_room(id, consistency).await?, consistency == Consistency::Linearizable).await
+    }
+
+    /// Adds the state of its run to a room, and caches them. `is_linearizable` says how the record was read.
+    pub(super) async fn with_run(&self, record: RoomRecord, is_linearizable: bool) -> Result<Arc<Room>, ServiceError> {
         if record.ends_at() <= self.ctx.clock.now() {
             let sale = record.sale.clone();
             return Ok(self.cache.put(Room::new(record, sale, Some(QueueState::Closed))));
@@ -131,8 +134,10 @@ impl RoomService {
                 return Err(no_such_room());
             }
             // Provisioning was interrupted, or a restored backup of the run's group is older than the directory's.
-            self.provision_run(&record).await?;
-            run = self.run_state(&record, true).await;
+            run = match self.provision_run(&record).await {
+                Ok(()) => self.run_state(&record, true).await,
+                Err(error) => Err(error),
+            };
         }
         let (sale, state) = run.unwrap_or_else(|_| (record.sale.clone(), None));
         Ok(self.cache.put(Room::new(record, sale, state)))
@@ -143,7 +148,7 @@ impl RoomService {
         record: &RoomRecord,
         is_linearizable: bool,
     ) -> Result<(vestibule_engine::Sale, Option<QueueState>), ServiceError> {
-        let run = self.ctx.cache.showtime(record.run).await?;
+        let run = self.ctx.cache.showtime_or_run(record.run).await?;
         let status = if is_linearizable { run.status_now().await? } else { run.status().await? };
         Ok((status.view.sale.clone(), Some(status.view.state).filter(|_| status.stale_age().is_none())))
     }

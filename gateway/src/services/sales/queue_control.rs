@@ -44,9 +44,12 @@ impl SalesService {
         action: QueueControl,
     ) -> Result<WriteResult<Status>, ServiceError> {
         let command = self.queue_control_command(id, action).await?;
-        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let (organiser, showtime) = self.ctx.get_own_queue(caller, id).await?;
         if matches!(command, ShardCommand::OpenQueue(_) | ShardCommand::AwaitOpening(_)) {
             self.check_not_replaced(id).await?;
+            if showtime.info.room.is_some() && showtime.starts_at() <= self.ctx.clock.now() {
+                return Err(out_of_bounds("closesAt", "the room's run has ended: start a new one"));
+            }
         }
         let had_end = matches!(command, ShardCommand::OpenQueue(_))
             && showtime.status().await.is_ok_and(|status| status.view.sale.closes_at.is_some());
@@ -94,7 +97,7 @@ impl SalesService {
         id: ShowtimeId,
         key: &IdempotencyKey,
     ) -> Result<(), ServiceError> {
-        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let (_, showtime) = self.ctx.get_own_queue(caller, id).await?;
         let view = showtime.status_now().await?.view;
         // The clock of the leader may be a little behind.
         let now = Timestamp(self.ctx.clock.now().0.saturating_sub(1_000));
@@ -125,7 +128,7 @@ impl SalesService {
         caller: Caller,
         id: ShowtimeId,
     ) -> Result<Box<Report>, ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
+        self.ctx.get_own_queue(caller, id).await?;
         let (answer, _) =
             self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Report(id), Consistency::Linearizable).await?;
         match answer {
@@ -144,7 +147,7 @@ pub(super) async fn send_sale_patch(
     patch: &SalePatch,
     command: ShardCommand,
 ) -> Result<WriteResult<Box<Sale>>, ServiceError> {
-    let (organiser, showtime) = sales.ctx.get_own_showtime(caller, id).await?;
+    let (organiser, showtime) = sales.ctx.get_own_queue(caller, id).await?;
     if let Some(Some(closes_at)) = patch.closes_at
         && closes_at <= sales.ctx.clock.now()
         && showtime.status().await?.view.sale.closes_at != Some(closes_at)

@@ -32,6 +32,10 @@ pub struct PageDetails {
     pub seats: SeatDetails,
     /// For the payment pages.
     pub pay: PayDetails,
+    /// The room's id, if the page's showtime is a room's run. The page then prefers the `in-room-` variants of messages.
+    pub room: Option<String>,
+    /// The organiser's page about rooms, which replaces the list of showtimes.
+    pub rooms: Option<super::RoomsPage>,
     /// For the cluster status page.
     pub cluster: ClusterDetails,
     /// For the organiser pages. A template gets only the struct of its own page, as `page`.

@@ -1,0 +1,174 @@
+//! Rooms: their list with the form for a new one, and a room's page with its settings and what its site needs.
+
+use super::room_form::{Errors, ROOM, RUN, default_values, parse_room, parse_run, saved_values, to_errors};
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::view_models::moment;
+use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::services::Room;
+use crate::tokens::Caller;
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_engine::{RoomId, Timestamp};
+use vestibule_web::View;
+use vestibule_web::views::{RoomSetup, RoomSummary, RoomsPage, ShowtimeListPage};
+
+const LIST_PATH: &str = "/organiser/rooms";
+/// The values of `?done=`, which name the form that was saved.
+const DONE: [&str; 5] = ["room-created", "room-saved", "room-secret", "room-run", "room-deleted"];
+
+/// What the last form left for the page to show.
+enum Feedback<'a> {
+    Saved(&'a Query),
+    Rejected { form: &'a Form, prefix: &'static str, errors: Errors },
+}
+
+fn path_of(id: RoomId) -> String {
+    format!("{LIST_PATH}/{id}")
+}
+
+fn redirect(visit: Visit, path: &str, done: &str) -> Result<Response, Problem> {
+    visit.redirect(&format!("{path}?done={done}"), None, None)
+}
+
+/// `GET /organiser/rooms`
+pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
+    render(caller, visit, None, Feedback::Saved(&query)).await
+}
+
+/// `GET /organiser/rooms/{room}`
+pub(crate) async fn show_one(
+    Id(id): Id<RoomId>,
+    caller: Caller,
+    visit: Visit,
+    query: Query,
+) -> Result<Response, Problem> {
+    render(caller, visit, Some(id), Feedback::Saved(&query)).await
+}
+
+/// `POST /organiser/rooms`
+pub(crate) async fn create(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let errors = match parse_room(&form) {
+        Ok(input) => match with_retry(|| app.rooms.create_room(caller, &form.key, &input)).await {
+            Ok(room) => return redirect(visit, &path_of(room.value.record.room), "room-created"),
+            Err(problem) => to_errors(problem, ROOM)?,
+        },
+        Err(errors) => errors,
+    };
+    render(caller, visit, None, Feedback::Rejected { form: &form, prefix: ROOM, errors }).await
+}
+
+/// `POST /organiser/rooms/{room}`
+pub(crate) async fn save(Id(id): Id<RoomId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let errors = match parse_room(&form) {
+        Ok(input) => match with_retry(|| app.rooms.update_room(caller, id, &form.key, &input, None)).await {
+            Ok(_) => return redirect(visit, &path_of(id), "room-saved"),
+            Err(problem) => to_errors(problem, ROOM)?,
+        },
+        Err(errors) => errors,
+    };
+    render(caller, visit, Some(id), Feedback::Rejected { form: &form, prefix: ROOM, errors }).await
+}
+
+/// `POST /organiser/rooms/{room}/run`
+pub(crate) async fn start_run(
+    Id(id): Id<RoomId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let errors = match parse_run(&form) {
+        Ok(input) => match with_retry(|| app.rooms.start_run(caller, id, &form.key, &input)).await {
+            Ok(_) => return redirect(visit, &path_of(id), "room-run"),
+            Err(problem) => to_errors(problem, RUN)?,
+        },
+        Err(errors) => errors,
+    };
+    render(caller, visit, Some(id), Feedback::Rejected { form: &form, prefix: RUN, errors }).await
+}
+
+/// `POST /organiser/rooms/{room}/secret`
+pub(crate) async fn rotate_secret(
+    Id(id): Id<RoomId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    with_retry(|| app.rooms.rotate_secret(caller, id, &form.key, form.has("leaked"))).await?;
+    redirect(visit, &path_of(id), "room-secret")
+}
+
+/// `POST /organiser/rooms/{room}/delete`
+pub(crate) async fn delete(Id(id): Id<RoomId>, caller: Caller, visit: Visit, _: Form) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    match app.rooms.delete_room(caller, id).await {
+        // After a double click, the room is already gone.
+        Err(error) if !error.is_not_found() => Err(error.into()),
+        _ => redirect(visit, LIST_PATH, "room-deleted"),
+    }
+}
+
+/// Renders the page of a room, or the list.
+async fn render(
+    caller: Caller,
+    mut visit: Visit,
+    id: Option<RoomId>,
+    feedback: Feedback<'_>,
+) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (mut page, now) = (RoomsPage::default(), app.ctx.clock.now());
+    let organisation = if let Some(id) = id {
+        let room = with_retry(|| app.rooms.get_room(caller, id)).await?;
+        (page.rooms, page.setup) = (vec![summary(&room, now)], Some(setup(&room, now)));
+        page.forms.saved = saved_values(&room);
+        page.forms.values.clone_from(&page.forms.saved);
+        room.record.organisation
+    } else {
+        page.rooms = with_retry(|| app.rooms.list_rooms(caller)).await?.iter().map(|room| summary(room, now)).collect();
+        page.forms.values = default_values();
+        caller.organiser()?.organisation()?
+    };
+    let status = match feedback {
+        Feedback::Saved(query) => {
+            page.forms.done = query.text("done").filter(|done| DONE.contains(done)).map(str::to_owned);
+            StatusCode::OK
+        }
+        Feedback::Rejected { form, prefix, errors } => {
+            let forms = &mut page.forms;
+            forms.values.retain(|name, _| !name.starts_with(prefix));
+            forms.values.extend(
+                form.fields_with_prefix(prefix).map(|(name, text)| (format!("{prefix}{name}"), text.to_owned())),
+            );
+            // Keep the values that the form was loaded with, so that its unedited fields stay unedited.
+            forms.saved.extend(form.fields_with_prefix("was-").map(|(name, text)| (name.to_owned(), text.to_owned())));
+            forms.wrong = errors;
+            StatusCode::UNPROCESSABLE_ENTITY
+        }
+    };
+    visit.path = id.map_or_else(|| LIST_PATH.to_owned(), path_of);
+    (visit.details.rooms, visit.details.site_url) = (Some(page), app.ctx.site().origin.clone());
+    let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
+    visit.render(status, &View::Evenings(ShowtimeListPage::default()), settings).await
+}
+
+fn summary(room: &Room, now: Timestamp) -> RoomSummary {
+    let (record, mut summary) = (&room.record, RoomSummary::default());
+    (summary.id, summary.run) = (record.room.to_string(), record.run.to_string());
+    (summary.name, summary.return_urls) = (record.settings.name.clone(), record.settings.return_urls.clone());
+    summary.ends_at = (record.ends_at() > now).then(|| moment(record.ends_at(), None));
+    summary.state = room.state.map(|state| state.to_string());
+    summary
+}
+
+fn setup(room: &Room, now: Timestamp) -> RoomSetup {
+    let mut setup = RoomSetup::default();
+    setup.site_origin = room.return_urls().first().map(|url| url.origin().ascii_serialization()).unwrap_or_default();
+    setup.secret.clone_from(&room.secret);
+    setup.previous_secret_until = room.previous_secret(now).map(|(_, until)| moment(until, None));
+    setup
+}

@@ -1,0 +1,210 @@
+//! Organisers' calls: create, read, change and delete rooms, rotate their secrets and start their runs.
+//!
+//! The directory has a room's settings, and the run's group has its queue. If a call is interrupted between the two,
+//! the next lookup creates the missing run, and a run that nobody purges reaches its purge deadline.
+
+use super::room::Room;
+use super::service::RoomService;
+use super::settings::{changed_settings, new_room, new_run, queue_patch};
+use crate::common::error::{ServiceError, no_such_room, no_such_ticket};
+use crate::common::idempotency::{IdempotencyKey, step};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::Caller;
+use futures::future::try_join_all;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_api::bodies::rooms::{RoomInput, RoomRunInput};
+use vestibule_cluster::Consistency::Linearizable;
+use vestibule_engine::{
+    ChangeRoom, DirectoryCommand, DirectoryQuery, OrganisationId, PurgeShowtime, Refusal, RequestId, RoomChange,
+    RoomId, RoomRecord, RoomSecret, ShardCommand, ShowtimeId, TicketId, UpdateSale,
+};
+
+/// How often a change without `If-Match` is tried while others change the room.
+const ATTEMPTS_MAX: u32 = 3;
+
+/// A room after a write. The index is that of the run's group, or 0.
+type Written = Result<WriteResult<Arc<Room>>, ServiceError>;
+
+impl RoomService {
+    /// Creates a room and its first run.
+    pub(crate) async fn create_room(&self, caller: Caller, key: &IdempotencyKey, input: &RoomInput) -> Written {
+        let organisation = caller.organiser()?.organisation()?;
+        let (settings, sale) = new_room(input, self.ctx.clock.now())?;
+        let request = key.request_id(&*self.ctx.ids, caller.user);
+        // A retry arrives at the same id.
+        let id = RoomId(step(request, "room").0 as u64);
+        let (secret, draw_secret) = (RoomSecret(self.generate_secret()), self.generate_secret());
+        let change = RoomChange::Create { settings, secret, sale, draw_secret };
+        let replayed = self.send_change(request, (organisation, id), change).await?;
+        self.reload(id, replayed).await
+    }
+
+    /// A room of the caller's organisation, as it is now.
+    pub(crate) async fn get_room(&self, caller: Caller, id: RoomId) -> Result<Arc<Room>, ServiceError> {
+        self.own_record(caller, id).await?;
+        self.load_room(id, Linearizable).await
+    }
+
+    /// The rooms of the caller's organisation, by name.
+    pub(crate) async fn list_rooms(&self, caller: Caller) -> Result<Vec<Arc<Room>>, ServiceError> {
+        let query = DirectoryQuery::Rooms(caller.organiser()?.organisation()?);
+        let mut records = self.ctx.cluster.rooms(&query, Linearizable).await?;
+        records.sort_by_cached_key(|record| record.settings.name.to_lowercase());
+        try_join_all(records.into_iter().map(|record| self.with_run(record, true))).await
+    }
+
+    /// Changes a room and its current run.
+    pub(crate) async fn update_room(
+        &self,
+        caller: Caller,
+        id: RoomId,
+        key: &IdempotencyKey,
+        input: &RoomInput,
+        expected_version: Option<u64>,
+    ) -> Written {
+        let (mut request, mut attempts) = (key.request_id(&*self.ctx.ids, caller.user), 1);
+        loop {
+            match self.try_update(caller, id, request, input, expected_version).await {
+                Err(error)
+                    if error.code() == Code::VersionMismatch
+                        && expected_version.is_none()
+                        && attempts < ATTEMPTS_MAX =>
+                {
+                    (request, attempts) = (step(request, "again"), attempts + 1);
+                }
+                result => return result,
+            }
+        }
+    }
+
+    async fn try_update(
+        &self,
+        caller: Caller,
+        id: RoomId,
+        request: RequestId,
+        input: &RoomInput,
+        expected_version: Option<u64>,
+    ) -> Written {
+        let (room, now) = (self.get_room(caller, id).await?, self.ctx.clock.now());
+        let (before, run) = (&room.record, room.record.run);
+        let settings = changed_settings(&before.settings, input)?;
+        let patch = queue_patch(&room.sale, input, now)?;
+        let (sale, expected) = (patch.apply(&room.sale), expected_version.unwrap_or(before.version));
+        let mut index = 0;
+        // The run comes first, because only its group knows which changes are too late.
+        if expected == before.version && sale != room.sale && before.ends_at() > now {
+            let command = ShardCommand::UpdateSale(UpdateSale { showtime: run, patch });
+            let applied = self.ctx.cluster.shard(run.group(), step(request, "run"), command).await?;
+            index = applied.into_write_result(None, Ok)?.index;
+        }
+        let change = RoomChange::Update { expected_version: Some(expected), settings, sale };
+        let replayed = self.send_change(request, (before.organisation, id), change).await?;
+        let after = self.read_room(id, Linearizable).await?;
+        if after.ends_at() > now {
+            self.provision_run(&after).await?;
+            self.ctx.cache.showtime_or_run(after.run).await?.read_schedule(Linearizable).await?;
+        }
+        Ok(WriteResult { value: self.with_run(after, true).await?, replayed, index })
+    }
+
+    /// Replaces a room's secret. Unless `revokes_previous` is set, the old one stays valid for a day.
+    pub(crate) async fn rotate_secret(
+        &self,
+        caller: Caller,
+        id: RoomId,
+        key: &IdempotencyKey,
+        revokes_previous: bool,
+    ) -> Written {
+        let owner = self.own_record(caller, id).await?.organisation;
+        let change =
+            RoomChange::RotateSecret { secret: RoomSecret(self.generate_secret()), keeps_previous: !revokes_previous };
+        let replayed = self.send_change(key.request_id(&*self.ctx.ids, caller.user), (owner, id), change).await?;
+        self.reload(id, replayed).await
+    }
+
+    /// Starts a run with an empty queue, and purges the previous one.
+    pub(crate) async fn start_run(
+        &self,
+        caller: Caller,
+        id: RoomId,
+        key: &IdempotencyKey,
+        input: &RoomRunInput,
+    ) -> Written {
+        let before = self.own_record(caller, id).await?;
+        let sale = new_run(&before.sale, input, self.ctx.clock.now())?;
+        let change = RoomChange::StartRun { sale, draw_secret: self.generate_secret() };
+        let request = key.request_id(&*self.ctx.ids, caller.user);
+        let replayed = self.send_change(request, (before.organisation, id), change).await?;
+        let written = self.reload(id, replayed).await?;
+        if written.value.record.run != before.run {
+            self.purge_run(before.run).await;
+        }
+        Ok(written)
+    }
+
+    /// Deletes a room and purges its run.
+    pub(crate) async fn delete_room(&self, caller: Caller, id: RoomId) -> Result<(), ServiceError> {
+        let before = self.own_record(caller, id).await?;
+        self.send_change(RequestId(self.ctx.ids.draw()), (before.organisation, id), RoomChange::Delete).await?;
+        self.cache.remove(id);
+        self.purge_run(before.run).await;
+        Ok(())
+    }
+
+    /// Ends the session of a visitor of the caller's room.
+    pub(crate) async fn end_visitor_session(
+        &self,
+        caller: Caller,
+        id: RoomId,
+        ticket: TicketId,
+    ) -> Result<(), ServiceError> {
+        if self.own_record(caller, id).await?.run != ticket.showtime {
+            return Err(no_such_ticket());
+        }
+        self.end_session(ticket).await
+    }
+
+    async fn own_record(&self, caller: Caller, id: RoomId) -> Result<RoomRecord, ServiceError> {
+        let organiser = caller.organiser()?;
+        let record = self.read_room(id, Linearizable).await?;
+        organiser.require_owner(record.organisation)?;
+        Ok(record)
+    }
+
+    /// Returns whether the reply is a replay.
+    async fn send_change(
+        &self,
+        request: RequestId,
+        (organisation, room): (OrganisationId, RoomId),
+        change: RoomChange,
+    ) -> Result<bool, ServiceError> {
+        let command = DirectoryCommand::ChangeRoom(Box::new(ChangeRoom { room, organisation, change }));
+        let applied = self.ctx.cluster.directory(request, command).await?;
+        if applied.result == Err(Refusal::NoSuchShowtime) {
+            return Err(no_such_room());
+        }
+        Ok(applied.into_write_result(None, Ok)?.replayed)
+    }
+
+    async fn reload(&self, id: RoomId, replayed: bool) -> Written {
+        Ok(WriteResult { value: self.load_room(id, Linearizable).await?, replayed, index: 0 })
+    }
+
+    /// Purges a run now if its group answers. Otherwise the run's own deadline does so.
+    async fn purge_run(&self, run: ShowtimeId) {
+        let command = ShardCommand::PurgeShowtime(PurgeShowtime { showtime: run });
+        if let Ok(applied) = self.ctx.cluster.tell_shard(run.group(), command).await
+            && let Some(cached) = self.ctx.cache.cached_showtime(run)
+        {
+            cached.record_change(applied.position.index);
+        }
+    }
+
+    fn generate_secret(&self) -> [u8; 32] {
+        let mut secret = [0; 32];
+        secret[..16].copy_from_slice(&self.ctx.ids.draw().to_be_bytes());
+        secret[16..].copy_from_slice(&self.ctx.ids.draw().to_be_bytes());
+        secret
+    }
+}

@@ -1,0 +1,100 @@
+//! Samples of the pages about rooms.
+
+use super::queue_banner::copy_sample;
+use super::{OPENING, Sample, moment};
+use vestibule_web::View;
+use vestibule_web::views::{
+    Forms, Notice, PageDetails, QueueViewState, RoomSetup, RoomSummary, RoomsPage, Show, ShowtimeListPage,
+};
+
+const ROOM: &str = "room5f3a9c01d2e4b";
+const NAME: &str = "Example Shop";
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    add_queue_pages(samples);
+    add_organiser_pages(samples);
+}
+
+/// Repeats the queue, draw and dashboard samples for a room.
+fn add_queue_pages(samples: &mut Vec<Sample>) {
+    let applies = |sample: &&Sample| match &sample.view {
+        View::Line(line) => !matches!(line.stand, QueueViewState::SoldOut { .. } | QueueViewState::Returns { .. }),
+        View::Console(console) => console.figures.line.is_some(),
+        view => matches!(view, View::Draw(_)),
+    };
+    let bases: Vec<String> = samples.iter().filter(applies).map(|sample| sample.name.clone()).collect();
+    let of_room =
+        |show: &mut Show| (show.title, show.event, show.venue, show.city) = (NAME.to_owned(), None, None, None);
+    for base in bases {
+        let sample = copy_sample(samples, &base, "room");
+        sample.details.room = Some(ROOM.to_owned());
+        match &mut sample.view {
+            View::Line(line) => {
+                of_room(&mut line.show);
+                line.prices.clear();
+            }
+            View::Console(console) => {
+                of_room(&mut console.show);
+                console.venue = None;
+            }
+            View::Draw(draw) => of_room(&mut draw.show),
+            _ => {}
+        }
+    }
+    copy_sample(samples, "queue-missed-session-room", "refused").frame.notice = Some(Notice::NotAdmitted);
+}
+
+fn room(state: Option<&str>, has_ended: bool) -> RoomSummary {
+    let mut room = RoomSummary::default();
+    (room.id, room.name, room.run) = (ROOM.to_owned(), NAME.to_owned(), "showtime_13".to_owned());
+    room.return_urls = vec!["https://shop.example.org/".to_owned()];
+    (room.state, room.ends_at) = (state.map(str::to_owned), (!has_ended).then(|| moment(OPENING)));
+    room
+}
+
+fn add_organiser_pages(samples: &mut Vec<Sample>) {
+    let mut add = |name: &str, rooms: Vec<RoomSummary>, setup: Option<RoomSetup>, forms: Forms| {
+        let (mut page, mut details, mut frame) =
+            (RoomsPage::default(), PageDetails::default(), samples[0].frame.clone());
+        frame.path = if setup.is_some() { format!("/organiser/rooms/{ROOM}") } else { "/organiser/rooms".to_owned() };
+        (page.rooms, page.setup, page.forms) = (rooms, setup, forms);
+        (details.rooms, details.site_url) = (Some(page), "https://tickets.example".to_owned());
+        samples.push(Sample {
+            name: name.to_owned(),
+            view: View::Evenings(ShowtimeListPage::default()),
+            frame,
+            details,
+        });
+    };
+    let forms = |done: Option<&str>| {
+        let values = [("name", NAME), ("urls", "https://shop.example.org/"), ("rate", "600"), ("idle", "5")];
+        let mut forms = Forms::default();
+        forms.saved.extend(values.map(|(name, value)| (format!("room-{name}"), value.to_owned())));
+        (forms.values, forms.done) = (forms.saved.clone(), done.map(str::to_owned));
+        forms
+    };
+    let states = [Some("scheduled"), Some("open"), Some("paused"), Some("closed"), None];
+    add("rooms", states.map(|state| room(state, false)).to_vec(), None, forms(Some("room-deleted")));
+    add("rooms-none", Vec::new(), None, Forms::default());
+
+    let mut setup = RoomSetup::default();
+    (setup.site_origin, setup.secret) = ("https://shop.example.org".to_owned(), "5f3a9c01d2e4b687".repeat(4));
+    setup.previous_secret_until = Some(moment(OPENING));
+    for done in ["room-created", "room-saved", "room-secret", "room-run"] {
+        add(done, vec![room(Some("open"), false)], Some(setup.clone()), forms(Some(done)));
+    }
+    let mut failing_open = forms(None);
+    failing_open.saved.insert("room-fail-open".to_owned(), "1".to_owned());
+    add("room-ended-open", vec![room(Some("closed"), true)], Some(setup.clone()), failing_open);
+    let mut refused = forms(None);
+    let errors = [
+        ("room-name", "room-name"),
+        ("room-urls", "room-urls"),
+        ("room-method", "room-method"),
+        ("room-prequeue", "room-time"),
+        ("room-opens", "room-start"),
+        ("run-closes", "room-end"),
+    ];
+    refused.wrong.extend(errors.map(|(field, error)| (field.to_owned(), error)));
+    add("room-ended", vec![room(Some("closed"), true)], Some(setup), refused);
+}

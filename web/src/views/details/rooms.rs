@@ -1,0 +1,46 @@
+//! The organiser's pages about rooms.
+
+use crate::views::{Forms, Moment};
+use serde::Serialize;
+
+/// The list of rooms with the form for a new one or, if `setup` is set, the page of the only room in `rooms`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RoomsPage {
+    /// The rooms.
+    pub rooms: Vec<RoomSummary>,
+    /// What the room's site needs.
+    pub setup: Option<RoomSetup>,
+    /// The room's fields, whose names start with `room-`, and those of a new run, which start with `run-`.
+    pub forms: Forms,
+}
+
+/// A room and the state of its run.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RoomSummary {
+    /// The room's id.
+    pub id: String,
+    /// Its name.
+    pub name: String,
+    /// The allowed return URLs.
+    pub return_urls: Vec<String>,
+    /// The showtime id of the current run.
+    pub run: String,
+    /// The state of the run's queue, as the API names it. `None` if it is unavailable.
+    pub state: Option<String>,
+    /// When the run ends. `None` once it has ended.
+    pub ends_at: Option<Moment>,
+}
+
+/// The values that an organiser copies into a proxy or connector, besides the room's id.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RoomSetup {
+    /// The origin of the first return URL.
+    pub site_origin: String,
+    /// The room's secret.
+    pub secret: String,
+    /// Until when the secret before the last rotation is accepted, if it still is.
+    pub previous_secret_until: Option<Moment>,
+}
