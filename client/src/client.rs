@@ -1,11 +1,12 @@
 //! The HTTP client core: timeouts, retries, failover and response parsing.
 
 use crate::path::segment;
-use crate::{BadUrl, BaseUrl, Error, Problem, Token};
+use crate::{BadUrl, BaseUrl, Error, Problem, Token, Versioned};
 use bytes::Bytes;
 use http::header::{self, HeaderMap, HeaderName, HeaderValue};
-use http::{Method, Request, StatusCode};
+use http::{Method, Request, Response, StatusCode};
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
+use hyper::body::Incoming;
 use hyper_util::client::legacy;
 use hyper_util::client::legacy::connect::{Connect, HttpConnector};
 use hyper_util::rt::{TokioExecutor, TokioTimer};
@@ -203,6 +204,61 @@ impl<C: Connector> Client<C> {
         self.send(call).await?.json()
     }
 
+    /// Like [`fetch_json`](Self::fetch_json), and also reads the `ETag`.
+    pub(crate) async fn fetch_versioned<T: DeserializeOwned>(&self, call: Call<'_>) -> Result<Versioned<T>, Error> {
+        let answer = self.send(call).await?;
+        let tag = answer.headers.get(header::ETAG).and_then(|tag| tag.to_str().ok());
+        let version = tag.and_then(|tag| tag.trim_start_matches("W/").trim_matches('"').parse().ok());
+        Ok(Versioned { value: answer.json()?, version })
+    }
+
+    pub(crate) fn response_len_max(&self) -> usize {
+        self.shared.settings.answer_len_max
+    }
+
+    /// Makes one attempt with these extra headers, and returns a response with the `expected` status before its body has
+    /// arrived. If the gateway does not answer, the next call goes to the next one.
+    pub(crate) async fn open(
+        &self,
+        call: Call<'_>,
+        headers: &[(&str, &str)],
+        expected: StatusCode,
+    ) -> Result<Response<Incoming>, Error> {
+        self.shared.counters.attempts.fetch_add(1, Ordering::Relaxed);
+        let position = self.shared.preferred.load(Ordering::Relaxed) % self.shared.gateways.len();
+        let (gateway, body) = (&self.shared.gateways[position], call.body?);
+        let mut request = Self::request(gateway, &call.method, &call.path, call.token, None, &body, call.media)?;
+        for &(name, value) in headers {
+            let header = HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value).ok());
+            let (name, value) = header.ok_or_else(|| Error::BadCall(format!("the header {name} is not valid")))?;
+            request.headers_mut().insert(name, value);
+        }
+        let opening = async {
+            let response = self.response_head(gateway, request).await?;
+            if response.status() == expected {
+                return Ok(response);
+            }
+            let status = self.read_response(gateway, response).await?.status.as_u16();
+            Err(Error::Malformed { status, reason: format!("expected the status {expected}") })
+        };
+        let after = self.shared.settings.attempt_timeout;
+        let opened = tokio::time::timeout(after, opening).await.unwrap_or(Err(Error::TimedOut { after }));
+        if opened.as_ref().is_err_and(is_unanswered) {
+            self.fail_over(position);
+        }
+        opened
+    }
+
+    /// Counts an unanswered attempt at the gateway at `position`, and prefers the next one.
+    fn fail_over(&self, position: usize) {
+        let (counters, next) = (&self.shared.counters, (position + 1) % self.shared.gateways.len());
+        counters.unanswered.fetch_add(1, Ordering::Relaxed);
+        let moved = self.shared.preferred.compare_exchange(position, next, Ordering::Relaxed, Ordering::Relaxed);
+        if moved.is_ok() && next != position {
+            counters.failovers.fetch_add(1, Ordering::Relaxed);
+        }
+    }
+
     /// Sends a call whose response has no content.
     pub(crate) async fn send_no_content(&self, call: Call<'_>) -> Result<(), Error> {
         self.send(call).await.map(|_| ())
@@ -235,15 +291,9 @@ impl<C: Connector> Client<C> {
                 Err(_) => Error::TimedOut { after: settings.attempt_timeout },
             };
             maybe_done |= call.method != Method::GET && error.is_outcome_unknown();
-            let unanswered = matches!(error, Error::TimedOut { .. } | Error::Unreachable { .. } | Error::Lost { .. });
+            let unanswered = is_unanswered(&error);
             if unanswered {
-                counters.unanswered.fetch_add(1, Ordering::Relaxed);
-                let next = (position + 1) % gateway_count;
-                let moved =
-                    self.shared.preferred.compare_exchange(position, next, Ordering::Relaxed, Ordering::Relaxed);
-                if moved.is_ok() && next != position {
-                    counters.failovers.fetch_add(1, Ordering::Relaxed);
-                }
+                self.fail_over(position);
             } else if error.problem().is_some_and(|problem| matches!(problem.status, 429 | 503)) {
                 counters.turned_away.fetch_add(1, Ordering::Relaxed);
             }
@@ -270,10 +320,21 @@ impl<C: Connector> Client<C> {
 
     /// Makes one attempt at one gateway. Any status other than 2xx or 304 is an error.
     async fn attempt(&self, gateway: &BaseUrl, request: Request<Full<Bytes>>) -> Result<RawResponse, Error> {
-        let response = self.shared.http.request(request).await.map_err(|error| {
+        self.read_response(gateway, self.response_head(gateway, request).await?).await
+    }
+
+    async fn response_head(
+        &self,
+        gateway: &BaseUrl,
+        request: Request<Full<Bytes>>,
+    ) -> Result<Response<Incoming>, Error> {
+        self.shared.http.request(request).await.map_err(|error| {
             let (gateway, reason) = (gateway.to_string(), format_error_chain(&error));
             if error.is_connect() { Error::Unreachable { gateway, reason } } else { Error::Lost { gateway, reason } }
-        })?;
+        })
+    }
+
+    async fn read_response(&self, gateway: &BaseUrl, response: Response<Incoming>) -> Result<RawResponse, Error> {
         let (head, body) = response.into_parts();
         let limit = self.shared.settings.answer_len_max;
         let body = Limited::new(body, limit).collect().await.map_err(|error| {
@@ -338,6 +399,10 @@ impl<C: Connector> Client<C> {
     }
 }
 
+const fn is_unanswered(error: &Error) -> bool {
+    matches!(error, Error::TimedOut { .. } | Error::Unreachable { .. } | Error::Lost { .. })
+}
+
 /// A seed from the system's randomness.
 #[expect(clippy::disallowed_types, reason = "a seed for callers that have none")]
 pub fn entropy_seed() -> u64 {
@@ -383,6 +448,10 @@ impl<'a> Call<'a> {
         self
     }
 
+    pub(crate) fn optional_token(self, token: Option<&'a Token>) -> Self {
+        Self { token, ..self }
+    }
+
     pub(crate) fn key(mut self, key: &IdempotencyKey) -> Self {
         self.key = Some(key.clone());
         self
@@ -416,6 +485,11 @@ impl<'a> Call<'a> {
             Err(error) => Err(Error::BadCall(error.to_string())),
         };
         self
+    }
+
+    /// Sets an encoded form as the body.
+    pub(crate) fn form(self, form: String) -> Self {
+        Self { body: Ok(Some(form.into())), media: "application/x-www-form-urlencoded", ..self }
     }
 
     /// Sets a file of any kind as the body.

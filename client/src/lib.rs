@@ -41,7 +41,10 @@ pub mod buyers;
 pub mod client;
 mod compat;
 mod error;
+mod live;
+mod oauth;
 pub mod operators;
+mod organisations;
 pub mod organisers;
 mod path;
 pub mod rush;
@@ -50,6 +53,7 @@ pub mod types;
 pub use base_url::{BadUrl, BaseUrl};
 pub use client::{Client, ClientStats, Connector, IdempotencyKey, Settings, entropy_seed};
 pub use error::{Error, Problem};
+pub use live::Updates;
 pub use types::*;
 
 #[doc(hidden)]

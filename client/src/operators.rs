@@ -116,4 +116,25 @@ impl<C: Connector> Client<C> {
     pub async fn openapi(&self) -> Result<Value, Error> {
         self.fetch_json(Call::get("/openapi.json")).await
     }
+
+    /// A gateway's metrics, in the OpenMetrics text format.
+    pub async fn metrics(&self) -> Result<String, Error> {
+        Ok(String::from_utf8_lossy(&self.send(Call::get_at_root("/metrics")).await?.body).into_owned())
+    }
+
+    /// Forwards a payment provider's webhook with its signature headers. The provider retries, so this call does not.
+    pub async fn forward_payment_webhook(
+        &self,
+        provider: &str,
+        headers: &[(&str, &str)],
+        body: bytes::Bytes,
+    ) -> Result<(), Error> {
+        self.open(
+            Call::post(segments!["webhooks", "payments", provider]).file(body),
+            headers,
+            http::StatusCode::NO_CONTENT,
+        )
+        .await
+        .map(drop)
+    }
 }

@@ -13,12 +13,12 @@ use serde_json::Value;
 impl<C: Connector> Client<C> {
     /// Lists events.
     pub async fn events(&self, filter: &EventFilter) -> Result<Page, Error> {
-        self.fetch_json(events_call(filter, None)).await
+        self.fetch_json(events_call("/events", filter, None)).await
     }
 
     /// Lists events in a chosen order, with a typed response.
     pub async fn search_events(&self, search: &EventSearch) -> Result<List<Event>, Error> {
-        self.fetch_json(events_call(&search.filter, search.next_first.then_some("next"))).await
+        self.fetch_json(events_call("/events", &search.filter, search.next_first.then_some("next"))).await
     }
 
     /// Fetches an event.
@@ -67,8 +67,8 @@ impl<C: Connector> Client<C> {
     }
 }
 
-fn events_call(filter: &EventFilter, order: Option<&str>) -> Call<'static> {
-    Call::get("/events")
+pub(crate) fn events_call(path: &str, filter: &EventFilter, order: Option<&str>) -> Call<'static> {
+    Call::get(path)
         .query("q", filter.q.as_deref())
         .query("order", order)
         .query("city", filter.city.as_deref())

@@ -97,4 +97,15 @@ impl<C: Connector> Client<C> {
         let list: List<_> = self.fetch_json(call.token(token).key(key).json(change)).await?;
         Ok(list.items)
     }
+
+    /// A page of [`blocks`](Self::blocks).
+    pub async fn blocks_page(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        limit: Option<u32>,
+        cursor: Option<&str>,
+    ) -> Result<List<Block>, Error> {
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "blocks"]).token(token).page(limit, cursor)).await
+    }
 }

@@ -3,8 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    ChangesFrom, Client, Error, IdempotencyKey, Link, List, NewRefund, Order, OrderChange, OrderChanges, OrderDetails,
-    OrderFilter, OrderId, Refund, RefundPart, Token,
+    BulkRefundResult, ChangesFrom, Client, Error, IdempotencyKey, Link, List, NewRefund, Order, OrderChange,
+    OrderChanges, OrderDetails, OrderFilter, OrderId, Refund, RefundPart, Token,
 };
 use http::Method;
 use serde::Serialize;
@@ -108,5 +108,25 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Refund, Error> {
         self.fetch_json(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(refund)).await
+    }
+
+    /// Refunds up to 100 orders in full, each separately.
+    pub async fn refund_orders(
+        &self,
+        token: &Token,
+        orders: &[OrderId],
+        reason: &str,
+        key: &IdempotencyKey,
+    ) -> Result<Vec<BulkRefundResult>, Error> {
+        #[derive(serde::Deserialize)]
+        struct Results {
+            items: Vec<BulkRefundResult>,
+        }
+        let results: Results = self
+            .fetch_json(
+                Call::post("/refunds").token(token).key(key).json(&json!({"orderIds": orders, "reason": reason})),
+            )
+            .await?;
+        Ok(results.items)
     }
 }

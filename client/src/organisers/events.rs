@@ -1,8 +1,11 @@
 //! The events of an organisation.
 
+use crate::buyers::events_call;
 use crate::client::{Call, Connector};
 use crate::path::segments;
-use crate::{Client, Error, Event, EventChange, EventId, EventVersion, IdempotencyKey, NewEvent, Token};
+use crate::{
+    Client, Error, Event, EventChange, EventId, EventSearch, EventVersion, IdempotencyKey, List, NewEvent, Token,
+};
 use http::Method;
 use serde::Deserialize;
 use serde_json::Value;
@@ -67,5 +70,11 @@ impl<C: Connector> Client<C> {
             Call::new(Method::DELETE, segments!["events", event]).token(token).key(key).version(version),
         )
         .await
+    }
+
+    /// The organisation's events, including those that have only drafts.
+    pub async fn own_events(&self, token: &Token, search: &EventSearch) -> Result<List<Event>, Error> {
+        self.fetch_json(events_call("/seller/events", &search.filter, search.next_first.then_some("next")).token(token))
+            .await
     }
 }

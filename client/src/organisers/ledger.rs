@@ -33,6 +33,16 @@ impl<C: Connector> Client<C> {
     pub async fn compare_payout(&self, token: &Token, file: Bytes) -> Result<Payout, Error> {
         self.fetch_json(Call::post("/payouts").token(token).file(file)).await
     }
+
+    /// The [`balance`](Self::balance) with a page of its debts.
+    pub async fn balance_page(
+        &self,
+        token: &Token,
+        limit: Option<u32>,
+        cursor: Option<&str>,
+    ) -> Result<Balance, Error> {
+        self.fetch_json(Call::get("/ledger/balance").token(token).page(limit, cursor)).await
+    }
 }
 
 fn filtered<'a>(call: Call<'a>, filter: &LedgerFilter) -> Call<'a> {
@@ -40,4 +50,5 @@ fn filtered<'a>(call: Call<'a>, filter: &LedgerFilter) -> Call<'a> {
         .query("to", filter.to.as_deref())
         .query("timeZone", filter.time_zone.as_deref())
         .query("way", filter.way.as_deref())
+        .page(filter.limit, filter.cursor.as_deref())
 }

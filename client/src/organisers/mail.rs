@@ -3,7 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Bounce, Client, Error, HolderMessage, IdempotencyKey, List, Mails, NewWording, OrderId, ShowtimeId, Token,
+    Bounce, Client, EmailPreview, Error, HolderMessage, IdempotencyKey, List, Mails, NewWording, OrderId, ShowtimeId,
+    Token, WordingChange,
 };
 use http::Method;
 use serde_json::json;
@@ -88,5 +89,27 @@ impl<C: Connector> Client<C> {
     pub async fn bounces(&self, token: &Token, order: &OrderId) -> Result<Vec<Bounce>, Error> {
         let list: List<_> = self.fetch_json(Call::get(segments!["orders", order, "bounces"]).token(token)).await?;
         Ok(list.items)
+    }
+
+    /// Renders an email with sample data and these unsaved changes.
+    pub async fn preview_email(
+        &self,
+        token: &Token,
+        kind: &str,
+        language: &str,
+        change: &WordingChange,
+    ) -> Result<EmailPreview, Error> {
+        self.fetch_json(Call::post(segments!["mails", kind, language, "preview"]).token(token).json(change)).await
+    }
+
+    /// Renders a message to ticket holders without sending it.
+    pub async fn preview_message(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        wording: &NewWording,
+    ) -> Result<EmailPreview, Error> {
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "messages", "preview"]).token(token).json(wording))
+            .await
     }
 }

@@ -72,6 +72,28 @@ impl<C: Connector> Client<C> {
     pub async fn guests_file(&self, token: &Token, showtime: &ShowtimeId, format: FileFormat) -> Result<Bytes, Error> {
         Ok(self.send(file_call(segments!["showtimes", showtime, "guests"], format).token(token)).await?.body)
     }
+
+    /// A page of [`sales`](Self::sales).
+    pub async fn sales_page(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        limit: Option<u32>,
+        cursor: Option<&str>,
+    ) -> Result<SalesReport, Error> {
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "sales"]).token(token).page(limit, cursor)).await
+    }
+
+    /// A page of [`guests`](Self::guests).
+    pub async fn guests_page(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        limit: Option<u32>,
+        cursor: Option<&str>,
+    ) -> Result<GuestList, Error> {
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "guests"]).token(token).page(limit, cursor)).await
+    }
 }
 
 fn join_ids(showtimes: &[ShowtimeId]) -> String {

@@ -4,8 +4,8 @@ use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
     Client, Draft, DraftChange, Error, IdempotencyKey, List, MadeShowtime, NewShowtime, NewShowtimeAnswer,
-    OtherShowtimes, OwnGroup, Publication, Sale, SaleChange, SaleSettings, Showtime, ShowtimeId, ShowtimeRequest,
-    Token,
+    OtherShowtimes, OwnGroup, OwnShowtime, Publication, Sale, SaleChange, SaleSettings, Showtime, ShowtimeId,
+    ShowtimeRequest, Token,
 };
 use http::Method;
 use serde::Serialize;
@@ -165,5 +165,15 @@ impl<C: Connector> Client<C> {
     ) -> Result<OwnGroup, Error> {
         let body = serde_json::json!({ "own": own });
         self.fetch_json(Call::post(segments!["showtimes", showtime, "group"]).token(token).key(key).json(&body)).await
+    }
+
+    /// The organisation's published showtimes, earliest first.
+    pub async fn own_showtimes(
+        &self,
+        token: &Token,
+        limit: Option<u32>,
+        cursor: Option<&str>,
+    ) -> Result<List<OwnShowtime>, Error> {
+        self.fetch_json(Call::get("/showtimes").token(token).page(limit, cursor)).await
     }
 }

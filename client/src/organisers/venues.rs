@@ -2,7 +2,7 @@
 
 use crate::client::{Call, Connector};
 use crate::{
-    Client, Error, IdempotencyKey, List, ListedVenue, NewVenue, PreviewDetails, Token, Venue, VenueDetails,
+    Client, Error, IdempotencyKey, List, ListedVenue, NewArea, NewVenue, PreviewDetails, Token, Venue, VenueDetails,
     VenuePreview,
 };
 use bytes::Bytes;
@@ -73,6 +73,20 @@ impl<C: Connector> Client<C> {
         let answers = (!answers.is_empty()).then(|| answers.join(","));
         self.fetch_json(Call::post("/venues/preview").query("answers", answers.as_deref()).token(token).file(file))
             .await
+    }
+
+    /// Creates a venue that has only standing areas.
+    pub async fn add_standing_venue(
+        &self,
+        token: &Token,
+        name: &str,
+        city: &str,
+        country: &str,
+        areas: &[NewArea],
+        key: &IdempotencyKey,
+    ) -> Result<VenueDetails, Error> {
+        let body = serde_json::json!({"name": name, "city": city, "country": country, "areas": areas});
+        self.fetch_json(Call::post("/venues").token(token).key(key).json(&body)).await
     }
 }
 

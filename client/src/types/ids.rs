@@ -55,4 +55,14 @@ ids! {
     DeliveryId
     /// The id of a lane: an ordered run of dead-lettered deliveries.
     LaneId
+    /// `user_…`
+    UserId
+    /// The id of an account's session.
+    SessionId
+    /// The id of an invitation to an organisation.
+    InvitationId
+    /// `key_…`
+    ApiKeyId
+    /// The id of a sale's invitation code, `code_…`
+    InvitationCodeId
 }

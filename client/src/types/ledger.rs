@@ -16,6 +16,10 @@ pub struct LedgerFilter {
     pub time_zone: Option<String>,
     /// Only this payment method or account.
     pub way: Option<String>,
+    /// The page size. Default: all entries. Files are never paged.
+    pub limit: Option<u32>,
+    /// The cursor from the previous page.
+    pub cursor: Option<String>,
 }
 
 /// An organisation's ledger for a date range.
@@ -33,6 +37,9 @@ pub struct Ledger {
     pub items: Vec<LedgerLine>,
     /// Totals by currency and payment method.
     pub sums: Vec<LedgerSums>,
+    /// The cursor of the next page, if there is one.
+    #[serde(rename = "nextCursor")]
+    pub next_cursor: Option<String>,
 }
 
 /// A ledger entry.
@@ -77,6 +84,9 @@ pub struct Balance {
     pub unallocated: Vec<Money>,
     /// Up to 200 unresolved payments whose records were lost in a restore from a backup.
     pub unmatched_payments: Vec<UnmatchedPayment>,
+    /// The cursor of the next page, if there is one.
+    #[serde(rename = "nextCursor")]
+    pub next_cursor: Option<String>,
 }
 
 /// Money that a provider took, although no order has a record of it.

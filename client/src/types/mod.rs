@@ -10,11 +10,13 @@
 //! change.closes_at = Some(None); // Clears the time.
 //! ```
 
+mod accounts;
 mod amend;
 mod blocked;
 mod check_in;
 mod cluster;
 mod draw;
+mod entry;
 mod events;
 mod holds;
 mod ids;
@@ -32,9 +34,11 @@ mod rooms;
 mod sale;
 mod sandbox;
 mod seats;
+mod settings;
 mod showtimes;
 mod sinks;
 mod statements;
+mod teams;
 pub(crate) mod times;
 mod tokens;
 mod transfers;
@@ -42,11 +46,13 @@ mod venues;
 mod waitlist;
 mod webhooks;
 
+pub use accounts::*;
 pub use amend::*;
 pub use blocked::*;
 pub use check_in::*;
 pub use cluster::*;
 pub use draw::*;
+pub use entry::*;
 pub use events::*;
 pub use holds::*;
 pub use ids::*;
@@ -64,9 +70,11 @@ pub use rooms::*;
 pub use sale::*;
 pub use sandbox::*;
 pub use seats::*;
+pub use settings::*;
 pub use showtimes::*;
 pub use sinks::*;
 pub use statements::*;
+pub use teams::*;
 pub use tokens::*;
 pub use transfers::*;
 pub use venues::*;

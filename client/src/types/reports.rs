@@ -115,6 +115,9 @@ pub struct SalesReport {
     pub returned: Vec<DayRefunds>,
     /// Daily totals for accounting: each payment and refund counts on its own day.
     pub days: Vec<DayBalance>,
+    /// The cursor of the next page, if there is one.
+    #[serde(rename = "nextCursor")]
+    pub next_cursor: Option<String>,
 }
 
 /// Sales for one day, channel and category.
@@ -245,6 +248,9 @@ pub struct GuestList {
     pub items: Vec<ListedGuest>,
     /// `false` if the list is truncated.
     pub complete: bool,
+    /// The cursor of the next page, if there is one.
+    #[serde(rename = "nextCursor")]
+    pub next_cursor: Option<String>,
 }
 
 /// A guest list entry: the seats and standing places of one order.

@@ -89,3 +89,26 @@ pub struct AreaCounts {
     /// The number of sold places.
     pub sold: u32,
 }
+
+/// A message of the live seat feed: a snapshot, or the changes since the last message.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct SeatUpdate {
+    /// With `sequence`, the position from which to resume: `{history}-{sequence}`.
+    pub history: String,
+    /// The number of the last event included.
+    pub sequence: u64,
+    /// The event after which the changes begin. `None` for a snapshot.
+    pub since: Option<u64>,
+    /// The version of the seat map that the seat indices refer to.
+    pub seat_map_version: u32,
+    /// How many seats are in each state.
+    pub counts: Counts,
+    /// In a snapshot: base64 with two bits per seat, lowest bits first.
+    pub states: Option<String>,
+    /// In a delta: the indices of the changed seats, by their new state.
+    pub changes: Option<BTreeMap<String, Vec<u32>>>,
+    /// The standing areas by name. A delta lists only those that changed.
+    pub areas: BTreeMap<String, AreaCounts>,
+}

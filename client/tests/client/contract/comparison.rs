@@ -94,7 +94,9 @@ impl<'a> Comparison<'a> {
         let query = query.map(|pair| pair.split_once('=').unwrap());
         let query = query.map(|(name, text)| ("query", name, percent_decode_str(text).decode_utf8_lossy()));
         let general = ["accept", "authorization", "content-length", "content-type", "host"];
+        let upgrade = ["connection", "upgrade", "sec-websocket-key", "sec-websocket-version"];
         let headers = request.headers().iter().filter(|(name, _)| !general.contains(&name.as_str()));
+        let headers = headers.filter(|(name, _)| !upgrade.contains(&name.as_str()));
         let headers = headers.map(|(name, text)| ("header", name.as_str(), text.to_str().unwrap().into()));
         let mut sent: Vec<_> = query.chain(headers).collect();
 

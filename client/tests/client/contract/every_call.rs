@@ -18,15 +18,24 @@ macro_rules! with {
         request
     }};
 }
+pub(super) use with;
+
+/// Defines `calls!`, which compares calls of the client with the document. `$d` must be a dollar sign.
+macro_rules! define_calls {
+    ($d:tt, $comparison:ident, $client:ident, $arguments:ident) => {
+        macro_rules! calls {
+            ($d($d name:ident($d($d argument:expr),*);)+) => {$d(
+                let make: CallFn<'_> = &|| Box::pin(async { debug_result($client.$d name($d(record_argument($d argument, $arguments)),*).await) });
+                $comparison.call(stringify!($d name), make).await;
+            )+};
+        }
+    };
+}
+pub(super) use define_calls;
 
 pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     let (client, arguments) = (&comparison.client.clone(), &RefCell::new(BTreeSet::new()));
-    macro_rules! calls {
-        ($($name:ident($($argument:expr),*);)+) => {$(
-            let make: CallFn<'_> = &|| Box::pin(async { debug_result(client.$name($(record_argument($argument, arguments)),*).await) });
-            comparison.call(stringify!($name), make).await;
-        )+};
-    }
+    define_calls!($, comparison, client, arguments);
     let (token, key) = (&Token::new("secret"), &client.new_key());
     let (venue, event, showtime) =
         (&VenueId::from("venue_1"), &EventId::from("event_1"), &ShowtimeId::from("showtime_1"));
@@ -189,7 +198,16 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_return_terms(token, showtime, &with!(ReturnTermsChange::default(), until: Some(None)), key);
     }
 
-    let plan = &RawValue::from_string("{}".to_owned()).unwrap();
+    let position = json!({"x": 1, "y": 1});
+    let flags = json!({"wheelchair": true, "companion": true, "restrictedView": true, "stepFree": true, "gapAfter": true, "keptBack": true});
+    let seat =
+        json!({"seat_guid": "1", "seat_number": "1", "position": position, "category": "A", "x-vestibule": flags});
+    let zone = json!({
+        "name": "Stalls", "position": position, "rows": [{"row_number": "A", "position": position, "seats": [seat]}],
+        "areas": [{"x-vestibule": {"name": "Floor", "capacity": 1, "category": "A"}}],
+    });
+    let plan = json!({"name": "Hall", "categories": [{"name": "A", "color": "#8b1a1a"}], "zones": [zone]});
+    let plan = &RawValue::from_string(plan.to_string()).unwrap();
     let bare_venue = NewVenue { name: "Royal", city: "London", country: "GB", plan, areas: &[] };
     let areas = &[NewArea { name: text(), capacity: 1, category: text() }];
     let new_venue = &NewVenue { areas, ..bare_venue };
@@ -424,6 +442,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         to: Some(text()),
         time_zone: Some(text()),
         way: Some(text()),
+        limit: Some(1),
+        cursor: Some(text()),
     );
     calls! {
         pay_by_redirect(token, order, key);
@@ -529,15 +549,52 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         pass_keys();
         openapi();
     }
+
+    let facts = with!(FactsChange::default(), length_minutes: Some(Some(1)), interval_minutes: Some(Some(1)),
+        doors_minutes: Some(Some(1)), age_min: Some(Some(1)), picture_text: Some(Some(text())));
+    let wording_change = &with!(WordingChange::default(), subject: Some(text()), text: Some(text()));
+    let transfer_change = &with!(TransferTermsChange::default(), days: Some(7), until: Some(time));
+    let (limit, cursor) = (Some(1), Some("next"));
+    calls! {
+        venue_settings(token, venue);
+        change_venue_if(token, venue, &VenueChange::default(), 1, key);
+        add_standing_venue(token, "Club", "Ulm", "DE", &areas[..], key);
+        seller_settings(token);
+        sale_settings(token, showtime);
+        prices(token, showtime);
+        change_prices_if(token, showtime, &BTreeMap::from([(text(), money())]), 1, key);
+        move_showtime_if(token, showtime, &NewStart::new(time), 1, key);
+        facts(token, event);
+        change_facts(token, event, &facts, key);
+        change_facts(token, event, &with!(FactsChange::default(), age_min: Some(None)), key);
+        picture(token, event);
+        change_transfer_terms(token, showtime, &TransferTermsChange::default(), key);
+        change_transfer_terms(token, showtime, transfer_change, key);
+        wording(token, "kind_1", "language_1");
+        change_wording(token, "kind_1", "language_1", wording_change, key);
+        preview_email(token, "kind_1", "language_1", &WordingChange::default());
+        preview_message(token, showtime, wording);
+        own_showtimes(token, limit, cursor);
+        own_events(token, &with!(EventSearch::default(), filter: filter.clone(), next_first: true));
+        sales_page(token, showtime, limit, cursor);
+        guests_page(token, showtime, limit, cursor);
+        blocks_page(token, showtime, limit, cursor);
+        balance_page(token, limit, cursor);
+        refund_orders(token, std::slice::from_ref(order), "Storm", key);
+        watch_queue(showtime, Some(token));
+        watch_seats(showtime, Some("ab-1"), None);
+        metrics();
+        forward_payment_webhook("provider_1", &[][..], Bytes::from_static(b"file"));
+    }
     arguments.take().iter().for_each(|printed| comparison.argument(printed));
 }
 
 /// Records an argument's `{:#?}` output and returns the argument.
-fn record_argument<T: Debug>(argument: T, arguments: &RefCell<BTreeSet<String>>) -> T {
+pub(super) fn record_argument<T: Debug>(argument: T, arguments: &RefCell<BTreeSet<String>>) -> T {
     arguments.borrow_mut().insert(format!("{argument:#?}"));
     argument
 }
 
-fn debug_result<T: Debug>(result: Result<T, Error>) -> Result<String, Error> {
+pub(super) fn debug_result<T: Debug>(result: Result<T, Error>) -> Result<String, Error> {
     result.map(|read| format!("{read:#?}"))
 }

@@ -1,11 +1,12 @@
 //! Contract test: compares the client with the OpenAPI document, in both directions.
 //!
-//! Every client call (`every_call`) is made against a recording server (`recorder`). Requests are validated against the
+//! Every client call (`every_call`, `identity_calls`) is made against a recording server (`recorder`). Requests are validated against the
 //! document, and responses are generated from it (`schema`). `comparison` lists the differences, which must equal
 //! [`EXCEPTIONS`] exactly.
 
 mod comparison;
 mod every_call;
+mod identity_calls;
 mod recorder;
 mod schema;
 
@@ -16,9 +17,10 @@ use std::path::Path;
 
 /// Intended differences between the client and the document, grouped by reason.
 const EXCEPTIONS: &[(&str, &[&str])] = &[
-    ("Streams are for browsers; the client polls.", &["no call for watchLine", "no call for watchSeats"]),
-    ("Metrics are text for Prometheus.", &["no call for getMetrics"]),
-    ("OpenID Connect has libraries of its own.", &["no call for getIssuer"]),
+    (
+        "Only browsers cannot send `Authorization`, and a new queue stream starts with the current status.",
+        &["watchLine never gets Last-Event-ID", "watchLine never gets token", "watchSeats never gets token"],
+    ),
     (
         "The compact forms say the same as the plain ones, for browsers.",
         &["getSeatMap is never asked for another JSON form", "getSeats is never asked for another JSON form"],
@@ -44,15 +46,11 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
         &["Hold fails if Seat.price is null", "Order fails if Seat.price is null", "Pass fails if Seat.price is null"],
     ),
     ("With `draft` the body is a `DraftInput`, which `create_draft` sends.", &["ShowtimeInput.draft is never sent"]),
-    ("Only payment providers send notices.", &["no call for takeNotice"]),
     (
         "These types are fixed, and for cards with a token, which are charged at once. `PaymentStage` reads both answers.",
         &["Payment::redirect_url is not described", "PaymentDetails fails if PaymentUnderWay.paymentId is null"],
     ),
 ];
-
-/// The OpenAPI tags that the client does not implement.
-const UNSUPPORTED_TAGS: [&str; 6] = ["Signing in", "Accounts", "Teams", "Programs", "Fair places", "Organisations"];
 
 /// The OpenAPI document.
 fn openapi_document() -> Value {
@@ -62,6 +60,7 @@ fn openapi_document() -> Value {
 #[tokio::test]
 async fn client_matches_openapi_document() {
     let (found, excepted) = (differences(&openapi_document()).await, allowed_differences());
+    assert!(!excepted.iter().any(|it| it.starts_with("no call for")), "the client must cover every operation");
     let new: Vec<_> = found.difference(&excepted).collect();
     let needless: Vec<_> = excepted.difference(&found).collect();
     assert!(new.is_empty() && needless.is_empty(), "differences: {new:#?}\nneedless exceptions: {needless:#?}");
@@ -106,15 +105,12 @@ async fn each_kind_of_difference_is_found() {
 async fn differences(document: &Value) -> BTreeSet<String> {
     let mut comparison = Comparison::new(document).await;
     every_call::run_all(&mut comparison).await;
+    identity_calls::run_all(&mut comparison).await;
     comparison.finish(&public_calls(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src")))
 }
 
 fn allowed_differences() -> BTreeSet<String> {
-    let document = openapi_document();
-    let calls = document["paths"].as_object().unwrap().values().flat_map(|path| path.as_object().unwrap().values());
-    let left_out = calls.filter(|call| UNSUPPORTED_TAGS.iter().any(|group| call["tags"][0] == *group));
-    let left_out = left_out.map(|call| format!("no call for {}", call["operationId"].as_str().unwrap()));
-    EXCEPTIONS.iter().flat_map(|(_, differences)| *differences).map(ToString::to_string).chain(left_out).collect()
+    EXCEPTIONS.iter().flat_map(|(_, differences)| *differences).map(ToString::to_string).collect()
 }
 
 /// Collects the names of all API methods from the client's source, to check that `every_call` omits none.

@@ -46,5 +46,5 @@ async fn handle(State(recorder): State<Recorder>, request: axum::extract::Reques
     let mut exchange = recorder.0.lock().unwrap();
     exchange.request = Some(Request::from_parts(head, body));
     let (status, body) = exchange.answer.clone();
-    (status, [("retry-after", "1")], body).into_response()
+    (status, [("retry-after", "1"), ("etag", "\"1\"")], body).into_response()
 }

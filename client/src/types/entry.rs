@@ -1,0 +1,82 @@
+//! The entry rules and invitation codes of a sale.
+
+use super::InvitationCodeId;
+use serde::{Deserialize, Serialize};
+
+/// The buyers who may enter a sale.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum Audience {
+    /// Everybody, including guests.
+    Anybody,
+    /// Accounts with a confirmed email address.
+    Confirmed,
+    /// Buyers with an invitation code.
+    Invited,
+    /// Accounts of one identity provider.
+    Provider,
+    /// Buyers whom the organisation's shop has authenticated.
+    Shop,
+    /// A value that this client does not recognise.
+    #[serde(other)]
+    Unknown,
+}
+
+/// The entry rules of a sale.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct EntryRules {
+    /// The buyers who may enter.
+    pub admits: Audience,
+    /// The identity provider's name, for [`Audience::Provider`].
+    pub provider: Option<String>,
+    /// Whether buyers must solve a challenge.
+    pub proof_of_work: bool,
+}
+
+/// A partial update of entry rules. `None` fields are unchanged.
+#[derive(Debug, Clone, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct EntryRulesChange {
+    /// The buyers who may enter.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub admits: Option<Audience>,
+    /// The identity provider's name, for [`Audience::Provider`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub provider: Option<String>,
+    /// Whether buyers must solve a challenge.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proof_of_work: Option<bool>,
+}
+
+/// The invitation codes of a sale.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct InvitationCodes {
+    /// The codes that this call generated.
+    pub codes: Vec<String>,
+    /// The number of codes.
+    pub total: u64,
+    /// The number of used codes.
+    pub used: u64,
+    /// Every code that this call added, or a page of the unused codes.
+    #[serde(default)]
+    pub items: Vec<InvitationCode>,
+    /// The cursor of the next page, if there is one.
+    pub next_cursor: Option<String>,
+}
+
+/// An invitation code.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct InvitationCode {
+    /// Its id.
+    pub code_id: InvitationCodeId,
+    /// The code. Lists omit it, because only its hash is stored.
+    pub code: Option<String>,
+}
