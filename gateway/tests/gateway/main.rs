@@ -60,6 +60,8 @@ mod rooms;
 mod sandbox;
 mod seat_selection;
 mod serve;
+mod shop_limits;
+mod shop_orders;
 mod sso;
 mod statements;
 mod teams;

@@ -1,6 +1,7 @@
 //! The events reference, from serialising an example of each published event type.
 
 use super::{Page, code_list};
+use serde_json::Value;
 use std::collections::BTreeSet;
 use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
 use vestibule_engine::{
@@ -49,6 +50,12 @@ fn page_is_current() {
         "Testing an endpoint sends `{TRIAL_TYPE}`, with only `id`, `type`, `at` and `data.endpointId`."
     ));
 
+    let document: Value = serde_json::from_str(&vestibule_gateway::openapi().expect("a document")).expect("JSON");
+    assert_eq!(document["webhooks"].as_object().expect("webhooks").len(), published_event_types().count() + 1);
+    for kind in published_event_types() {
+        check_schema(&document, &serde_json::to_value(envelope(example(kind).0)).expect("JSON"));
+    }
+
     let completed = envelope(example("orders.completed").0);
     page.text("## Webhook format");
     page.text(
@@ -64,6 +71,17 @@ fn page_is_current() {
     let cloud_event = completed.in_cloud("https://tickets.example/…", "example.tickets", OrganisationId(1));
     page.code("json", &serde_json::to_string_pretty(&cloud_event).expect("JSON"));
     page.check("events.md");
+}
+
+/// Requires that the OpenAPI document lists all fields of an event's `data`, and requires no others.
+fn check_schema(document: &Value, event: &Value) {
+    let request = &document["webhooks"][event["type"].as_str().expect("a type")]["post"]["requestBody"];
+    let to = request["content"]["application/json"]["schema"]["$ref"].as_str().expect("the type is described");
+    let schema = &document.pointer(&to[1..]).expect("a schema")["properties"]["data"];
+    let data = event["data"].as_object().expect("an object");
+    assert!(data.keys().all(|field| schema["properties"].get(field).is_some()), "{event} has more than {schema}");
+    let mut required = schema["required"].as_array().expect("a list").iter().filter_map(Value::as_str);
+    assert!(required.all(|field| data.contains_key(field)), "{event} has less than {schema}");
 }
 
 /// An event of this type, and the type's meaning.
@@ -131,6 +149,14 @@ fn example(kind: &str) -> (Event, &'static str) {
             Event::EntryReversed { order, id: payment, kind: TransactionKind::Payment, amount: total },
             "Staff reversed the bank transfer or manual refund `paymentId`.",
         ),
+        (Event::PassesVoided { order, spots: vec![spot], places: seat() }, "Passes were refunded or withdrawn."),
+        (Event::OrderRefunded { order, user, amount: total }, "An order has no seats left and is owed nothing."),
+        (
+            Event::OrderReopened { order, hold, places: seat(), pay_by: NOW },
+            "An order's payment was reversed. Its passes are invalid until it is paid.",
+        ),
+        (Event::BuyerChanged { order }, "Staff changed an order's name or email address."),
+        (Event::PricesChanged { prices: vec![total] }, "The prices for new holds changed."),
     ];
     examples.into_iter().find(|(event, _)| event.kind() == kind).unwrap_or_else(|| panic!("add an example of {kind}"))
 }

@@ -263,8 +263,11 @@ impl Received {
         self.headers[name].to_str().unwrap()
     }
 
+    /// The event, which must match the OpenAPI document.
     pub fn json(&self) -> Value {
-        serde_json::from_slice(&self.body).unwrap()
+        let event = serde_json::from_slice(&self.body).unwrap();
+        super::openapi_validation::check_webhook(&event);
+        event
     }
 }
 

@@ -21,6 +21,14 @@ pub fn check(method: &Method, path: &str, sent: &[u8], answer: (StatusCode, &Hea
     found.unwrap_or_else(|fault| panic!("{method} {name} answered {}: {fault}", answer.0));
 }
 
+/// Panics if a webhook's body does not match the schema of its type.
+#[track_caller]
+pub fn check_webhook(event: &Value) {
+    let request = &DOCUMENT["webhooks"][event["type"].as_str().unwrap()]["post"]["requestBody"];
+    let schema = request["content"]["application/json"].get("schema").expect("the event type is described");
+    validate(schema, event, true).unwrap_or_else(|fault| panic!("{event}: {fault}"));
+}
+
 fn check_problem(call: &Value, status: StatusCode, body: &[u8]) -> Result<(), String> {
     let problem: Value = serde_json::from_slice(body).map_err(|error| error.to_string())?;
     let has_code = |status: &str| {
