@@ -7,7 +7,7 @@ default:
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
 ci $VESTIBULE_SERVERS="required":
-    {{just_executable()}} fmt-check clippy types unused features proto-check deny package test integration browser brokers deploy long sim loom
+    {{just_executable()}} fmt-check clippy types unused features proto-check deny package test integration browser brokers graphql deploy long sim loom
     {{just_executable()}} guard --strict
 
 # What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size. A skip fails.
@@ -82,6 +82,10 @@ screenshots:
 brokers:
     cargo test --locked --no-fail-fast --features full --test brokers
     cargo test --locked --no-fail-fast --features full --test program brokers::
+
+# The GraphQL API. `UPDATE_EXPECT=1 just graphql` also rewrites its checked-in schema.
+graphql:
+    cargo test --locked --no-fail-fast --features full --test graphql
 
 # The Helm chart, the package, the alerts and the traces, with real processes. `just deploy -k chart` runs some of the tests.
 deploy *options:

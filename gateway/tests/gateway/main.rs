@@ -27,6 +27,7 @@ mod draws;
 mod emails;
 mod entry;
 mod figures;
+mod grpc;
 mod guard;
 mod guard_adapters;
 mod identity_pages;

@@ -1,11 +1,15 @@
 //! Organiser sign-in, queue controls and tenant isolation.
 
+mod protocols;
+
 use crate::support;
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, signed_in};
 use crate::support::notifications::{Receiver, RelayFixture};
+use crate::support::protocols::error_code;
 use crate::support::shop::text;
 use http::StatusCode;
+use prost::Message;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -272,4 +276,19 @@ async fn organisations_are_isolated() {
     let mut opera = signed_in(world, "Opera").await;
     assert!(!opera.open("/organiser").await.expect(200, "evenings").contains("Hamlet"));
     assert_eq!(opera.open(&format!("/organiser/showtimes/{showtime}")).await.status, 403);
+}
+
+/// `tests/graphql` runs the same check, because only the binary's feature builds GraphQL.
+#[tokio::test(start_paused = true)]
+async fn organisations_are_isolated_over_grpc() {
+    let files = prost_types::FileDescriptorSet::decode(vestibule_grpc::DESCRIPTORS).unwrap().file;
+    let methods = files.iter().flat_map(|file| &file.service).flat_map(|service| &service.method);
+    let offered = methods.map(|method| method.name().to_owned()).collect();
+    let name_of = |operation: &protocols::Operation| operation.grpc.as_ref().map(|(name, _)| (*name).to_owned());
+    protocols::assert_isolated(&World::new().with_grpc(), offered, name_of, async |world, operation, caller| {
+        let (method, message) = operation.grpc.as_ref().unwrap();
+        let answer = caller.sign(world.rpc(method)).grpc_encoded(message).await.next().await;
+        answer.map(|message| String::from_utf8_lossy(&message).into_owned()).map_err(|status| error_code(&status))
+    })
+    .await;
 }

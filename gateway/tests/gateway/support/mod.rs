@@ -9,6 +9,7 @@ pub mod nodes;
 pub mod notifications;
 pub mod openapi_validation;
 pub mod passes;
+pub mod protocols;
 pub mod restore;
 pub mod shop;
 

@@ -1,0 +1,95 @@
+//! Mounts a protocol on a test gateway, and calls gRPC methods without a socket.
+
+use super::{Call, World};
+use axum::Router;
+use axum::body::Body;
+use axum::response::Response;
+use http::{HeaderMap, Version};
+use http_body_util::BodyExt;
+use prost::Message;
+use tonic::Status;
+use tonic_types::StatusExt;
+use tower::ServiceExt;
+use vestibule_dispatch::Dispatcher;
+
+impl World {
+    /// Mounts a protocol as the binary does.
+    pub fn with_protocol(self, routes: fn(&Dispatcher) -> Router, render: fn(&str, Option<u32>) -> Response) -> Self {
+        let api = self.gateway.clone();
+        let dispatcher = Dispatcher::new(self.router, move || api.open_stream());
+        let gateway = self.gateway.with_protocol(routes(&dispatcher), render);
+        Self { router: gateway.router(), gateway, ..self }
+    }
+
+    pub fn with_grpc(self) -> Self {
+        self.with_protocol(vestibule_grpc::routes, vestibule_grpc::render_problem)
+    }
+
+    /// A call of a method of `Ticketing`.
+    pub fn rpc(&self, method: &str) -> Call<'_> {
+        self.plain("POST", &format!("/vestibule.api.v1.Ticketing/{method}"))
+    }
+}
+
+impl Call<'_> {
+    pub async fn grpc(self, message: &impl Message) -> GrpcResponse {
+        self.grpc_encoded(&message.encode_to_vec()).await
+    }
+
+    pub async fn grpc_encoded(self, message: &[u8]) -> GrpcResponse {
+        let len = u32::try_from(message.len()).unwrap().to_be_bytes();
+        self.grpc_body([&[0_u8][..], &len[..], message].concat().into()).await
+    }
+
+    pub async fn grpc_body(self, body: Body) -> GrpcResponse {
+        let request = self.request.version(Version::HTTP_2).header("content-type", "application/grpc");
+        let (head, body) = self.world.router.clone().oneshot(request.body(body).unwrap()).await.unwrap().into_parts();
+        assert_eq!(head.status, 200);
+        assert_eq!(head.headers["content-type"], "application/grpc");
+        GrpcResponse { headers: head.headers, body, unread: Vec::new() }
+    }
+}
+
+pub struct GrpcResponse {
+    pub headers: HeaderMap,
+    body: Body,
+    unread: Vec<u8>,
+}
+
+impl GrpcResponse {
+    /// The next encoded message, or the status that ends the call.
+    pub async fn next(&mut self) -> Result<Vec<u8>, Status> {
+        if let Some(status) = Status::from_header_map(&self.headers) {
+            return Err(status);
+        }
+        loop {
+            if let [0, a, b, c, d, rest @ ..] = &self.unread[..]
+                && let Some(message) = rest.get(..u32::from_be_bytes([*a, *b, *c, *d]) as usize)
+            {
+                let message = message.to_vec();
+                self.unread.drain(..5 + message.len());
+                return Ok(message);
+            }
+            match self.body.frame().await.unwrap().unwrap().into_data() {
+                Ok(bytes) => self.unread.extend_from_slice(&bytes),
+                Err(frame) => return Err(Status::from_header_map(frame.trailers_ref().unwrap()).unwrap()),
+            }
+        }
+    }
+
+    pub async fn message<T: Message + Default>(&mut self) -> T {
+        T::decode(&self.next().await.unwrap()[..]).unwrap()
+    }
+
+    /// Asserts that the call ends with this status code and error code.
+    pub async fn expect_error(&mut self, code: tonic::Code, reason: &str) -> Status {
+        let status = self.next().await.unwrap_err();
+        assert_eq!((status.code(), error_code(&status).as_str()), (code, reason), "{}", status.message());
+        status
+    }
+}
+
+/// The JSON API's error code in a status.
+pub fn error_code(status: &Status) -> String {
+    status.get_details_error_info().map(|info| info.reason).unwrap_or_default()
+}

@@ -1,0 +1,147 @@
+//! The schema, queries and mutations.
+
+use crate::client::Server;
+use crate::isolation::{Operation, assert_isolated};
+use crate::support::shop::text;
+use crate::support::{World, eur, venue};
+use expect_test::expect_file;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+#[test]
+fn checked_in_schema_is_current() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/gateway/graphql/schema.graphql");
+    expect_file![path].assert_eq(&vestibule_graphql::sdl());
+}
+
+#[tokio::test]
+async fn organisations_are_isolated_over_graphql() {
+    let world = World::new().with_graphql();
+    let server = Server::start(&world).await;
+    let roots = "query: queryType { ...F } mutation: mutationType { ...F } subscription: subscriptionType { ...F }";
+    let schema = format!("{{ __schema {{ {roots} }} }} fragment F on __Type {{ fields {{ name }} }}");
+    let mut offered = BTreeSet::new();
+    for (kind, root) in world.graphql().data(&schema).await["__schema"].as_object().unwrap() {
+        let fields = root["fields"].as_array().unwrap();
+        offered.extend(fields.iter().map(|field| format!("{kind} {}", text(&field["name"]))));
+    }
+    let name_of = |operation: &Operation| {
+        let words = operation.graphql.as_ref()?.split([' ', '{', '(']).filter(|word| !word.is_empty());
+        Some(words.take(2).collect::<Vec<_>>().join(" "))
+    };
+    assert_isolated(&world, offered, name_of, async |world, operation, caller| {
+        let document = operation.graphql.as_ref().unwrap();
+        let result = if document.starts_with("subscription") {
+            let answer = server.connect(caller.token.as_deref()).await.subscribe("1", document).await.unwrap();
+            if answer["type"] == "next" { answer["payload"].clone() } else { json!({"errors": answer["payload"]}) }
+        } else {
+            caller.sign(world.graphql()).query(document).await
+        };
+        match &result["errors"][0] {
+            Value::Null => Ok(result.to_string()),
+            error => Err(text(&error["extensions"]["code"])),
+        }
+    })
+    .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn purchase_keeps_amounts_above_32_bits() {
+    let world = World::new().with_graphql();
+    let (price, sale) = (eur(5_000_000_000), json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"}));
+    let show = world.priced_showtime(venue(), sale, json!({"Stalls": price, "Circle": eur(1)})).await;
+    let token = world.guest().await;
+    let send = async |field: String| {
+        world.graphql().token(&token).data(&format!("mutation {{ it: {field} }}")).await["it"].take()
+    };
+    let input = "{best: {quantity: 1, category: 'Stalls'}}";
+    let hold = send(format!("holdSeats(showtimeId: '{show}', input: {input}, idempotencyKey: '1') {{ holdId }}")).await;
+    let arguments = "email: 'ann@example.org', name: 'Ann', externalReference: 'cart-7', idempotencyKey: '2'";
+    let order = send(format!("placeOrder(holdId: {}, {arguments}) {{ orderId state }}", hold["holdId"])).await;
+    assert_eq!(order["state"], "PENDING_PAYMENT");
+    let arguments = format!("orderId: {}, method: CARD, cardToken: 'tok_ok', idempotencyKey: '3'", order["orderId"]);
+    let fields = "status order { state name externalReference captured { amount currency } }";
+    let paid = json!({"state": "COMPLETED", "name": "Ann", "externalReference": "cart-7", "captured": price});
+    assert_eq!(
+        send(format!("payOrder({arguments}) {{ {fields} }}")).await,
+        json!({"status": "SUCCEEDED", "order": paid})
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn showtime_links_to_its_event_queue_and_seats() {
+    let world = World::new().with_graphql();
+    let show = world.open_sale("passthrough").await;
+    let fields = "event { title showtimes { showtimeId } } queue { method } seats { snapshot held areas { capacity } }";
+    let data = world.graphql().data(&format!("{{ showtime(showtimeId: '{show}') {{ canceled {fields} }} }}")).await;
+    let expected = json!({
+        "canceled": false,
+        "event": {"title": "Hamlet", "showtimes": [{"showtimeId": show}]},
+        "queue": {"method": "passthrough"},
+        "seats": {"snapshot": true, "held": [], "areas": [{"capacity": 5}]},
+    });
+    assert_eq!(data["showtime"], expected);
+}
+
+#[tokio::test(start_paused = true)]
+async fn search_text_cannot_add_parameters() {
+    let world = World::new().with_graphql();
+    world.open_sale("fifo").await;
+    let document = "{ a: events(q: 'hamlet') { items { title } } b: events(q: 'hamlet&x=1') { items { title } } }";
+    assert_eq!(
+        world.graphql().data(document).await,
+        json!({"a": {"items": [{"title": "Hamlet"}]}, "b": {"items": []}})
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn failed_field_is_null_and_has_the_problems_fields() {
+    let world = World::new().with_graphql();
+    let (show, ann, bob) = (world.open_sale("passthrough").await, world.guest().await, world.guest().await);
+    let hold = format!("holdSeats(showtimeId: '{show}', input: {{seats: ['Stalls-A-1']}}) {{ holdId }}");
+    let document = format!("mutation {{ {hold} createGuest {{ expiresIn }} }}");
+    world.graphql().token(&ann).key("k").data(&document).await;
+    let result = world.graphql().token(&bob).key("k").header("x-request-id", "r-1").query(&document).await;
+    assert_eq!(result["data"], json!({"holdSeats": null, "createGuest": {"expiresIn": 43_200}}));
+    assert_eq!(result["errors"][0]["path"], json!(["holdSeats"]));
+    let extensions = json!({"code": "seats_unavailable", "requestId": "r-1", "seats": ["Stalls-A-1"]});
+    assert_eq!(result["errors"][0]["extensions"], extensions);
+}
+
+#[tokio::test(start_paused = true)]
+async fn longer_lists_take_no_more_cluster_queries() {
+    let world = World::new().with_graphql();
+    let (show, token) = (world.open_sale("passthrough").await, world.guest().await);
+    let document = "{ events { items { title } } myOrders { items { order { seats { label } total { amount } } } } }";
+    let mut counts = Vec::new();
+    for (len, seat) in [(1, "Stalls-A-1"), (2, "Stalls-A-2"), (3, "Stalls-A-3")] {
+        let hold = world.ok(&token, &format!("POST /showtimes/{show}/holds"), json!({"seats": [seat]})).await;
+        world.ok(&token, "POST /orders", json!({"holdId": hold["holdId"], "email": "ann@example.org"})).await;
+        // The first request refreshes the caches.
+        world.advance(Duration::from_secs(2)).await;
+        world.graphql().token(&token).data(document).await;
+        let before = world.cluster.queries.load(Ordering::SeqCst);
+        let data = world.graphql().token(&token).data(document).await;
+        counts.push(world.cluster.queries.load(Ordering::SeqCst) - before);
+        assert_eq!(["events", "myOrders"].map(|list| data[list]["items"].as_array().unwrap().len()), [len; 2]);
+        world.open_sale("fifo").await;
+    }
+    assert!(counts[0] > 0 && counts.iter().all(|count| *count == counts[0]), "{counts:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn enums_have_every_value_of_the_json_api() {
+    let world = World::new().with_graphql();
+    let document: Value = serde_json::from_str(&vestibule_gateway::openapi().unwrap()).unwrap();
+    let plain = |name: &Value| text(name).replace('_', "").to_lowercase();
+    for schema in ["QueueState", "TicketState", "OrderState", "PaymentStatus", "PaymentProgress"] {
+        let name = schema.replace("Progress", "Status");
+        let data = world.graphql().data(&format!("{{ __type(name: '{name}') {{ enumValues {{ name }} }} }}")).await;
+        let values = data["__type"]["enumValues"].as_array().unwrap();
+        for word in document["components"]["schemas"][schema]["enum"].as_array().unwrap() {
+            assert!(values.iter().any(|value| plain(&value["name"]) == plain(word)), "{name} lacks {word}");
+        }
+    }
+}
