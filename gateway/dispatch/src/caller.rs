@@ -14,6 +14,7 @@ use serde_json::Value;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::sync::Semaphore;
 use tower::Service;
 use vestibule_api::Code;
 
@@ -42,12 +43,14 @@ pub type StreamPermit = BoxStream<'static, ()>;
 pub struct Dispatcher {
     api: Router,
     open_stream: Arc<dyn Fn() -> Option<StreamPermit> + Send + Sync>,
+    /// The permit to parse a large list of seats.
+    pub(crate) large_reads: Arc<Semaphore>,
 }
 
 impl Dispatcher {
     /// Takes the gateway's router, and a function that returns `None` if the gateway has too many streams.
     pub fn new(api: Router, open_stream: impl Fn() -> Option<StreamPermit> + Send + Sync + 'static) -> Self {
-        Self { api, open_stream: Arc::new(open_stream) }
+        Self { api, open_stream: Arc::new(open_stream), large_reads: Arc::new(Semaphore::new(1)) }
     }
 
     /// The sender of the outer request that has these headers and extensions.
@@ -60,7 +63,7 @@ impl Dispatcher {
 /// Calls the API with the credentials and the address of an outer request.
 #[derive(Clone)]
 pub struct Caller {
-    dispatcher: Dispatcher,
+    pub(crate) dispatcher: Dispatcher,
     headers: HeaderMap,
     peer: Option<ConnectInfo<SocketAddr>>,
     response_headers: Arc<Mutex<HeaderMap>>,
@@ -129,7 +132,7 @@ impl Caller {
     }
 }
 
-async fn read(body: Body) -> Result<Bytes, ApiError> {
+pub(crate) async fn read(body: Body) -> Result<Bytes, ApiError> {
     to_bytes(body, RESPONSE_LEN_MAX).await.map_err(|error| ApiError::unreadable(&error))
 }
 

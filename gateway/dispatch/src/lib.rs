@@ -13,6 +13,7 @@ mod caller;
 mod error;
 mod queue_stream;
 mod seats;
+mod showtime;
 
 pub use call::Call;
 pub use caller::{Caller, Dispatcher, StreamPermit};

@@ -1,9 +1,14 @@
 //! Seat availability as lists of labels, which both protocols prefer to the JSON API's map.
 
 use crate::call::Call;
-use crate::caller::Caller;
+use crate::caller::{Caller, read};
 use crate::error::ApiError;
 use serde_json::Value;
+use std::sync::Arc;
+
+/// Longer responses, of more than about 2,000 seats, are parsed one at a time and outside the async runtime. The JSON
+/// API sends them from a cache, so its rate limits do not reflect this work.
+const INLINE_LEN_MAX: usize = 64 << 10;
 
 /// The seats of a showtime by state, or the changes since a cursor.
 #[derive(Debug, Default)]
@@ -46,8 +51,18 @@ pub struct AreaAvailability {
 impl Caller {
     /// Returns the seats of a showtime, or those that have changed `since` an earlier result's cursor.
     pub async fn get_seats(&self, showtime: &str, since: Option<&str>) -> Result<SeatAvailability, ApiError> {
-        let body = self.send(Call::get("/showtimes/{}/seats", &[showtime]).query("since", since)).await?;
-        SeatAvailability::read(&body).ok_or_else(|| ApiError::unreadable(&"the seats have an unknown format"))
+        let json = read(self.open(Call::get("/showtimes/{}/seats", &[showtime]).query("since", since)).await?).await?;
+        let seats = if json.len() <= INLINE_LEN_MAX {
+            SeatAvailability::read(&json)
+        } else {
+            let permit = Arc::clone(&self.dispatcher.large_reads).acquire_owned().await;
+            let parse = move || {
+                let _permit = permit;
+                SeatAvailability::read(&json)
+            };
+            tokio::task::spawn_blocking(parse).await.ok().flatten()
+        };
+        seats.ok_or_else(|| ApiError::unreadable(&"the seats have an unknown format"))
     }
 }
 
@@ -58,7 +73,8 @@ impl SeatAvailability {
         !self.snapshot && self.areas.is_empty() && lists.iter().all(|labels| labels.is_empty())
     }
 
-    fn read(body: &Value) -> Option<Self> {
+    fn read(json: &[u8]) -> Option<Self> {
+        let body: Value = serde_json::from_slice(json).ok()?;
         let mut seats = Self {
             showtime_id: body["showtimeId"].as_str()?.to_owned(),
             cursor: format!("{}-{}", body["history"].as_str()?, body["sequence"].as_u64()?),

@@ -8,6 +8,7 @@
 
 mod errors;
 mod http;
+mod labels;
 mod limits;
 mod schema;
 mod types;

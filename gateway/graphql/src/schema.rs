@@ -77,7 +77,7 @@ impl Query {
     /// A published showtime.
     #[graphql(complexity = "CALL_COST + child_complexity")]
     async fn showtime(&self, ctx: &Context<'_>, showtime_id: ID) -> Nullable<Showtime> {
-        send(ctx, Call::get("/showtimes/{}", &[&showtime_id])).await
+        Some(read(ctx.data_opt::<Caller>()?.get_showtime(&showtime_id).await))
     }
 
     /// The public status of a queue.

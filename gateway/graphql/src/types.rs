@@ -1,5 +1,6 @@
 //! The schema's types. They are read from the JSON API's bodies, and their comments are the schema's descriptions.
 
+use crate::labels::Labels;
 use async_graphql::{Enum, ID, InputObject, SimpleObject, scalar};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
@@ -195,13 +196,13 @@ pub(crate) struct Seats {
     /// Whether all seats and areas are listed, and not only those that have changed.
     snapshot: bool,
     #[graphql(complexity = 200)]
-    available: Vec<String>,
+    available: Labels,
     #[graphql(complexity = 200)]
-    held: Vec<String>,
+    held: Labels,
     #[graphql(complexity = 200)]
-    sold: Vec<String>,
+    sold: Labels,
     #[graphql(complexity = 200)]
-    blocked: Vec<String>,
+    blocked: Labels,
     areas: Vec<Area>,
 }
 
@@ -225,6 +226,7 @@ impl From<SeatAvailability> for Seats {
             held,
             sold,
         });
+        let [available, held, sold, blocked] = [available, held, sold, blocked].map(Labels);
         Self { showtime_id: ID(showtime_id), cursor, snapshot, available, held, sold, blocked, areas: areas.collect() }
     }
 }

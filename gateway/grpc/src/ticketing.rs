@@ -33,7 +33,8 @@ impl Ticketing for Api {
 
     async fn get_showtime(&self, request: Request<v1::ShowtimeRequest>) -> Reply<v1::Showtime> {
         let (caller, request) = self.split(request);
-        unary(&caller, Call::get("/showtimes/{}", &[&request.showtime_id]), messages::showtime).await
+        let body = caller.get_showtime(&request.showtime_id).await;
+        reply(&caller, body.and_then(|body| read(&body, messages::showtime)))
     }
 
     async fn get_queue(&self, request: Request<v1::ShowtimeRequest>) -> Reply<v1::Queue> {

@@ -207,6 +207,22 @@ async fn streams_send_changes() {
 }
 
 #[tokio::test]
+async fn large_plan_lists_every_seat() {
+    let (world, mut venue) = (World::new().with_grpc(), venue());
+    let seat = |number: u32| {
+        let (name, position) = (number.to_string(), json!({"x": number, "y": 0}));
+        json!({"seat_guid": name, "seat_number": name, "position": position, "category": "Circle"})
+    };
+    let row = |row: u32| {
+        let seats: Vec<Value> = (row * 100..row * 100 + 100).map(seat).collect();
+        json!({"row_number": row.to_string(), "position": {"x": 0, "y": row}, "seats": seats})
+    };
+    venue["plan"]["zones"][1]["rows"] = (1..=30).map(row).collect();
+    let request = of_showtime(&world.showtime_in(venue, json!({"method": "passthrough"})).await);
+    assert_eq!(world.rpc("GetSeats").grpc(&request).await.message::<v1::Seats>().await.available.len(), 3_006);
+}
+
+#[tokio::test]
 async fn streams_are_limited_and_end_at_shutdown() {
     let world = World::new();
     let world = World { gateway: world.gateway.with_streams(3), ..world }.with_grpc();
