@@ -229,3 +229,31 @@ fn seating_plans_are_generated_and_validated() {
         assert!(says.contains(&format!("{seats} seats")), "{says}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn client_uses_oauth_and_live_streams_of_the_demo() {
+    use futures::StreamExt;
+    use vestibule_client::{Client, NewApiKey, Settings, ShowtimeId, Token};
+
+    let mut demo = Process::start("demo", &["demo", "--ephemeral", "--http", "127.0.0.1:0", "--json", "--nodes", "1"]);
+    let (url, showtime, line) = wait_until_ready(&mut demo);
+    let (client, showtime) = (Client::new([&url], Settings::default(), 1).expect("a URL"), ShowtimeId(showtime));
+    let organiser = Token::new(line["organizerToken"].as_str().expect("a token"));
+    assert_eq!(client.openid_configuration().await.expect("discovery")["issuer"], url);
+
+    let starts_at = client.showtime_details(&showtime).await.expect("the showtime").starts_at;
+    let new = NewApiKey::new("Shop", &["shows"], starts_at);
+    let key = client.add_api_key(&organiser, &new, &client.new_key()).await.expect("a key");
+    let granted = client.client_credentials_token(&key.key_id, &key.key.expect("its secret"), None).await;
+    let token = Token::new(granted.expect("a grant")["access_token"].as_str().expect("a token"));
+    let own = client.own_showtimes(&token, None, None).await.expect("the showtimes");
+    assert!(own.items.iter().any(|it| it.showtime.showtime_id == showtime));
+
+    let mut queue = client.watch_queue(&showtime, None).await.expect("a stream");
+    queue.next().await.expect("a status").expect("a valid status");
+    let mut seats = client.watch_seats(&showtime, None, None).await.expect("a stream");
+    let snapshot = seats.next().await.expect("a snapshot").expect("a valid snapshot");
+    assert!(snapshot.since.is_none() && snapshot.states.is_some() && snapshot.counts.available > 0);
+    let unknown = client.watch_seats(&ShowtimeId::from("nonsense"), None, None).await;
+    assert_eq!(unknown.expect_err("no such showtime").code(), Some("no_such_showtime"));
+}

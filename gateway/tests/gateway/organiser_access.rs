@@ -160,7 +160,7 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
         ("POST", "/showtimes/{showtime}/copy") => json!({"startsAt": "2026-12-25T19:30:00Z"}),
         ("PATCH", "/venues/{venue}") => json!({"address": "1 Example Lane"}),
         ("PATCH", "/seller") => json!({"phone": "020 7946 0000"}),
-        ("POST", "/events/{event}/facts") => json!({"ageMin": 12}),
+        (_, "/events/{event}/facts") if right.method != "GET" => json!({"ageMin": 12}),
         ("POST", "/showtimes/{showtime}/move") => json!({"startsAt": "2026-12-26T19:30:00Z"}),
         ("PATCH", "/showtimes/{showtime}/prices") => json!({"prices": {"Stalls": support::eur(100)}}),
         ("POST", "/showtimes/{showtime}/cancel") => json!({"reason": "Storm"}),
@@ -174,6 +174,11 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
         ("POST", "/ledger/unmatched-payments/resolve") => json!({"id": "5f3a9c01d2e4b687"}),
         ("POST", "/showtimes/{showtime}/group") => json!({"own": false}),
         ("POST", "/showtimes/{showtime}/transfer") => json!({"days": 7, "until": "2026-12-20T00:00:00Z"}),
+        ("PATCH", "/showtimes/{showtime}/transfer") => json!({"days": 7}),
+        ("POST", "/refunds") => json!({"orderIds": ["order_1"], "reason": "ill"}),
+        ("POST", "/showtimes/{showtime}/invitation-codes/withdraw") => json!({"codes": ["Friends-2026"]}),
+        ("POST", "/showtimes/{showtime}/messages/preview") => json!({"subject": "Hi", "text": "Hello"}),
+        ("PATCH", "/mails/{kind}/{language}" | "/retention") => json!({}),
         ("PATCH", "/mails") => json!({"colour": "#7a1f3d"}),
         ("POST", "/mails/{kind}/{language}" | "/showtimes/{showtime}/messages") => {
             json!({"subject": "Hi", "text": "Hello"})
@@ -258,7 +263,7 @@ async fn organisations_are_isolated() {
         assert_eq!(request(Some(&guest)).await, StatusCode::FORBIDDEN, "{name} as a guest");
         // Paths without an id create something new, or list the caller's own.
         let status = request(Some(&other)).await;
-        if right.path.replace("{kind}/{language}", "").contains('{') || path.ends_with("/showtimes") {
+        if right.path.replace("{kind}/{language}", "").contains('{') || name == "POST /api/v1/showtimes" {
             assert!(
                 [StatusCode::FORBIDDEN, StatusCode::NOT_FOUND].contains(&status),
                 "{name} of another organisation: {status}"

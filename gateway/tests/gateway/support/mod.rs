@@ -108,6 +108,8 @@ pub struct LocalCluster {
     pub watches: AtomicU64,
     /// Commands wait while this is set.
     pub stalled: watch::Sender<bool>,
+    /// How long each command takes before it is applied, so that concurrent requests read before either writes.
+    pub latency: Mutex<Duration>,
     /// Whether replicas other than the leader are still empty.
     pub behind: AtomicBool,
     /// Nodes that do not answer.
@@ -175,6 +177,7 @@ impl LocalCluster {
             stalled_watches: AtomicU64::new(0),
             watches: AtomicU64::new(0),
             stalled: watch::Sender::new(false),
+            latency: Mutex::default(),
             unreachable_nodes: Mutex::default(),
             unreachable_groups: Mutex::default(),
             unanswered_requests: AtomicU64::new(0),
@@ -285,6 +288,10 @@ impl Cluster for LocalCluster {
                 return Err(ProposeError::NoLeader(group));
             }
             self.stalled.subscribe().wait_for(|stalled| !stalled).await.unwrap();
+            let latency = *self.latency.lock();
+            if !latency.is_zero() {
+                tokio::time::sleep(latency).await;
+            }
             // Audit log writes are exempt from command counting and fault injection.
             let counts = !identity::is_audit_log_command(group, &envelope);
             let injected = if self.is_too_new(group, &envelope) {

@@ -1,0 +1,210 @@
+//! Conventions of the whole API: scopes in OpenAPI, warnings, pagination and errors that name a remedy.
+
+use crate::support::notifications::RelayFixture;
+use crate::support::openapi_validation::DOCUMENT;
+use crate::support::shop::{HOUR, text};
+use crate::support::{World, eur};
+use http::StatusCode;
+use serde_json::{Value, Value::Null, json};
+use vestibule_gateway::route_permissions;
+
+#[test]
+fn every_organisation_operation_names_its_scope() {
+    let routes: Vec<_> = route_permissions().into_iter().filter(|route| route.path.starts_with("/api/")).collect();
+    assert!(routes.len() > 100);
+    for route in routes {
+        let (call, scope) = (&DOCUMENT["paths"][route.path][route.method.to_lowercase()], route.scope.as_str());
+        assert_eq!(call["x-scope"], scope, "{route:?}");
+        assert!(text(&call["x-who"]).contains(&format!("scope `{scope}`")), "{route:?}");
+    }
+}
+
+#[test]
+fn every_path_with_patch_has_get() {
+    for (path, item) in DOCUMENT["paths"].as_object().unwrap() {
+        assert!(item["patch"].is_null() || !item["get"].is_null(), "{path}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn ineffective_query_parameters_get_a_warning() {
+    let fixture = RelayFixture::without_relay().await;
+    fixture.sold("A-1").await;
+    let guests = format!("/showtimes/{}/guests", fixture.showtime);
+    for (path, expected) in [
+        (
+            "/orders?status=completed".to_owned(),
+            "the unknown parameter \"status\" is ignored; known parameters: showtimeId",
+        ),
+        ("/events?t%C3%B6wn%0A=Ulm".to_owned(), "the unknown parameter \"t\\u{f6}wn\\n\" is ignored"),
+        ("/seller?x=1".to_owned(), "the unknown parameter \"x\" is ignored; known parameters: none"),
+        ("/orders?q=a&q=b".to_owned(), "the parameter q is repeated"),
+        ("/venues?limit=ten".to_owned(), "the parameter limit is ignored"),
+        (format!("{guests}?limit=1&cursor=nonsense"), "the parameter cursor is ignored"),
+        ("/ledger?way=nonsense".to_owned(), "no entry of these days has this way"),
+        ("/orders?state=completed&limit=5".to_owned(), ""),
+        (format!("/showtimes/{}/queue?x=1", fixture.showtime), ""),
+    ] {
+        let answer = fixture.staff("GET", &path, Null).await;
+        let warning = answer.header("vestibule-warning");
+        assert_eq!(answer.status, StatusCode::OK, "{path}");
+        assert!(warning.starts_with(expected) && warning.is_empty() == expected.is_empty(), "{path}: {warning}");
+    }
+    let many = fixture.staff("GET", "/seller?a&b&c&d&e&f&g", Null).await;
+    assert_eq!(many.headers.get_all("vestibule-warning").iter().count(), 5);
+}
+
+/// Reads a list one item at a time, and asserts that the pages add up to the whole list.
+async fn assert_pages(world: &World, token: &str, path: &str, field: &str) {
+    let whole = world.ok(token, &format!("GET {path}"), Null).await;
+    assert!(whole.get("nextCursor").is_none() && whole[field].as_array().unwrap().len() > 1, "{path}: {whole}");
+    let (mut items, mut cursor) = (Vec::new(), String::new());
+    loop {
+        let page = world.ok(token, &format!("GET {path}?limit=1&cursor={cursor}"), Null).await;
+        let [item] = &page[field].as_array().unwrap()[..] else { panic!("{path}: {page}") };
+        assert!(!items.contains(item), "{path}: {page}");
+        items.push(item.clone());
+        match page.get("nextCursor").unwrap().as_str() {
+            Some(next) => cursor = next.to_owned(),
+            None => break,
+        }
+    }
+    assert_eq!(Value::from(items), whole[field], "{path}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn growing_lists_have_pages() {
+    let fixture = RelayFixture::open().await;
+    let (world, show) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
+    let (staff, ann) = (world.organizer().await, fixture.person("ann@example.org").await);
+    fixture.offer_transfers(7).await;
+    for seat in ["A-1", "A-2"] {
+        let order = fixture.order(seat).await;
+        fixture.choose_transfer(&order).await;
+        fixture.book(&order, "transfers", json!({"amount": eur(6_000)})).await.expect(StatusCode::OK);
+    }
+    let circle = fixture.order_of(json!({"seats": ["Circle-A-1"]})).await;
+    fixture.pay_by(&circle, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
+    for (seat, reason) in [("Stalls-A-3", "Press"), ("Stalls-A-4", "Camera")] {
+        world.ok(&staff, &format!("POST {show}/blocks"), json!({"seats": [seat], "reason": reason})).await;
+    }
+    fixture.member("bob@theatre.example", "door").await;
+    fixture.member("cy@theatre.example", "door").await;
+    world.open_sale("fifo").await;
+    world.gateway.organizer_token("Opera").await.unwrap();
+
+    let (staff, operator) = (world.organizer().await, world.gateway.admin_token().await.unwrap());
+    for list in ["guests", "sales", "blocks"] {
+        assert_pages(world, &staff, &format!("{show}/{list}"), "items").await;
+    }
+    for path in ["/ledger", "/members", "/showtimes"] {
+        assert_pages(world, &staff, path, "items").await;
+    }
+    assert_pages(world, &staff, "/ledger/balance", "debts").await;
+    assert_pages(world, &ann.token, "/account/orders", "items").await;
+    assert_pages(world, &operator, "/admin/organisations", "items").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn cursor_survives_changes_to_the_list() {
+    let fixture = RelayFixture::without_relay().await;
+    let blocks = format!("/showtimes/{}/blocks", fixture.showtime);
+    let change = async |path: &str, body: Value| assert!(fixture.staff("POST", path, body).await.status.is_success());
+    for number in 1..=4 {
+        change(&blocks, json!({"seats": [format!("Stalls-A-{number}")], "reason": number.to_string()})).await;
+    }
+    let first = fixture.read(&format!("{blocks}?limit=2")).await;
+    let next = format!("{blocks}?limit=2&cursor={}", text(&first["nextCursor"]));
+    let expected = fixture.read(&next).await;
+    let release =
+        async |at: usize| change(&format!("{blocks}/release"), json!({"seats": first["items"][at]["seats"]})).await;
+    release(1).await;
+    assert_eq!(fixture.read(&next).await, expected, "the last item of the page is gone");
+    change(&blocks, json!({"seats": first["items"][1]["seats"], "reason": first["items"][1]["reason"]})).await;
+    release(0).await;
+    assert_eq!(fixture.read(&next).await, expected, "an earlier item is gone");
+}
+
+#[tokio::test(start_paused = true)]
+async fn errors_name_the_remedy() {
+    let fixture = RelayFixture::without_relay().await;
+    let (world, show) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
+    let (staff, order) = (world.organizer().await, fixture.order("A-1").await);
+    let (unopened, queued) = (world.showtime(json!({"method": "fifo"})).await, world.open_sale("fifo").await);
+    let (access, ..) = world.admitted(&queued).await;
+    let club = json!({"name": "Club", "city": "Ulm", "country": "DE", "areas": [{"name": "Floor", "capacity": 9, "category": "GA"}]});
+    let club = world
+        .priced_showtime(
+            club,
+            json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"}),
+            json!({"GA": eur(100)}),
+        )
+        .await;
+    let (id, secret) = fixture.api_key(json!({"scopes": ["orders"]})).await;
+    let (best, pay) = (json!({"best": {"quantity": 1}}), format!("POST /orders/{}/payments", order.id));
+    let key = json!({"name": "Shop", "scopes": ["webhooks"], "expiresAt": "2027-01-01T00:00:00Z"});
+    for (token, call, body, remedy) in [
+        (
+            staff.as_str(),
+            format!("PATCH {show}"),
+            json!({"startsAt": "2026-12-26T19:30:00Z"}),
+            "…/move, PATCH …/prices",
+        ),
+        (access.as_str(), format!("POST /showtimes/{queued}/holds"), best.clone(), "send the admissionToken"),
+        (access.as_str(), format!("POST /showtimes/{unopened}/queue/entries"), Null, "…/queue/open"),
+        (access.as_str(), format!("POST /showtimes/{club}/holds"), best, "with area and quantity"),
+        (
+            "",
+            "POST /auth/token".to_owned(),
+            json!({"grant_type": "client_credentials", "client_id": id, "client_secret": secret}),
+            "send a form",
+        ),
+        (
+            staff.as_str(),
+            format!("PATCH {show}/prices"),
+            json!({"prices": {"Stalls": {"amount": 25.5, "currency": "EUR"}}}),
+            "minor units, such as 2500",
+        ),
+        (order.token.as_str(), pay, json!({"method": "card"}), r#"such as {"type":"card"}"#),
+        (staff.as_str(), format!("PATCH {show}/sale"), json!({"admission": 5}), "expected an object"),
+        (staff.as_str(), "POST /api-keys".to_owned(), key, "one or more of shows, door, orders"),
+        (
+            staff.as_str(),
+            "POST /venues".to_owned(),
+            json!({"name": "A", "city": "", "country": ""}),
+            "a plan, areas or both",
+        ),
+        (
+            staff.as_str(),
+            format!("POST {show}/invitation-codes"),
+            json!({"codes": ["long enough", "short"]}),
+            "\"short\" (index 1)",
+        ),
+    ] {
+        let problem = world.api(token, &call, body).await.json();
+        assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains(remedy)), "{call}: {problem}");
+    }
+    let reused = world.post(&format!("/orders/{}/cancel", order.id)).token(&order.token).key("order").send().await;
+    assert!(text(&reused.expect_problem(422, "idempotency_key_reused")["detail"]).contains("Idempotency-Key"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn test_emails_past_the_limit_are_refused_on_every_gateway() {
+    let fixture = RelayFixture::open().await;
+    let gateways = [fixture.world.another_gateway(), fixture.world.another_gateway()];
+    let send = async |number: usize| {
+        let world = &gateways[number % 2];
+        let call = world.post("/mails/turn/en/test").token(&world.organizer().await).key(&number.to_string());
+        call.json(json!({"email": "office@theatre.example"})).send().await
+    };
+    for number in 0..30 {
+        assert_eq!(send(number).await.status, StatusCode::ACCEPTED);
+    }
+    fixture.expect_emails::<30>().await;
+    let refused = send(30).await;
+    assert!((3_000..=3_600).contains(&refused.header("retry-after").parse::<u32>().unwrap()));
+    refused.expect_problem(429, "too_many_requests");
+    assert_eq!(send(29).await.header("idempotency-replayed"), "true");
+    fixture.world.jump(HOUR);
+    assert_eq!(send(31).await.status, StatusCode::ACCEPTED);
+}
