@@ -218,7 +218,7 @@ async fn webhooks_report_voided_passes_full_refunds_names_and_prices() {
     assert_eq!(next().await["data"]["prices"], json!({"Stalls": eur(6_000), "Circle": eur(2_500)}));
 
     fixture.refund(&order, json!({})).await;
-    fixture.until(&order, "state", "refunded").await;
+    Shop::until(&fixture, &order, "state", "refunded").await;
     let [rest, refunded] = server.expect_requests(&fixture, "/shop").await.map(|request| request.json());
     assert_eq!(rest["data"]["passIds"].as_array().unwrap().len(), 2);
     assert_eq!((&refunded["type"], &refunded["data"]["amount"]), (&json!(events[1]), &paid["amount"]["amount"]));

@@ -46,7 +46,7 @@ impl MachineAndModel {
         if self.model.level < 4 {
             return Ok(());
         }
-        for organisation in self.model.shows.values().map(|show| show.created.organisation) {
+        for organisation in self.model.shows.keys().map(|id| self.shard.showtimes[id].organisation()) {
             let (after, mut has_more) = (self.replica.cursors.entry(organisation).or_default(), true);
             while has_more {
                 let query = ShardQuery::OrderChanges { organisation, after: *after, limit: 2 };
