@@ -12,9 +12,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("invalid-link", RoomExitKind::InvalidLink),
         ("ended", RoomExitKind::Ended),
     ] {
-        let mut details = PageDetails::default();
-        details.room_exit = Some(RoomExit::new(kind, "Summer sale".to_owned(), "https://shop.example/".to_owned()));
         let (view, frame) = (View::SignIn(SignIn { code: None, over: false }), samples[0].frame.clone());
-        samples.push(Sample { name: format!("room-exit-{name}"), view, frame, details });
+        let mut sample = Sample { name: format!("room-exit-{name}"), view, frame, details: PageDetails::default() };
+        let exit = RoomExit::new(kind, "Summer sale".to_owned(), "https://shop.example/".to_owned());
+        sample.details.room_exit = Some(exit);
+        samples.push(sample);
     }
 }
