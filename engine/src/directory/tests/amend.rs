@@ -45,19 +45,19 @@ fn profile_is_bounded_and_deleted_with_its_event() {
 #[test]
 fn conditional_changes_require_the_state_that_was_read() {
     check(expect![[r#"
-        0s raise 4 => done
-        0s found Opera => org1
-        0s groups 1 => done
-        0s build org1 => venue1 map 1
-        0s announce org1 title=Aida => event1 v1
-        0s schedule event1 venue1 price=1 starts=100000s => x
-        0s activate g1/1 => x
-        0s movefrom g1/1 from=100000 to=200000s => x
-        0s movefrom g1/1 from=100000 to=300000s => x
-        0s amend venue1 if=7 => x
-        0s amend venue1 count=17 => x
-        0s amend venue1 if=7 => x
-        0s amend venue1 => done
-        0s amend venue1 if=7 => x
+        0s raise 4                                       => done
+        0s found Opera                                   => org1
+        0s groups 1                                      => done
+        0s build org1                                    => venue1 map 1
+        0s announce org1 title=Aida                      => event1 v1
+        0s schedule event1 venue1 price=1 starts=100000s => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s activate g1/1                                 => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s movefrom g1/1 from=100000 to=200000s          => g1/1 of event1 in venue1 as of 1, secret 1, active v3
+        0s movefrom g1/1 from=100000 to=300000s          => refused: version mismatch: the current version is 200000, not 100000
+        0s amend venue1 if=7                             => refused: version mismatch: the current version is 3955612515, not 7
+        0s amend venue1 count=17                         => refused: texts of a profile are at their limit
+        0s amend venue1 if=7                             => refused: version mismatch: the current version is 3955612515, not 7
+        0s amend venue1                                  => done
+        0s amend venue1 if=7                             => refused: version mismatch: the current version is 985706599, not 7
     "#]]);
 }

@@ -96,12 +96,12 @@ fn picture_storage_is_limited_per_organisation() {
 #[test]
 fn amendment_requires_the_current_digest() {
     check(expect![[r#"
-        0s org raise 4 => done
-        0s org sale passthrough => created 1
-        1s org amend first=8000 if=7 => x
-        1s org amend first=8000 => done
-        1s org amend hours=9000 => x
-        1s org amend hours=48 => x
-        2s ann hold A1 => x
+        0s org raise 4               => done
+        0s org sale passthrough      => created 1
+        1s org amend first=8000 if=7 => refused: version mismatch: the current version is 3932801442, not 7
+        1s org amend first=8000      => done
+        1s org amend hours=9000      => refused: accessibleOpensHours is out of bounds: 9000 is not between 0 and 8760
+        1s org amend hours=48        => updated
+        2s ann hold A1               => h1 of ann: A1, 8000 until 302s
     "#]]);
 }
