@@ -7,18 +7,18 @@ use expect_test::expect;
 #[test]
 fn run_admits_visitors_and_stores_nothing_else() {
     check(expect![[r#"
-        0s org raise 4 => x
-        0s org run idle=59s => x
-        0s org run purge=0s => x
-        0s org run => x
-        0s ann join => x
-        1s bob join => x
-        1s ann claim => x
-        1s ann hold floor x1 => x
-        1s bob contact phone=1 => x
-        1s org people gate invited => x
-        2s ann leave => x
-        2s bob show ticket => x
+        0s org raise 4             => done
+        0s org run idle=59s        => refused: idleSeconds is out of bounds: must be 60 to 3600
+        0s org run purge=0s        => refused: closesAt is out of bounds: the run has ended
+        0s org run                 => done
+        0s ann join                => #1 called, place 1, 0 ahead, claim by 120s
+        1s bob join                => #2 waiting, place 2, 1 ahead, eta 1s
+        1s ann claim               => #1 shopping until 601s, place 1, 0 ahead
+        1s ann hold floor x1       => refused: the sale is not admitting buyers
+        1s bob contact phone=1     => refused: there is no such showtime
+        1s org people gate invited => refused: there is no such showtime
+        2s ann leave               => done
+        2s bob show ticket         => #2 called, place 2, 0 ahead, claim by 122s
     "#]]);
 }
 
@@ -39,22 +39,22 @@ fn visitor_counts_until_the_idle_timeout_if_there_is_one() {
 #[test]
 fn only_runs_are_purged_and_their_ids_can_be_used_again() {
     check(expect![[r#"
-        0s org raise 4 => x
-        0s org sale fifo showtime=2 => x
-        0s org purge showtime=2 => x
-        0s org run showtime=2 => x
-        0s org run purge=50s => x
-        0s ann join => x
-        1s ann claim => x
-        2s org purge => x
-        2s org purge => x
-        2s org show due => x
-        3s org run purge=10s => x
-        3s org run purge=20s => x
-        3s bob join => x
-        19s org show line => x
-        20s org show line => x
-        20s org show due => x
+        0s org raise 4              => done
+        0s org sale fifo showtime=2 => created 2
+        0s org purge showtime=2     => refused: the resource is still in use
+        0s org run showtime=2       => refused: the resource already exists with different content
+        0s org run purge=50s        => done
+        0s ann join                 => #1 called, place 1, 0 ahead, claim by 120s
+        1s ann claim                => #1 shopping until 601s, place 1, 0 ahead
+        2s org purge                => done
+        2s org purge                => refused: there is no such showtime
+        2s org show due             => nothing due
+        3s org run purge=10s        => done
+        3s org run purge=20s        => done
+        3s bob join                 => #1 called, place 1, 0 ahead, claim by 123s
+        19s org show line           => open, 1 joined, 0 entrants, cursor 1, 1 active
+        20s org show line           => nothing
+        20s org show due            => nothing due
     "#]]);
 }
 
