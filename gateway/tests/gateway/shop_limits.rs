@@ -41,7 +41,7 @@ async fn fixed_limits_answer_409_with_number_and_remedy() {
 /// A write from the shop's address.
 async fn post(world: &World, token: &str, path: &str, body: Value) -> TestResponse {
     let key = vestibule_cluster::seams::IdSource::draw(&*world.ids).to_string();
-    let call = world.post(path).token(token).key(&key).from(SERVER);
+    let call = world.plain("POST", &format!("/api/v1{path}")).token(token).key(&key).from(SERVER);
     if body.is_null() { call.send().await } else { call.json(body).send().await }
 }
 

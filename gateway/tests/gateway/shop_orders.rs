@@ -136,9 +136,10 @@ async fn shop_finds_orders_by_reference_and_buyer() {
 
 #[tokio::test(start_paused = true)]
 async fn reference_and_return_url_are_exported_and_erased() {
-    let shop = Shop::open(World::new().another_gateway_with_sandbox(), ORGANISATION).await;
+    let fixture = RelayFixture::open().await;
+    let shop = fixture.through(fixture.world.another_gateway_with_sandbox());
     api_key(&shop, &["buyers"]).await;
-    let token = shop.world.register("", "ann@example.org", crate::support::identity::PASSWORD).await.token;
+    let token = fixture.person("ann@example.org").await.token;
     let placed = order_with(&shop, &token, "A-1", json!({"externalReference": "cart-7"})).await;
     let order = Order { id: text(&placed.expect(StatusCode::CREATED)["orderId"]), token };
     pay_and_return_to(&shop, &order, DONE).await.expect(StatusCode::ACCEPTED);

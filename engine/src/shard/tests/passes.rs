@@ -200,7 +200,7 @@ fn recipients_hear_of_changes_and_can_be_erased() {
         4s org people erase bob@b.example => 1 changed
         4s org show lines                 => A1 Valid g2, A2 Void g2, t0 Accepted erased@invalid, t1 Pending cat@b.example
         5s org calloff rain               => done
-        6s org show passevents            => transfer.voided, t0 CalledOff
+        6s org show passevents            => voided, transfer.voided, voided, t0 CalledOff
         6s org people forget all          => 1 changed
         6s org show lines                 => A1 Void g2, A2 Void g2, t0 Accepted erased@invalid, t1 Pending erased@invalid
     "#]]);

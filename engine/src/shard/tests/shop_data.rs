@@ -19,36 +19,35 @@ fn changed_since(world: &World, millis: u64) -> Vec<u64> {
 #[test]
 fn reference_and_return_url_are_stored() {
     check(expect![[r#"
-        0s org raise 4 =>
-        0s org sale passthrough =>
-        1s ann hold A1 =>
-        1s ann shop-order h1 cart-7 =>
-        1s ann return-url o1 https://shop.example/done =>
-        1s ann return-url o2 https://shop.example/done =>
-        1s org restart =>
-        1s org find cart-7 =>
-        1s org find cart =>
+        0s org raise 4                                 => done
+        0s org sale passthrough                        => created 1
+        1s ann hold A1                                 => h1 of ann: A1, 5000 until 301s
+        1s ann shop-order h1 cart-7                    => o1 pendingPayment until 601s: A1, 5000
+        1s ann return-url o1 https://shop.example/done => done
+        1s ann return-url o2 https://shop.example/done => refused: there is no such order
+        1s org restart                                 => restarted
+        1s org find cart-7                             => o1 of a@b.example
     "#]]);
 }
 
 #[test]
 fn events_report_changed_buyers_voided_passes_and_full_refunds() {
     check(expect![[r#"
-        0s org raise 4 =>
-        0s org sale passthrough =>
-        1s ann hold A1 A2 =>
-        1s ann order h1 =>
-        1s ann pay o1 p1 ok 10000 =>
-        1s org show events =>
-        2s org rename o1 Ann Byrne =>
-        2s org rename o1 Ann Byrne =>
-        2s org show events =>
-        3s org refund o1 A1 =>
-        3s org repay o1 p2 ok 5000 =>
-        3s org show events =>
-        4s org refund o1 =>
-        4s org repay o1 p3 ok 5000 =>
-        4s org show events =>
+        0s org raise 4             => done
+        0s org sale passthrough    => created 1
+        1s ann hold A1 A2          => h1 of ann: A1 A2, 10000 until 301s
+        1s ann order h1            => o1 pendingPayment until 601s: A1 A2, 10000
+        1s ann pay o1 p1 ok 10000  => o1 completed: A1 A2, 10000, captured 10000
+        1s org show events         => showtimes.created queue.opened inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed
+        2s org rename o1 Ann Byrne => o1 completed: A1 A2, 10000, captured 10000
+        2s org rename o1 Ann Byrne => o1 completed: A1 A2, 10000, captured 10000
+        2s org show events         => orders.buyer.changed
+        3s org refund o1 A1        => o1 completed: A2, 10000, captured 10000, due 5000
+        3s org repay o1 p2 ok 5000 => o1 completed: A2, 10000, captured 10000, refunded 5000
+        3s org show events         => passes.voided inventory.seats.released payments.refund.due payments.refunded
+        4s org refund o1           => o1 refundDue: , 10000, captured 10000, due 5000, refunded 5000
+        4s org repay o1 p3 ok 5000 => o1 refunded: , 10000, captured 10000, refunded 10000
+        4s org show events         => passes.voided inventory.seats.released payments.refund.due payments.refunded orders.refunded
     "#]]);
 }
 
