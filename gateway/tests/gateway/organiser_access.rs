@@ -235,7 +235,7 @@ async fn organisations_are_isolated() {
         // Calls delete rooms and replace their runs, so each gets a room of its own.
         let path = if path.contains("{room}") {
             let body = json!({"name": "Shop", "returnUrls": ["https://shop.example/"]});
-            let room = world.post("/rooms").token(&own).json(body).send().await.expect(StatusCode::CREATED);
+            let room = world.post("/api/v1/rooms").token(&own).json(body).send().await.expect(StatusCode::CREATED);
             let join = world.post(&format!("/showtimes/{}/queue/entries", text(&room["showtimeId"])));
             let ticket = join.token(&guest).send().await.expect(StatusCode::CREATED);
             path.replace("{room}", &text(&room["roomId"])).replace("{ticket}", &text(&ticket["ticketId"]))

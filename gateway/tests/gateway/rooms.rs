@@ -24,8 +24,8 @@ async fn organiser_call(world: &World, method: &str, path: &str, body: Value) ->
 
 /// Creates a room, and returns its API path and its run.
 async fn create(world: &World, settings: Value) -> (String, String) {
-    let room = organiser_call(world, "POST", "/rooms", input(settings)).await.expect(StatusCode::CREATED);
-    (format!("/rooms/{}", text(&room["roomId"])), text(&room["showtimeId"]))
+    let room = organiser_call(world, "POST", "/api/v1/rooms", input(settings)).await.expect(StatusCode::CREATED);
+    (format!("/api/v1/rooms/{}", text(&room["roomId"])), text(&room["showtimeId"]))
 }
 
 async fn join(world: &World, run: &str) -> Value {
@@ -47,7 +47,7 @@ fn row_count(world: &World) -> usize {
 async fn one_call_creates_an_open_room_and_a_retry_returns_it() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
-    let send = async || world.post("/rooms").token(&token).key("new").json(input(json!({}))).send().await;
+    let send = async || world.post("/api/v1/rooms").token(&token).key("new").json(input(json!({}))).send().await;
     let room = send().await.expect(StatusCode::CREATED);
     assert_eq!((&room["state"], &room["closesAt"]), (&json!("open"), &json!("2026-12-20T09:00:00Z")));
     assert_eq!((&room["returnUrls"], &room["idleSeconds"]), (&json!(["https://shop.example/"]), &json!(300)));
@@ -57,9 +57,9 @@ async fn one_call_creates_an_open_room_and_a_retry_returns_it() {
     let again = send().await;
     assert_eq!(again.header("idempotency-replayed"), "true");
     assert_eq!(again.json(), room);
-    assert_eq!(organiser_call(&world, "GET", "/rooms", Value::Null).await.json(), json!({"rooms": [room]}));
+    assert_eq!(organiser_call(&world, "GET", "/api/v1/rooms", Value::Null).await.json(), json!({"rooms": [room]}));
     let other = world.gateway.organizer_token("Opera").await.unwrap().token;
-    assert_eq!(world.get("/rooms").token(&other).send().await.json(), json!({"rooms": []}));
+    assert_eq!(world.get("/api/v1/rooms").token(&other).send().await.json(), json!({"rooms": []}));
 }
 
 #[tokio::test(start_paused = true)]
@@ -82,10 +82,10 @@ async fn invalid_settings_name_their_field_and_create_nothing() {
         (json!({"closesAt": "2028-01-01T00:00:00Z"}), "closesAt"),
     ] {
         let problem =
-            organiser_call(&world, "POST", "/rooms", input(settings)).await.expect_problem(422, "out_of_bounds");
+            organiser_call(&world, "POST", "/api/v1/rooms", input(settings)).await.expect_problem(422, "out_of_bounds");
         assert_eq!(problem["field"], field, "{problem}");
     }
-    assert_eq!(organiser_call(&world, "GET", "/rooms", Value::Null).await.json(), json!({"rooms": []}));
+    assert_eq!(organiser_call(&world, "GET", "/api/v1/rooms", Value::Null).await.json(), json!({"rooms": []}));
 }
 
 #[tokio::test(start_paused = true)]
@@ -94,11 +94,11 @@ async fn rooms_are_limited_and_need_level_4() {
     for _ in 0..50 {
         create(&world, json!({})).await;
     }
-    let refused = organiser_call(&world, "POST", "/rooms", input(json!({}))).await.json();
+    let refused = organiser_call(&world, "POST", "/api/v1/rooms", input(json!({}))).await.json();
     assert_eq!(refused["detail"], "rooms of the organisation are at their limit");
 
     let old = World::at_level(3);
-    organiser_call(&old, "POST", "/rooms", input(json!({}))).await.expect_problem(503, "upgrading");
+    organiser_call(&old, "POST", "/api/v1/rooms", input(json!({}))).await.expect_problem(503, "upgrading");
 }
 
 #[tokio::test(start_paused = true)]
@@ -224,7 +224,7 @@ async fn run_that_a_restored_shard_lacks_is_created_again() {
     let (path, run) = create(&world, json!({})).await;
     world.cluster.restore(older, 77);
     let restored = world.another_gateway().with_public_url(ORIGIN);
-    Browser::new(&restored).open(&format!("{path}/enter")).await.expect(200, "outside");
+    Browser::new(&restored).open(&format!("{}/enter", path.trim_start_matches("/api/v1"))).await.expect(200, "outside");
     assert_eq!(join(&restored, &run).await["state"], "called");
 }
 
@@ -262,7 +262,7 @@ async fn organiser_creates_and_runs_a_room_with_forms() {
     let refused = ann.submit("/organiser/rooms", &form("shop.example")).await;
     assert!(refused.status == 422 && refused.contains("Enter 1 to 20 addresses"), "{}", refused.html);
     ann.submit("/organiser/rooms", &form("https://shop.example\r\nhttps://other.example/sale")).await;
-    let room = organiser_call(&world, "GET", "/rooms", Value::Null).await.json()["rooms"][0].take();
+    let room = organiser_call(&world, "GET", "/api/v1/rooms", Value::Null).await.json()["rooms"][0].take();
     let (id, run) = (text(&room["roomId"]), text(&room["showtimeId"]));
     assert_eq!((&room["returnUrls"][1], &room["idleSeconds"]), (&json!("https://other.example/sale"), &Value::Null));
     assert!(ann.page.contains(&text(&room["secret"])), "{}", ann.page.html);
@@ -283,7 +283,7 @@ async fn organiser_creates_and_runs_a_room_with_forms() {
     assert!(ann.submit(&format!("{own}/secret"), &[]).await.contains("The previous key is accepted until"));
     assert_eq!(ann.submit(&format!("{own}/run"), &[("run-method", "draw")]).await.status, 422);
     ann.submit(&format!("{own}/run"), &[("run-method", "draw"), ("run-opens", "2026-11-21T10:00")]).await;
-    let room = organiser_call(&world, "GET", &format!("/rooms/{id}"), Value::Null).await.json();
+    let room = organiser_call(&world, "GET", &format!("/api/v1/rooms/{id}"), Value::Null).await.json();
     assert_eq!((&room["name"], &room["state"]), (&json!("Sale"), &json!("prequeue")));
     assert_eq!(room["admission"]["maxActive"], 9);
     assert!(ann.submit(&format!("{own}/delete"), &[]).await.contains("You have no waiting rooms yet."));
