@@ -100,7 +100,8 @@ async fn browsers_get_cors_and_security_headers_but_cannot_use_cookies() {
     assert_eq!(other.header("access-control-allow-origin"), "");
 
     let cookie = format!("session={0}; __Host-session={0}", world.guest().await);
-    assert_eq!(world.plain("GET", "/api/v1/account/orders").header("cookie", &cookie).send().await.status, 200);
+    let rest = world.plain("GET", "/api/v1/account/orders").header("cookie", &cookie).send().await;
+    assert_eq!(rest.code(), "wrong_role", "the JSON API recognises the guest by this cookie");
     let call = world.graphql().header("cookie", &cookie).header("origin", "https://shop.example");
     let answer = call.json(json!({"query": "{ myOrders { complete } }"})).send().await;
     assert_eq!(answer.json()["data"]["myOrders"], Value::Null);

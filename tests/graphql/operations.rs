@@ -2,6 +2,7 @@
 
 use crate::client::Server;
 use crate::isolation::{Operation, assert_isolated};
+use crate::support::identity::PASSWORD;
 use crate::support::shop::text;
 use crate::support::{World, eur, venue};
 use expect_test::expect_file;
@@ -62,11 +63,16 @@ async fn purchase_keeps_amounts_above_32_bits() {
     let order = send(format!("placeOrder(holdId: {}, {arguments}) {{ orderId state }}", hold["holdId"])).await;
     assert_eq!(order["state"], "PENDING_PAYMENT");
     let arguments = format!("orderId: {}, method: CARD, cardToken: 'tok_ok', idempotencyKey: '3'", order["orderId"]);
-    let fields = "status order { state name externalReference captured { amount currency } }";
-    let paid = json!({"state": "COMPLETED", "name": "Ann", "externalReference": "cart-7", "captured": price});
+    let fields = "status order { state captured { amount currency } }";
+    let paid = json!({"state": "COMPLETED", "captured": price});
     assert_eq!(
         send(format!("payOrder({arguments}) {{ {fields} }}")).await,
         json!({"status": "SUCCEEDED", "order": paid})
+    );
+    let read = format!("{{ order(orderId: {}) {{ name externalReference }} }}", order["orderId"]);
+    assert_eq!(
+        world.graphql().token(&token).data(&read).await["order"],
+        json!({"name": "Ann", "externalReference": "cart-7"})
     );
 }
 
@@ -113,7 +119,8 @@ async fn failed_field_is_null_and_has_the_problems_fields() {
 #[tokio::test(start_paused = true)]
 async fn longer_lists_take_no_more_cluster_queries() {
     let world = World::new().with_graphql();
-    let (show, token) = (world.open_sale("passthrough").await, world.guest().await);
+    let (show, token) =
+        (world.open_sale("passthrough").await, world.register("", "ann@example.org", PASSWORD).await.token);
     let document = "{ events { items { title } } myOrders { items { order { seats { label } total { amount } } } } }";
     let mut counts = Vec::new();
     for (len, seat) in [(1, "Stalls-A-1"), (2, "Stalls-A-2"), (3, "Stalls-A-3")] {

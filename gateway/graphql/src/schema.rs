@@ -3,8 +3,8 @@
 
 use crate::errors::to_error;
 use crate::types::{
-    Admission, Event, EventPage, Guest, Hold, HoldInput, Order, OwnOrders, PassList, Payment, PaymentMethod, Queue,
-    QueueTicket, Seats, Showtime,
+    Admission, Event, EventPage, Guest, Hold, HoldInput, Order, OrderSummary, OwnOrders, PassList, Payment,
+    PaymentMethod, Queue, QueueTicket, Seats, Showtime,
 };
 use async_graphql::{ComplexObject, Context, ID, Object, Result, Schema, Subscription};
 use futures::StreamExt;
@@ -116,7 +116,8 @@ impl Query {
         send(ctx, Call::get("/orders/{}/passes", &[&order_id])).await
     }
 
-    /// The orders that the caller has placed, or that have their confirmed email address.
+    /// The orders of an account or of a shop's buyer, including those with the account's confirmed email address. A
+    /// guest reads each `order` by its id.
     #[graphql(complexity = "CALL_COST + LIST_FACTOR * child_complexity")]
     async fn my_orders(&self, ctx: &Context<'_>) -> Nullable<OwnOrders> {
         send(ctx, Call::get("/account/orders", &[]).query("view", Some("summary"))).await
@@ -254,12 +255,18 @@ impl Mutation {
 
     /// Cancels an unpaid order.
     #[graphql(complexity = "CALL_COST + child_complexity")]
-    async fn cancel_order(&self, ctx: &Context<'_>, order_id: ID, idempotency_key: Option<String>) -> Nullable<Order> {
+    async fn cancel_order(
+        &self,
+        ctx: &Context<'_>,
+        order_id: ID,
+        idempotency_key: Option<String>,
+    ) -> Nullable<OrderSummary> {
         send(ctx, Call::post("/orders/{}/cancel", &[&order_id]).idempotency_key(idempotency_key)).await
     }
 
     /// Pays for an order. Without a `cardToken`, a card payment continues on the provider's page, from which the buyer
-    /// returns to `returnUrl`. Repeat the mutation with the same idempotency key to get the payment's status.
+    /// returns to `returnUrl`, one of the `redirectUris` of the organiser's API keys. Repeat the mutation with the same
+    /// idempotency key to get the payment's status.
     #[graphql(complexity = "CALL_COST + child_complexity")]
     async fn pay_order(
         &self,

@@ -315,7 +315,7 @@ pub(crate) enum OrderState {
     Refunded,
 }
 
-/// An order in a list.
+/// An order without the buyer's name and the shop's data.
 #[derive(SimpleObject, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct OrderSummary {
@@ -348,6 +348,8 @@ pub(crate) struct Order {
     name: Option<String>,
     /// The shop's own identifier of the order.
     external_reference: Option<String>,
+    /// The latest `returnUrl` of a payment.
+    return_url: Option<String>,
 }
 
 /// The caller's orders, newest first.
@@ -403,7 +405,7 @@ pub(crate) struct Payment {
     /// The provider's payment page.
     redirect_url: Option<String>,
     transfer: Option<BankTransfer>,
-    order: Order,
+    order: OrderSummary,
 }
 
 /// Instructions for a bank transfer, which is due by the order's `payBy`.

@@ -1,5 +1,6 @@
 //! Tenant isolation for every operation of GraphQL and gRPC, compared with the same call of the JSON API.
 
+use crate::support::identity::PASSWORD;
 use crate::support::shop::text;
 use crate::support::{Call, World};
 use prost::Message;
@@ -100,7 +101,8 @@ async fn run(
     let key = text(&world.ok(&organiser, "POST /api-keys", key).await["key"]);
     let strangers = [
         ("no token", None),
-        ("another buyer", Some(world.guest().await)),
+        ("a guest", Some(world.guest().await)),
+        ("another account", Some(world.register("", "bob@example.org", PASSWORD).await.token)),
         ("another organisation", Some(organiser)),
         ("another organisation's key", Some(key)),
     ];
@@ -149,6 +151,8 @@ async fn operations(world: &World) -> Vec<Operation> {
     let (orderer, ordered) = &hold_seat(world, &show, "Stalls-A-2").await;
     let (canceller, unwanted) = &order_seat(world, &show, "Stalls-A-3").await;
     let (buyer, order) = &order_seat(world, &show, "Stalls-B-1").await;
+    let (former_guest, _) = order_seat(world, &show, "Stalls-B-2").await;
+    let account = &world.register(&former_guest, EMAIL, PASSWORD).await.token;
 
     let of_queue = v1::ShowtimeRequest { showtime_id: queue.clone() };
     let of_seats = v1::SeatsRequest { showtime_id: show.clone(), since: None };
@@ -231,7 +235,7 @@ async fn operations(world: &World) -> Vec<Operation> {
         Operation::private(format!("GET /orders/{order}/passes"), &[buyer, staff])
             .graphql(format!("query {{ passes(orderId: '{order}') {{ items {{ code }} }} }}"))
             .grpc("ListPasses", &of_order),
-        Operation::public("GET /account/orders".into(), buyer)
+        Operation::public("GET /account/orders".into(), account)
             .graphql("query { myOrders { items { order { email } } } }".into()),
         Operation::private(format!("POST /showtimes/{show}/checkins"), &[staff])
             .body(json!({"door": "North", "code": "X", "nonce": "1"}))
