@@ -366,7 +366,7 @@ pub struct Order {
     pub refund_due: ::core::option::Option<Money>,
     #[prost(message, optional, tag = "14")]
     pub refunded: ::core::option::Option<Money>,
-    /// The shop's own identifier of the order.
+    /// The shop's own identifier of the order. Only PlaceOrder and GetOrder return it.
     #[prost(string, optional, tag = "15")]
     pub external_reference: ::core::option::Option<::prost::alloc::string::String>,
 }
@@ -398,7 +398,8 @@ pub struct CardMethod {
     /// and `tok_declined`.
     #[prost(string, optional, tag = "1")]
     pub token: ::core::option::Option<::prost::alloc::string::String>,
-    /// The shop's page to which the buyer returns from the provider's page.
+    /// The shop's page to which the buyer returns from the provider's page. It must be one of the `redirectUris` of the
+    /// organiser's API keys.
     #[prost(string, optional, tag = "2")]
     pub return_url: ::core::option::Option<::prost::alloc::string::String>,
 }
