@@ -95,7 +95,7 @@ async fn rooms_are_limited_and_need_level_4() {
         create(&world, json!({})).await;
     }
     let refused = organiser_call(&world, "POST", "/api/v1/rooms", input(json!({}))).await.json();
-    assert_eq!(refused["detail"], "rooms of the organisation are at their limit");
+    assert_eq!(refused["detail"], "an organisation can have at most 50 rooms: delete one");
 
     let old = World::at_level(3);
     organiser_call(&old, "POST", "/api/v1/rooms", input(json!({}))).await.expect_problem(503, "upgrading");
@@ -154,7 +154,7 @@ async fn run_is_no_showtime_except_for_its_queue() {
         let response = organiser_call(&world, method, &format!("/showtimes/{run}{part}"), body).await;
         assert_eq!(response.code(), "no_such_showtime", "{method} {part}");
     }
-    assert_eq!(organiser_call(&world, "GET", "/events", Value::Null).await.json()["events"], json!([]));
+    assert_eq!(organiser_call(&world, "GET", "/events", Value::Null).await.json()["items"], json!([]));
     let mut ann = signed_in(&world, "Theatre Royal").await;
     for page in ["/", "/organiser", "/organiser/figures", "/organiser/money", "/organiser/orders"] {
         let page = ann.open(page).await;
@@ -239,7 +239,7 @@ async fn queue_page_speaks_of_a_site_and_follows_a_new_run() {
     bob.open(&page).await;
     bob.submit(&format!("{page}/join"), &[("enter", "1")]).await.expect(200, "waiting");
     for (language, words) in
-        [("en", [" seat", "Seats", "Tickets", " sale"]), ("de", ["Plätze", "Karten", "Verkauf", "Vorstellung"])]
+        [("en", [" seat", "Seats", "Tickets", " sale"]), ("de", ["Platzwahl", "Karten", "Verkauf", "Vorstellung"])]
     {
         let shown = bob.open(&format!("{page}?lang={language}")).await.expect(200, "waiting");
         assert!(shown.contains("Example Shop") && !words.iter().any(|word| shown.contains(word)), "{}", shown.html);
