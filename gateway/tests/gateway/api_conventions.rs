@@ -85,7 +85,7 @@ async fn growing_lists_have_pages() {
     }
     let circle = fixture.order_of(json!({"seats": ["Circle-A-1"]})).await;
     fixture.pay_by(&circle, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
-    for (seat, reason) in [("Stalls-A-3", "Press"), ("Stalls-A-4", "Camera")] {
+    for (seat, reason) in [("Stalls-A-3", "Press"), ("Stalls-B-1", "Camera")] {
         world.ok(&staff, &format!("POST {show}/blocks"), json!({"seats": [seat], "reason": reason})).await;
     }
     fixture.member("bob@theatre.example", "door").await;
@@ -110,8 +110,8 @@ async fn cursor_survives_changes_to_the_list() {
     let fixture = RelayFixture::without_relay().await;
     let blocks = format!("/showtimes/{}/blocks", fixture.showtime);
     let change = async |path: &str, body: Value| assert!(fixture.staff("POST", path, body).await.status.is_success());
-    for number in 1..=4 {
-        change(&blocks, json!({"seats": [format!("Stalls-A-{number}")], "reason": number.to_string()})).await;
+    for seat in ["A-1", "A-2", "A-3", "B-1"] {
+        change(&blocks, json!({"seats": [format!("Stalls-{seat}")], "reason": seat})).await;
     }
     let first = fixture.read(&format!("{blocks}?limit=2")).await;
     let next = format!("{blocks}?limit=2&cursor={}", text(&first["nextCursor"]));
@@ -194,7 +194,7 @@ async fn test_emails_past_the_limit_are_refused_on_every_gateway() {
     let gateways = [fixture.world.another_gateway(), fixture.world.another_gateway()];
     let send = async |number: usize| {
         let world = &gateways[number % 2];
-        let call = world.post("/mails/turn/en/test").token(&world.organizer().await).key(&number.to_string());
+        let call = world.post("/api/v1/mails/turn/en/test").token(&world.organizer().await).key(&number.to_string());
         call.json(json!({"email": "office@theatre.example"})).send().await
     };
     for number in 0..30 {

@@ -79,7 +79,7 @@ async fn bulk_refund_reports_each_order_and_refunds_once() {
     let (paid, unpaid) = (fixture.sold("A-1").await, fixture.order("A-2").await);
     let body = json!({"orderIds": [paid.id, unpaid.id, "nonsense"], "reason": "Storm"});
     let refund = async |token: &str| {
-        let answer = world.post("/refunds").token(token).key("storm").json(body.clone()).send().await;
+        let answer = world.post("/api/v1/refunds").token(token).key("storm").json(body.clone()).send().await;
         let items = answer.expect(StatusCode::ACCEPTED)["items"].clone();
         Value::from_iter(items.as_array().unwrap().iter().map(|item| item["code"].clone()))
     };
@@ -90,7 +90,7 @@ async fn bulk_refund_reports_each_order_and_refunds_once() {
     }
     assert_eq!(Shop::until(&fixture, &paid, "state", "refunded").await["refunded"], eur(5_000));
     world
-        .post("/refunds")
+        .post("/api/v1/refunds")
         .token(&staff)
         .json(body.clone())
         .send()

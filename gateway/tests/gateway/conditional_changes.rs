@@ -31,7 +31,7 @@ async fn read(world: &World, token: &str, path: &str) -> (String, Value) {
 }
 
 async fn send(world: &World, token: &str, (method, path, _, bodies): &Change, which: usize, tag: &str) -> TestResponse {
-    let call = world.call(method, path).token(token).key(&format!("{path} {which} {tag}"));
+    let call = world.call(method, path).token(token).key(&format!("{} {tag}", bodies[which]));
     call.header("if-match", tag).json(bodies[which].clone()).send().await
 }
 
@@ -92,7 +92,8 @@ fn every_operation_with_if_match_is_tested() {
         |call: &&Value| call["parameters"].as_array().is_some_and(|all| all.iter().any(|it| it["name"] == "If-Match"));
     let mut ids: Vec<_> = calls.filter(takes_it).map(|call| text(&call["operationId"])).collect();
     ids.sort();
-    // `organisers` tests those of events, and `drafts` those of drafts.
-    let tested = "changeDraft changeEvent changePrices changeSale changeVenue deleteEvent moveShowtime publishDraft";
+    // `organisers` tests those of events, `drafts` those of drafts, and `rooms` that of rooms.
+    let tested =
+        "changeDraft changeEvent changePrices changeRoom changeSale changeVenue deleteEvent moveShowtime publishDraft";
     assert_eq!(ids.join(" "), tested);
 }

@@ -51,10 +51,17 @@ fn conditional_changes_require_the_state_that_was_read() {
         0s build org1                                    => venue1 map 1
         0s announce org1 title=Aida                      => event1 v1
         0s schedule event1 venue1 price=1 starts=100000s => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=1 starts=500000s => g1/2 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s movefrom g1/1 from=100000 to=200000s          => refused: the resource is still in use
         0s activate g1/1                                 => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s movefrom g1/9 to=200000s                      => refused: there is no such showtime
+        0s movefrom g1/1 to=200000s why=x*201            => refused: reason is out of bounds: 201 characters are not between 0 and 200
+        0s movefrom g1/1 from=100000 to=500000s          => refused: the venue has another show at that time
         0s movefrom g1/1 from=100000 to=200000s          => g1/1 of event1 in venue1 as of 1, secret 1, active v3
         0s movefrom g1/1 from=100000 to=300000s          => refused: version mismatch: the current version is 200000, not 100000
         0s amend venue1 if=7                             => refused: version mismatch: the current version is 3955612515, not 7
+        0s amend venue9                                  => refused: there is no such venue
+        0s amend venue1 name=x*201                       => refused: name is out of bounds: 201 characters are not between 1 and 200
         0s amend venue1 count=17                         => refused: texts of a profile are at their limit
         0s amend venue1 if=7                             => refused: version mismatch: the current version is 3955612515, not 7
         0s amend venue1                                  => done

@@ -171,7 +171,7 @@ fn amend_venue_entry() -> Entry {
         verb: "amend",
         read: |words| {
             let (venue, count) = (words.find_id("venue").unwrap(), words.number("count").unwrap_or(1));
-            amend_venue_command(venue, words.number("if"), "Hall".into(), count)
+            amend_venue_command(venue, words.number("if"), words.option("name").unwrap_or_else(|| "Hall".into()), count)
         },
         samples: vec![(481, amend_venue_command(1, None, "Hall".into(), 1))],
         valid_cases: vec![(amend_venue_command(1, None, "Hall".into(), 1), no_setup)],
