@@ -1,8 +1,7 @@
 //! The schema, queries and mutations.
 
 use crate::client::Server;
-use crate::isolation::{Operation, assert_isolated};
-use crate::support::identity::PASSWORD;
+use crate::isolation::{Operation, assert_isolated, shop_buyer};
 use crate::support::shop::text;
 use crate::support::{World, eur, venue};
 use expect_test::expect_file;
@@ -119,8 +118,7 @@ async fn failed_field_is_null_and_has_the_problems_fields() {
 #[tokio::test(start_paused = true)]
 async fn longer_lists_take_no_more_cluster_queries() {
     let world = World::new().with_graphql();
-    let (show, token) =
-        (world.open_sale("passthrough").await, world.register("", "ann@example.org", PASSWORD).await.token);
+    let (show, token) = (world.open_sale("passthrough").await, shop_buyer(&world, &world.organizer().await).await);
     let document = "{ events { items { title } } myOrders { items { order { seats { label } total { amount } } } } }";
     let mut counts = Vec::new();
     for (len, seat) in [(1, "Stalls-A-1"), (2, "Stalls-A-2"), (3, "Stalls-A-3")] {

@@ -1,6 +1,5 @@
 //! Tenant isolation for every operation of GraphQL and gRPC, compared with the same call of the JSON API.
 
-use crate::support::identity::PASSWORD;
 use crate::support::shop::text;
 use crate::support::{Call, World};
 use prost::Message;
@@ -102,7 +101,7 @@ async fn run(
     let strangers = [
         ("no token", None),
         ("a guest", Some(world.guest().await)),
-        ("another account", Some(world.register("", "bob@example.org", PASSWORD).await.token)),
+        ("another shop's buyer", Some(shop_buyer(world, &organiser).await)),
         ("another organisation", Some(organiser)),
         ("another organisation's key", Some(key)),
     ];
@@ -125,6 +124,13 @@ async fn run(
         covered.insert(name);
     }
     (covered, outcomes)
+}
+
+/// The token of a buyer for whom the organiser's shop vouches. Every shop uses the same customer number.
+pub(crate) async fn shop_buyer(world: &World, organiser: &str) -> String {
+    let key = json!({"name": "Buyers", "scopes": ["buyers"], "expiresAt": "2027-01-01T00:00:00Z"});
+    let key = text(&world.ok(organiser, "POST /api-keys", key).await["key"]);
+    text(&world.ok(&key, "POST /buyers", json!({"subject": "customer-42"})).await["accessToken"])
 }
 
 /// A new buyer's token and hold.
@@ -151,8 +157,9 @@ async fn operations(world: &World) -> Vec<Operation> {
     let (orderer, ordered) = &hold_seat(world, &show, "Stalls-A-2").await;
     let (canceller, unwanted) = &order_seat(world, &show, "Stalls-A-3").await;
     let (buyer, order) = &order_seat(world, &show, "Stalls-B-1").await;
-    let (former_guest, _) = order_seat(world, &show, "Stalls-B-2").await;
-    let account = &world.register(&former_guest, EMAIL, PASSWORD).await.token;
+    let customer = &shop_buyer(world, staff).await;
+    let held = world.ok(customer, &format!("POST /showtimes/{show}/holds"), json!({"seats": ["Stalls-B-2"]})).await;
+    world.ok(customer, "POST /orders", json!({"holdId": held["holdId"], "email": EMAIL})).await;
 
     let of_queue = v1::ShowtimeRequest { showtime_id: queue.clone() };
     let of_seats = v1::SeatsRequest { showtime_id: show.clone(), since: None };
@@ -235,7 +242,7 @@ async fn operations(world: &World) -> Vec<Operation> {
         Operation::private(format!("GET /orders/{order}/passes"), &[buyer, staff])
             .graphql(format!("query {{ passes(orderId: '{order}') {{ items {{ code }} }} }}"))
             .grpc("ListPasses", &of_order),
-        Operation::public("GET /account/orders".into(), account)
+        Operation::public("GET /account/orders".into(), customer)
             .graphql("query { myOrders { items { order { email } } } }".into()),
         Operation::private(format!("POST /showtimes/{show}/checkins"), &[staff])
             .body(json!({"door": "North", "code": "X", "nonce": "1"}))
