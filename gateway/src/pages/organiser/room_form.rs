@@ -122,7 +122,7 @@ pub(super) fn parse_run(form: &Form) -> Result<RoomRunInput, Errors> {
 /// Attributes a refusal to a field. Any other problem is returned as it is.
 pub(super) fn to_errors(problem: Problem, prefix: &str) -> Result<Errors, Problem> {
     let (name, error) = match problem.member("field").and_then(|field| field.as_str()) {
-        _ if problem.code() == Code::AtCapacity => ("name", "full"),
+        _ if problem.code() == Code::LimitReached => ("name", "full"),
         Some("name") => ("name", "room-name"),
         Some("returnUrls") => ("urls", "room-urls"),
         Some("admission.ratePerMinute") => ("rate", "number"),

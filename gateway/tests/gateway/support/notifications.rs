@@ -263,11 +263,13 @@ impl Received {
         self.headers[name].to_str().unwrap()
     }
 
-    /// The event, which must match the OpenAPI document.
+    /// The body. An event must match the OpenAPI document.
     pub fn json(&self) -> Value {
-        let event = serde_json::from_slice(&self.body).unwrap();
-        super::openapi_validation::check_webhook(&event);
-        event
+        let body: Value = serde_json::from_slice(&self.body).unwrap();
+        if body.get("type").is_some() {
+            super::openapi_validation::check_webhook(&body);
+        }
+        body
     }
 }
 
