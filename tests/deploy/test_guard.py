@@ -52,10 +52,10 @@ class Browser:
         raise AssertionError(f"{url} redirects in a loop")
 
     def submit(self, action):
-        form = re.search(rf'<form method="post" action="([^"]*/{action})">(.*?)</form>', self.page.text, re.S)
+        form = re.search(rf'<form method="post" action="([^"]*/{action})"[^>]*>(.*?)</form>', self.page.text, re.S)
         assert form, f"no form to {action}: {self.page}"
         body = urlencode(re.findall(r'name="(\w+)" value="([^"]*)"', form[2]))
-        origin = urljoin(self.page.url, "/").rstrip("/")
+        origin = f"http://{urlsplit(self.page.url).netloc}"
         kind = "application/x-www-form-urlencoded"
         return self.open(origin + html.unescape(form[1]), method="POST", body=body, origin=origin, content_type=kind)
 
@@ -205,7 +205,7 @@ class Guard(ProcessTest):
             "--global.checkNewVersion=false",
             "--global.sendAnonymousUsage=false",
             f"--entryPoints.web.address=127.0.0.1:{self.port}",
-            f"--providers.file.filename={self.configuration('traefik.yml')}",
+            f"--providers.file.filename={self.configuration('traefik-dynamic.yml')}",
         )
         self.check_proxy()
 
