@@ -219,7 +219,8 @@ function chime(loudness = 1) {
 const { showtime, stand, renew: first } = queueState();
 showSwitches();
 // A room's visitor has already asked for the site, so they need not ask for a place in the queue as well.
-one("form[data-joins-at-once] button")?.click();
+// A browser without cookies comes back from the form to this same page, and must not join again in a loop.
+if (document.referrer !== location.href) one("form[data-joins-at-once] button")?.click();
 // Other tabs show this queue in their banner. They ignore the message if nothing changed, as after a reload.
 const isIn = ["before", "waiting", "paused", "called"].includes(stand) || queueState().place > 0;
 if (stand !== "lost") new BroadcastChannel("queues").postMessage({ showtime, isIn });
