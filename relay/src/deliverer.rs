@@ -115,6 +115,15 @@ impl From<vestibule_notifications::ComposeError> for Failure {
     }
 }
 
+/// Turns a cached read of something that no longer exists into `None`, so that its events do not block the others.
+/// Events outlive a purged showtime, and a restored directory may lack an organisation.
+pub(crate) fn unless_missing<T>(read: Result<T, CallError>) -> Result<Option<T>, CallError> {
+    match read {
+        Err(CallError::Bug(_)) => Ok(None),
+        read => read.map(Some),
+    }
+}
+
 /// Truncates a receiver's response to the single short line that a group can store.
 pub(crate) fn truncate_response(words: &str) -> String {
     let mut short = String::new();

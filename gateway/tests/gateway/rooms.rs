@@ -1,6 +1,7 @@
 //! Rooms: their management by API and form, their runs, and their queue page.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
+use crate::support::notifications::{Receiver, RelayFixture};
 use crate::support::shop::text;
 use crate::support::{TestResponse, World};
 use http::StatusCode;
@@ -215,6 +216,20 @@ async fn replaced_ended_and_deleted_runs_are_purged() {
     organiser_call(&world, "GET", &path, Value::Null).await.expect_problem(404, "no_such_room");
     assert_eq!(row_count(&world), empty);
     world.cluster.audit();
+}
+
+#[tokio::test(start_paused = true)]
+async fn events_of_a_purged_run_do_not_block_webhooks() {
+    let (mut fixture, receiver) = (RelayFixture::open().await, Receiver::start().await);
+    fixture.endpoint(&receiver.url("/hook"), &["orders.completed"]).await;
+    fixture.kill_relay().await;
+    let (path, run) = create(&fixture.world, json!({})).await;
+    assert_eq!(join(&fixture.world, &run).await["state"], "called");
+    organiser_call(&fixture.world, "DELETE", &path, Value::Null).await;
+    fixture.sold("A-1").await;
+    fixture.start_relay("").await;
+    // This also waits until the sinks of all groups have read every event.
+    let [_] = receiver.expect_requests(&fixture, "/hook").await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -1,6 +1,6 @@
 //! Publishes the events of all organisations to an operator's broker, as CloudEvents in structured mode.
 
-use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
+use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, unless_missing};
 use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_api::events::{Audience, EventEnvelope, published_event_types};
@@ -20,7 +20,9 @@ pub(crate) struct BrokerDeliverer {
 impl BrokerDeliverer {
     async fn deliver(&self, lane: Lane, deliveries: &[Delivery]) -> Result<Sent, Failure> {
         let Some(showtime) = lane.showtime else { return Ok(Sent::Moot) };
-        let seating = self.composer.reader().showtime_seats(showtime).await?;
+        let Some(seating) = unless_missing(self.composer.reader().showtime_seats(showtime).await)? else {
+            return Ok(Sent::Moot);
+        };
         let source = self.composer.url(&format!("/showtimes/{showtime}"));
         let message = |Delivery { id, parcel: outbox_message }: &Delivery| {
             let envelope = EventEnvelope::of(&outbox_message.record, 0, &seating.map, &seating.index, Audience::House)?;

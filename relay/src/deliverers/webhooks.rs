@@ -1,6 +1,6 @@
 //! Delivers webhooks to organisations' endpoints, signed according to Standard Webhooks.
 
-use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
+use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, unless_missing};
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -55,7 +55,9 @@ impl WebhookDeliverer {
                 (reader.organisation_uncached(organisation).await?, serde_json::to_vec(&body))
             }
             (None, Some(showtime)) => {
-                let seating = reader.showtime_seats(showtime).await?;
+                let Some(seating) = unless_missing(reader.showtime_seats(showtime).await)? else {
+                    return Ok(Sent::Moot);
+                };
                 let Some(envelope) = EventEnvelope::of(record, 0, &seating.map, &seating.index, Audience::House) else {
                     return Ok(Sent::Moot);
                 };
@@ -148,12 +150,8 @@ impl Deliverer for WebhookDeliverer {
                     .into_iter()
                     .collect());
             };
-            let organisation = match reader.organisation(reader.organisation_of(showtime).await?).await {
-                // A restored directory may lack the organisation. Treat it as having no endpoints, so that it does not
-                // block the others.
-                Err(CallError::Bug(_)) => return Ok(Vec::new()),
-                organisation => organisation?,
-            };
+            let organisation = async { reader.organisation(reader.organisation_of(showtime).await?).await };
+            let Some(organisation) = unless_missing(organisation.await)? else { return Ok(Vec::new()) };
             Ok(organisation.endpoints.iter().filter(|it| it.wants(kind, record.at)).map(|it| lane(it.id)).collect())
         })
     }
