@@ -356,6 +356,7 @@ mod tests {
             // The released struct has no fields for these.
             details.waitlist = Default::default();
             details.suspended_keys.clear();
+            (details.room, details.rooms, details.room_exit) = Default::default();
             details.organiser.check_in = Default::default();
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();

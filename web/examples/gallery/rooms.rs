@@ -41,6 +41,15 @@ fn add_queue_pages(samples: &mut Vec<Sample>) {
             _ => {}
         }
     }
+    let dashboards = samples.iter().filter(|it| it.details.room.is_some() && matches!(it.view, View::Console(_)));
+    let busy: Vec<String> = dashboards.map(|sample| sample.name.clone()).collect();
+    for base in busy {
+        if let View::Console(console) = &mut copy_sample(samples, &base, "quiet").view
+            && let Some(line) = &mut console.figures.line
+        {
+            line.waiting = 0;
+        }
+    }
     copy_sample(samples, "queue-missed-session-room", "refused").frame.notice = Some(Notice::NotAdmitted);
 }
 
