@@ -77,6 +77,8 @@ async fn growing_lists_have_pages() {
     let fixture = RelayFixture::open().await;
     let (world, show) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
     let (staff, ann) = (world.organizer().await, fixture.person("ann@example.org").await);
+    fixture.member("bob@theatre.example", "door").await;
+    fixture.member("cy@theatre.example", "door").await;
     fixture.offer_transfers(7).await;
     for seat in ["A-1", "A-2"] {
         let order = fixture.order(seat).await;
@@ -88,8 +90,6 @@ async fn growing_lists_have_pages() {
     for (seat, reason) in [("Stalls-A-3", "Press"), ("Stalls-B-1", "Camera")] {
         world.ok(&staff, &format!("POST {show}/blocks"), json!({"seats": [seat], "reason": reason})).await;
     }
-    fixture.member("bob@theatre.example", "door").await;
-    fixture.member("cy@theatre.example", "door").await;
     world.open_sale("fifo").await;
     world.gateway.organizer_token("Opera").await.unwrap();
 
