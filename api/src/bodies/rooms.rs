@@ -3,6 +3,7 @@
 use super::sale::{AdmissionBody, AdmissionInput};
 use crate::serde_helpers::{clearable, some};
 use crate::time::Time;
+use crate::words::QueueStates;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::{QueueState, RoomRecord, Sale, Timestamp};
@@ -104,7 +105,8 @@ pub struct RoomBody {
     pub return_urls: Vec<String>,
     /// The current run. The calls that control a showtime's queue and read its status accept this id.
     pub showtime_id: String,
-    /// The state of the run's queue: `scheduled`, `prequeue`, `open`, `paused` or `closed`. `null` if it is unavailable.
+    /// The state of the run's queue. `null` if it is unavailable.
+    #[schema(value_type = Option<QueueStates>)]
     pub state: Option<String>,
     #[schema(value_type = RoomMethod)]
     pub method: String,

@@ -102,7 +102,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_waitlist(token, showtime, waitlist_change, key);
     }
 
-    let room = &RoomId::from("room1");
+    let room = &RoomId::from("room_1");
     let room_settings = &with!(
         RoomSettings::new(text(), text()),
         method: Some(RoomMethod::Draw),
