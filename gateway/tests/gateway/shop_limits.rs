@@ -2,7 +2,7 @@
 
 use crate::support::notifications::{Receiver, RelayFixture};
 use crate::support::shop::{MINUTE, SECOND, text};
-use crate::support::{TestResponse, World, eur};
+use crate::support::{TestResponse, World, eur, venue};
 use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
 
@@ -90,4 +90,27 @@ async fn invalid_credentials_and_sign_ins_count_against_the_address() {
     fixture.staff("DELETE", &format!("/api-keys/{id}"), Null).await.expect(StatusCode::NO_CONTENT);
     world.advance(MINUTE).await;
     assert_eq!([vouch(&key).await.status, vouch(&key).await.status], [401, 429]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn shop_is_not_exempt_when_it_creates_guests_or_joins_a_foreign_queue() {
+    let fixture = RelayFixture::without_relay().await;
+    let sale = json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z"});
+    let prices = json!({"Stalls": eur(5_000), "Circle": eur(2_500)});
+    let foreign = fixture.world.showtime_of("Another Theatre", venue(), sale, prices).await;
+    let (_, key) = fixture.api_key(json!({"scopes": ["buyers"]})).await;
+    let world = fixture.world.another_gateway().with_rate_limit(10, &[]);
+    let vouched = post(&world, &key, "/buyers", json!({"subject": "customer-42"})).await;
+    let buyer = text(&vouched.expect(StatusCode::CREATED)["accessToken"]);
+    let entries = format!("/showtimes/{foreign}/queue/entries");
+    // The first request loads the showtime, and the second uses up the address's quota.
+    post(&world, &buyer, &entries, Null).await.expect(StatusCode::CREATED);
+    post(&world, &buyer, "/auth/guest", Null).await;
+
+    for path in ["/auth/guest", "/auth/register", &entries, &entries.replace('_', "%5F")] {
+        assert_eq!(post(&world, &buyer, path, Null).await.status, 429, "{path}");
+    }
+    assert_eq!(post(&world, &key, "/auth/guest", Null).await.status, 429);
+    assert_eq!(world.plain("POST", "/account/register").token(&buyer).from(SERVER).send().await.status, 429);
+    assert_eq!(post(&world, &key, "/buyers", json!({"subject": "customer-43"})).await.status, 201);
 }

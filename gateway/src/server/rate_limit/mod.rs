@@ -192,10 +192,8 @@ pub(crate) async fn apply_rate_limits(
     if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
         return too_many_requests(app, wait, "too many failed attempts from this address".to_owned());
     }
-    // Guessing a password or a link stays limited by address, whatever credential comes with it.
-    let caller = match shops::identify(app, request.headers(), &limits.key_lookups, key).await {
-        Sender::Shop if failures.is_none() => return subjects.limit(app, None, request, next).await,
-        Sender::Shop => None,
+    let caller = match shops::identify(app, request.uri().path(), request.headers(), &limits.key_lookups, key).await {
+        Sender::Shop => return subjects.limit(app, None, request, next).await,
         Sender::Other(caller) => caller,
     };
     let (left, mut response) = match limits.quota.limiter.take(key, count) {
