@@ -80,6 +80,8 @@ pub(super) async fn check(
     query: Query,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
+    let is_status_only = query.text("mode") == Some("status");
+    charge_lookup(&app, &client, id).map_err(|problem| if is_status_only { not_admitted() } else { problem })?;
     let (room, id) = (app.rooms.room(id).await, id.to_string());
     if let Ok(room) = &room {
         if let Some(response) = admit(&app, room, &id, (&method, &headers), || client.address) {
@@ -89,7 +91,7 @@ pub(super) async fn check(
             return Ok(allowed(HeaderValue::from_static(Session::NO_TICKET)));
         }
     }
-    if query.text("mode") == Some("status") {
+    if is_status_only {
         return Err(not_admitted());
     }
     let is_form = !is_get(&method, &headers);
@@ -130,9 +132,19 @@ pub(super) async fn callback(
     uri: Uri,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
+    charge_lookup(&app, &client, id)?;
     let (room, id, site) = (app.rooms.room(id).await?, id.to_string(), app.ctx.site());
     let guard = Guard::new(signer(&room, &id, app.ctx.clock.now()), &site.origin);
     Ok(guard.callback(visitor(&app, &headers, &client), uri.query().unwrap_or_default()).into_response())
+}
+
+/// The guard is exempt from the address's rate limit, but each id that the cache lacks costs a linearizable read.
+fn charge_lookup(app: &AppState, client: &Client, id: RoomId) -> Result<(), Problem> {
+    if app.rooms.has_cache_entry(id) || client.charge(&Method::GET) {
+        return Ok(());
+    }
+    app.ctx.metrics.record_rate_limited();
+    Err(Problem::new(Code::TooManyRequests, "too many requests from this address").with_retry_after(|| 1))
 }
 
 fn visitor<'a>(app: &AppState, headers: &'a HeaderMap, client: &Client) -> Visitor<'a> {

@@ -102,6 +102,19 @@ async fn requests_in_the_form_that_envoy_sends_are_answered() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn unknown_room_ids_count_against_the_rate_limit() {
+    let site = GuardedSite::new(json!({})).await;
+    let status = async |path: String| site.world.plain("GET", &path).from("203.0.113.77").send().await.status;
+    let mut statuses = Vec::new();
+    for number in 0..120 {
+        statuses.push(status(format!("/guard/room{number:013}")).await);
+    }
+    assert_eq!((statuses[0], statuses[119]), (StatusCode::NOT_FOUND, StatusCode::TOO_MANY_REQUESTS));
+    assert_eq!(status("/guard/room0000000000120/callback".to_owned()).await, StatusCode::TOO_MANY_REQUESTS);
+    assert_eq!(status(format!("/guard/{}", site.id)).await, StatusCode::UNAUTHORIZED, "a known room costs nothing");
+}
+
+#[tokio::test(start_paused = true)]
 async fn misconfigured_proxy_gets_a_clear_error() {
     let site = GuardedSite::new(json!({})).await;
     let load = async |path: String| site.world.plain("GET", &path).header("accept", "text/html").send().await;

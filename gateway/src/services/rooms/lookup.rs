@@ -60,6 +60,10 @@ impl RoomCache {
         self.absent.lock().put(id, Instant::now());
     }
 
+    fn is_absent(&self, id: RoomId) -> bool {
+        self.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX)
+    }
+
     /// Keeps a room's settings in use while the cluster does not answer, so that admitted visitors still get in.
     fn mark_unavailable(&self, id: RoomId) -> Option<Arc<Room>> {
         let mut room = Room::clone(&self.rooms.read().get(&id)?.0);
@@ -78,13 +82,19 @@ impl RoomService {
         (age < STALE_AFTER).then_some(room)
     }
 
+    /// Whether the cache has an entry for this id, which may be stale or negative.
+    pub(crate) fn has_cache_entry(&self, id: RoomId) -> bool {
+        let is_cached = self.cache.rooms.read().contains_key(&id);
+        is_cached || self.cache.is_absent(id)
+    }
+
     /// A room, a few seconds stale at most. While the cluster does not answer, this returns the last known settings
     /// without a [state](Room::state), and fails only for a room that this gateway has never loaded.
     pub(crate) async fn room(self: &Arc<Self>, id: RoomId) -> Result<Arc<Room>, ServiceError> {
         if let Some(room) = self.cached_room(id) {
             return Ok(room);
         }
-        if self.cache.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX) {
+        if self.cache.is_absent(id) {
             return Err(no_such_room());
         }
         let loading = self.cache.loading.join(id, || Arc::clone(self).refresh_room(id));
