@@ -114,7 +114,11 @@ async fn advance(
         return Ok(None);
     }
     let known = match known.filter(|(ticket, _)| ticket.showtime == room.record.run) {
-        Some((ticket, user)) => Some(app.queue.get_queue_ticket(guest(user), ticket).await?),
+        Some((ticket, user)) => match app.queue.get_queue_ticket(guest(user), ticket).await {
+            // A restored backup may lack the ticket. Without a new one, the client would wait until its cookie expires.
+            Err(error) if error.is_not_found() => None,
+            found => Some(found?),
+        },
         None => None,
     };
     let mut ticket = match known {

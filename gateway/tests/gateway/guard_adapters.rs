@@ -6,6 +6,8 @@ use http::StatusCode;
 use serde_json::{Value, json};
 use std::sync::atomic::Ordering;
 use vestibule_api::hex::hex;
+use vestibule_engine::{TicketId, TicketNumber, UserId};
+use vestibule_room_guard::Signer;
 
 fn sign(site: &GuardedSite, text: &str) -> String {
     hex(hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, site.secret.as_bytes()), text.as_bytes()).as_ref())
@@ -114,6 +116,18 @@ async fn cloudflare_client_polls_until_it_is_admitted() {
     site.pass(32).await;
     poll(&mut second).await;
     assert!(second.is_let_in().await && !first.is_let_in().await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn cloudflare_client_joins_again_if_the_queue_lacks_its_ticket() {
+    let site = GuardedSite::new(json!({})).await;
+    // The cookie of a client that joined after the backup from which the queue was restored.
+    let ticket = TicketId { showtime: site.run.parse().unwrap(), number: TicketNumber(5) };
+    let cookie = Signer::new(&site.id, &site.secret, None).sign("waiting", &format!("{ticket}.{}", UserId(7)), "");
+    let mut client = site.visitor();
+    client.cookies.insert("__cfwaitingroom".to_owned(), cookie);
+    poll(&mut client).await;
+    assert!(client.is_let_in().await);
 }
 
 #[tokio::test(start_paused = true)]
