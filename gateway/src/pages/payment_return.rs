@@ -24,7 +24,7 @@ pub(super) async fn handle_return(
     let app = visit.app.clone();
     let payment = payment.parse().ok();
     let return_url = match payment {
-        Some(payment) => with_retry(|| app.payments.get_return_url(id, payment)).await?,
+        Some(payment) => with_retry(|| app.checkout.get_return_url(id, payment)).await?,
         None => None,
     };
     if let Some(caller) = visit.caller.filter(|_| return_url.is_none()) {

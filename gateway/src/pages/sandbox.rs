@@ -30,7 +30,7 @@ pub(super) async fn choose(Path(reference): Path<String>, visit: Visit, form: Fo
     let own = format!("{PAGES}{}-{}", found.order, found.payment);
     // The content security policy forbids a form's redirect to another site, so a shop's buyer follows a link instead.
     let stays = form.has("stay")
-        || with_retry(|| visit.app.payments.get_return_url(found.order, found.payment)).await?.is_some();
+        || with_retry(|| visit.app.checkout.get_return_url(found.order, found.payment)).await?.is_some();
     visit.redirect(&if stays { own } else { return_path(found.order, found.payment) }, None, None)
 }
 

@@ -47,7 +47,7 @@ pub(super) async fn pay(
         }
         PaymentMethod::Card { token: None } => {
             let HostedPayment { payment, stage, loaded: here } = match &input.return_url {
-                Some(url) => Box::pin(app.payments.start_payment_returning_to(caller, id, url, &key)).await?,
+                Some(url) => Box::pin(app.checkout.start_payment_returning_to(caller, id, url, &key)).await?,
                 None => app.payments.start_hosted_payment(caller, id, &key).await?,
             };
             let (status, redirect_url) = match stage {

@@ -5,6 +5,7 @@ pub(super) mod order_documents;
 pub(super) mod orders;
 pub(super) mod pass_keys;
 mod place_order;
+mod return_urls;
 mod service;
 mod ticket_links;
 

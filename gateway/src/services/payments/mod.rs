@@ -16,7 +16,6 @@ mod refund_processing;
 pub(super) mod refund_routing;
 pub(super) mod refunds;
 mod restore_state;
-mod return_urls;
 pub(super) mod reversals;
 mod sandbox;
 mod service;

@@ -3,23 +3,22 @@
 //! The provider always sends the buyer to a gateway first, which checks the payment. The shop's URL is stored with the
 //! order, so that any gateway can then redirect to it.
 
-use super::hosted_payments::{HostedPayment, PaymentStage};
-use super::service::PaymentService;
+use super::service::CheckoutService;
 use crate::common::error::{ServiceError, no_such_order, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::services::payments::hosted_payments::{HostedPayment, PaymentStage};
 use crate::tokens::Caller;
-use std::sync::Arc;
 use vestibule_engine::{OrderId, OrganisationId, PaymentId, RETURN_URL_LEN_MAX, SetReturnUrl, ShardCommand};
 
 fn without_query(url: &str) -> &str {
     url.split_once('?').map_or(url, |(before, _)| before)
 }
 
-impl PaymentService {
-    /// Like [`Self::start_hosted_payment`], but the buyer then returns to `url`. A URL that the organisation has not
+impl CheckoutService {
+    /// Starts a hosted payment, after which the buyer returns to `url`. A URL that the organisation has not
     /// registered is refused before the payment begins.
     pub(crate) async fn start_payment_returning_to(
-        self: &Arc<Self>,
+        &self,
         caller: Caller,
         id: OrderId,
         url: &str,
@@ -28,7 +27,7 @@ impl PaymentService {
         let showtime = self.ctx.get_own_order(caller, id).await?.order.showtime;
         let organisation = self.ctx.cache.showtime(showtime).await?.info.organisation;
         self.check_return_url(organisation, url).await?;
-        let started = self.start_hosted_payment(caller, id, key).await?;
+        let started = self.payments.start_hosted_payment(caller, id, key).await?;
         if matches!(started.stage, PaymentStage::Redirect(_)) {
             let command = SetReturnUrl { order: id, payment: started.payment, url: url.to_owned() };
             self.ctx.cluster.tell_shard(id.group(), ShardCommand::SetReturnUrl(command)).await?.outcome()?;
