@@ -138,11 +138,7 @@ pub(super) async fn close(State(app): State<Arc<AppState>>, caller: Caller, _: N
 
 /// `GET /account/orders`
 pub(super) async fn orders(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
-    let is_summary = match query.text("view") {
-        None | Some("full") => false,
-        Some("summary") => true,
-        Some(_) => return Err(Problem::malformed("view: expected full or summary").with("field", "view")),
-    };
+    let is_summary = query.text("view") == Some("summary");
     let mut page = Page::of(&query);
     let list = order_list(&app, caller, is_summary, &mut page).await?;
     page.respond(&list)
