@@ -106,12 +106,13 @@ pub(crate) use sales::draft_outline::{Outline, PublishBlocker, recommended_sale}
 pub(crate) use sales::drafts::{Draft, DraftChange, PublishOptions};
 pub(crate) use sales::expected_demand::ExpectedDemand;
 pub(crate) use sales::overlap::OverlapResolution;
+pub(crate) use sales::precondition::Precondition;
 pub(crate) use sales::provisioning::NewShowtime;
 pub(crate) use sales::queue_control::QueueControl;
 pub(crate) use sales::relocation::{RelocationBlocker, is_unused};
 pub(crate) use sales::sale_settings::{FullSaleSettings, SaleChange};
 pub(crate) use sales::showtime_changes::RescheduleRequest;
-pub(crate) use sales::versions::{Precondition, SaleSnapshot};
+pub(crate) use sales::versions::SaleSnapshot;
 pub(crate) use sessions::api_key_auth::KeyId;
 pub(crate) use sessions::authentication::SignedIn;
 pub(crate) use sessions::login::{IssuedSession, SignInContext};

@@ -3,14 +3,8 @@
 use super::room::Room;
 use super::service::RoomService;
 use crate::common::error::{ServiceError, no_such_room};
-use crate::common::single_flight::SingleFlight;
-use lru::LruCache;
-use parking_lot::{Mutex, RwLock};
-use std::collections::BTreeMap;
-use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{DirectoryQuery, QueueState, RoomId, RoomRecord, ShardCommand};
 
@@ -19,58 +13,6 @@ const REFRESH_AFTER: Duration = Duration::from_secs(2);
 /// Beyond this age, callers wait up to [`WAIT_MAX`] for the refresh.
 const STALE_AFTER: Duration = Duration::from_secs(10);
 const WAIT_MAX: Duration = Duration::from_secs(1);
-/// The TTL of negative cache entries, which keep repeated requests for an unknown id from reaching the directory.
-const ABSENT_AGE_MAX: Duration = Duration::from_secs(1);
-const ABSENT_MAX: usize = 10_000;
-/// The directory holds no more rooms than this, so only deleted rooms can fill the cache.
-const ROOMS_MAX: usize = 10_000;
-
-/// Rooms by id, each with the time of its last refresh.
-pub(super) struct RoomCache {
-    rooms: RwLock<BTreeMap<RoomId, (Arc<Room>, Instant)>>,
-    absent: Mutex<LruCache<RoomId, Instant>>,
-    loading: SingleFlight<RoomId, Arc<Room>>,
-}
-
-impl Default for RoomCache {
-    fn default() -> Self {
-        let absent = Mutex::new(LruCache::sparse(NonZeroUsize::new(ABSENT_MAX).unwrap_or(NonZeroUsize::MIN)));
-        Self { rooms: RwLock::default(), absent, loading: SingleFlight::default() }
-    }
-}
-
-impl RoomCache {
-    /// Stores a room, unless a later version is cached. Returns the cached room.
-    fn put(&self, room: Room) -> Arc<Room> {
-        let (id, room) = (room.record.room, Arc::new(room));
-        self.absent.lock().pop(&id);
-        let mut rooms = self.rooms.write();
-        if rooms.len() >= ROOMS_MAX && !rooms.contains_key(&id) {
-            let oldest = rooms.iter().min_by_key(|(_, (_, at))| *at).map(|(id, _)| *id);
-            rooms.retain(|id, _| Some(*id) != oldest);
-        }
-        let later = rooms.get(&id).map(|(known, _)| known).filter(|known| known.record.version > room.record.version);
-        let room = later.cloned().unwrap_or(room);
-        rooms.insert(id, (Arc::clone(&room), Instant::now()));
-        room
-    }
-
-    pub(super) fn remove(&self, id: RoomId) {
-        self.rooms.write().remove(&id);
-        self.absent.lock().put(id, Instant::now());
-    }
-
-    fn is_absent(&self, id: RoomId) -> bool {
-        self.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX)
-    }
-
-    /// Keeps a room's settings in use while the cluster does not answer, so that admitted visitors still get in.
-    fn mark_unavailable(&self, id: RoomId) -> Option<Arc<Room>> {
-        let mut room = Room::clone(&self.rooms.read().get(&id)?.0);
-        room.state = None;
-        Some(self.put(room))
-    }
-}
 
 impl RoomService {
     /// A room, if a recent copy is in memory. It never waits. On `None`, call [`room`](Self::room).

@@ -3,6 +3,7 @@
 mod lookup;
 mod management;
 pub(super) mod room;
+mod room_cache;
 mod service;
 mod sessions;
 mod settings;

@@ -1,6 +1,6 @@
 //! The state and dependencies of [`RoomService`].
 
-use super::lookup::RoomCache;
+use super::room_cache::RoomCache;
 use crate::services::context::Context;
 use crate::services::queue::QueueService;
 use std::sync::Arc;

@@ -7,6 +7,7 @@ pub(super) mod drafts;
 mod email_limit;
 pub(super) mod expected_demand;
 pub(super) mod overlap;
+pub(super) mod precondition;
 pub(super) mod provisioning;
 pub(super) mod queue_control;
 pub(super) mod relocation;

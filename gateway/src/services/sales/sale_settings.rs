@@ -1,9 +1,9 @@
 //! Reading and updating sale settings.
 
 use super::accessible_seats::check_opens_hours;
+use super::precondition::{Precondition, explain_mismatch};
 use super::queue_control::send_sale_patch;
 use super::service::SalesService;
-use super::versions::{Precondition, explain_mismatch};
 use crate::cache::{Showtime, Status};
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;

@@ -1,7 +1,7 @@
 //! Changes to a showtime that is on sale: rescheduling, price changes and cancellation.
 
+use super::precondition::{Precondition, explain_mismatch};
 use super::service::SalesService;
-use super::versions::{Precondition, explain_mismatch};
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::effects;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
