@@ -50,7 +50,8 @@ fn every_staff_change_has_audit_log_action() {
     let ends: BTreeSet<_> = unlogged.map(|duty| duty.path.rsplit('/').next().unwrap()).collect();
     // Scans would flood the log. Pairing a scanner adds an API key, which the engine logs.
     let check_in = ["checkins", "batch", "door", "scanners", "{scanner}"];
-    assert_eq!(ends, ["buyers", "payout", "payouts", "preview"].into_iter().chain(check_in).collect());
+    // A site ends a room's session after each purchase, as often as it creates buyers.
+    assert_eq!(ends, ["buyers", "{ticket}", "payout", "payouts", "preview"].into_iter().chain(check_in).collect());
 }
 
 #[tokio::test(start_paused = true)]
