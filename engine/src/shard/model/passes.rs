@@ -220,7 +220,7 @@ impl Model {
         if !(1..=256).contains(&args.scans.len()) {
             return Err(bounds("scans", format!("{} is not between 1 and 256", args.scans.len())));
         }
-        self.show(args.showtime)?;
+        self.seated_show(args.showtime)?;
         let results = args.scans.iter().map(|scan| self.scan(args.showtime, &args.door, *scan)).collect();
         Ok(Outcome::Scanned { results })
     }

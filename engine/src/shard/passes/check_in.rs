@@ -54,7 +54,7 @@ impl Shard {
             let reason = format!("{} is not between 1 and {SCANS_MAX}", args.scans.len());
             return Err(Refusal::out_of_bounds("scans", reason));
         }
-        self.showtime(args.showtime)?;
+        self.seated_showtime(args.showtime)?;
         let doors = self.passes.attendance.get(&[args.showtime.0]).map_or(&[][..], |it| &it.doors);
         if doors.len() >= DOORS_MAX && doors.iter().all(|it| it.door != args.door) {
             return Err(Refusal::AtCapacity { what: "doors".into() });

@@ -148,7 +148,7 @@ fn move_from_entry() -> Entry {
             ]
         },
         generate: |dice, model| {
-            let expected = dice.pick(&[None, None, Some(0), Some(3_600)]);
+            let expected = dice.pick(&[None, None, None, None, None, None, None, None, Some(0), Some(3_600)]);
             move_from_command(expected, (move_showtime_entry().generate)(dice, model))
         },
     }
