@@ -39,8 +39,8 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     let metrics = http_request(cluster.metrics_address(3), "GET /metrics HTTP/1.1", "");
     assert!(metrics.contains("\nvestibule_node_memory_short 1\n"), "{metrics}");
     let log = std::fs::read_to_string(cluster.node_log(3)).expect("the node's log is readable");
-    let reported: Vec<&str> = log.lines().filter(|line| line.contains("of 20 MiB of memory")).collect();
-    assert!(reported.len() == 1 && reported[0].contains("running sales continue"), "{reported:?}");
+    let reported: Vec<&str> = log.lines().filter(|line| line.contains(r#""limit_mib":20"#)).collect();
+    assert!(reported.len() == 1 && reported[0].contains("memory_critical"), "{reported:?}");
 
     // An organiser gets an immediate refusal with the reason.
     let refused = eventually("a new sale is refused", || {
