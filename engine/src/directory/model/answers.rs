@@ -41,15 +41,16 @@ impl Model {
         }
         for id in (0..=self.organisations.len() as u64 + 1).map(OrganisationId) {
             questions.extend([DirectoryQuery::Drafts(id), DirectoryQuery::Venues(id), DirectoryQuery::Settings(id)]);
+            questions.push(DirectoryQuery::Rooms(id));
         }
         for id in (0..=self.last_event_number + 1).map(EventId) {
             questions.extend([DirectoryQuery::Event(id), DirectoryQuery::Showtimes(id)]);
         }
         let unknown = ShowtimeId::new(GroupId(1), self.last_showtime_number + 1);
         questions.extend([DirectoryQuery::Room(RoomId(1)), DirectoryQuery::RoomOfRun(unknown)]);
-        for room in &self.rooms {
-            questions.extend([DirectoryQuery::RoomOfRun(room.run), DirectoryQuery::Rooms(room.organisation)]);
-        }
+        questions.extend(
+            self.rooms.iter().flat_map(|it| [DirectoryQuery::Room(it.room), DirectoryQuery::RoomOfRun(it.run)]),
+        );
         let showtimes = self.showtimes.iter().map(|record| record.showtime).chain([unknown]);
         questions.extend(showtimes.flat_map(|id| {
             [
