@@ -74,6 +74,7 @@ mod compat;
 mod compression;
 pub mod directory;
 pub mod draw;
+mod email_address;
 pub mod envelope;
 pub mod event;
 #[cfg(test)]
@@ -122,6 +123,7 @@ pub mod waitlist;
 pub use calls::Calls;
 pub use command::*;
 pub use directory::Directory;
+pub use email_address::{canonical_email, email_spellings, is_same_email, parse_email_address};
 pub use envelope::*;
 pub use event::*;
 pub use identity::*;

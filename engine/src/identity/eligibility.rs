@@ -1,6 +1,7 @@
 //! Sale eligibility (gates), and the shard commands and queries for accounts, guest merging and data erasure.
 
 use super::{Account, AccountChange, AddressKey, AddressRecord, AddressStep, Fingerprint, Registration, fingerprint};
+use crate::email_address::{canonical_email, is_plain};
 use crate::{Growth, HoldId, OrderId, OrderView, OrganisationId, ShowtimeId, TicketId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
@@ -70,8 +71,13 @@ pub struct Credentials {
 pub struct ExactAddress(pub u128);
 
 impl ExactAddress {
-    /// Hashes an email address.
+    /// Hashes the [canonical form](crate::canonical_email) of an email address.
     pub fn of(email: &str) -> Self {
+        if is_plain(email) { Self::of_spelling(email) } else { Self::of_spelling(&canonical_email(email)) }
+    }
+
+    /// Hashes an email address as it is spelt. Erasures below level 4 find only this spelling.
+    pub fn of_spelling(email: &str) -> Self {
         Self(fingerprint(&[b"address", email.to_ascii_lowercase().as_bytes()]))
     }
 }

@@ -1,7 +1,7 @@
 //! Validation of user-entered text. It applies only to new input, since stored data may predate the current rules.
 
 use super::error::{ServiceError, out_of_bounds};
-use vestibule_engine::BUYER_LEN_MAX;
+use vestibule_engine::{BUYER_LEN_MAX, parse_email_address};
 pub(crate) use vestibule_notifications::links::order_number;
 
 /// Rejects a name or title that contains control characters or only invisible characters.
@@ -42,32 +42,9 @@ pub(crate) fn parse_buyer_name(text: &str) -> Result<String, ServiceError> {
     }
 }
 
-/// Validates an email address and normalises typing and pasting artefacts: surrounding spaces and invisible characters,
-/// full-width forms, and the display name in `Ann <ann@example.org>`.
+/// Validates an email address and returns its canonical form.
 pub(crate) fn parse_email(text: &str) -> Result<String, ServiceError> {
-    let narrow = |letter| match letter {
-        '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
-        '。' => '.',
-        other => other,
-    };
-    let text: String = text.trim_matches(is_blank).chars().map(narrow).collect();
-    let address = text.strip_suffix('>').and_then(|named| named.split_once('<')).map_or(&*text, |(_, address)| address);
-    // RFC 5322, with the letters of all scripts: RFC 6532.
-    let is_word = |word: &str, signs: &str| {
-        !word.is_empty() && word.chars().all(|letter| !letter.is_ascii_punctuation() || signs.contains(letter))
-    };
-    let is_quoted = |name: &str| name.len() > 2 && name.starts_with('"') && name.ends_with('"');
-    let is_label = |label: &str| is_word(label, "-") && !label.starts_with('-') && !label.ends_with('-');
-    let is_address = address.rsplit_once('@').is_some_and(|(name, host)| {
-        let is_name = is_quoted(name) || name.split('.').all(|word| is_word(word, "!#$%&'*+-/=?^_`{|}~"));
-        is_name && host.contains('.') && host.split('.').all(is_label)
-    });
-    let turns_text = |letter| matches!(letter, '\u{61c}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    if is_address && !address.chars().any(|letter| is_blank(letter) || letter.is_control() || turns_text(letter)) {
-        Ok(address.to_owned())
-    } else {
-        Err(out_of_bounds("email", "expected an email address such as ann@example.org"))
-    }
+    parse_email_address(text).ok_or_else(|| out_of_bounds("email", "expected an email address such as ann@example.org"))
 }
 
 /// Popular email domains.
