@@ -29,6 +29,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "issuers" => roster::RETAINED_MAX,
         "links of the order" => crate::LINK_RENEWALS_MAX.into(),
         "members" => roster::MEMBERS_MAX,
+        "unsubscribed addresses" => crate::identity::suppression::SUPPRESSIONS_MAX,
         "messages to ticket holders" => crate::MESSAGES_MAX,
         "nodes" => bounds.nodes_max,
         // This many beyond the sale's seat limit per buyer.

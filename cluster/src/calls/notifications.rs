@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use vestibule_engine::{
     Addressee, Contact, DeliveryAttempt, Directory, DirectoryAnswer, DirectoryQuery, GroupId, HolderMessage, Lane,
     LaneFilter, LaneView, OrderId, OrganisationId, ParkedView, Reachable, Setting, Shard, ShardAnswer, ShardQuery,
-    ShowtimeId, SinksView, Starts, TicketId, TicketView, Timestamp,
+    ShowtimeId, SinksView, StaffAnswer, StaffQuery, Starts, Suppression, TicketId, TicketView, Timestamp,
 };
 
 impl ClusterCalls {
@@ -91,6 +91,13 @@ impl ClusterCalls {
         let answer =
             self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
         Ok(if let Some(DirectoryAnswer::Settings(settings)) = answer { settings } else { BTreeMap::new() })
+    }
+
+    /// Whether the suppression list has this entry. Older nodes have no such list.
+    pub async fn is_suppressed(&self, entry: Suppression, consistency: Consistency) -> Result<bool, CallError> {
+        let query = DirectoryQuery::Staff(StaffQuery::IsSuppressed(entry));
+        let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, consistency).await?;
+        Ok(matches!(answer, Some(DirectoryAnswer::Staff(StaffAnswer::IsSuppressed(true)))))
     }
 
     /// A page of the showtimes that begin at this time or later, from any replica.

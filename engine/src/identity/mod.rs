@@ -5,7 +5,7 @@
 //! Gateways verify passwords and signatures. The engine only enforces uniqueness and single use.
 //!
 //! The types are in `account`, `eligibility`, `team` and `keys`. The state is in `account_store` with `changes`, and in
-//! `roster` with `audit_log` and `restore`.
+//! `roster` with `audit_log`, `restore` and `suppression`.
 
 mod account;
 pub(crate) mod account_store;
@@ -15,6 +15,7 @@ mod eligibility;
 mod keys;
 pub(crate) mod restore;
 pub(crate) mod roster;
+pub(crate) mod suppression;
 mod team;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -23,6 +24,7 @@ pub use account::*;
 pub use eligibility::*;
 pub use keys::*;
 pub use restore::{PausedActivity, RestoreStatus, UnmatchedPayment};
+pub use suppression::Suppression;
 pub use team::*;
 
 #[doc(hidden)]

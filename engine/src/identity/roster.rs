@@ -2,6 +2,7 @@
 
 use super::audit_log::AuditLog;
 use super::restore::{self, RestoreRecords};
+use super::suppression::{self, SuppressionList};
 use super::*;
 use crate::group_state::{check_email, check_text};
 use crate::row::{CorruptRow, Row, RowWriter};
@@ -16,7 +17,9 @@ const TABLE_ERASURES: u8 = 0x2b;
 
 /// Whether the roster stores its rows in this table.
 pub(crate) fn has_table(table: u8) -> bool {
-    (TABLE_COMMON..=TABLE_ERASURES).contains(&table) || restore::TABLES.contains(&table)
+    (TABLE_COMMON..=TABLE_ERASURES).contains(&table)
+        || restore::TABLES.contains(&table)
+        || suppression::TABLES.contains(&table)
 }
 
 /// How long an erasure tombstone is retained.
@@ -60,6 +63,7 @@ pub(crate) struct Roster {
     /// An index of team memberships by user. Derived.
     memberships: BTreeSet<(UserId, OrganisationId)>,
     restore: RestoreRecords,
+    suppressions: SuppressionList,
 }
 
 /// The action and detail that a change writes to the audit log.
@@ -134,6 +138,7 @@ impl Roster {
             &StaffCommand::ResolveUnmatchedPayment(organisation, id) => {
                 return self.restore.resolve_payment(organisation, id);
             }
+            &StaffCommand::SetSuppressed(entry, is_listed) => return self.suppressions.set(entry, is_listed, now),
             StaffCommand::FixAccountGroups => {
                 let common = self.common();
                 let groups = [common.account_groups, context.groups].into_iter().find(|groups| *groups > 0);
@@ -334,6 +339,9 @@ impl Roster {
                         .collect(),
                 )
             }
+            &StaffQuery::IsSuppressed(entry) => {
+                StaffAnswer::IsSuppressed(self.suppressions.contains(entry, context.now))
+            }
             StaffQuery::Restore => StaffAnswer::Restore(self.restore.status()),
             &StaffQuery::SuspendedKeys(organisation) => {
                 StaffAnswer::SuspendedKeys(self.restore.suspended_keys(organisation))
@@ -361,6 +369,7 @@ impl Roster {
         self.audit_log.write_all(rows);
         self.erasures.write_all(TABLE_ERASURES, rows);
         self.restore.write_all(rows);
+        self.suppressions.write_all(rows);
     }
 
     pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -369,6 +378,7 @@ impl Roster {
         self.audit_log.write_dirty(rows);
         self.erasures.write_dirty(TABLE_ERASURES, rows);
         self.restore.write_dirty(rows);
+        self.suppressions.write_dirty(rows);
     }
 
     pub(crate) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
@@ -387,6 +397,7 @@ impl Roster {
                 Ok(())
             }
             _ if restore::TABLES.contains(&table) => self.restore.load(table, row),
+            _ if suppression::TABLES.contains(&table) => self.suppressions.load(table, row),
             _ => self.audit_log.load(table, row),
         }
     }

@@ -228,6 +228,8 @@ pub enum StaffCommand {
     RecordUnmatchedPayment(OrganisationId, UnmatchedPayment),
     /// Marks the unmatched payment with this [id](UnmatchedPayment::id) as dealt with.
     ResolveUnmatchedPayment(OrganisationId, u64),
+    /// Adds an entry to the suppression list, or removes it if the flag is `false`.
+    SetSuppressed(crate::Suppression, bool),
 }
 
 impl StaffCommand {
@@ -235,6 +237,7 @@ impl StaffCommand {
     pub(crate) fn level(&self) -> crate::Level {
         match self {
             Self::Resume(_)
+            | Self::SetSuppressed(..)
             | Self::RecordUnmatchedPayment(..)
             | Self::ResolveUnmatchedPayment(..)
             | Self::Team(_, _, TeamChange::ConfirmKey(_)) => 4,
@@ -286,6 +289,8 @@ pub enum StaffQuery {
     SuspendedKeys(OrganisationId),
     /// Up to 200 of an organisation's unresolved unmatched payments.
     UnmatchedPayments(OrganisationId),
+    /// Whether the suppression list has this entry.
+    IsSuppressed(crate::Suppression),
 }
 
 /// A summary of a team.
@@ -331,4 +336,6 @@ pub enum StaffAnswer {
     SuspendedKeys(Vec<u64>),
     /// The payments, in order of id.
     UnmatchedPayments(Vec<UnmatchedPayment>),
+    /// Whether the entry is listed.
+    IsSuppressed(bool),
 }

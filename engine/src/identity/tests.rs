@@ -4,6 +4,7 @@
 mod accounts;
 mod golden;
 mod restore;
+mod suppression;
 mod teams;
 
 use crate::*;

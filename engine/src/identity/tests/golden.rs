@@ -82,16 +82,17 @@ fn identity_encoding_matches_level_3() {
             FixAccountGroups, NoteIssuer(text()), NoteErasure(erasure, at, true), Team(organisation, Actor::Operator, TeamChange::UseKey(7)),
             PutOperatorKey(private.clone(), public), TurnKeys(key_rotation(7, Some(Millis(8)))),
             Resume(PausedActivity::Email), RecordUnmatchedPayment(organisation, unmatched_payment()), ResolveUnmatchedPayment(organisation, 7),
+            SetSuppressed(Suppression::Bounced(exact), true),
         ]) },
         { use StaffQuery::*; format_all_variants([
             AccountGroups, Keys, OperatorKey, OperatorSession(7), Team(organisation), Excerpt(organisation, Some(user), Some(7)), Memberships(user),
             Deeds { house: organisation, before: 7, subject: Some(text()), limit: 8 }, Houses, Erasures(Some((at, erasure)), true),
-            Restore, SuspendedKeys(organisation), UnmatchedPayments(organisation),
+            Restore, SuspendedKeys(organisation), UnmatchedPayments(organisation), IsSuppressed(Suppression::Unsubscribed(organisation, exact)),
         ]) },
         { use StaffAnswer::*; format_all_variants([
             AccountGroups(7), Keys(Box::new(keys)), OperatorKey(Some(private)), OperatorSession(Some(at)), Team(Box::default()),
             Memberships(vec![(organisation, text(), rank)]), Deeds(vec![]), Houses([(organisation, summary)].into()), Erasures(vec![(at, erasure)]),
-            Restore(Some(RestoreStatus::new(at, Timestamp(4)))), SuspendedKeys(vec![7]), UnmatchedPayments(vec![]),
+            Restore(Some(RestoreStatus::new(at, Timestamp(4)))), SuspendedKeys(vec![7]), UnmatchedPayments(vec![]), IsSuppressed(true),
         ]) },
         // These values are the lookup keys of stored data.
         vec![format!("{:x} {:x} {:x} {:x}", AddressKey::of_mail("A+x@b").0, AddressKey::of_login("i", "s").0, ExactAddress::of("A+x@b").0, account_id(1).0)],

@@ -64,7 +64,8 @@ fn random_staff_command(dice: &mut SeededRng, model: &Model) -> DirectoryCommand
         22 => TeamChange::ConfirmKey(id),
         23 => {
             let (organisation, payment) = (OrganisationId(1 + id), unmatched_payment());
-            return staff(match dice.below(3) {
+            return staff(match dice.below(4) {
+                3 => StaffCommand::SetSuppressed(Suppression::Bounced(ExactAddress(id.into())), user.0 == 0),
                 0 => StaffCommand::Resume(PausedActivity::Email),
                 1 => StaffCommand::ResolveUnmatchedPayment(organisation, payment.id()),
                 _ => StaffCommand::RecordUnmatchedPayment(organisation, payment),
