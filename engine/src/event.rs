@@ -690,4 +690,9 @@ pub enum Event {
         /// The order.
         order: OrderId,
     },
+    /// `accounts.notified`: a relay must email a notice about an account or the tickets of an address.
+    AccountNotified {
+        /// The notice.
+        notice: Box<crate::AccountNotice>,
+    },
 }

@@ -121,6 +121,10 @@ pub struct Rules {
     pub erases_memos: bool,
     /// Each order records when it last changed. Events report voided passes, refunded orders and changed buyers.
     pub tracks_order_changes: bool,
+    /// An account keeps its passkeys' credential ids and its former addresses.
+    pub keeps_account_details: bool,
+    /// The email about a change of an account's credentials says what has changed.
+    pub names_security_changes: bool,
 }
 
 impl Rules {
@@ -167,6 +171,8 @@ impl Rules {
             reminds_of_transfers: is_fourth,
             erases_memos: is_fourth,
             tracks_order_changes: is_fourth,
+            keeps_account_details: is_fourth,
+            names_security_changes: is_fourth,
         }
     }
 

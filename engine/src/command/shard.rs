@@ -315,7 +315,7 @@ impl ShardCommand {
         match self {
             Self::RaiseLevel(args) => args.needs(),
             Self::CreateShowtime(args) => args.seat_map.needs(),
-            Self::People(args) if matches!(**args, crate::PeopleCommand::WithdrawCodes(..)) => Needs::level(4),
+            Self::People(args) if args.is_level_4() => Needs::level(4),
             Self::ChangeHold(_)
             | Self::BeginPayment(_)
             | Self::GiveUpPayment(_)

@@ -105,6 +105,7 @@ impl Event {
             Self::PassesVoided { .. } => "passes.voided",
             Self::OrderRefunded { .. } => "orders.refunded",
             Self::BuyerChanged { .. } => "orders.buyer.changed",
+            Self::AccountNotified { .. } => "accounts.notified",
         }
     }
 }

@@ -323,5 +323,8 @@ pub(super) fn events() -> Vec<Event> {
         Event::PassesVoided { order, spots: vec![SpotId(9)], places: self::places() },
         Event::OrderRefunded { order, user, amount },
         Event::BuyerChanged { order },
+        Event::AccountNotified {
+            notice: Box::new(crate::AccountNotice::Changed(crate::UserId(1), crate::SecurityChange::Password)),
+        },
     ]
 }

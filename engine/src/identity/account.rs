@@ -436,6 +436,10 @@ pub enum AccountChange {
     Adopted(UserId),
     /// Deletes the account. Idempotent.
     Close,
+    /// Stores the credential id of one of the account's passkeys. Ignored if no passkey has it. Requires level 4.
+    SetCredentialId(Vec<u8>),
+    /// Removes the authenticator, passkeys and recovery codes, and ends all sessions and links. Requires level 4.
+    ResetFactors,
 }
 
 /// An email to an account's owner. The relay generates any link secret, so that secrets never enter the log.

@@ -10,13 +10,15 @@ use super::changes::{begin_session, check_login, check_preferences};
 use super::*;
 use crate::group_state::check_email;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
-use crate::{Millis, Outcome, UserId, codec};
+use crate::stored_map::StoredMap;
+use crate::{Event, Millis, OrganisationId, Outcome, RelayJob, Rules, UserId, codec};
 use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 
 const TABLE_ACCOUNTS: u8 = 0x4a;
 const TABLE_ADDRESSES: u8 = 0x4b;
+pub(crate) const TABLE_ACCOUNT_DETAILS: u8 = 0x8e;
 pub(crate) const TABLES: [u8; 2] = [TABLE_ACCOUNTS, TABLE_ADDRESSES];
 
 /// The maximum number of accounts per group.
@@ -28,8 +30,16 @@ const UNOWNED_ADDRESSES_MAX: usize = 1_000_000;
 const EVICTED_PER_COMMAND: usize = 4;
 const MAILS_PER_HOUR: u64 = 3;
 
-/// The email that a command triggers, if any.
-pub(crate) type Mail = Option<(UserId, AccountMail)>;
+/// The event for the email that a command triggers, if any.
+type Mail = Option<Event>;
+
+fn mail_event((user, mail): (UserId, AccountMail)) -> Event {
+    Event::ErrandAsked { organisation: OrganisationId(0), errand: Box::new(RelayJob::AccountMail(user, mail)) }
+}
+
+fn notice_event(notice: AccountNotice) -> Event {
+    Event::AccountNotified { notice: Box::new(notice) }
+}
 
 /// A record that can expire.
 trait Expiring: Serialize + DeserializeOwned {
@@ -120,11 +130,17 @@ impl<T: Expiring> Records<T> {
 pub(crate) struct AccountStore {
     accounts: Records<Account>,
     addresses: Records<AddressRecord>,
+    /// Only accounts that never expire have a row here, so closing an account is the only way to lose it.
+    details: StoredMap<2, AccountDetails>,
 }
 
 impl AccountStore {
     pub(crate) fn account(&self, user: UserId, now: Timestamp) -> Option<Account> {
         self.accounts.get(user.0, now)
+    }
+
+    pub(crate) fn details(&self, user: UserId) -> AccountDetails {
+        self.details.get(&split_u128(user.0)).cloned().unwrap_or_default()
     }
 
     pub(crate) fn address(&self, key: AddressKey, now: Timestamp) -> AddressRecord {
@@ -146,10 +162,12 @@ impl AccountStore {
         &mut self,
         command: &PeopleCommand,
         now: Timestamp,
+        rules: Rules,
     ) -> Option<Result<(Outcome, Mail), Refusal>> {
         let result = match command {
             PeopleCommand::Register(args) => self.register(args, now).map(|mail| (Outcome::Done, mail)),
-            PeopleCommand::Change(user, change) => self.change(*user, change, now),
+            PeopleCommand::Change(user, change) => self.change(*user, change, now, rules),
+            PeopleCommand::Notify(key, notice) => self.notify(*key, notice, now).map(|mail| (Outcome::Done, mail)),
             PeopleCommand::Address(key, step) => self.apply_address_step(*key, step, now),
             _ => return None,
         };
@@ -207,16 +225,36 @@ impl AccountStore {
 
         self.accounts.put(args.user.0, Some(&account));
         self.addresses.put(key.0, Some(&address));
-        Ok(mail)
+        Ok(mail.map(mail_event))
     }
 
-    fn change(&mut self, user: UserId, change: &AccountChange, now: Timestamp) -> Result<(Outcome, Mail), Refusal> {
+    fn notify(&mut self, key: AddressKey, notice: &AccountNotice, now: Timestamp) -> Result<Mail, Refusal> {
+        notice.check()?;
+        if let AccountNotice::TicketLinks(_, tickets) = notice {
+            let mut address = self.address(key, now);
+            address.mails_whole_at = consume_quota(address.mails_whole_at, now, MAILS_PER_HOUR)?;
+            self.addresses.put(key.0, Some(&address));
+            if tickets.is_empty() {
+                return Ok(None);
+            }
+        }
+        Ok(Some(notice_event(notice.clone())))
+    }
+
+    fn change(
+        &mut self,
+        user: UserId,
+        change: &AccountChange,
+        now: Timestamp,
+        rules: Rules,
+    ) -> Result<(Outcome, Mail), Refusal> {
         if *change == AccountChange::Close {
             self.accounts.put(user.0, None);
+            self.details.remove(split_u128(user.0));
             return Ok((Outcome::Done, None));
         }
         let mut account = self.account(user, now).ok_or(Refusal::NoSuchUser)?;
-        let was_confirmed = account.is_confirmed;
+        let (was_confirmed, confirmed_before) = (account.is_confirmed, account.confirmed().map(str::to_owned));
         let (outcome, mail) = account.change(change, now)?;
         // An account and its registration address have the same home group.
         if !was_confirmed
@@ -228,7 +266,20 @@ impl AccountStore {
             self.addresses.put(key.0, Some(&address));
         }
         self.accounts.put(user.0, Some(&account));
-        Ok((outcome, mail.filter(|_| was_confirmed).map(|mail| (user, mail))))
+        if rules.keeps_account_details {
+            let mut details = self.details(user);
+            details.update(change, confirmed_before.as_deref(), &account, now);
+            if details == AccountDetails::default() {
+                self.details.remove(split_u128(user.0));
+            } else if self.details.get(&split_u128(user.0)) != Some(&details) {
+                self.details.insert(split_u128(user.0), details);
+            }
+        }
+        let event = |mail| match SecurityChange::of(change).filter(|_| rules.names_security_changes) {
+            Some(what) => notice_event(AccountNotice::Changed(user, what)),
+            None => mail_event((user, mail)),
+        };
+        Ok((outcome, mail.filter(|_| was_confirmed).map(event)))
     }
 
     fn apply_address_step(
@@ -266,21 +317,27 @@ impl AccountStore {
             AddressStep::Release(user, at) => address.owner = address.owner.filter(|claim| *claim != (user, at)),
         }
         self.addresses.put(key.0, Some(&address));
-        Ok((outcome, mail))
+        Ok((outcome, mail.map(mail_event)))
     }
 
     pub(crate) fn write_all(&self, rows: &mut RowWriter) {
         self.accounts.write_all(TABLE_ACCOUNTS, rows);
         self.addresses.write_all(TABLE_ADDRESSES, rows);
+        self.details.write_all(TABLE_ACCOUNT_DETAILS, rows);
     }
 
     pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
         self.accounts.write_dirty(TABLE_ACCOUNTS, rows);
         self.addresses.write_dirty(TABLE_ADDRESSES, rows);
+        self.details.write_dirty(TABLE_ACCOUNT_DETAILS, rows);
     }
 
     pub(crate) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
-        if table == TABLE_ACCOUNTS { self.accounts.load(row) } else { self.addresses.load(row) }
+        match table {
+            TABLE_ACCOUNTS => self.accounts.load(row),
+            TABLE_ACCOUNT_DETAILS => self.details.load(row),
+            _ => self.addresses.load(row),
+        }
     }
 }
 

@@ -6,6 +6,7 @@
 //! A sign-in must be retried under the same request id. Otherwise a delayed attempt could restart a session that has
 //! ended.
 
+use super::account_details::CREDENTIAL_ID_LEN_MAX;
 use super::*;
 use crate::group_state::{check_email, check_text};
 use crate::{Millis, Outcome};
@@ -140,7 +141,17 @@ impl Account {
                 self.recovery.clone_from(codes);
             }
             AccountChange::Adopted(former) => self.formers.retain(|other| other != former),
-            AccountChange::Close => {}
+            AccountChange::SetCredentialId(id) if id.len() > CREDENTIAL_ID_LEN_MAX => {
+                return Err(Refusal::out_of_bounds("id", "a credential id has at most 1023 bytes"));
+            }
+            AccountChange::ResetFactors => {
+                (self.authenticator, self.code_tries) = (None, AttemptThrottle::default());
+                self.passkeys.clear();
+                self.sessions.clear();
+                self.links.clear();
+                mail = self.factors_changed(None, now)?;
+            }
+            AccountChange::SetCredentialId(_) | AccountChange::Close => {}
         }
         Ok((Outcome::Done, mail))
     }

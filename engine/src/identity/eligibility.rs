@@ -139,9 +139,22 @@ pub enum PeopleCommand {
     Forget(ShowtimeId, ErasureLevel, u64),
     /// Removes unused invitation codes. Used and unknown codes are skipped. Requires level 4.
     WithdrawCodes(ShowtimeId, Vec<Fingerprint>),
+    /// Has a relay email a notice, in the home group of the recipient's address. Ticket links count against the
+    /// address's three emails an hour, even if the list is empty and nothing is sent. Requires level 4.
+    Notify(AddressKey, super::AccountNotice),
 }
 
 impl PeopleCommand {
+    /// Whether the command requires level 4.
+    pub(crate) fn is_level_4(&self) -> bool {
+        matches!(
+            self,
+            Self::WithdrawCodes(..)
+                | Self::Notify(..)
+                | Self::Change(_, AccountChange::SetCredentialId(_) | AccountChange::ResetFactors)
+        )
+    }
+
     pub(crate) fn growth(&self) -> Option<Growth> {
         matches!(self, Self::Register(_) | Self::AddCodes(..) | Self::Qualify { .. }).then_some(Growth::Line)
     }
@@ -182,6 +195,8 @@ pub enum PeopleQuery {
     /// Scans up to this many of a sale's codes, starting at this fingerprint, for unused ones. The number is capped at
     /// [`CODES_AT_ONCE_MAX`].
     UnusedCodes(ShowtimeId, Fingerprint, u32),
+    /// An account's credential ids and former addresses.
+    AccountDetails(UserId),
 }
 
 /// The answer to a [`PeopleQuery`].
@@ -205,4 +220,6 @@ pub enum PeopleAnswer {
     Unforgotten(Vec<(ShowtimeId, Option<OrganisationId>, Option<ErasureLevel>)>),
     /// The unused codes in ascending order, and the fingerprint at which the next scan starts.
     UnusedCodes(Vec<Fingerprint>, Option<Fingerprint>),
+    /// The details, which are empty for an unknown account.
+    AccountDetails(super::AccountDetails),
 }

@@ -4,15 +4,17 @@
 //!
 //! Gateways verify passwords and signatures. The engine only enforces uniqueness and single use.
 //!
-//! The types are in `account`, `eligibility`, `team` and `keys`. The state is in `account_store` with `changes`, and in
-//! `roster` with `audit_log`, `restore` and `suppression`.
+//! The types are in `account`, `account_details`, `notice`, `eligibility`, `team` and `keys`. The state is in
+//! `account_store` with `changes`, and in `roster` with `audit_log`, `restore` and `suppression`.
 
 mod account;
+mod account_details;
 pub(crate) mod account_store;
 mod audit_log;
 pub(crate) mod changes;
 mod eligibility;
 mod keys;
+mod notice;
 pub(crate) mod restore;
 pub(crate) mod roster;
 pub(crate) mod suppression;
@@ -21,8 +23,10 @@ mod team;
 pub(crate) mod tests;
 
 pub use account::*;
+pub use account_details::AccountDetails;
 pub use eligibility::*;
 pub use keys::*;
+pub use notice::*;
 pub use restore::{PausedActivity, RestoreStatus, UnmatchedPayment};
 pub use suppression::Suppression;
 pub use team::*;

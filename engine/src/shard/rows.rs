@@ -215,6 +215,7 @@ impl Shard {
             TABLE_PAYMENT_HISTORY | TABLE_POLLS | TABLE_REMINDERS => self.transactions.load(table, row)?,
             _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
             _ if notifications::TABLES.contains(&table) => self.notifications.load(table, row)?,
+            crate::identity::account_store::TABLE_ACCOUNT_DETAILS => self.identity.load(table, row)?,
             _ if identity::TABLES.contains(&table) => self.identity.load(table, row)?,
             _ if passes::TABLES.contains(&table) => self.passes.load(table, row)?,
             _ if waitlist_entry::TABLES.contains(&table) => self.waitlist_records.load(table, row)?,

@@ -221,3 +221,83 @@ fn email_address_claim_is_exclusive_and_expires() {
     bench.submit_identity(step(AddressStep::Release(account_id(1), now))).unwrap();
     assert!(bench.submit_identity(step(AddressStep::Claim(account_id(2)))).is_ok());
 }
+
+impl Harness<Shard> {
+    /// A shard at the newest level, on which account 1 is confirmed and has the passkey with credential id `[1]`.
+    fn with_passkey() -> Self {
+        let mut bench = Self::confirmed();
+        bench.submit(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })).unwrap();
+        let id = fingerprint(&[&[1]]);
+        let passkey = Passkey { id, key: vec![1], count: 0, device: String::new(), added_at: Timestamp(0) };
+        bench.change(AddPasskey(passkey, 1)).and(bench.change(SetCredentialId(vec![1]))).unwrap();
+        bench
+    }
+
+    fn details(&self) -> AccountDetails {
+        let answer = self.machine.query(&ShardQuery::People(PeopleQuery::AccountDetails(account_id(1))));
+        let ShardAnswer::People(PeopleAnswer::AccountDetails(details)) = answer else { panic!() };
+        details
+    }
+
+    fn notices(&self) -> Vec<AccountNotice> {
+        let notice =
+            |it: EventRecord| if let Event::AccountNotified { notice } = it.event { Some(*notice) } else { None };
+        self.machine.events(1, 100).unwrap().into_iter().filter_map(notice).collect()
+    }
+
+    fn move_to(&mut self, email: &str) {
+        self.change(WantAddress(email.into())).unwrap();
+        self.change(PutLink(Purpose::Move, 7, AddressKey::of_mail(email))).unwrap();
+        self.change(TakeAddress(email.into(), Timestamp(self.now), Some(7))).unwrap();
+    }
+}
+
+#[test]
+fn credential_id_is_kept_only_as_long_as_its_passkey() {
+    let mut bench = Harness::with_passkey();
+    assert_eq!([bench.change(SetCredentialId(vec![1])), bench.change(SetCredentialId(vec![2]))], [DONE, DONE]);
+    assert!(bench.change(SetCredentialId(vec![1; 1_024])).is_err());
+    assert_eq!(bench.details().credential_ids, [[1]]);
+    bench.change(RemovePasskey(fingerprint(&[&[1]]))).unwrap();
+    assert_eq!(bench.details(), AccountDetails::default());
+    let changes = [SecurityChange::PasskeyAdded, SecurityChange::PasskeyRemoved];
+    assert_eq!(bench.notices(), changes.map(|what| AccountNotice::Changed(account_id(1), what)));
+}
+
+#[test]
+fn account_remembers_ten_former_addresses_until_it_is_closed() {
+    let mut bench = Harness::with_passkey();
+    bench.move_to("0@example.org");
+    assert_eq!(bench.details().former_addresses, [(ExactAddress::of(ANN), Timestamp(MINUTE))]);
+    (1..=10).for_each(|number| bench.move_to(&format!("{number}@example.org")));
+    let former = bench.details().former_addresses;
+    assert_eq!((former.len(), former[0].0), (10, ExactAddress::of("0@example.org")));
+    bench.change(Close).unwrap();
+    assert_eq!(bench.details(), AccountDetails::default());
+}
+
+#[test]
+fn resetting_factors_ends_sessions_and_lets_the_password_in() {
+    let mut bench = Harness::with_passkey();
+    let app = Some(Authenticator { secret: [1; 20], step: 5 });
+    for change in [SetAuthenticator(app, 1), SetRecovery(vec![1]), ResetFactors] {
+        bench.change(change).unwrap();
+    }
+    let account = bench.account().unwrap();
+    assert!(!account.has_factor() && account.recovery.is_empty() && account.sessions.is_empty());
+    assert_eq!(bench.notices().pop(), Some(AccountNotice::Changed(account_id(1), SecurityChange::FactorsReset)));
+    bench.sign_in(2, None).unwrap();
+    assert_eq!(bench.account().unwrap().sessions[0].strength, AuthLevel::Single);
+}
+
+#[test]
+fn ticket_links_are_rate_limited_whether_or_not_any_are_sent() {
+    let mut bench = Harness::with_passkey();
+    let links = |count| AccountNotice::TicketLinks(LanguageCode::USUAL, vec![TicketRef::Order(OrderId(7)); count]);
+    let mut notify = |notice| bench.submit_identity(PeopleCommand::Notify(AddressKey(5), notice));
+    assert!(notify(links(51)).is_err());
+    assert!(notify(AccountNotice::Closed("no address".into(), LanguageCode::USUAL, Vec::new())).is_err());
+    assert_eq!([notify(links(0)), notify(links(0)), notify(links(1))], [DONE, DONE, DONE]);
+    assert_eq!(notify(links(1)), denied(Denial::TooOften(Timestamp(21 * MINUTE))));
+    assert_eq!(bench.notices()[1..], [links(1)]);
+}

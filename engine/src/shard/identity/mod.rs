@@ -11,8 +11,8 @@ use crate::identity::account_store::{self, AccountStore};
 use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use crate::{
-    ErasureLevel, Event, GateView, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, QueryStep,
-    Refusal, RelayJob, ShardAnswer, ShowtimeId, UserId,
+    ErasureLevel, GateView, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, QueryStep, Refusal,
+    ShardAnswer, ShowtimeId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -99,11 +99,10 @@ impl Shard {
         command: &PeopleCommand,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        if let Some(result) = self.identity.register.execute(command, self.state.now) {
+        if let Some(result) = self.identity.register.execute(command, self.state.now, self.state.rules()) {
             let (outcome, mail) = result?;
-            if let Some((user, mail)) = mail {
-                let job = Box::new(RelayJob::AccountMail(user, mail));
-                events.push_group(Event::ErrandAsked { organisation: OrganisationId(0), errand: job });
+            if let Some(event) = mail {
+                events.push_group(event);
             }
             return Ok(outcome);
         }
@@ -117,7 +116,10 @@ impl Shard {
             PeopleCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes, events),
             PeopleCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until, events)),
             PeopleCommand::Forget(showtime, what, from) => self.forget(showtime, what, from),
-            PeopleCommand::Register(_) | PeopleCommand::Change(..) | PeopleCommand::Address(..) => Ok(Outcome::Done),
+            PeopleCommand::Register(_)
+            | PeopleCommand::Change(..)
+            | PeopleCommand::Address(..)
+            | PeopleCommand::Notify(..) => Ok(Outcome::Done),
         }
     }
 
@@ -126,6 +128,7 @@ impl Shard {
         QueryStep::Answer(ShardAnswer::People(match *query {
             PeopleQuery::Account(user) => PeopleAnswer::Account(people.register.account(user, now).map(Box::new)),
             PeopleQuery::Address(key) => PeopleAnswer::Address(people.register.address(key, now)),
+            PeopleQuery::AccountDetails(user) => PeopleAnswer::AccountDetails(people.register.details(user)),
             PeopleQuery::Gate(id) => PeopleAnswer::Gate(people.gates.get(&[id.0]).cloned().unwrap_or_default()),
             PeopleQuery::UnusedCodes(id, from, count) => self.unused_codes(id, from, count),
             PeopleQuery::Acting(user, thing) => PeopleAnswer::Acting(self.acting_user(user, thing)),

@@ -58,11 +58,13 @@ impl Model {
     pub(super) fn execute_identity(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let ShardCommand::People(args) = command else { return Ok(None) };
         let result = match **args {
-            PeopleCommand::Register(_) | PeopleCommand::Change(..) | PeopleCommand::Address(..) => {
-                let (outcome, mail) = self.people.register.execute(args, self.now).unwrap()?;
-                if let Some((user, mail)) = mail {
-                    let job = Box::new(RelayJob::AccountMail(user, mail));
-                    self.emit(None, Event::ErrandAsked { organisation: OrganisationId(0), errand: job });
+            PeopleCommand::Register(_)
+            | PeopleCommand::Change(..)
+            | PeopleCommand::Address(..)
+            | PeopleCommand::Notify(..) => {
+                let (outcome, mail) = self.people.register.execute(args, self.now, Rules::at(self.level)).unwrap()?;
+                if let Some(event) = mail {
+                    self.emit(None, event);
                 }
                 Ok(outcome)
             }
@@ -298,6 +300,7 @@ impl Model {
         match *query {
             PeopleQuery::Account(user) => PeopleAnswer::Account(register.account(user, self.now).map(Box::new)),
             PeopleQuery::Address(key) => PeopleAnswer::Address(register.address(key, self.now)),
+            PeopleQuery::AccountDetails(user) => PeopleAnswer::AccountDetails(register.details(user)),
             PeopleQuery::Gate(id) => PeopleAnswer::Gate(self.gate(id)),
             PeopleQuery::UnusedCodes(id, from, count) => {
                 let rest = Vec::from_iter(self.people.claims.iter().filter(|(key, _)| key.0 == id && key.1 >= from));

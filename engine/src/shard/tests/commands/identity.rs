@@ -108,7 +108,12 @@ fn random_identity_command(
             };
             PeopleCommand::Qualify { showtime, user: dice.pick(&[user, other]), credentials, joins: dice.one_in(2) }
         }
-        20..26 => {
+        20..22 => {
+            let tickets = vec![TicketRef::Order(OrderId::new(GROUP, 1)); dice.pick(&[0, 1, 1, 1, 51])];
+            let closed = AccountNotice::Closed(email.into(), LanguageCode::USUAL, tickets.clone());
+            PeopleCommand::Notify(key, dice.pick(&[AccountNotice::TicketLinks(LanguageCode::USUAL, tickets), closed]))
+        }
+        22..26 => {
             PeopleCommand::Adopt { former: user, heir: other, showtimes: vec![showtime; dice.pick(&[0, 1, 1, 2])] }
         }
         26..29 => {

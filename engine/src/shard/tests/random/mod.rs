@@ -442,6 +442,11 @@ impl CommandGenerator {
         }
         if dice.one_in(2) {
             planned.push(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
+            if seed % 60 >= 58 {
+                // The other identity commands have runs of their own.
+                let notice = AccountNotice::Changed(UserId(1), SecurityChange::Password);
+                planned.push(ShardCommand::People(Box::new(PeopleCommand::Notify(AddressKey(1), notice))));
+            }
         }
         if dice.one_in(20) {
             // Prune events as soon as a page is full.
