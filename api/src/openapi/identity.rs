@@ -80,6 +80,10 @@ fn sessions() -> Vec<Call> {
             .takes::<MailInput>(json!({"email": EMAIL, "purpose": "signIn"}))
             .returns_empty(202, "Accepted, whether or not the address is registered")
             .errors(&[Code::OutOfBounds, Code::TooManyTries, Code::NotRelayed]),
+        call("findTickets", "POST /ticket-links", "Emails an address the links of its tickets. No account is needed.")
+            .takes::<AddressInput>(json!({"email": EMAIL}))
+            .returns_empty(202, "Accepted, whether or not the address has tickets")
+            .errors(&[Code::OutOfBounds, Code::TooManyTries, Code::NotRelayed]),
         call("loginByLink", "POST /auth/link", "Signs in with a magic link.")
             .takes_idempotency_key()
             .takes::<LinkInput>(json!({"token": TOKEN}))
@@ -210,6 +214,12 @@ fn teams() -> Vec<Call> {
             "Requires a member to present their second factor again on every device.",
         )
         .returns_empty(204, "The member is signed out"),
+        call(
+            "resetMemberSecondFactors",
+            "DELETE /members/{member}/second-factors",
+            "Removes the second factors of a colleague who belongs to no other organisation, and signs them out.",
+        )
+        .returns_empty(204, "The member must set up a new second factor"),
         call("addApiKey", "POST /api-keys", "Creates an API key. API keys cannot create keys or members.")
             .takes_idempotency_key()
             .takes::<ApiKeyInput>(json!({"name": "Shop", "scopes": ["buyers"], "expiresAt": "2027-06-30T00:00:00Z"}))
@@ -383,5 +393,13 @@ fn organisations() -> Vec<Call> {
             .takes::<AddressInput>(json!({"email": EMAIL}))
             .returns_empty(204, "The sessions have ended")
             .errors(&[Code::OutOfBounds, Code::NoSuchUser]),
+        call(
+            "resetAccountSecondFactors",
+            "POST /admin/second-factor-resets",
+            "Removes the second factors of an account and ends its sessions, by email address.",
+        )
+        .takes::<AddressInput>(json!({"email": EMAIL}))
+        .returns_empty(204, "The account has no second factor")
+        .errors(&[Code::OutOfBounds, Code::NoSuchUser]),
     ]
 }
