@@ -79,6 +79,22 @@ pub fn email_spellings(text: &str) -> Vec<String> {
     distinct
 }
 
+/// The address without its subaddress, if it has one: `ann@…` for `ann+tickets@…`.
+pub fn without_subaddress(email: &str) -> Option<String> {
+    let (local, domain) = email.rsplit_once('@')?;
+    let (name, _) = local.split_once('+').filter(|(name, _)| !name.is_empty())?;
+    Some(format!("{name}@{domain}"))
+}
+
+/// For searches: the canonical form of an address that is stored in another, or the decoded form of an international one.
+pub(crate) fn other_spelling(email: &str) -> Option<String> {
+    if !is_plain(email) {
+        return Some(canonical_email(email));
+    }
+    let (local, domain) = email.rsplit_once('@').filter(|(_, domain)| domain.contains(ACE_PREFIX))?;
+    Some(format!("{local}@{}", decode_domain(domain)?))
+}
+
 /// Whether the text is certainly in canonical form already.
 pub(crate) fn is_plain(text: &str) -> bool {
     text.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'"') && !text.ends_with(['>', '\'', '`'])

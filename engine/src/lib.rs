@@ -123,7 +123,7 @@ pub mod waitlist;
 pub use calls::Calls;
 pub use command::*;
 pub use directory::Directory;
-pub use email_address::{canonical_email, email_spellings, is_same_email, parse_email_address};
+pub use email_address::{canonical_email, email_spellings, is_same_email, parse_email_address, without_subaddress};
 pub use envelope::*;
 pub use event::*;
 pub use identity::*;

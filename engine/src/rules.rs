@@ -119,6 +119,8 @@ pub struct Rules {
     pub reminds_of_transfers: bool,
     /// Erasure also removes the memos of bank transfers and manual refunds, and the reasons for refunds.
     pub erases_memos: bool,
+    /// Erasure finds every spelling of an address, and also removes it from order histories and queue contacts.
+    pub erases_mentions: bool,
     /// Each order records when it last changed. Events report voided passes, refunded orders and changed buyers.
     pub tracks_order_changes: bool,
     /// An account keeps its passkeys' credential ids and its former addresses.
@@ -170,6 +172,7 @@ impl Rules {
             reports_payment_problems: is_fourth,
             reminds_of_transfers: is_fourth,
             erases_memos: is_fourth,
+            erases_mentions: is_fourth,
             tracks_order_changes: is_fourth,
             keeps_account_details: is_fourth,
             names_security_changes: is_fourth,

@@ -103,6 +103,10 @@ pub struct AddressRecords {
     pub entries: Vec<WaitlistEntry>,
     /// Transfers to the address.
     pub transfers: Vec<ReceivedTransfer>,
+    /// The organisations that store the address in an order's history or as a queue contact.
+    pub mentioned_by: Vec<crate::OrganisationId>,
+    /// The addresses of orders that differ from this one at most by a subaddress, each with the order's organisation.
+    pub subaddresses: Vec<(crate::OrganisationId, String)>,
 }
 
 /// A transfer with its order.

@@ -68,8 +68,10 @@ impl Shard {
         self.update_address_count(id, |taken| taken + places);
     }
 
-    /// Rebuilds the per-mailbox counts after the orders are loaded.
+    /// Rebuilds the per-mailbox counts, and the indexes of notes and contacts, after the orders are loaded.
     pub(super) fn load_addresses(&mut self) {
+        self.load_note_index();
+        self.notifications.load_contact_index();
         let counted = self.showtimes.iter().filter(|(_, showtime)| showtime.counts_addresses());
         let addresses: BTreeMap<ShowtimeId, Addresses> =
             counted.map(|(&id, showtime)| (id, self.count_places_by_address(showtime))).collect();

@@ -5,6 +5,7 @@ use super::Shard;
 use super::order::{has_refund_due, net_captured};
 use super::seating::BlockId;
 use super::showtime::Showtime;
+use crate::email_address::other_spelling;
 use crate::incremental::{QueryBudget, cost};
 use crate::text_folding::{Words, spellings};
 use crate::{
@@ -42,7 +43,9 @@ impl OrderSearch {
             of_showtime.is_some_and(|seats| order.places.seats.iter().any(|seat| seats.contains(seat)))
         };
         let Some(text) = &self.text else { return self.seats.is_empty() || has_seat() };
-        text.are_in(&[&spellings(&order.email), &name.map(|name| spellings(name)).unwrap_or_default()]) || has_seat()
+        let other = other_spelling(&order.email);
+        let [other, name] = [other.as_ref(), name].map(|text| text.map(|text| spellings(text)).unwrap_or_default());
+        text.are_in(&[&spellings(&order.email), &other, &name]) || has_seat()
     }
 }
 

@@ -10,15 +10,23 @@ impl Shard {
     /// Records a change to an order, which must exist.
     pub(super) fn record_order_change(&mut self, order: OrderId, change: OrderChanged) {
         if self.state.rules().keeps_order_notes {
-            self.append_order_note(order, OrderNote { at: self.state.now, change });
+            let note = OrderNote { at: self.state.now, change };
+            self.change_order_notes(order, |notes| {
+                notes.push(note);
+                notes.drain(..notes.len().saturating_sub(NOTES_MAX));
+            });
         }
     }
 
-    pub(super) fn append_order_note(&mut self, order: OrderId, note: OrderNote) {
+    /// Changes the notes of an order, and keeps the index of their addresses up to date.
+    pub(super) fn change_order_notes(&mut self, order: OrderId, change: impl FnOnce(&mut Vec<OrderNote>)) {
         let mut notes = self.notes.remove(order.counter()).unwrap_or_default();
-        notes.push(note);
-        notes.drain(..notes.len().saturating_sub(NOTES_MAX));
-        self.notes.insert(order.counter(), notes);
+        self.index_notes(order.counter(), &notes, false);
+        change(&mut notes);
+        self.index_notes(order.counter(), &notes, true);
+        if !notes.is_empty() {
+            self.notes.insert(order.counter(), notes);
+        }
     }
 
     /// The notes of an order, the oldest first.

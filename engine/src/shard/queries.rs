@@ -118,6 +118,8 @@ impl Shard {
                 orders: self.linked_orders_of(*address),
                 entries: self.entries_of_address(*address).map(|(_, entry)| entry).take(ORDERS_MAX).collect(),
                 transfers: self.transfers_to(*address).take(ORDERS_MAX).collect(),
+                mentioned_by: self.organisations_mentioning(*address),
+                subaddresses: self.subaddresses_of(*address),
             }),
             ShardQuery::Waitlist(id) => ShardAnswer::Waitlist(self.waitlist_view(*id)),
             ShardQuery::Buyer { showtime, user } => ShardAnswer::Buyer(of(showtime).map(|showtime| {

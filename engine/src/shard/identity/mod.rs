@@ -1,6 +1,7 @@
 //! Identity data in a shard: accounts, sale eligibility (`gates`), merged guests (`guest_merge`) and data erasure
 //! (`privacy`).
 
+mod address_index;
 pub(crate) mod gates;
 pub(crate) mod guest_merge;
 mod privacy;
@@ -39,9 +40,7 @@ pub(super) struct IdentityState {
     merged_into: BTreeMap<UserId, UserId>,
     /// The erasure level that each showtime has reached.
     erasure_levels: StoredMap<1, ErasureLevel>,
-    /// An index of orders by email address: truncated address hash, truncated organisation id and order counter.
-    /// Derived.
-    by_address: BTreeSet<(u32, u32, u64)>,
+    addresses: address_index::AddressIndex,
     /// The number of orders per showtime that still have an email address. Derived.
     orders_with_email: BTreeMap<ShowtimeId, u64>,
 }

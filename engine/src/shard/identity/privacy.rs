@@ -1,33 +1,20 @@
 //! Personal data erasure and retention: `Erase` and `Forget` remove names, email addresses and shops' data from
-//! orders, pass transfers and waitlists. Seats, amounts and payments are kept for accounting.
+//! orders, pass transfers, waitlists and queues. Seats, amounts and payments are kept for accounting.
 
 use super::IdentityState;
+use super::address_index::{address_in, is_address};
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
-    ERASED_ADDRESS, ErasureLevel, ExactAddress, LeaveWaitlist, OrderChanged, OrderId, OrderState, OrderView,
+    ERASED_ADDRESS, ErasureLevel, ExactAddress, LeaveWaitlist, OrderChanged, OrderId, OrderNote, OrderState, OrderView,
     OrganisationId, Outcome, PutContact, Refusal, ShowtimeId, Timestamp,
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of orders or rows that one command changes.
 const BATCH_LEN: usize = 256;
 /// The maximum number of orders that one erasure command scans.
 const SCANNED_MAX: usize = 4 * BATCH_LEN;
-
-impl IdentityState {
-    /// Adds an order to the email address index, or removes it.
-    pub(crate) fn index_order(&mut self, order: &OrderView, organisation: OrganisationId, is_indexed: bool) {
-        if order.email != ERASED_ADDRESS {
-            let entry = (ExactAddress::of(&order.email).0 as u32, organisation.0 as u32, order.order.counter());
-            let count = self.orders_with_email.entry(order.showtime).or_default();
-            match is_indexed {
-                true => *count += u64::from(self.by_address.insert(entry)),
-                false => *count -= u64::from(self.by_address.remove(&entry)),
-            }
-        }
-    }
-}
 
 /// Whether a payment or refund is outstanding, so that the buyer must remain reachable.
 fn has_outstanding_money(order: &OrderView) -> bool {
@@ -40,15 +27,6 @@ fn should_anonymise(order: &OrderView, what: ErasureLevel) -> bool {
 }
 
 impl Shard {
-    /// The orders with this email address, newest first.
-    pub(super) fn orders_of_address(&self, address: ExactAddress) -> impl Iterator<Item = &OrderView> {
-        let entries = self.identity.by_address.range((address.0 as u32, 0, 0)..=(address.0 as u32, u32::MAX, u64::MAX));
-        let mut counters: Vec<u64> = entries.map(|entry| entry.2).collect();
-        counters.sort_unstable();
-        let orders = counters.into_iter().rev().filter_map(|counter| self.orders.get(counter));
-        orders.filter(move |it| ExactAddress::of(&it.email) == address)
-    }
-
     pub(super) fn erase(
         &mut self,
         organisation: OrganisationId,
@@ -56,24 +34,88 @@ impl Shard {
         until: Timestamp,
         events: &mut Events,
     ) -> Outcome {
-        let entry = |counter| (address.0 as u32, organisation.0 as u32, counter);
-        let orders = self.identity.by_address.range(entry(0)..=entry(u64::MAX)).filter_map(|it| self.orders.get(it.2));
-        let (mut found, mut has_more) = (Vec::new(), false);
-        for (looked, order) in orders.take_while(|order| order.placed_at <= until).enumerate() {
-            if found.len() == BATCH_LEN || looked == SCANNED_MAX {
+        let (index, erases_mentions) = (&self.identity.addresses, self.state.rules().erases_mentions);
+        let indexes = [&index.stored, &index.canonical, &index.mentioned];
+        let orders = indexes.into_iter().take(if erases_mentions { indexes.len() } else { 1 }).flat_map(|index| {
+            let orders = index.of(address, organisation).filter_map(|counter| self.orders.get(counter));
+            orders.take_while(move |order| order.placed_at <= until)
+        });
+        let (mut found, mut mentioning, mut has_more) = (BTreeSet::new(), BTreeSet::new(), false);
+        for (looked, order) in orders.enumerate() {
+            if found.len() + mentioning.len() == BATCH_LEN || looked == SCANNED_MAX {
                 has_more = true;
                 break;
             }
-            if ExactAddress::of(&order.email) == address
+            let is_own = match erases_mentions {
+                true => is_address(&order.email, address),
+                false => ExactAddress::of_spelling(&order.email) == address,
+            };
+            if (is_own || erases_mentions && self.has_mention(order.order.counter(), address))
                 && self.showtimes.is_of_organisation(order.showtime, organisation)
             {
                 has_more |= has_outstanding_money(order);
-                found.extend((!has_outstanding_money(order)).then_some(order.order));
+                let batch = if is_own { &mut found } else { &mut mentioning };
+                batch.extend((!has_outstanding_money(order)).then_some(order.order));
             }
         }
         found.iter().for_each(|order| self.anonymise_order(*order));
+        mentioning.iter().for_each(|order| self.erase_from_history(*order, address));
         let others = self.erase_beyond_orders(organisation, address, until, events);
-        Outcome::Mended { count: (found.len() + others) as u64, has_more: has_more || others == BATCH_LEN }
+        let contacts = if erases_mentions { self.erase_queue_contacts(organisation, address) } else { 0 };
+        Outcome::Mended {
+            count: (found.len() + mentioning.len() + others + contacts) as u64,
+            has_more: has_more || others == BATCH_LEN || contacts == BATCH_LEN,
+        }
+    }
+
+    /// Erases an address from the history of an order that now has another one. If the order had that
+    /// address before, its former names are erased too, and the free text that was recorded until the address changed.
+    fn erase_from_history(&mut self, id: OrderId, address: ExactAddress) {
+        let names_it = |note: &OrderNote| address_in(note) == Some(address);
+        let is_change = |note: &&OrderNote| matches!(note.change, OrderChanged::Readdressed { .. }) && names_it(note);
+        let changed_at = self.order_notes(id).iter().rfind(is_change).map(|note| note.at);
+        self.change_order_notes(id, |notes| {
+            let is_former_name = |note: &OrderNote| matches!(note.change, OrderChanged::Renamed { .. });
+            notes.retain(|note| !(names_it(note) || changed_at.is_some() && is_former_name(note)));
+        });
+        if let Some(until) = changed_at {
+            self.erase_free_text(id, until);
+        }
+    }
+
+    /// Clears the reasons for an order's refunds and the memos of its manual transactions, up to the given time.
+    fn erase_free_text(&mut self, id: OrderId, until: Timestamp) {
+        self.change_order_notes(id, |notes| {
+            for note in notes.iter_mut().filter(|note| note.at <= until) {
+                if let OrderChanged::Refunded { reason, .. } = &mut note.change {
+                    reason.clear();
+                }
+            }
+        });
+        if self.transactions.of(id).is_some() {
+            self.transactions.change(id, |history| {
+                let manual = history.transactions.iter_mut().filter(|it| it.is_manual() && it.begun_at <= until);
+                manual.for_each(|it| it.memo.clear());
+            });
+        }
+    }
+
+    /// Whether an order has a note or memo that may name a person. These can be added after an erasure.
+    fn has_free_text(&self, id: OrderId) -> bool {
+        let is_blank =
+            |note: &OrderNote| matches!(&note.change, OrderChanged::Refunded { reason, .. } if reason.is_empty());
+        let mut transactions = self.transactions.of(id).into_iter().flat_map(|history| &history.transactions);
+        self.notes.get(id.counter()).is_some_and(|notes| !notes.iter().all(is_blank))
+            || transactions.any(|it| it.is_manual() && !it.memo.is_empty())
+    }
+
+    /// Removes a batch of the queue contacts that have this address. Returns their number.
+    fn erase_queue_contacts(&mut self, organisation: OrganisationId, address: ExactAddress) -> usize {
+        let contacts = self.contacts_of_address(address);
+        let contacts: Vec<_> =
+            contacts.filter(|(id, _)| self.showtimes.is_of_organisation(*id, organisation)).take(BATCH_LEN).collect();
+        contacts.iter().for_each(|&(id, user)| self.remove_contact(id, user));
+        contacts.len()
     }
 
     /// Ends a batch of the address's waitlist entries, and erases it from pass transfers. Returns their number.
@@ -119,7 +161,10 @@ impl Shard {
         let orders = counters[from..to].iter().filter_map(|&counter| self.orders.get(counter));
         let is_personal = |it: &&OrderView| {
             let counter = it.order.counter();
-            it.email != ERASED_ADDRESS || self.names.get(counter).is_some() || self.shops.data.get(counter).is_some()
+            it.email != ERASED_ADDRESS
+                || self.names.get(counter).is_some()
+                || self.shops.data.get(counter).is_some()
+                || self.state.rules().erases_mentions && self.has_free_text(it.order)
         };
         let found: Vec<OrderId> =
             orders.filter(is_personal).filter(|it| should_anonymise(it, what)).map(|it| it.order).collect();
@@ -141,19 +186,9 @@ impl Shard {
         self.move_address(id, ERASED_ADDRESS);
         self.names.remove(id.counter());
         self.shops.erase(id);
-        let erases_memos = self.state.rules().erases_memos;
-        for mut note in self.notes.remove(id.counter()).unwrap_or_default() {
-            if let OrderChanged::Refunded { reason, .. } = &mut note.change {
-                if erases_memos {
-                    reason.clear();
-                }
-                self.append_order_note(id, note);
-            }
-        }
-        if erases_memos && self.transactions.of(id).is_some() {
-            self.transactions.change(id, |history| {
-                history.transactions.iter_mut().filter(|it| it.is_manual()).for_each(|it| it.memo.clear());
-            });
+        self.change_order_notes(id, |notes| notes.retain(|note| matches!(note.change, OrderChanged::Refunded { .. })));
+        if self.state.rules().erases_memos {
+            self.erase_free_text(id, Timestamp(u64::MAX));
         }
         let &mut OrderView { showtime, user, .. } = self.order_mut(id);
         // This is refused only if the buyer never joined the queue.

@@ -20,6 +20,8 @@ pub(super) struct ModelIdentity {
     passed: BTreeMap<(ShowtimeId, u128), u64>,
     /// Merged guests with their accounts, in merge order.
     merged_guests: Vec<(UserId, UserId)>,
+    /// The latest notes of each order.
+    notes: BTreeMap<OrderId, Vec<OrderNote>>,
     /// All completed retention purges.
     pub(super) purges: Vec<(ShowtimeId, ErasureLevel)>,
 }
@@ -228,13 +230,64 @@ impl Model {
         Ok(Outcome::Done)
     }
 
+    /// Adds a note to an order. A bounce that repeats the last note is ignored.
+    pub(super) fn note_change(&mut self, order: OrderId, change: OrderChanged) {
+        let notes = self.people.notes.entry(order).or_default();
+        let is_repeated =
+            matches!(change, OrderChanged::Bounced { .. }) && notes.last().is_some_and(|it| it.change == change);
+        if self.level >= 3 && !is_repeated {
+            notes.push(OrderNote { at: self.now, change });
+        }
+        if notes.len() > 20 {
+            notes.remove(0);
+        }
+    }
+
+    fn notes_of(&self, order: OrderId) -> &[OrderNote] {
+        self.people.notes.get(&order).map_or(&[], Vec::as_slice)
+    }
+
+    fn erase_free_text(&mut self, order: OrderId, until: Timestamp) {
+        let transactions = self.payment_history.get_mut(&order).into_iter().flat_map(|it| &mut it.transactions);
+        transactions.filter(|it| it.is_manual() && it.begun_at <= until).for_each(|it| it.memo.clear());
+        for note in self.people.notes.entry(order).or_default() {
+            match &mut note.change {
+                OrderChanged::Refunded { reason, .. } if note.at <= until => reason.clear(),
+                _ => {}
+            }
+        }
+    }
+
+    fn has_free_text(&self, order: OrderId) -> bool {
+        let mut transactions = self.payment_history.get(&order).into_iter().flat_map(|it| &it.transactions);
+        transactions.any(|it| it.is_manual() && !it.memo.is_empty())
+            || self.notes_of(order).iter().any(|note| match &note.change {
+                OrderChanged::Refunded { reason, .. } => !reason.is_empty(),
+                _ => true,
+            })
+    }
+
+    fn erase_from_history(&mut self, order: OrderId, address: ExactAddress) {
+        let mut changed_at = None;
+        let notes = self.people.notes.entry(order).or_default();
+        for note in notes.extract_if(.., |note| names_address(note, address)) {
+            changed_at = if let OrderChanged::Readdressed { .. } = note.change { Some(note.at) } else { changed_at };
+        }
+        if let Some(until) = changed_at {
+            notes.retain(|note| !matches!(note.change, OrderChanged::Renamed { .. }));
+            self.erase_free_text(order, until);
+        }
+    }
+
     fn anonymise_order(&mut self, index: usize) {
         let OrderView { order, showtime, user, .. } = self.orders[index];
         self.orders[index].email = ERASED_ADDRESS.into();
         self.names.remove(&order);
         self.shop_data.remove(&order);
-        let transactions = self.payment_history.get_mut(&order).into_iter().flat_map(|it| &mut it.transactions);
-        transactions.filter(|it| self.level >= 4 && it.is_manual()).for_each(|it| it.memo.clear());
+        self.people.notes.entry(order).or_default().retain(|note| matches!(note.change, OrderChanged::Refunded { .. }));
+        if self.level >= 4 {
+            self.erase_free_text(order, Timestamp(u64::MAX));
+        }
         self.show_mut(showtime).notifications.contacts.remove(&user);
     }
 
@@ -242,13 +295,25 @@ impl Model {
         let is_meant = |model: &Self, index: usize| {
             let order = &model.orders[index];
             let is_of_organisation = model.shows[&order.showtime].created.organisation == organisation;
-            is_of_organisation && has_address(order, address) && order.placed_at <= until
+            let is_named = match model.level {
+                ..4 => order.email != ERASED_ADDRESS && ExactAddress::of_spelling(&order.email) == address,
+                _ => {
+                    has_address(order, address)
+                        || model.notes_of(order.order).iter().any(|it| names_address(it, address))
+                }
+            };
+            is_of_organisation && is_named && order.placed_at <= until
         };
         let all = 0..self.orders.len();
         let found = Vec::from_iter(
             all.clone().filter(|&it| is_meant(self, it) && !is_open(&self.orders[it])).take(BATCH_LEN_MAX),
         );
-        found.iter().for_each(|index| self.anonymise_order(*index));
+        for &index in &found {
+            match has_address(&self.orders[index], address) {
+                true => self.anonymise_order(index),
+                false => self.erase_from_history(self.orders[index].order, address),
+            }
+        }
         let has_more = all.into_iter().any(|index| is_meant(self, index));
         let theirs = self.shows.iter().filter(|it| it.1.created.organisation == organisation);
         let theirs: Vec<ShowtimeId> = theirs.map(|it| *it.0).collect();
@@ -256,7 +321,14 @@ impl Model {
             theirs.contains(&order.showtime) && ExactAddress::of(&it.email) == address && it.sent_at <= until
         });
         let entries = self.erase_entries(organisation, address, until);
-        Outcome::Mended { count: found.len() as u64 + recipients + entries, has_more }
+        let mut contacts = 0;
+        for id in if self.level >= 4 { theirs } else { Vec::new() } {
+            let all = &mut self.show_mut(id).notifications.contacts;
+            let before = all.len();
+            all.retain(|_, contact| contact.email.as_deref().map(ExactAddress::of) != Some(address));
+            contacts += before - all.len();
+        }
+        Outcome::Mended { count: (found.len() + contacts) as u64 + recipients + entries, has_more }
     }
 
     fn purge_showtime(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
@@ -279,7 +351,8 @@ impl Model {
                 matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
             let is_personal = order.email != ERASED_ADDRESS
                 || self.names.contains_key(&order.order)
-                || self.shop_data.contains_key(&order.order);
+                || self.shop_data.contains_key(&order.order)
+                || self.level >= 4 && self.has_free_text(order.order);
             if is_personal && !is_open(order) && (is_unpaid || what == ErasureLevel::All) {
                 self.anonymise_order(index);
             }
@@ -353,5 +426,15 @@ impl Model {
 }
 
 fn has_address(order: &OrderView, address: ExactAddress) -> bool {
-    order.email != ERASED_ADDRESS && ExactAddress::of(&order.email) == address
+    let hashes = [ExactAddress::of(&order.email), ExactAddress::of_spelling(&order.email)];
+    order.email != ERASED_ADDRESS && hashes.contains(&address)
+}
+
+fn names_address(note: &OrderNote, address: ExactAddress) -> bool {
+    match &note.change {
+        OrderChanged::Readdressed { from: email }
+        | OrderChanged::Resent { to: email }
+        | OrderChanged::Bounced { address: email, .. } => email != ERASED_ADDRESS && ExactAddress::of(email) == address,
+        _ => false,
+    }
 }

@@ -204,8 +204,12 @@ impl Model {
     pub(super) fn readdress(&mut self, args: &ReaddressOrder) -> Result<Outcome, Refusal> {
         check_address(&args.email)?;
         let index = self.order_index(args.order)?;
-        if std::mem::replace(&mut self.orders[index].email, args.email.clone()) != args.email && self.level >= 4 {
-            self.emit_for(self.orders[index].showtime, Event::BuyerChanged { order: args.order });
+        let from = std::mem::replace(&mut self.orders[index].email, args.email.clone());
+        if from != args.email {
+            self.note_change(args.order, OrderChanged::Readdressed { from });
+            if self.level >= 4 {
+                self.emit_for(self.orders[index].showtime, Event::BuyerChanged { order: args.order });
+            }
         }
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }
@@ -222,8 +226,12 @@ impl Model {
     pub(super) fn rename(&mut self, args: &RenameOrder) -> Result<Outcome, Refusal> {
         check_buyer(self.level, &args.name)?;
         let order = self.orders[self.order_index(args.order)?].clone();
-        if self.names.insert(args.order, args.name.clone()).as_ref() != Some(&args.name) && self.level >= 4 {
-            self.emit_for(order.showtime, Event::BuyerChanged { order: args.order });
+        let from = self.names.insert(args.order, args.name.clone());
+        if from.as_ref() != Some(&args.name) {
+            self.note_change(args.order, OrderChanged::Renamed { from });
+            if self.level >= 4 {
+                self.emit_for(order.showtime, Event::BuyerChanged { order: args.order });
+            }
         }
         Ok(Outcome::Ordered { order: Box::new(order) })
     }

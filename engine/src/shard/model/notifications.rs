@@ -78,17 +78,19 @@ impl Model {
             ShardCommand::PutContact(args) => self.put_contact(args)?,
             ShardCommand::SetStart(args) => self.set_start(args)?,
             ShardCommand::WriteToHolders(args) => self.write_to_holders(args)?,
-            ShardCommand::ResendTickets(args) => match self.orders[self.order_index(args.order)?] {
-                OrderView { state: OrderState::Completed, showtime, order, .. } => {
+            ShardCommand::ResendTickets(args) => match self.orders[self.order_index(args.order)?].clone() {
+                OrderView { state: OrderState::Completed, showtime, order, email, .. } => {
+                    self.note_change(order, OrderChanged::Resent { to: email });
                     self.emit_for(showtime, Event::TicketsRequested { order });
                 }
                 OrderView { state, .. } => return Err(Refusal::WrongOrderState { state }),
             },
-            // The model does not store order notes.
             ShardCommand::NoteMailBounce(args) => {
                 args.address.iter().try_for_each(|address| check_len("address", address, 1, 254))?;
                 check_len("why", &args.why, 0, 300)?;
-                self.order_index(args.order)?;
+                let current = &self.orders[self.order_index(args.order)?].email;
+                let address = args.address.as_ref().unwrap_or(current).clone();
+                self.note_change(args.order, OrderChanged::Bounced { address, why: args.why.clone() });
             }
             ShardCommand::AskErrand(AskErrand { organisation, errand: job }) => {
                 if let RelayJob::TrialMail { kind, language, to } = job {

@@ -113,6 +113,7 @@ impl Model {
             }
         }
         self.kept_after_refund.insert(id, gifts_after);
+        self.note_change(id, OrderChanged::Refunded { amount, reason: reason.into() });
         let order = &mut self.orders[index];
         order.refund_due.amount += amount.amount;
         if !keeps_places {

@@ -2,13 +2,14 @@
 //!
 //! Contact details are erased a day after the showtime begins.
 
+use super::Notifications;
 use super::orders::check_language;
 use crate::group_state::{check_email, check_text};
 use crate::incremental::{QueryBudget, cost};
 use crate::shard::Shard;
 use crate::{
-    Contact, Outcome, PLACES_PER_ANSWER_MAX, PutContact, QueryStep, Reachable, Refusal, ShardAnswer, ShowtimeId,
-    TicketNumber, TicketView, UserId,
+    Contact, ExactAddress, Outcome, PLACES_PER_ANSWER_MAX, PutContact, QueryStep, Reachable, Refusal, ShardAnswer,
+    ShowtimeId, TicketNumber, TicketView, UserId,
 };
 use std::ops::RangeInclusive;
 
@@ -29,6 +30,27 @@ pub(crate) fn check_contact(contact: &Contact) -> Result<(), Refusal> {
     }
 }
 
+fn index_entry(key: [u64; 3], contact: &Contact) -> Option<(u64, [u64; 3])> {
+    contact.email.as_deref().map(|email| (ExactAddress::of(email).0 as u64, key))
+}
+
+impl Notifications {
+    /// Stores or removes a contact.
+    fn set_contact(&mut self, key: [u64; 3], contact: Option<&Contact>) {
+        if let Some(entry) = self.contacts.remove(key).and_then(|before| index_entry(key, &before)) {
+            self.contacts_by_address.remove(&entry);
+        }
+        if let Some(contact) = contact {
+            self.contacts_by_address.extend(index_entry(key, contact));
+            self.contacts.insert(key, contact.clone());
+        }
+    }
+
+    pub(in crate::shard) fn load_contact_index(&mut self) {
+        self.contacts_by_address = self.contacts.iter().filter_map(|(key, it)| index_entry(*key, it)).collect();
+    }
+}
+
 impl Shard {
     pub(crate) fn put_contact(&mut self, args: &PutContact) -> Result<Outcome, Refusal> {
         args.contact.as_ref().map(check_contact).transpose()?;
@@ -38,11 +60,20 @@ impl Shard {
             return Err(Refusal::AtCapacity { what: "contacts".into() });
         }
 
-        self.update_notifications(args.showtime, |post| match &args.contact {
-            Some(contact) => post.contacts.insert(key, contact.clone()),
-            None => _ = post.contacts.remove(key),
-        });
+        self.update_notifications(args.showtime, |all| all.set_contact(key, args.contact.as_ref()));
         Ok(Outcome::Done)
+    }
+
+    /// The queued buyers whose contact details have this email address.
+    pub(crate) fn contacts_of_address(&self, address: ExactAddress) -> impl Iterator<Item = (ShowtimeId, UserId)> {
+        let (Notifications { contacts, contacts_by_address, .. }, hash) = (&self.notifications, address.0 as u64);
+        let keys = contacts_by_address.range((hash, [0; 3])..=(hash, [u64::MAX; 3])).map(|entry| entry.1);
+        keys.filter(move |key| contacts[key].email.as_deref().map(ExactAddress::of) == Some(address))
+            .map(|[showtime, high, low]| (ShowtimeId(showtime), UserId(u128::from(high) << 64 | u128::from(low))))
+    }
+
+    pub(crate) fn remove_contact(&mut self, id: ShowtimeId, user: UserId) {
+        self.update_notifications(id, |all| all.set_contact(key(id, user), None));
     }
 
     /// Removes one batch of a showtime's contacts.
@@ -51,7 +82,7 @@ impl Shard {
         some.map(|(key, _)| *key)
             .collect::<Vec<_>>()
             .into_iter()
-            .for_each(|key| _ = self.notifications.contacts.remove(key));
+            .for_each(|key| self.notifications.set_contact(key, None));
     }
 
     pub(crate) fn contact_of(&self, id: ShowtimeId, number: TicketNumber) -> Option<(TicketView, Contact)> {

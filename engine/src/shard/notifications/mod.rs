@@ -34,6 +34,8 @@ pub(super) struct Notifications {
     messages: StoredMap<2, HolderMessage>,
     /// Contact details by showtime and user id.
     contacts: StoredMap<3, Contact>,
+    /// The truncated hash of each contact's email address, with the contact's key. Derived.
+    contacts_by_address: std::collections::BTreeSet<(u64, [u64; 3])>,
     /// Non-default languages, by order counter.
     languages: Table<LanguageCode>,
 }
@@ -101,7 +103,7 @@ impl Shard {
 
     /// Verifies that all notification state refers to existing showtimes and orders.
     pub(super) fn audit_notifications(&self) -> Result<(), String> {
-        let Notifications { schedules, messages, contacts, languages } = &self.notifications;
+        let Notifications { schedules, messages, contacts, languages, .. } = &self.notifications;
         let ids = schedules.keys().map(|key| key[0]).chain(messages.keys().map(|key| key[0]));
         if let Some(id) =
             ids.chain(contacts.keys().map(|key| key[0])).find(|id| self.showtime(ShowtimeId(*id)).is_err())

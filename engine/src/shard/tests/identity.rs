@@ -155,6 +155,41 @@ fn order_keeps_its_email_while_a_payment_or_refund_is_outstanding() {
 }
 
 #[test]
+fn erasure_finds_other_spellings_from_level_4() {
+    check(expect![[r#"
+        0s org raise 3                                => done
+        0s org sale passthrough                       => created 1
+        1s ann hold A1                                => h1 of ann: A1, 5000 until 301s
+        1s ann order h1                               => o1 pendingPayment until 601s: A1, 5000
+        1s ann pay o1 p1 ok 5000                      => o1 completed: A1, 5000, captured 5000
+        2s org readdress o1 ann@MÜLLER.example        => o1 completed: A1, 5000, captured 5000
+        3s org people erase ann@xn--mller-kva.example => 0 changed
+        3s org people erase ann@example.org           => 0 changed
+        4s org raise 4                                => done
+        4s org people erase ann@xn--mller-kva.example => 1 changed
+        4s org people erase ann@example.org           => 0 changed
+    "#]]);
+}
+
+#[test]
+fn erasure_of_a_former_address_leaves_the_order_to_its_new_address() {
+    check(expect![[r#"
+        0s org raise 4                            => done
+        0s org sale passthrough                   => created 1
+        1s ann hold A1                            => h1 of ann: A1, 5000 until 301s
+        1s ann order h1                           => o1 pendingPayment until 601s: A1, 5000
+        2s org transfer o1 p1 5000 line=x         => o1 completed: A1, 5000, captured 5000
+        3s org readdress o1 bob@example.org       => o1 completed: A1, 5000, captured 5000
+        4s org people erase ann@example.org org=2 => 0 changed
+        4s org show memos                         => [some text]
+        4s org people erase ann@example.org       => 1 changed
+        4s org show memos                         => []
+        4s org people erase ann@example.org       => 0 changed
+        4s org people erase bob@example.org       => 1 changed
+    "#]]);
+}
+
+#[test]
 fn bulk_identity_changes_run_in_batches() {
     let mut world = World::new();
     commands::script(&mut world, "0s org raise 3; 0s org sale passthrough");
