@@ -86,3 +86,56 @@ impl AccountExportBody {
         Self { user, sessions, memberships, orders, queues, waitlist_entries, received_transfers }
     }
 }
+
+/// The result of a personal data erasure.
+// The released `ErasedBody` cannot gain fields, so this type takes its place in the OpenAPI document.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = ErasedBody)]
+#[non_exhaustive]
+pub struct ErasureBody {
+    /// The number of orders, waitlist entries, queue contacts and ticket transfers from which the address was erased.
+    pub orders: u64,
+    /// Whether everything apart from `kept` is erased. If not, the remaining orders are erased automatically once their
+    /// transactions complete or their Raft group is reachable.
+    pub complete: bool,
+    /// Addresses of your orders that differ only by a subaddress, such as `ann+tickets@` for `ann@`. They are not
+    /// erased, because some providers assign them to other people.
+    pub related_addresses: Vec<String>,
+    /// The kinds of data that no erasure removes.
+    pub kept: Vec<KeptDataBody>,
+}
+
+/// A kind of data that an erasure keeps.
+#[derive(Debug, Serialize, ToSchema)]
+#[non_exhaustive]
+pub struct KeptDataBody {
+    /// `accounting`, `staffText`, `account`, `suppression`, `deliveryLogs` or `copies`.
+    pub kind: &'static str,
+    /// Why the data is kept, and for how long.
+    pub reason: &'static str,
+}
+
+const KEPT: [(&str, &str); 6] = [
+    ("accounting", "Seats, amounts and the payment provider's references are needed for your books."),
+    ("staffText", "Seat blocks, channel names, messages and the audit log are not linked to a buyer's address."),
+    ("account", "Only its owner can close a buyer's account."),
+    ("suppression", "A hash of an address that bounced or unsubscribed prevents further emails to it."),
+    (
+        "deliveryLogs",
+        "Recent events, replies and delivery logs are needed for retries until newer ones replace them. They can contain \
+         an address or the reason for a refund.",
+    ),
+    ("copies", "Backups, sent emails, delivered events and downloaded files are outside the cluster."),
+];
+
+impl ErasureBody {
+    pub fn new(orders: u64, complete: bool, related_addresses: Vec<String>) -> Self {
+        Self {
+            orders,
+            complete,
+            related_addresses,
+            kept: KEPT.map(|(kind, reason)| KeptDataBody { kind, reason }).into(),
+        }
+    }
+}

@@ -3,7 +3,7 @@
 use super::call::{Call, Group, call, flag, number, text};
 use super::schemas::Schemas;
 use crate::bodies::accounts::*;
-use crate::bodies::address_records::{AccountExportBody, AddressRecordsBody};
+use crate::bodies::address_records::{AccountExportBody, AddressRecordsBody, ErasureBody};
 use crate::bodies::invitation_codes::{InvitationCodesBody, WithdrawCodesInput};
 use crate::bodies::teams::*;
 use crate::code::Code;
@@ -252,9 +252,9 @@ fn teams() -> Vec<Call> {
             .returns::<AddressRecordsBody>(200, "The records in your showtimes")
             .errors(&[Code::OutOfBounds]),
         call("erase", "POST /erasures", "Immediately erases a buyer's name and email address from your orders.")
-            .about("Also ends the address's waitlist entries, and removes the address from ticket transfers.")
+            .about("Also ends the address's waitlist entries, and removes it from ticket transfers, queue contacts and order histories.")
             .takes::<AddressInput>(json!({"email": EMAIL}))
-            .returns::<ErasedBody>(200, "The result")
+            .returns::<ErasureBody>(200, "The result")
             .errors(&[Code::OutOfBounds]),
     ]
 }

@@ -176,6 +176,22 @@ pub struct Erasure {
     pub orders: u64,
     /// `false` if the rest is erased later.
     pub complete: bool,
+    /// Addresses of other orders that differ only by a subaddress. They are not erased.
+    #[serde(default)]
+    pub related_addresses: Vec<String>,
+    /// The kinds of data that no erasure removes.
+    #[serde(default)]
+    pub kept: Vec<KeptData>,
+}
+
+/// A kind of data that an erasure keeps.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct KeptData {
+    /// The kind, such as `accounting`.
+    pub kind: String,
+    /// Why the data is kept, and for how long.
+    pub reason: String,
 }
 
 /// An organisation.

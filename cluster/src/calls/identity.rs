@@ -8,7 +8,7 @@ use std::sync::atomic::Ordering;
 use vestibule_engine::{
     Account, AddressKey, AddressRecord, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId,
     OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, RequestId, Shard, ShardAnswer, ShardCommand,
-    ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, UserId,
+    ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, UserId, canonical_email, email_spellings,
 };
 
 impl ClusterCalls {
@@ -78,6 +78,26 @@ impl ClusterCalls {
             PeopleAnswer::Address(record) => Ok(record),
             _ => Ok(AddressRecord::default()),
         }
+    }
+
+    /// The spelling of an email address from which its [`AddressKey`] is derived. This is the canonical form, unless a
+    /// release before 0.4.0 stored an account under another spelling. A plain address takes no query.
+    pub async fn account_spelling(&self, email: &str) -> Result<String, CallError> {
+        let (canonical, spellings) = (canonical_email(email), email_spellings(email));
+        let is_former = |spelling: &String| AddressKey::of_mail(spelling) != AddressKey::of_mail(&canonical);
+        let mut found = None;
+        if spellings.iter().any(is_former) {
+            for spelling in spellings {
+                let record = self.address(AddressKey::of_mail(&spelling)).await?;
+                // An account that has confirmed the address comes before one that has not.
+                if record.owner.is_some() {
+                    found = Some(spelling);
+                    break;
+                }
+                found = found.or(record.newcomer.map(|_| spelling));
+            }
+        }
+        Ok(found.filter(is_former).unwrap_or(canonical))
     }
 
     /// The account that owns an email address (linearizable read). A claim to the address alone is not ownership.

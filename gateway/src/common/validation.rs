@@ -1,7 +1,7 @@
 //! Validation of user-entered text. It applies only to new input, since stored data may predate the current rules.
 
 use super::error::{ServiceError, out_of_bounds};
-use vestibule_engine::{BUYER_LEN_MAX, parse_email_address};
+use vestibule_engine::{AddressKey, BUYER_LEN_MAX, canonical_email, parse_email_address};
 pub(crate) use vestibule_notifications::links::order_number;
 
 /// Rejects a name or title that contains control characters or only invisible characters.
@@ -47,6 +47,21 @@ pub(crate) fn parse_email(text: &str) -> Result<String, ServiceError> {
     parse_email_address(text).ok_or_else(|| out_of_bounds("email", "expected an email address such as ann@example.org"))
 }
 
+/// Like [`parse_email`], for looking up stored data: also accepts the punctuation that earlier releases accepted.
+pub(crate) fn parse_stored_email(text: &str) -> Result<String, ServiceError> {
+    parse_email(text).or_else(|error| {
+        let canonical = canonical_email(text);
+        let was_a_letter = |letter: char| letter == '"' || !letter.is_ascii() && !is_blank(letter);
+        let plain = canonical.replace(was_a_letter, "a").replace("xn--", "a");
+        parse_email_address(&plain).filter(|parsed| *parsed == plain).map(|_| canonical).ok_or(error)
+    })
+}
+
+/// Whether two stored addresses are the same for an account: in any spelling, and with any subaddress.
+pub(crate) fn is_same_mailbox(one: &str, other: &str) -> bool {
+    AddressKey::of_mail(&canonical_email(one)) == AddressKey::of_mail(&canonical_email(other))
+}
+
 /// Popular email domains.
 const COMMON_HOSTS: [&str; 8] =
     ["gmail.com", "googlemail.com", "hotmail.com", "outlook.com", "yahoo.com", "icloud.com", "t-online.de", "web.de"];
@@ -85,7 +100,7 @@ fn is_blank(letter: char) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{parse_email, suggest_email};
+    use super::{parse_email, parse_stored_email, suggest_email};
 
     #[test]
     fn email_typos_get_a_suggestion() {
@@ -98,6 +113,14 @@ mod tests {
         {
             assert_eq!(suggest_email(typed), None, "{typed}");
         }
+    }
+
+    #[test]
+    fn addresses_that_releases_accepted_can_be_looked_up() {
+        for stored in ["“ann@example.org", "ann@my—office.example", "ann…@example.org"] {
+            assert!(parse_email(stored).is_err() && parse_stored_email(stored).is_ok(), "{stored}");
+        }
+        assert!(parse_stored_email("jörg").is_err() && parse_stored_email("jörg müller@example.org").is_err());
     }
 
     #[test]

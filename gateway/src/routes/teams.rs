@@ -16,6 +16,7 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::accounts::AddressInput;
+use vestibule_api::bodies::address_records::ErasureBody;
 use vestibule_api::bodies::settings::RetentionPatch;
 use vestibule_api::bodies::teams::*;
 use vestibule_api::rights::Scopes;
@@ -295,7 +296,9 @@ pub(super) async fn erase(
     Body(input): Body<AddressInput>,
 ) -> HandlerResult {
     let erased = app.accounts.erase_person(caller, &input.email).await?;
-    json(StatusCode::OK, &ErasedBody { orders: erased.count, complete: erased.is_complete })
+    // The erasure has happened, so a failure to list these must not hide its result.
+    let related = app.accounts.find_related_addresses(caller, &input.email).await.unwrap_or_default();
+    json(StatusCode::OK, &ErasureBody::new(erased.count, erased.is_complete, related))
 }
 
 fn organisation_body(OrganisationRow { id, name, members, is_closed }: OrganisationRow) -> OrganisationBody {

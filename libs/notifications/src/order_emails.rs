@@ -57,8 +57,11 @@ impl Composer {
     /// Whether the account with this address has opted out of such emails. If the account's shard is unavailable, the
     /// email is sent: a failed shard must affect only its own showtimes.
     pub(crate) async fn has_opted_out(&self, news: News, email: &str) -> bool {
-        let (cluster, key) = (self.cluster(), AddressKey::of_mail(email));
-        let owner = async { cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()? };
+        let cluster = self.cluster();
+        let owner = async {
+            let key = AddressKey::of_mail(&cluster.account_spelling(email).await.ok()?);
+            cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()?
+        };
         match news {
             News::Reminder => owner.await.is_some_and(|(_, account)| !account.wishes.reminders),
             News::Message(_) => owner.await.is_some_and(|(_, account)| !account.wishes.messages),

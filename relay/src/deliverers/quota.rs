@@ -5,6 +5,7 @@ use parking_lot::Mutex;
 use std::num::NonZeroUsize;
 use std::time::Duration;
 use tokio::time::Instant;
+use vestibule_engine::{canonical_email, without_subaddress};
 
 const HOUR: Duration = Duration::from_secs(60 * 60);
 const ADDRESSES_MAX: NonZeroUsize = NonZeroUsize::new(100_000).expect("the constant is not zero");
@@ -23,10 +24,10 @@ impl Quota {
     /// Whether this delivery is within the limit. Retries with the same id count once.
     pub(super) fn allows(&self, address: &str, id: &str) -> bool {
         // Strip plus addressing, which reaches the same inbox.
-        let plain =
-            address.rsplit_once('@').map(|(name, host)| format!("{}@{host}", name.split('+').next().unwrap_or(name)));
+        let address = canonical_email(address);
+        let mailbox = without_subaddress(&address).unwrap_or(address).to_lowercase();
         let mut all = self.sent.lock();
-        let sent = all.get_or_insert_mut(plain.as_deref().unwrap_or(address).to_lowercase(), Vec::new);
+        let sent = all.get_or_insert_mut(mailbox, Vec::new);
         sent.retain(|(_, at)| at.elapsed() < HOUR);
         let is_known = sent.iter().any(|(known, _)| known == id);
         if !is_known && sent.len() >= self.per_hour {

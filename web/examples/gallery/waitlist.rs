@@ -47,8 +47,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         (view.hold.left, view.hold.extend_seconds) = (43_080, None);
     }
     let erasure = samples.iter().find(|sample| sample.name.ends_with("privacy-asks")).expect("a sample").name.clone();
-    copy_sample(samples, &erasure, "records").details.waitlist.records =
-        vec![AddressRecord::Entry(show()), AddressRecord::Transfer(show())];
+    let details = &mut copy_sample(samples, &erasure, "records").details.waitlist;
+    details.records = vec![AddressRecord::Entry(show()), AddressRecord::Transfer(show())];
+    details.related_addresses = vec!["ann+tickets@example.org".to_owned()];
 }
 
 fn add_buyer_pages(samples: &mut Vec<Sample>) {

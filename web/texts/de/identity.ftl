@@ -267,6 +267,14 @@ privacy-erase = Eine Person jetzt löschen
 privacy-erase-lead = Für jemanden, der um Löschung seiner Daten bittet. Wir fragen noch einmal nach, bevor etwas gelöscht wird.
 privacy-ask = { $email } löschen?
 privacy-lost = Name und Adresse verschwinden aus allen Ihren Bestellungen mit dieser Adresse, auch für kommende Vorstellungen. Sie können die Person nicht mehr finden oder anschreiben. Das lässt sich nicht rückgängig machen.
+privacy-related = Andere Bestellungen haben ähnliche Adressen. Löschen Sie diese einzeln, falls sie derselben Person gehören:
+privacy-kept = Diese Daten bleiben erhalten:
+privacy-kept-accounting = Plätze, Beträge und Zahlungsreferenzen, für Ihre Buchhaltung.
+privacy-kept-staff-text = Text, der mit keiner Adresse verknüpft ist: Platzsperren, Kanalnamen, Nachrichten und das Protokoll.
+privacy-kept-account = Das Konto der Person, das nur sie selbst schließen kann.
+privacy-kept-suppression = Ein Hashwert der Adresse, falls sie unzustellbar war oder abgemeldet wurde. Er verhindert weitere E-Mails.
+privacy-kept-logs = Die letzten Ereignisse und Zustellprotokolle, die für Wiederholungen nötig sind, bis neuere sie ersetzen.
+privacy-kept-copies = Sicherungen, versandte E-Mails und heruntergeladene Dateien.
 privacy-sure = Ja, löschen
 privacy-back = Nein, zurück
 

@@ -267,6 +267,14 @@ privacy-erase = Erase one person now
 privacy-erase-lead = For somebody who asks you to delete their data. We ask once more before anything is erased.
 privacy-ask = Erase { $email }?
 privacy-lost = Name and address leave all of your orders from this address, also for coming shows. You can no longer find or write to this person. This cannot be undone.
+privacy-related = Other orders have similar addresses. Erase them separately if they belong to the same person:
+privacy-kept = This data is kept:
+privacy-kept-accounting = Seats, amounts and payment references, for your books.
+privacy-kept-staff-text = Text that is not linked to an address: seat blocks, channel names, messages and the audit log.
+privacy-kept-account = The buyer’s account, which only its owner can close.
+privacy-kept-suppression = A hash of the address if it bounced or unsubscribed, to prevent further emails.
+privacy-kept-logs = Recent events and delivery logs, which retries need, until newer ones replace them.
+privacy-kept-copies = Backups, sent emails and downloaded files.
 privacy-sure = Yes, erase
 privacy-back = No, go back
 

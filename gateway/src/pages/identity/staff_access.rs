@@ -6,6 +6,7 @@ use super::shared::{
 };
 use super::sign_in::sign_out;
 use super::two_factor::required_auth_step;
+use crate::common::validation::is_same_mailbox;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session;
@@ -15,7 +16,7 @@ use crate::services::{Membership, SignedIn, VerifiedInvitation};
 use axum::extract::Path;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
-use vestibule_engine::{AddressKey, OrganisationId};
+use vestibule_engine::OrganisationId;
 use vestibule_web::views::{Forms, Topic};
 
 const STAFF_ACCESS_PATH: &str = "/account/work";
@@ -85,8 +86,7 @@ async fn invitation_step(visit: &Visit, invited: &VerifiedInvitation) -> Result<
         return Ok(if invited.has_account { "invited-known" } else { "invited-new" });
     };
     let SignedIn { account, .. } = with_retry(|| visit.app.sessions.get_own_account(caller)).await?;
-    let is_theirs =
-        account.confirmed().map(AddressKey::of_mail) == Some(AddressKey::of_mail(&invited.invitation.email));
+    let is_theirs = account.confirmed().is_some_and(|email| is_same_mailbox(email, &invited.invitation.email));
     Ok(if is_theirs { "invited" } else { "invited-other" })
 }
 

@@ -189,7 +189,7 @@ pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> P
 
 /// `POST /organiser/privacy/erase`: erases a person's data after confirmation.
 pub(crate) async fn erase(caller: Caller, mut visit: Visit, form: Form) -> PageResult {
-    match validation::parse_email(form.text("email")).map_err(Problem::from) {
+    match validation::parse_stored_email(form.text("email")).map_err(Problem::from) {
         Ok(email) if form.has("sure") => {
             let erased = with_retry(|| visit.app.accounts.erase_person(caller, &email)).await?;
             let written = if !erased.is_complete {
@@ -203,6 +203,8 @@ pub(crate) async fn erase(caller: Caller, mut visit: Visit, form: Form) -> PageR
         }
         Ok(email) => {
             visit.details.waitlist.records = address_records(&visit.app, caller, &email).await;
+            visit.details.waitlist.related_addresses =
+                visit.app.accounts.find_related_addresses(caller, &email).await.unwrap_or_default();
             render_privacy(caller, visit, form_with_values(&[("email", &email)]), true).await
         }
         Err(problem) => {

@@ -22,6 +22,7 @@ use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{
     BUYER_LEN_MAX, Money, OrderChanged, OrderId, OrderNote, OrderState, OrderView, PaymentOutcome, Places, Timestamp,
+    is_same_email,
 };
 use vestibule_notifications::passes::RETURN_REASON;
 use vestibule_web::View;
@@ -193,8 +194,8 @@ pub(crate) async fn resend(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
 /// The reason for the last email bounce, unless the address was changed or the email was resent afterwards.
 fn last_bounce(notes: &[OrderNote], email: &str) -> Option<String> {
     let is_former = |address: &str| {
-        let was = |note: &OrderNote| matches!(&note.change, OrderChanged::Readdressed { from } if from.eq_ignore_ascii_case(address));
-        !address.eq_ignore_ascii_case(email) && notes.iter().any(was)
+        let was = |note: &OrderNote| matches!(&note.change, OrderChanged::Readdressed { from } if is_same_email(from, address));
+        !is_same_email(address, email) && notes.iter().any(was)
     };
     let of_mail = notes.iter().rev().find_map(|note| match &note.change {
         // A bounce can come days later.

@@ -131,6 +131,7 @@ impl AccountService {
     pub(crate) async fn request_email_change(&self, caller: Caller, email: &str) -> Result<(), ServiceError> {
         let (SignedIn { user, .. }, email) =
             (self.sessions.require_recent_auth(caller).await?, validation::parse_email(email)?);
+        let email = self.ctx.cluster.account_spelling(&email).await?;
         let key = AddressKey::of_mail(&email);
         self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
         self.sessions.change_account(user, AccountChange::WantAddress(email)).await?;

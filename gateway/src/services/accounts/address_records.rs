@@ -7,15 +7,19 @@ use crate::common::error::ServiceError;
 use crate::common::validation;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     AddressRecords, ExactAddress, GroupId, LeaveWaitlist, ReceivedTransfer, RequestId, ShardCommand, WaitlistEntry,
+    canonical_email, is_same_email, without_subaddress,
 };
 
 /// How many groups are queried concurrently.
 const GROUP_CONCURRENCY: usize = 16;
+/// The maximum number of related addresses that are listed.
+const RELATED_MAX: usize = 50;
 
 /// The records of one address, each with its showtime.
 #[derive(Default)]
@@ -39,11 +43,30 @@ impl AccountService {
         email: &str,
     ) -> Result<PersonalRecords, ServiceError> {
         let organisation = caller.require_scope(Scope::Privacy)?.organisation()?;
-        let address = ExactAddress::of(&validation::parse_email(email)?);
+        let address = ExactAddress::of(&validation::parse_stored_email(email)?);
         let mut records = self.load_records(self.ctx.organisation_groups(organisation).await?, address).await?;
         records.entries.retain(|(_, showtime)| showtime.info.organisation == organisation);
         records.transfers.retain(|(_, showtime)| showtime.info.organisation == organisation);
         Ok(records)
+    }
+
+    /// The addresses of the organisation's orders that differ from `email` only by a subaddress. An erasure leaves
+    /// them, so staff are told about them. Unavailable groups are skipped.
+    pub(crate) async fn find_related_addresses(
+        &self,
+        caller: Caller,
+        email: &str,
+    ) -> Result<Vec<String>, ServiceError> {
+        let organisation = caller.require_scope(Scope::Privacy)?.organisation()?;
+        let email = validation::parse_stored_email(email)?;
+        let base = ExactAddress::of(without_subaddress(&email).as_deref().unwrap_or(&email));
+        let groups = self.ctx.organisation_groups(organisation).await?;
+        let answers = self.query_address_records(groups, base, Consistency::Linearizable).await;
+        let found = answers.into_iter().flat_map(|(_, records)| records.unwrap_or_default().subaddresses);
+        let related = found.filter(|(owner, other)| *owner == organisation && !is_same_email(other, &email));
+        let distinct: BTreeSet<String> =
+            related.map(|(_, other)| canonical_email(&other).to_ascii_lowercase()).collect();
+        Ok(distinct.into_iter().take(RELATED_MAX).collect())
     }
 
     async fn load_records(&self, groups: Vec<GroupId>, address: ExactAddress) -> Result<PersonalRecords, ServiceError> {

@@ -130,7 +130,8 @@ impl AccountService {
 
     async fn is_email_taken(&self, email: Option<&str>) -> Result<bool, ServiceError> {
         let Some(email) = email else { return Ok(false) };
-        Ok(self.sessions.find_address_owner(AddressKey::of_mail(email)).await?.is_some())
+        let key = AddressKey::of_mail(&self.ctx.cluster.account_spelling(email).await?);
+        Ok(self.sessions.find_address_owner(key).await?.is_some())
     }
 
     /// An organisation's own provider may sign in only that organisation's members.

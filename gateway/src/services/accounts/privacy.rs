@@ -12,7 +12,7 @@ use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, MemberRole, Millis, OrganisationId, Outcome,
-    PeopleAnswer, PeopleCommand, PeopleQuery, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId,
+    PeopleAnswer, PeopleCommand, PeopleQuery, Rules, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId,
 };
 
 /// The delay after a show starts until its invitation codes and gate records are erased. If the organisation has a
@@ -73,12 +73,12 @@ pub(crate) struct ErasureProgress {
 }
 
 impl AccountService {
-    /// Erases the name and email address from all orders, waitlist entries and ticket transfers with `email` at the
-    /// caller's organisation. The retention job finishes any remainder.
+    /// Erases the name and email address from all orders, waitlist entries, queue contacts and ticket transfers with
+    /// `email` at the caller's organisation. The retention job finishes any remainder.
     pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<ErasureProgress, ServiceError> {
         let erasure = Erasure::Orders(
             caller.require_scope(Scope::Privacy)?.organisation()?,
-            ExactAddress::of(&validation::parse_email(email)?),
+            ExactAddress::of(&validation::parse_stored_email(email)?),
         );
         self.begin_erasure(self.ctx.clock.now(), erasure).await
     }
@@ -156,11 +156,23 @@ impl AccountService {
             self.sessions.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
         let with_orders = answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new()));
         let mut groups: BTreeSet<GroupId> = with_orders.map(|(group, _)| group).collect();
+        let mut needs_upgrade = false;
         for (group, records) in
             self.query_address_records(self.ctx.all_groups().await?.collect(), address, Consistency::Linearizable).await
         {
             is_complete &= records.is_ok();
-            groups.extend(records.is_ok_and(|it| !it.entries.is_empty() || !it.transfers.is_empty()).then_some(group));
+            let records = records.unwrap_or_default();
+            let is_mentioned = records.mentioned_by.contains(&organisation);
+            let has_other_spelling =
+                records.orders.iter().any(|(it, _)| ExactAddress::of_spelling(&it.email) != address);
+            needs_upgrade |= is_mentioned || has_other_spelling;
+            groups.extend(
+                (is_mentioned || !records.entries.is_empty() || !records.transfers.is_empty()).then_some(group),
+            );
+        }
+        // Below level 4, the engine leaves these records. The erasure then stays pending until the upgrade is finalised.
+        if needs_upgrade {
+            is_complete &= self.ctx.cluster.level().await?.is_some_and(|level| Rules::at(level).erases_mentions);
         }
         let mut all = 0;
         for group in groups {

@@ -14,7 +14,8 @@ use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Actor, AddressKey, AskErrand, AuthLevel, Denial, Fingerprint, Invitation, MemberRole, Millis, OrganisationId,
-    Origin, RelayJob, Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId, fingerprint,
+    Origin, RelayJob, Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId,
+    email_spellings, fingerprint, is_same_email,
 };
 use vestibule_web::Language;
 
@@ -101,6 +102,15 @@ impl OrganisationService {
         caller.require_scope(Scope::Team)?.require_owner(organisation)?;
         let (email, group) = (validation::parse_email(email)?, self.ctx.organisation_home_group(organisation).await?);
         self.notifications.require_email_relay(group).await?;
+        // The engine compares addresses as they are stored, and an earlier release may have stored another spelling.
+        let email = if email_spellings(&email).len() > 1 {
+            let team = self.ctx.cluster.team(organisation).await?;
+            let mut known =
+                team.members.values().map(|it| &it.email).chain(team.invitations.values().map(|it| &it.email));
+            known.find(|known| is_same_email(known, &email)).cloned().unwrap_or(email)
+        } else {
+            email
+        };
         let request =
             key.step(&format!("{organisation} {email} {}", rank.as_str())).request_id(&*self.ctx.ids, caller.user);
         let id = fingerprint(&[&request.0.to_be_bytes()]) as u64;
@@ -124,7 +134,8 @@ impl OrganisationService {
         let invitation = invitation
             .filter(|it| it.secrets.contains(&secret_hash) && self.ctx.clock.now() < it.ends_at)
             .ok_or(ServiceError::SignInLinkExpired)?;
-        let has_account = self.sessions.find_address_owner(AddressKey::of_mail(&invitation.email)).await?.is_some();
+        let key = AddressKey::of_mail(&self.ctx.cluster.account_spelling(&invitation.email).await?);
+        let has_account = self.sessions.find_address_owner(key).await?.is_some();
         Ok(VerifiedInvitation {
             organisation,
             organisation_name: self.ctx.organisation_name(organisation).await.unwrap_or_default(),
@@ -145,6 +156,9 @@ impl OrganisationService {
             (self.get_invitation(token).await?, self.sessions.get_own_account(caller).await?);
         let email = account.confirmed().ok_or(Denial::OtherAddress)?.to_owned();
         let name = Some(account.wishes.name).filter(|name| !name.is_empty()).unwrap_or_else(|| email.clone());
+        // The engine requires the spelling of the invitation.
+        let is_invited = validation::is_same_mailbox(&email, &invited.invitation.email);
+        let email = if is_invited { invited.invitation.email.clone() } else { email };
         self.send_team_change(
             invited.organisation,
             Actor::Person(user, name),
@@ -163,7 +177,7 @@ impl OrganisationService {
         sign_in: &SignInContext,
     ) -> Result<IssuedSession, ServiceError> {
         let (invited, name) = (self.get_invitation(token).await?, validation::parse_buyer_name(name)?);
-        let email = invited.invitation.email;
+        let email = self.ctx.cluster.account_spelling(&invited.invitation.email).await?;
         self.sessions.check_password_policy(password, &[&email, &name, &invited.organisation_name])?;
         let issued = self
             .sessions

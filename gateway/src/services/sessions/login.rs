@@ -84,6 +84,7 @@ impl SessionService {
         sign_in: &SignInContext,
     ) -> Result<IssuedSession, ServiceError> {
         let (email, name) = (validation::parse_email(email)?, validation::parse_buyer_name(name)?);
+        let email = self.ctx.cluster.account_spelling(&email).await?;
         self.check_password_policy(password, &[&email, &name])?;
         self.notifications.require_email_relay(self.address_home_group(AddressKey::of_mail(&email)).await?).await?;
         let hash = self.hash_password(password).await?;
@@ -125,7 +126,8 @@ impl SessionService {
         code: Option<&str>,
         sign_in: &SignInContext,
     ) -> Result<IssuedSession, ServiceError> {
-        let key = AddressKey::of_mail(&validation::parse_email(email).map_err(|_| Denial::Credentials)?);
+        validation::parse_stored_email(email).map_err(|_| Denial::Credentials)?;
+        let key = AddressKey::of_mail(&self.ctx.cluster.account_spelling(email).await?);
         let turn = self.password_pool().turn()?;
         let is_attempt_allowed = extract_number(self.send_address_step(key, AddressStep::Try).await?)? == 1;
         let record = self.ctx.cluster.address(key).await?;
@@ -152,7 +154,8 @@ impl SessionService {
 
     /// Emails a magic link or password reset link if an account has this address.
     pub(crate) async fn request_email_link(&self, email: &str, purpose: Purpose) -> Result<(), ServiceError> {
-        let key = AddressKey::of_mail(&validation::parse_email(email)?);
+        validation::parse_email(email)?;
+        let key = AddressKey::of_mail(&self.ctx.cluster.account_spelling(email).await?);
         // Take a password-hashing slot although nothing is hashed, to limit the load that a flood of requests puts on
         // the groups.
         let _turn = self.password_pool().turn()?;
@@ -341,10 +344,9 @@ impl SessionService {
 
     /// Ends all sessions of the account with this email address. For operators.
     pub(crate) async fn end_sessions_by_email(&self, email: &str) -> Result<(), ServiceError> {
-        let (user, account) = self
-            .find_address_owner(AddressKey::of_mail(&validation::parse_email(email)?))
-            .await?
-            .ok_or(Refusal::NoSuchUser)?;
+        validation::parse_stored_email(email)?;
+        let key = AddressKey::of_mail(&self.ctx.cluster.account_spelling(email).await?);
+        let (user, account) = self.find_address_owner(key).await?.ok_or(Refusal::NoSuchUser)?;
         self.change_account(user, AccountChange::SignOutOthers(None)).await?;
         self.evict_cached_sessions(user, &account);
         Ok(())

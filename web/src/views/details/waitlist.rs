@@ -20,6 +20,8 @@ pub struct WaitlistDetails {
     pub link_code: Option<String>,
     /// For the erasure page: the person's records other than orders.
     pub records: Vec<AddressRecord>,
+    /// For the erasure page: addresses that differ from the person's only by a subaddress, and are not erased.
+    pub related_addresses: Vec<String>,
 }
 
 /// A waitlist page.
