@@ -8,6 +8,7 @@
 //! - [`plan`], [`draw`] and [`capacity`] are offline tools for seating plans, draw verification and capacity planning.
 //! - [`security`] configures mTLS, and [`cert_reload`] reloads certificates.
 //! - [`metrics`] serves metrics and health checks, and [`traces`] exports traces.
+//! - [`network`] applies the proxy and CA variables.
 //! - [`open_files`] raises the file descriptor limit.
 
 // Declared first, because the other modules use its macros.
@@ -37,6 +38,7 @@ mod gateway;
 mod identity;
 mod limits;
 mod metrics;
+mod network;
 mod node;
 mod open_files;
 mod payments;
@@ -86,6 +88,7 @@ fn main() -> ExitCode {
 }
 
 fn run_to_end(cli: Cli) -> anyhow::Result<ExitCode> {
+    network::install(cli.command.as_ref()).map_err(exit_code::invalid_config)?;
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let done = runtime.block_on(async {
         let tracing = cli.command.as_ref().and_then(traces::Tracing::of);

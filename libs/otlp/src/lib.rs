@@ -13,7 +13,8 @@ use std::time::{Duration, SystemTime};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout};
-use tonic::transport::ClientTlsConfig;
+use tonic::transport::{ClientTlsConfig, Endpoint};
+use vestibule_outbound::Network;
 use vestibule_trace::{Backend, Sampling, SpanRecord};
 
 pub use opentelemetry_otlp::ExporterBuildError;
@@ -24,6 +25,8 @@ const BATCH_LEN_MAX: usize = 512;
 const BATCH_DELAY: Duration = Duration::from_millis(500);
 /// The deadline of one batch, including the library's retries.
 const EXPORT_TIMEOUT: Duration = Duration::from_secs(15);
+/// The deadline for connecting through a proxy.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 const WARNING_INTERVAL: Duration = Duration::from_secs(60);
 
@@ -43,8 +46,18 @@ impl Exporter {
     pub fn new(endpoint: &str, service: &'static str, version: &'static str) -> Result<Self, ExporterBuildError> {
         let mut builder = SpanExporter::builder().with_tonic().with_endpoint(endpoint);
         if endpoint.starts_with("https:") {
-            let roots = webpki_roots::TLS_SERVER_ROOTS.iter().cloned();
-            builder = builder.with_tls_config(ClientTlsConfig::new().trust_anchors(roots));
+            let network = Network::current();
+            let tls = ClientTlsConfig::new().trust_anchors(network.trust_anchors());
+            builder = match network.proxy_connector() {
+                None => builder.with_tls_config(tls),
+                Some(connector) => {
+                    let collector = Endpoint::from_shared(endpoint.to_owned()).and_then(|it| it.tls_config(tls));
+                    let collector =
+                        collector.map_err(|error| ExporterBuildError::InvalidConfiguration(error.to_string()))?;
+                    builder
+                        .with_channel(collector.connect_timeout(CONNECT_TIMEOUT).connect_with_connector_lazy(connector))
+                }
+            };
         }
         let mut resource = Resource::builder().with_attribute(KeyValue::new("service.version", version));
         if std::env::var_os("OTEL_SERVICE_NAME").is_none_or(|name| name.is_empty()) {

@@ -2,11 +2,14 @@
 
 use crate::public_ip::is_public;
 use http::Uri;
+use percent_encoding::{AsciiSet, utf8_percent_encode};
 use std::fmt;
 use std::net::IpAddr;
 
 /// The maximum URL length, in bytes.
 const LEN_MAX: usize = 2_000;
+/// Characters that [`Uri`] accepts but strict servers reject. They are percent-encoded, like all that are not ASCII.
+const UNSAFE: &AsciiSet = &AsciiSet::EMPTY.add(b'"').add(b'{').add(b'}').add(b'|').add(b'^').add(b'\\').add(b'`');
 
 /// A URL that has been validated for outbound requests.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -78,7 +81,7 @@ fn parse_url(url: &str) -> Result<Uri, BadAddress> {
     if url.len() > LEN_MAX || url.contains('#') {
         return Err(BadAddress::Malformed);
     }
-    let uri: Uri = url.parse().map_err(|_| BadAddress::Malformed)?;
+    let uri: Uri = utf8_percent_encode(url, UNSAFE).to_string().parse().map_err(|_| BadAddress::Malformed)?;
     let authority = uri.authority().ok_or(BadAddress::Malformed)?;
     let host = authority.host();
     // An invalid port must not fall back to the default port.
@@ -103,6 +106,15 @@ mod tests {
     fn operators_can_allow_plain_http() {
         assert!(Address::of_operator_allowing_http("http://minio.example:9000/").is_ok());
         assert_eq!(Address::of_operator_allowing_http("ftp://minio.example/"), Err(NotHttps));
+    }
+
+    #[test]
+    fn paths_and_queries_are_percent_encoded_once() {
+        let sent = |url| Address::of_organiser(url).map(|address| address.to_string());
+        let encoded = "https://shop.example/b%C3%BChne/%7Ba%7D?ort=K%C3%B6ln&ids[]=1%7C2";
+        assert_eq!(sent("https://shop.example/bühne/{a}?ort=Köln&ids[]=1|2").as_deref(), Ok(encoded));
+        assert_eq!(sent(encoded).as_deref(), Ok(encoded));
+        assert_eq!(sent("https://bühne.example/"), Err(Malformed));
     }
 
     #[test]

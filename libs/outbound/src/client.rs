@@ -1,17 +1,16 @@
 //! The HTTP client. Every request has a timeout and a response size limit.
 
 use crate::address::Address;
+use crate::connector::{Connector, root_cause};
+use crate::network::{Network, parse_roots};
 use crate::public_ip::is_public;
-use crate::resolver::{NonPublicHost, Resolver};
+use crate::resolver::NonPublicHost;
 use bytes::Bytes;
 use http::{HeaderMap, Method, Request};
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
 use hyper_util::client::legacy::Client;
-use hyper_util::client::legacy::connect::HttpConnector;
 use hyper_util::rt::{TokioExecutor, TokioTimer};
-use rustls::pki_types::CertificateDer;
-use rustls::pki_types::pem::PemObject;
 use rustls::{ClientConfig, RootCertStore};
 use std::error::Error;
 use std::net::IpAddr;
@@ -25,7 +24,7 @@ pub const ANSWER_LEN_MAX: usize = 64 << 10;
 /// The maximum number of idle connections per host.
 const IDLE_MAX: usize = 8;
 
-type Pool = Client<HttpsConnector<HttpConnector<Resolver>>, Full<Bytes>>;
+type Pool = Client<HttpsConnector<Connector>, Full<Bytes>>;
 
 /// The outbound HTTP client. Clones share the connection pools.
 #[derive(Clone)]
@@ -70,17 +69,14 @@ pub enum OutboundError {
 }
 
 impl Outbound {
-    /// Creates a client that trusts the same root CAs as browsers. They are built in, because the host may have no
-    /// trust store.
+    /// Creates a client with the CAs and the proxy of the process's [`Network`].
     pub fn new() -> Self {
-        Self::with_roots(RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() }, is_public)
+        Self::with_network(Network::current(), is_public)
     }
 
     /// Creates a client that trusts only the CA certificates in `pem`. Returns `None` if it has no valid certificate.
     pub fn with_ca(pem: &[u8]) -> Option<Self> {
-        let mut roots = RootCertStore::empty();
-        let (added, _) = roots.add_parsable_certificates(CertificateDer::pem_slice_iter(pem).map_while(Result::ok));
-        (added > 0).then(|| Self::with_roots(roots, is_public))
+        parse_roots(pem).map(|roots| Self::with_roots(roots, is_public))
     }
 
     /// Replaces [`REQUEST_TIMEOUT`], for large transfers.
@@ -90,14 +86,17 @@ impl Outbound {
     }
 
     fn with_roots(roots: RootCertStore, is_public: fn(IpAddr) -> bool) -> Self {
+        Self::with_network(Network { roots: Arc::new(roots), ..Network::current() }, is_public)
+    }
+
+    fn with_network(Network { roots, proxy }: Network, is_public: fn(IpAddr) -> bool) -> Self {
         let tls = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()
             .expect("aws-lc supports the default TLS versions")
             .with_root_certificates(roots)
             .with_no_client_auth();
-        let pool = |is_allowed| {
-            let mut plain = HttpConnector::new_with_resolver(Resolver { is_allowed });
-            plain.enforce_http(false);
+        let pool = |is_allowed: Option<fn(IpAddr) -> bool>| {
+            let plain = Connector { proxy: proxy.clone(), is_allowed };
             // `Address` has already validated the scheme.
             let connector = HttpsConnectorBuilder::new().with_tls_config(tls.clone()).https_or_http().enable_http1();
             let mut builder = Client::builder(TokioExecutor::new());
@@ -106,7 +105,7 @@ impl Outbound {
                 .pool_max_idle_per_host(IDLE_MAX)
                 .build(connector.wrap_connector(plain))
         };
-        Self { trusted: pool(|_| true), public: pool(is_public), timeout: REQUEST_TIMEOUT }
+        Self { trusted: pool(None), public: pool(Some(is_public)), timeout: REQUEST_TIMEOUT }
     }
 
     /// Sends a GET request.
@@ -156,11 +155,8 @@ impl Default for Outbound {
     }
 }
 
-/// Reports the root cause, because the outer errors only name the step that failed.
-fn from_root_cause(mut error: &(dyn Error + 'static)) -> OutboundError {
-    while let Some(cause) = error.source() {
-        error = cause;
-    }
+fn from_root_cause(error: &(dyn Error + 'static)) -> OutboundError {
+    let error = root_cause(error);
     if error.is::<NonPublicHost>() { OutboundError::NotPublic } else { OutboundError::Unreachable(error.to_string()) }
 }
 

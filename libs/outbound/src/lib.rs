@@ -13,17 +13,24 @@
 //!
 //! Redirects are never followed. By default, requests time out after 15 seconds, and responses are limited to 64 KiB.
 //!
-//! Modules: `public_ip` classifies IP addresses, `address` validates URLs, `resolver` does DNS lookups, and `client`
-//! sends requests.
+//! A process's private CAs and HTTPS proxy are its [`Network`], which all clients share.
+//!
+//! Modules: `public_ip` classifies IP addresses, `address` validates URLs, `resolver` does DNS lookups, `proxy` parses
+//! the proxy settings, `connector` opens connections, `network` reads the environment, and `client` sends requests.
 
 mod address;
 mod client;
 mod compat;
+mod connector;
+mod network;
+mod proxy;
 mod public_ip;
 mod resolver;
 
 pub use address::{Address, BadAddress};
 pub use client::{ANSWER_LEN_MAX, Answer, Outbound, OutboundError, REQUEST_TIMEOUT};
+pub use connector::Connector;
+pub use network::{Network, NetworkError};
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

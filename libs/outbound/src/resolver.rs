@@ -19,6 +19,18 @@ pub(crate) struct Resolver {
     pub(crate) is_allowed: fn(IpAddr) -> bool,
 }
 
+impl Resolver {
+    /// Looks up a host. The addresses have no port.
+    pub(crate) async fn resolve(self, host: &str) -> Result<vec::IntoIter<SocketAddr>, Box<dyn Error + Send + Sync>> {
+        let found: Vec<SocketAddr> = tokio::net::lookup_host((host, 0)).await?.collect();
+        if found.iter().all(|address| (self.is_allowed)(address.ip())) {
+            Ok(found.into_iter())
+        } else {
+            Err(NonPublicHost.into())
+        }
+    }
+}
+
 impl tower::Service<Name> for Resolver {
     type Response = vec::IntoIter<SocketAddr>;
     type Error = Box<dyn Error + Send + Sync>;
@@ -29,15 +41,7 @@ impl tower::Service<Name> for Resolver {
     }
 
     fn call(&mut self, name: Name) -> Self::Future {
-        let is_allowed = self.is_allowed;
-        Box::pin(async move {
-            // The connector sets the port.
-            let found: Vec<SocketAddr> = tokio::net::lookup_host((name.as_str(), 0)).await?.collect();
-            if found.iter().all(|address| is_allowed(address.ip())) {
-                Ok(found.into_iter())
-            } else {
-                Err(NonPublicHost.into())
-            }
-        })
+        let resolver = self.clone();
+        Box::pin(async move { resolver.resolve(name.as_str()).await })
     }
 }

@@ -79,6 +79,9 @@ impl TextDeliverer {
         composer: Arc<Composer>,
         outbound: Outbound,
     ) -> Result<Self, String> {
+        if settings.url.contains(['{', '}']) {
+            return Err("url: placeholders are filled only in body".to_owned());
+        }
         let address = Address::of_operator(&settings.url).map_err(|error| format!("url: {error}"))?;
         let media =
             if settings.format == Format::Json { "application/json" } else { "application/x-www-form-urlencoded" };

@@ -1,10 +1,12 @@
 //! Tests against a local HTTPS server.
 
 use super::*;
+use crate::network::NetworkError;
+use crate::proxy::Proxy;
 use rustls::ServerConfig;
 use rustls::pki_types::PrivateKeyDer;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::TcpListener;
+use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::mpsc;
 use tokio_rustls::TlsAcceptor;
 
@@ -18,7 +20,7 @@ struct Server {
 }
 
 async fn server(answer: impl Into<String>) -> Server {
-    let made = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
+    let made = rcgen::generate_simple_self_signed(["localhost".to_owned(), "shop.test".to_owned()]).unwrap();
     let mut roots = RootCertStore::empty();
     roots.add(made.cert.der().clone()).unwrap();
     let key = PrivateKeyDer::Pkcs8(made.signing_key.serialize_der().into());
@@ -130,4 +132,79 @@ async fn private_ca_is_trusted_if_given() {
     let client = Outbound::with_ca(server.pem.as_bytes()).unwrap();
     assert_eq!(client.get(&Address::of_operator(&server.url).unwrap()).await.unwrap().status, 200);
     assert!(Outbound::with_ca(b"no certificate").is_none());
+}
+
+fn network(variables: &[(&str, &str)]) -> Result<Network, NetworkError> {
+    Network::from_variables(|name| variables.iter().find(|it| it.0 == name).map(|it| it.1.to_owned()))
+}
+
+/// Starts a proxy that answers with `status` and connects every tunnel to `server`. Returns its address and requests.
+async fn proxy(server: &Server, status: u16) -> (String, mpsc::Receiver<String>) {
+    let port = server.url.parse::<http::Uri>().unwrap().port_u16().unwrap();
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let (address, (came, requests)) = (listener.local_addr().unwrap().to_string(), mpsc::channel(16));
+    tokio::spawn(async move {
+        while let Ok((mut client, _)) = listener.accept().await {
+            let mut request = vec![0; 4_096];
+            let len = client.read(&mut request).await.unwrap();
+            came.send(String::from_utf8_lossy(&request[..len]).into_owned()).await.unwrap();
+            client.write_all(format!("HTTP/1.1 {status} Status\r\n\r\n").as_bytes()).await.unwrap();
+            if status == 200 {
+                let mut server = TcpStream::connect(("127.0.0.1", port)).await.unwrap();
+                tokio::spawn(async move { tokio::io::copy_bidirectional(&mut client, &mut server).await });
+            }
+        }
+    });
+    (address, requests)
+}
+
+#[tokio::test]
+async fn variables_add_a_private_ca_and_a_proxy() {
+    let (server, ca_file) = (server(ok(2)).await, tempfile::NamedTempFile::new().unwrap());
+    std::fs::write(&ca_file, &server.pem).unwrap();
+    let (address, mut requests) = proxy(&server, 200).await;
+    let url = format!("http://ann:s%40fe@{address}/");
+    let network = network(&[("SSL_CERT_FILE", ca_file.path().to_str().unwrap()), ("HTTPS_PROXY", &url)]).unwrap();
+    assert_eq!(network.trust_anchors().len(), webpki_roots::TLS_SERVER_ROOTS.len() + 1);
+
+    let client = Outbound::with_network(network, is_public);
+    assert_eq!(client.get(&Address::of_operator("https://shop.test/").unwrap()).await.unwrap().status, 200);
+    assert_eq!(
+        requests.recv().await.unwrap(),
+        "CONNECT shop.test:443 HTTP/1.1\r\nHost: shop.test:443\r\nProxy-Authorization: Basic YW5uOnNAZmU=\r\n\r\n"
+    );
+}
+
+#[tokio::test]
+async fn proxy_gets_only_checked_addresses_for_organiser_urls() {
+    let server = server(ok(2)).await;
+    let (address, mut requests) = proxy(&server, 200).await;
+    let proxy = Proxy { exceptions: Vec::new(), ..Proxy::parse(&address, "").unwrap() };
+    let network = Network { roots: Arc::new(server.roots.clone()), proxy: Some(Arc::new(proxy)) };
+    let hook = Address::of_organiser(&server.url).unwrap();
+
+    let refused = Outbound::with_network(network.clone(), is_public).get(&hook).await;
+    assert_eq!(refused.err(), Some(OutboundError::NotPublic));
+    assert!(requests.try_recv().is_err(), "the proxy was not asked");
+
+    assert_eq!(Outbound::with_network(network, |_| true).get(&hook).await.unwrap().status, 200);
+    let request = requests.recv().await.unwrap();
+    assert!(request.starts_with("CONNECT 127.0.0.1:") || request.starts_with("CONNECT [::1]:"), "{request}");
+}
+
+#[tokio::test]
+async fn proxy_failures_name_the_proxy() {
+    let (address, _requests) = proxy(&server(ok(0)).await, 407).await;
+    let client = Outbound::with_network(network(&[("https_proxy", &address)]).unwrap(), is_public);
+    let error = client.get(&Address::of_operator("https://shop.test/").unwrap()).await.unwrap_err().to_string();
+    assert!(error.contains("the HTTPS proxy failed") && error.contains("authorization required"), "{error}");
+}
+
+#[test]
+fn invalid_variables_are_refused() {
+    assert_eq!(network(&[("HTTPS_PROXY", "socks5://proxy.test")]).err(), Some(NetworkError::Proxy));
+    for path in ["missing.pem", "Cargo.toml"] {
+        assert!(matches!(network(&[("SSL_CERT_FILE", path)]), Err(NetworkError::CaFile(_))), "{path}");
+    }
+    assert!(network(&[("HTTPS_PROXY", ""), ("SSL_CERT_FILE", "")]).unwrap().proxy_connector().is_none());
 }
