@@ -253,6 +253,7 @@ table! {
     POST "/account/authenticator" Anybody => identity::two_factor::enable_totp;
     GET "/account/with/{provider}" Anybody => identity::sso::start_login;
     GET "/account/with/{provider}/back" Anybody => identity::sso::handle_callback;
+    POST "/account/with/{provider}/back" Anybody => identity::sso::redirect_posted_callback;
     GET "/account/authorize" Anybody => identity::sso::show_consent;
     POST "/account/authorize" Anybody => identity::sso::submit_consent;
     GET "/vouched/{token}" Anybody => identity::sso::show_shop_handover;

@@ -67,6 +67,7 @@ mod serve;
 mod shop_limits;
 mod shop_orders;
 mod sso;
+mod sso_providers;
 mod statements;
 mod teams;
 mod throughput;

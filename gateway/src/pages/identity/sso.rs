@@ -3,17 +3,23 @@
 
 use super::shared::{PageResult, SIGN_IN, form_with_values};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::extract::Query;
+use crate::http::extract::{Query, read_body};
 use crate::http::problem::Problem;
 use crate::http::{account_cookies, session};
 use crate::pages::form::Form;
 use crate::pages::showtime_context::path_of;
 use crate::pages::visit::{Visit, with_retry};
-use crate::services::SignInContext;
-use axum::extract::Path;
+use crate::services::{AppState, SignInContext};
+use axum::extract::{Path, Request, State};
+use axum::response::{IntoResponse, Redirect};
 use http::{HeaderMap, StatusCode};
+use std::sync::Arc;
 use vestibule_api::Code;
+use vestibule_auth::provider::name_of_apple_user;
 use vestibule_web::views::{Forms, Topic};
+
+/// The maximum size of a posted callback, in bytes.
+const CALLBACK_LEN_MAX: usize = 16 << 10;
 
 /// `GET /account/with/{provider}`
 pub(crate) async fn start_login(Path(provider): Path<String>, mut visit: Visit) -> PageResult {
@@ -41,15 +47,28 @@ pub(crate) async fn handle_callback(
         ..account_cookies::sign_in_context(&app, &headers, key, true).await?
     };
     visit.add_cookie(account_cookies::login_state_cookie(&app, "")?);
-    match app
-        .accounts
-        .finish_external_login(&provider, &kept, ["state", "code", "iss"].map(|name| query.text(name)), &arrival)
-        .await
-    {
+    match app.accounts.finish_external_login(&provider, &kept, |name| query.text(name), &arrival).await {
         Ok((Some(entered), next)) => visit.complete_login(&entered, &next).await,
         Ok((None, next)) => visit.redirect_to(&next),
         Err(error) => render_login_error(visit, error.into()).await,
     }
+}
+
+/// `POST /account/with/{provider}/back`: the callback of a provider that uses `form_post`, such as Apple. A cross-site
+/// POST has no `SameSite=Lax` cookies, so this redirects to the GET, which has them. It changes nothing, and therefore
+/// needs no CSRF check.
+pub(crate) async fn redirect_posted_callback(State(app): State<Arc<AppState>>, request: Request) -> PageResult {
+    let path = request.uri().path().to_owned();
+    let body = read_body(request, &app, CALLBACK_LEN_MAX).await?;
+    let mut query = form_urlencoded::Serializer::new(String::new());
+    for (name, value) in form_urlencoded::parse(&body) {
+        if ["state", "code", "iss", "error", "error_description"].contains(&&*name) {
+            query.append_pair(&name, &value);
+        } else if name == "user" {
+            query.append_pair("name", &name_of_apple_user(&value).unwrap_or_default());
+        }
+    }
+    Ok(Redirect::to(&format!("{path}?{}", query.finish())).into_response())
 }
 
 async fn render_login_error(mut visit: Visit, problem: Problem) -> PageResult {

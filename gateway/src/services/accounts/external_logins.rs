@@ -9,8 +9,8 @@ use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext};
 use crate::tokens::Caller;
 use serde::{Deserialize, Serialize};
-use vestibule_auth::provider::{Attempt, Failure, Identity, Provider};
-use vestibule_engine::{AccountChange, AddressKey, Denial, Login, Millis, Origin, Proof, UserId};
+use vestibule_auth::provider::{Attempt, Failure, Identity, Profile, Provider};
+use vestibule_engine::{AccountChange, AddressKey, AddressStep, Denial, Login, Millis, Origin, Proof, Purpose, UserId};
 
 /// How long a user may take to sign in at the provider.
 const ATTEMPT_TTL: Millis = Millis::from_secs(15 * 60);
@@ -68,23 +68,26 @@ impl AccountService {
         Ok((url, self.ctx.tokens.sign_payload(&callback_url, state, ATTEMPT_TTL).await?))
     }
 
-    /// Handles the provider's callback, given the state cookie and the `state`, `code` and `iss` parameters. Returns
-    /// the new session (`None` when linking a login to an account) and the redirect target.
-    pub(crate) async fn finish_external_login(
+    /// Handles the provider's callback, given the state cookie and a lookup of the callback's parameters. Returns the
+    /// new session (`None` when linking a login to an account) and the redirect target.
+    pub(crate) async fn finish_external_login<'a>(
         &self,
         name: &str,
         cookie: &str,
-        answer: [Option<&str>; 3],
+        parameter: impl Fn(&str) -> Option<&'a str>,
         sign_in: &SignInContext,
     ) -> Result<(Option<IssuedSession>, String), ServiceError> {
         let (provider, callback_url) = self.login_provider(name)?;
         let LoginCookieState { secret, next, link_to } = self.ctx.tokens.verify_payload(&callback_url, cookie).await?;
-        // A missing code means that the sign-in was declined at the provider.
-        answer[1].ok_or(Denial::Credentials)?;
-        let identity = provider
-            .finish(Attempt { secret: &secret, redirect_uri: &callback_url }, answer, self.ctx.tokens.now_secs())
-            .await;
-        let Identity { key, email, name } = identity.map_err(|failure| login_error(provider, &failure))?;
+        if let Some(error) = parameter("error") {
+            return Err(login_error(provider, &provider.callback_failure(error, parameter("error_description"))));
+        }
+        let attempt = Attempt { secret: &secret, redirect_uri: &callback_url };
+        let answer = [parameter("state"), parameter("code"), parameter("iss")];
+        let profile = provider.finish_with_profile(attempt, answer, self.ctx.tokens.now_secs()).await;
+        let Profile { identity: Identity { key, email, name }, unverified_email, .. } =
+            profile.map_err(|failure| login_error(provider, &failure))?;
+        let name = if name.is_empty() { parameter("name").unwrap_or_default().to_owned() } else { name };
         let login = Login { key, provider: provider.name.clone() };
         if let Some(session @ (user, _)) = link_to {
             let caller =
@@ -120,12 +123,42 @@ impl AccountService {
             }
         };
         // An organisation's own provider is not trusted to verify email ownership.
-        if let Some(email) = email.filter(|_| issued.account.email.is_none() && provider.organisation.is_none())
-            && let Ok(claimed_at) = self.sessions.claim_address(AddressKey::of_mail(&email), issued.user).await
-        {
-            self.sessions.change_account(issued.user, AccountChange::TakeAddress(email, claimed_at, None)).await?;
+        if issued.account.email.is_some() || provider.organisation.is_some() {
+            return Ok((Some(issued), next));
+        }
+        if let Some(email) = email {
+            if let Ok(claimed_at) = self.sessions.claim_address(AddressKey::of_mail(&email), issued.user).await {
+                self.sessions.change_account(issued.user, AccountChange::TakeAddress(email, claimed_at, None)).await?;
+            }
+        } else if let Err(reason) = self.confirm_reported_email(&issued, unverified_email).await {
+            tracing::warn!(
+                event = "external_account_without_email",
+                provider = provider.name,
+                reason,
+                "an account from an identity provider has no email address"
+            );
         }
         Ok((Some(issued), next))
+    }
+
+    /// Sends a confirmation link to an address that the provider has not verified. If another account has the address,
+    /// only its owner is told, so that a sign-in does not reveal who is registered. An error is the reason for the log.
+    async fn confirm_reported_email(&self, issued: &IssuedSession, email: Option<String>) -> Result<(), &'static str> {
+        let email = email.and_then(|email| validation::parse_email(&email).ok());
+        // An address that the user has entered takes precedence, and a link is sent only once.
+        if issued.account.new_email.is_some() {
+            return Ok(());
+        }
+        let email = email.ok_or("the provider sent no valid address")?;
+        let key = AddressKey::of_mail(&email);
+        let send = async {
+            self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
+            self.sessions.change_account(issued.user, AccountChange::WantAddress(email)).await?;
+            self.sessions.find_address_owner(key).await?;
+            self.sessions.send_address_step(key, AddressStep::MailFor(issued.user, Purpose::Move)).await
+        };
+        let sent: Result<_, ServiceError> = send.await;
+        sent.map(drop).map_err(|_| "the address is unverified, and no confirmation link could be sent")
     }
 
     async fn is_email_taken(&self, email: Option<&str>) -> Result<bool, ServiceError> {

@@ -1,19 +1,27 @@
 //! Single sign-on using the authorisation code flow with PKCE. Supports any OpenID Connect issuer (`oidc`) and GitHub,
-//! which uses plain OAuth 2 (`github`). `settings` parses the configuration file.
+//! which uses plain OAuth 2 (`github`). `apple` and `entra` have what those issuers do differently, and
+//! `settings` parses the configuration file.
 
+mod apple;
+mod entra;
 mod github;
 mod oidc;
 mod settings;
 
+pub use apple::name_of_apple_user;
 pub use settings::{BadSettings, read};
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, HeaderValue, Method, header};
 use serde::de::DeserializeOwned;
+use serde_json::Value;
 use sha2::{Digest, Sha256};
 use vestibule_engine::{AddressKey, OrganisationId};
-use vestibule_outbound::{Address, Outbound};
+use vestibule_outbound::{Address, BadAddress, Outbound};
+
+/// How much of a provider's explanation is logged, in characters.
+const REASON_LEN_MAX: usize = 400;
 
 /// An external identity provider.
 pub struct Provider {
@@ -27,10 +35,20 @@ pub struct Provider {
     pub has_two_factors: bool,
     issuer: String,
     client_id: String,
-    client_secret: String,
+    client_secret: ClientSecret,
+    /// Whether addresses count as verified whatever the provider says.
+    trusts_email: bool,
+    allows_http: bool,
+    /// The tenants of a multi-tenant issuer that may sign in. `None` admits all.
+    tenants: Option<Vec<String>>,
     /// The OpenID Connect discovery cache. `None` for GitHub.
     discovery: Option<oidc::Discovery>,
     outbound: Outbound,
+}
+
+enum ClientSecret {
+    Fixed(String),
+    Signed(Box<apple::SigningKey>),
 }
 
 /// One attempt to sign in.
@@ -52,6 +70,23 @@ pub struct Identity {
     pub email: Option<String>,
     /// The user's name, which may be empty.
     pub name: String,
+}
+
+/// An [`Identity`], and the address that it lacks if the provider has not verified it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Profile {
+    /// The user.
+    pub identity: Identity,
+    /// An address that may be somebody else's. It must be confirmed before it is used.
+    pub unverified_email: Option<String>,
+}
+
+impl Profile {
+    fn new(key: AddressKey, name: String, email: Option<String>, is_verified: bool) -> Self {
+        let (email, unverified_email) = if is_verified { (email, None) } else { (None, email) };
+        Self { identity: Identity { key, email, name }, unverified_email }
+    }
 }
 
 /// Why a sign-in has failed. The text is for the operator's log, and holds no secret.
@@ -86,12 +121,19 @@ impl Attempt<'_> {
 impl Provider {
     /// Returns the authorisation URL to redirect the browser to.
     pub async fn begin(&self, attempt: Attempt<'_>) -> Result<String, Failure> {
-        let (endpoint, scope) = match &self.discovery {
-            Some(discovery) => {
-                (discovery.get(self, None).await?.authorization_endpoint.clone(), "openid email profile")
-            }
+        let issuer = match &self.discovery {
+            Some(discovery) => Some(discovery.get(self, None).await?),
+            None => None,
+        };
+        let is_apple = issuer.as_ref().is_some_and(|issuer| issuer.is_apple());
+        let (mut endpoint, scope) = match &issuer {
+            Some(issuer) if is_apple => (issuer.authorization_endpoint.clone(), "openid email name"),
+            Some(issuer) => (issuer.authorization_endpoint.clone(), "openid email profile"),
             None => (format!("{}/login/oauth/authorize", self.issuer), "user:email"),
         };
+        if is_apple {
+            endpoint = with_query(&endpoint, &[("response_mode", "form_post")]);
+        }
         let pairs = [
             ("response_type", "code"),
             ("client_id", &self.client_id),
@@ -105,13 +147,23 @@ impl Provider {
         Ok(with_query(&endpoint, &pairs))
     }
 
-    /// Completes a sign-in from the callback's `state`, `code` and `iss` parameters.
+    /// Like [`finish_with_profile`](Self::finish_with_profile), but drops an unverified address.
     pub async fn finish(
+        &self,
+        attempt: Attempt<'_>,
+        callback: [Option<&str>; 3],
+        now_secs: u64,
+    ) -> Result<Identity, Failure> {
+        Ok(self.finish_with_profile(attempt, callback, now_secs).await?.identity)
+    }
+
+    /// Completes a sign-in from the callback's `state`, `code` and `iss` parameters.
+    pub async fn finish_with_profile(
         &self,
         attempt: Attempt<'_>,
         [state, code, iss]: [Option<&str>; 3],
         now_secs: u64,
-    ) -> Result<Identity, Failure> {
+    ) -> Result<Profile, Failure> {
         let code = code
             .filter(|_| state == Some(&attempt.derive("state")))
             .ok_or_else(|| fail("the callback has no code, or its state does not match this browser"))?;
@@ -124,13 +176,42 @@ impl Provider {
         ];
         match &self.discovery {
             Some(discovery) => discovery.finish(self, &grant, iss, &attempt.derive("nonce"), now_secs).await,
-            None => github::finish(self, &grant).await,
+            None => github::finish(self, &grant, now_secs).await,
+        }
+    }
+
+    /// Describes a callback that has the parameters `error` and `error_description`.
+    pub fn callback_failure(&self, error: &str, description: Option<&str>) -> Failure {
+        fail(format_args!("the provider refused the sign-in: {}", self.reason([Some(error), description])))
+    }
+
+    /// Joins a provider's explanations into one short line without the client secret.
+    fn reason<'a>(&self, parts: impl IntoIterator<Item = Option<&'a str>>) -> String {
+        let mut text = parts.into_iter().flatten().collect::<Vec<_>>().join(": ");
+        // A shorter secret would match ordinary words.
+        if let ClientSecret::Fixed(secret) = &self.client_secret
+            && secret.len() >= 8
+        {
+            text = text.replace(secret.as_str(), "(secret)");
+        }
+        text.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).take(REASON_LEN_MAX).collect()
+    }
+
+    fn client_secret(&self, now_secs: u64) -> Result<String, Failure> {
+        match &self.client_secret {
+            ClientSecret::Fixed(secret) => Ok(secret.clone()),
+            ClientSecret::Signed(key) => key.client_secret(&self.client_id, &self.issuer, now_secs),
         }
     }
 
     /// The client's id and secret, as parameters.
-    fn credentials(&self) -> [(&str, &str); 2] {
-        [("client_id", &self.client_id), ("client_secret", &self.client_secret)]
+    fn credentials<'a>(&'a self, secret: &'a str) -> [(&'a str, &'a str); 2] {
+        [("client_id", &self.client_id), ("client_secret", secret)]
+    }
+
+    /// Validates a URL that may be on the operator's network.
+    fn own_address(&self, url: &str) -> Result<Address, BadAddress> {
+        if self.allows_http { Address::of_operator_allowing_http(url) } else { Address::of_operator(url) }
     }
 
     /// Fetches JSON, with a form POST if `posted` is not empty. To prevent SSRF, only the issuer's own origin may be on
@@ -144,7 +225,7 @@ impl Provider {
         let origin =
             |url: &str| url.parse::<http::Uri>().ok().map(|uri| (uri.scheme().cloned(), uri.authority().cloned()));
         let address =
-            if origin(url) == origin(&self.issuer) { Address::of_operator(url) } else { Address::of_organiser(url) };
+            if origin(url) == origin(&self.issuer) { self.own_address(url) } else { Address::of_organiser(url) };
         let mut headers = HeaderMap::new();
         headers.insert(header::ACCEPT, HeaderValue::from_static("application/json"));
         headers.insert(header::USER_AGENT, HeaderValue::from_static("vestibule"));
@@ -159,13 +240,19 @@ impl Provider {
         let answer =
             self.outbound.send(method, &address.map_err(|why| named(&why))?, headers, encode_form(posted).into()).await;
         let answer = answer.map_err(|why| named(&why))?;
-        let body: serde_json::Value = serde_json::from_slice(&answer.body).unwrap_or_default();
+        let body: Value = serde_json::from_slice(&answer.body).unwrap_or_default();
         // GitHub answers a wrong code with 200.
-        match body.get("error").and_then(|error| error.as_str()) {
-            None if answer.status == 200 => {
-                serde_json::from_value(body).map_err(|_| named(&"the response has an unexpected format"))
-            }
-            error => Err(named(&format_args!("error response: {} {:.60}", answer.status, error.unwrap_or_default()))),
+        if answer.status == 200 && !body["error"].is_string() {
+            return serde_json::from_value(body).map_err(|error| match error.to_string() {
+                // Other messages quote a value, which may be a token.
+                why if why.starts_with("missing field") => named(&format_args!("invalid response: {why}")),
+                _ => named(&"the response has an unexpected format"),
+            });
         }
+        // After OAuth's two fields come those of Okta, GitHub and Microsoft Graph.
+        let fields = ["/error", "/error_description", "/errorSummary", "/message", "/error/message"];
+        let challenge = answer.headers.get(header::WWW_AUTHENTICATE).and_then(|value| value.to_str().ok());
+        let reason = self.reason(fields.map(|field| body.pointer(field)?.as_str()).into_iter().chain([challenge]));
+        Err(named(&format_args!("error response: {} {reason}", answer.status)))
     }
 }
