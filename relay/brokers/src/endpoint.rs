@@ -1,12 +1,13 @@
 //! Broker addresses and TLS configuration.
 
 use crate::error::BrokerError;
+use crate::settings::BrokerCredentials;
 use std::fmt;
 use std::net::Ipv6Addr;
 use std::path::Path;
 use std::sync::Arc;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
+use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto};
 
 /// A host's name or address, and a port.
@@ -57,8 +58,17 @@ impl fmt::Display for Endpoint {
     }
 }
 
-/// Builds a TLS configuration that trusts the CAs in `ca_file`, or else the public root CAs.
-pub(crate) fn tls(is_on: bool, ca_file: Option<&Path>) -> Result<Tls, BrokerError> {
+/// Builds a TLS configuration that trusts the CAs in `ca_file`, or else the public root CAs, and presents the client
+/// certificate if there is one.
+pub(crate) fn tls(is_on: bool, ca_file: Option<&Path>, credentials: &BrokerCredentials) -> Result<Tls, BrokerError> {
+    let identity = match (&credentials.cert_file, &credentials.key_file) {
+        (None, None) => None,
+        (Some(_), Some(_)) if !is_on => {
+            return Err(BrokerError::bad("cert_file", "is given, but the connection is without TLS"));
+        }
+        (Some(cert_file), Some(key_file)) => Some((read_certificates("cert_file", cert_file)?, read_key(key_file)?)),
+        _ => return Err(BrokerError::bad("cert_file", "and `key_file` must be set together")),
+    };
     let roots = match (is_on, ca_file) {
         (false, None) => return Ok(None),
         (false, Some(_)) => return Err(BrokerError::bad("ca_file", "is given, but the connection is without TLS")),
@@ -68,12 +78,35 @@ pub(crate) fn tls(is_on: bool, ca_file: Option<&Path>) -> Result<Tls, BrokerErro
     let config = ClientConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()))
         .with_safe_default_protocol_versions()
         .map_err(|error| BrokerError::bad("tls", format!("is not possible: {error}")))?;
-    Ok(Some(Arc::new(config.with_root_certificates(roots).with_no_client_auth())))
+    let config = config.with_root_certificates(roots);
+    let config = match identity {
+        Some((chain, key)) => config
+            .with_client_auth_cert(chain, key)
+            .map_err(|error| BrokerError::bad("key_file", format!("does not fit `cert_file`: {error}")))?,
+        None => config.with_no_client_auth(),
+    };
+    Ok(Some(Arc::new(config)))
+}
+
+/// Reads the file that the setting `key` names.
+pub(crate) fn read_file(key: &'static str, path: &Path) -> Result<String, BrokerError> {
+    let bytes = std::fs::read(path).map_err(|error| BrokerError::bad(key, format!("cannot be read: {error}")))?;
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+fn read_certificates(key: &'static str, path: &Path) -> Result<Vec<CertificateDer<'static>>, BrokerError> {
+    let pem = read_file(key, path)?;
+    let all: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes()).map_while(Result::ok).collect();
+    if all.is_empty() { Err(BrokerError::bad(key, "holds no certificate in PEM")) } else { Ok(all) }
+}
+
+fn read_key(path: &Path) -> Result<PrivateKeyDer<'static>, BrokerError> {
+    PrivateKeyDer::from_pem_slice(read_file("key_file", path)?.as_bytes())
+        .map_err(|_| BrokerError::bad("key_file", "holds no unencrypted private key in PEM"))
 }
 
 fn read_roots(path: &Path) -> Result<RootCertStore, BrokerError> {
-    let pem = std::fs::read(path).map_err(|error| BrokerError::bad("ca_file", format!("cannot be read: {error}")))?;
     let mut roots = RootCertStore::empty();
-    roots.add_parsable_certificates(CertificateDer::pem_slice_iter(&pem).map_while(Result::ok));
+    roots.add_parsable_certificates(read_certificates("ca_file", path)?);
     if roots.is_empty() { Err(BrokerError::bad("ca_file", "holds no certificate in PEM")) } else { Ok(roots) }
 }

@@ -44,7 +44,9 @@ pub use broker::Broker;
 pub use client::PUBLISH_TIMEOUT;
 pub use error::BrokerError;
 pub use message::{BODY_LEN_MAX, Message, Unpublished};
-pub use settings::{BrokerSettings, KafkaSettings, Mechanism, NatsSettings, RabbitmqSettings, Sasl, Secret};
+pub use settings::{
+    BrokerCredentials, BrokerSettings, KafkaSettings, Mechanism, NatsSettings, RabbitmqSettings, Sasl, Secret,
+};
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

@@ -1,5 +1,6 @@
 //! Broker configuration: one TOML table per broker.
 
+use crate::error::BrokerError;
 use serde::Deserialize;
 use serde::de::{Deserializer, Error};
 use std::fmt;
@@ -21,7 +22,8 @@ pub enum BrokerSettings {
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NatsSettings {
-    /// `nats://host:4222`, or `tls://host:4222`.
+    /// `nats://host:4222`, or `tls://host:4222`. Separate several servers with commas. If none answers, those that
+    /// the cluster has announced are tried.
     pub url: String,
     /// The subject prefix, `vestibule` by default. A stream must capture the subjects under it (`vestibule.>`).
     #[serde(default = "default_subject")]
@@ -96,6 +98,38 @@ pub struct RabbitmqSettings {
     pub password: Secret,
     /// A PEM file with the CAs to trust instead of the public root CAs.
     pub ca_file: Option<PathBuf>,
+}
+
+/// Further keys of a broker's table, for [`Broker::with_credentials`](crate::Broker::with_credentials).
+#[derive(Debug, Clone, Default, Deserialize)]
+#[non_exhaustive]
+pub struct BrokerCredentials {
+    /// A PEM file with a client certificate and its chain. Requires TLS and `key_file`.
+    pub cert_file: Option<PathBuf>,
+    /// A PEM file with the private key of `cert_file`.
+    pub key_file: Option<PathBuf>,
+    /// For NATS in operator mode: a `.creds` file. It is read for each connection.
+    pub credentials_file: Option<PathBuf>,
+    /// For NATS: a user's NKey seed.
+    pub nkey: Option<Secret>,
+    /// For Kafka: a file with a token for SASL OAUTHBEARER. It is read for each connection, so another program can renew
+    /// it. Requires `tls`.
+    pub oauth_token_file: Option<PathBuf>,
+}
+
+impl BrokerCredentials {
+    /// Refuses the keys that belong to another kind of broker.
+    pub(crate) fn check_kind(&self, settings: &BrokerSettings) -> Result<(), BrokerError> {
+        let is_nats = matches!(settings, BrokerSettings::Nats(_));
+        let is_kafka = matches!(settings, BrokerSettings::Kafka(_));
+        let misplaced = [
+            ("credentials_file", self.credentials_file.is_some() && !is_nats),
+            ("nkey", self.nkey.is_some() && !is_nats),
+            ("oauth_token_file", self.oauth_token_file.is_some() && !is_kafka),
+        ];
+        let found = misplaced.into_iter().find(|(_, is_misplaced)| *is_misplaced);
+        found.map_or(Ok(()), |(key, _)| Err(BrokerError::bad(key, "does not apply to this kind of broker")))
+    }
 }
 
 /// A password or a token. It is never printed.

@@ -24,6 +24,7 @@ const TABLES: &[[&str; 3]] = &[
     ["### `[brokers.NAME]` with `kind = \"kafka\"`", BROKERS, "KafkaSettings"],
     ["### `[brokers.NAME.sasl]` for Kafka", BROKERS, "Sasl"],
     ["### `[brokers.NAME]` with `kind = \"rabbitmq\"`", BROKERS, "RabbitmqSettings"],
+    ["### `[brokers.NAME]`: certificates and credentials", BROKERS, "BrokerCredentials"],
 ];
 
 #[test]

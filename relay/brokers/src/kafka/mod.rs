@@ -7,22 +7,28 @@
 mod failure;
 
 use crate::client::{Client, Failure};
-use crate::endpoint::{Endpoint, Tls, tls};
+use crate::endpoint::{Endpoint, Tls, read_file, tls};
 use crate::error::BrokerError;
 use crate::kafka_partition::partition_of;
 use crate::message::{CONTENT_TYPE, Message};
-use crate::settings::{KafkaSettings, Mechanism, Sasl};
+use crate::settings::{BrokerCredentials, KafkaSettings, Mechanism, Sasl};
 use failure::{failure, protocol_failure};
 use futures::future::select_ok;
+use parking_lot::Mutex;
 use rskafka::BackoffConfig;
 use rskafka::chrono::DateTime;
 use rskafka::client::error::ProtocolError;
 use rskafka::client::partition::{Compression, PartitionClient, UnknownTopicHandling};
-use rskafka::client::{Client as Cluster, ClientBuilder, Credentials, SaslConfig};
+use rskafka::client::{
+    Client as Cluster, ClientBuilder, Credentials, OauthBearerCredentials, OauthCallback, SaslConfig,
+};
 use rskafka::record::Record;
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use tokio::time::Instant;
 
 const SERVERS_MAX: usize = 16;
 /// The maximum number of partition leader connections per `Link`.
@@ -31,12 +37,17 @@ const LEADERS_MAX: usize = 16;
 const TOPIC_LEN_MAX: usize = 249;
 /// The maximum total body size of a multi-message batch: half of a topic's default limit.
 const BATCH_LEN_MAX: usize = 512 << 10;
+/// How long the topic's partition count is cached.
+const PARTITIONS_TTL: Duration = Duration::from_secs(5);
 
 pub(crate) struct Kafka {
     servers: Vec<Endpoint>,
     topic: String,
     tls: Tls,
     sasl: Option<Sasl>,
+    oauth_token_file: Option<PathBuf>,
+    /// The partition count and when it was read. Connections share it, so that they agree after partitions are added.
+    partitions: Mutex<Option<(NonZeroU32, Instant)>>,
 }
 
 pub(crate) struct Link {
@@ -46,7 +57,7 @@ pub(crate) struct Link {
 }
 
 impl Kafka {
-    pub(crate) fn new(settings: &KafkaSettings) -> Result<Self, BrokerError> {
+    pub(crate) fn new(settings: &KafkaSettings, credentials: &BrokerCredentials) -> Result<Self, BrokerError> {
         let KafkaSettings { servers, topic, sasl, .. } = settings.clone();
         let servers: Option<Vec<_>> = servers.iter().map(|server| Endpoint::parse(server, 9092)).collect();
         let Some(servers) = servers.filter(|servers| (1..=SERVERS_MAX).contains(&servers.len())) else {
@@ -60,7 +71,15 @@ impl Kafka {
         if !(1..=TOPIC_LEN_MAX).contains(&topic.len()) || !topic.bytes().all(is_allowed) {
             return Err(BrokerError::bad("topic", format!("must be 1 to {TOPIC_LEN_MAX} letters, digits, . - and _")));
         }
-        Ok(Self { servers, topic, sasl, tls: tls(settings.tls, settings.ca_file.as_deref())? })
+        let oauth_token_file = credentials.oauth_token_file.clone();
+        if let Some(path) = &oauth_token_file {
+            if sasl.is_some() || !settings.tls {
+                return Err(BrokerError::bad("oauth_token_file", "needs `tls`, and cannot be used with `sasl`"));
+            }
+            oauth_login(path)?;
+        }
+        let tls = tls(settings.tls, settings.ca_file.as_deref(), credentials)?;
+        Ok(Self { servers, topic, tls, sasl, oauth_token_file, partitions: Mutex::default() })
     }
 
     async fn open(&self, server: &Endpoint) -> Result<Cluster, Failure> {
@@ -74,18 +93,24 @@ impl Kafka {
         if let Some(sasl) = &self.sasl {
             builder = builder.sasl_config(login(sasl));
         }
+        if let Some(path) = &self.oauth_token_file {
+            builder = builder.sasl_config(oauth_login(path).map_err(|error| Failure::Broken(error.to_string()))?);
+        }
         builder.build().await.map_err(|error| failure(&error, &self.topic))
     }
 
-    /// Looks up the key's partition for each batch. With caching, connections would disagree after partitions are
-    /// added.
-    async fn partition(&self, cluster: &Cluster, key: &str) -> Result<i32, Failure> {
+    async fn partition_count(&self, cluster: &Cluster) -> Result<NonZeroU32, Failure> {
+        let cached = *self.partitions.lock();
+        if let Some((count, _)) = cached.filter(|(_, read_at)| read_at.elapsed() < PARTITIONS_TTL) {
+            return Ok(count);
+        }
         // List all topics, because the library's single-topic request would let the server auto-create the topic.
         let topics = cluster.list_topics().await.map_err(|error| failure(&error, &self.topic))?;
         let topic = topics.iter().find(|topic| topic.name == self.topic);
         let count = topic.and_then(|topic| NonZeroU32::new(topic.partitions.len().try_into().ok()?));
         let count = count.ok_or_else(|| protocol_failure(ProtocolError::UnknownTopicOrPartition, &self.topic))?;
-        Ok(partition_of(key.as_bytes(), count).cast_signed())
+        *self.partitions.lock() = Some((count, Instant::now()));
+        Ok(count)
     }
 }
 
@@ -100,7 +125,7 @@ impl Client for Kafka {
 
     async fn send(&self, link: &mut Link, first: &Message, rest: &[Message]) -> Result<usize, Failure> {
         let to_failure = |error| failure(&error, &self.topic);
-        let partition = self.partition(&link.cluster, &first.key).await?;
+        let partition = partition_of(first.key.as_bytes(), self.partition_count(&link.cluster).await?).cast_signed();
         let leader = match link.leaders.remove(&partition) {
             Some(leader) => leader,
             None => {
@@ -138,6 +163,22 @@ fn login(sasl: &Sasl) -> SaslConfig {
         Mechanism::ScramSha256 => SaslConfig::ScramSha256(credentials),
         Mechanism::ScramSha512 => SaslConfig::ScramSha512(credentials),
     }
+}
+
+/// Checks the token file. The login reads it again, because a link opens further connections later.
+fn oauth_login(path: &Path) -> Result<SaslConfig, BrokerError> {
+    read_token(path)?;
+    let path = path.to_owned();
+    let callback: OauthCallback = Arc::new(move || {
+        let token = read_token(&path).map_err(Box::<dyn std::error::Error + Send + Sync>::from);
+        Box::pin(std::future::ready(token))
+    });
+    Ok(SaslConfig::Oauthbearer(OauthBearerCredentials { callback, authz_id: None, bearer_kvs: Vec::new() }))
+}
+
+fn read_token(path: &Path) -> Result<String, BrokerError> {
+    let token = read_file("oauth_token_file", path)?.trim().to_owned();
+    if token.is_empty() { Err(BrokerError::bad("oauth_token_file", "is empty")) } else { Ok(token) }
 }
 
 fn records(messages: &[&Message]) -> Vec<Record> {

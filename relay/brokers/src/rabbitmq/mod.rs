@@ -18,7 +18,7 @@ use crate::client::{Client, Failure, PUBLISH_TIMEOUT};
 use crate::endpoint::{Endpoint, tls};
 use crate::error::BrokerError;
 use crate::message::{Message, NAME_LEN_MAX};
-use crate::settings::RabbitmqSettings;
+use crate::settings::{BrokerCredentials, RabbitmqSettings};
 use amqprs::connection::OpenConnectionArguments;
 use amqprs::tls::TlsAdaptor;
 use session::Session;
@@ -42,7 +42,7 @@ struct Target {
 type Reply = oneshot::Sender<Result<(), Failure>>;
 
 impl Rabbitmq {
-    pub(crate) fn new(settings: &RabbitmqSettings) -> Result<Self, BrokerError> {
+    pub(crate) fn new(settings: &RabbitmqSettings, credentials: &BrokerCredentials) -> Result<Self, BrokerError> {
         let (endpoint, is_tls) = Endpoint::from_url(&settings.url, ("amqp", 5672), ("amqps", 5671))?;
         let RabbitmqSettings { virtual_host, exchange, user, password, .. } = settings;
         for (key, value) in [("virtual_host", virtual_host), ("exchange", exchange), ("user", user)] {
@@ -52,7 +52,7 @@ impl Rabbitmq {
         }
         let mut arguments = OpenConnectionArguments::new(&endpoint.host, endpoint.port, user, &password.0);
         arguments.virtual_host(virtual_host).connection_name("vestibule");
-        if let Some(tls) = tls(is_tls, settings.ca_file.as_deref())? {
+        if let Some(tls) = tls(is_tls, settings.ca_file.as_deref(), credentials)? {
             arguments.tls_adaptor(TlsAdaptor::new(tls.into(), endpoint.host.clone()));
         }
         Ok(Self(Arc::new(Target { endpoint, arguments, exchange: exchange.clone() })))

@@ -2,7 +2,20 @@
 #![allow(clippy::unwrap_used, reason = "the helpers of tests may panic too")]
 
 #[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
+mod nats_access;
+#[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
 mod real;
 #[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
 mod scenario;
 mod settings;
+
+use vestibule_brokers::{BrokerCredentials, BrokerSettings};
+
+/// A broker's table in the relay's settings.
+#[derive(serde::Deserialize)]
+struct Table {
+    #[serde(flatten)]
+    credentials: BrokerCredentials,
+    #[serde(flatten)]
+    settings: BrokerSettings,
+}

@@ -5,9 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
-use tokio_rustls::rustls::ServerConfig;
 use tokio_rustls::rustls::crypto::aws_lc_rs;
 use tokio_rustls::rustls::pki_types::PrivateKeyDer;
+use tokio_rustls::rustls::server::WebPkiClientVerifier;
+use tokio_rustls::rustls::{RootCertStore, ServerConfig};
 use vestibule_brokers::PUBLISH_TIMEOUT;
 use vestibule_servers::{BrokerServer, Kafka, Nats, Rabbit};
 
@@ -53,7 +54,17 @@ async fn kafka() {
     let (port, ca_file) = start_tls_proxy(server.port()).await;
     let secure = format!("{}tls = true\n", server.settings_toml(port).replace("\"vestibule\"", "'other'"));
     assert_refused(&secure, "certificate").await;
-    assert_refused(&format!("{secure}ca_file = {:?}", ca_file.path()), "the topic other does not exist").await;
+    let anonymous = broker(&format!("{secure}ca_file = {:?}", ca_file.path()));
+    let why = anonymous.publish(&messages("21", 1..2)).await.unwrap_err().why;
+    assert!(!why.contains("does not exist"), "{why}");
+    let mutual = format!("{secure}{}", mutual_tls(ca_file.path()));
+    assert_refused(&mutual, "the topic other does not exist").await;
+
+    // Tansu has no OAUTHBEARER, so this shows only that it is asked for.
+    let token_file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&token_file, "sesame\n").unwrap();
+    let with_token = format!("{mutual}oauth_token_file = {:?}", token_file.path());
+    assert_refused(&with_token, "Kafka offers no login with this mechanism").await;
 }
 
 #[tokio::test]
@@ -79,7 +90,9 @@ async fn rabbitmq() {
     let (port, ca_file) = start_tls_proxy(server.port()).await;
     let secure = server.settings_toml(port).replace("amqp://", "amqps://");
     assert_refused(&secure, "certificate").await;
-    broker(&format!("{secure}ca_file = {:?}", ca_file.path())).publish(&messages("21", 1..2)).await.unwrap();
+    let anonymous = broker(&format!("{secure}ca_file = {:?}", ca_file.path()));
+    assert!(anonymous.publish(&messages("21", 1..2)).await.is_err());
+    broker(&format!("{secure}{}", mutual_tls(ca_file.path()))).publish(&messages("21", 1..2)).await.unwrap();
     assert!(server.messages().await.contains(&b"21/1".to_vec()));
 }
 
@@ -97,15 +110,25 @@ async fn unresponsive_broker_times_out() {
     }
 }
 
-/// Starts a TLS proxy in front of a server. Returns the proxy's port and the certificate to trust.
+/// The settings for one file that holds the CA, the client certificate and its key.
+pub(crate) fn mutual_tls(file: &std::path::Path) -> String {
+    format!("ca_file = {file:?}\ncert_file = {file:?}\nkey_file = {file:?}\n")
+}
+
+/// Starts a TLS proxy that requires a client certificate. Returns its port and the file for [`mutual_tls`].
 async fn start_tls_proxy(server_port: u16) -> (u16, tempfile::NamedTempFile) {
     let identity = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
     let ca_file = tempfile::NamedTempFile::new().unwrap();
-    std::fs::write(&ca_file, identity.cert.pem()).unwrap();
+    std::fs::write(&ca_file, identity.cert.pem() + &identity.signing_key.serialize_pem()).unwrap();
+    let mut roots = RootCertStore::empty();
+    roots.add(identity.cert.der().clone()).unwrap();
+    let verifier = WebPkiClientVerifier::builder_with_provider(roots.into(), aws_lc_rs::default_provider().into());
     let key = PrivateKeyDer::Pkcs8(identity.signing_key.serialize_der().into());
     let config = ServerConfig::builder_with_provider(aws_lc_rs::default_provider().into());
     let config = config.with_safe_default_protocol_versions().unwrap();
-    let config = config.with_no_client_auth().with_single_cert(vec![identity.cert.der().clone()], key);
+    let config = config
+        .with_client_cert_verifier(verifier.build().unwrap())
+        .with_single_cert(vec![identity.cert.der().clone()], key);
     let acceptor = TlsAcceptor::from(Arc::new(config.unwrap()));
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let port = listener.local_addr().unwrap().port();

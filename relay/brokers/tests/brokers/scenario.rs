@@ -7,7 +7,8 @@ use vestibule_brokers::{Broker, Message, Unpublished};
 use vestibule_servers::{BrokerServer, Trouble};
 
 pub(crate) fn broker(table: &str) -> Broker {
-    Broker::new(&toml::from_str(table).unwrap()).unwrap()
+    let crate::Table { settings, credentials } = toml::from_str(table).unwrap();
+    Broker::with_credentials(&settings, &credentials).unwrap()
 }
 
 pub(crate) fn messages(key: &str, numbers: Range<usize>) -> Vec<Message> {

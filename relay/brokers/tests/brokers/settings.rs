@@ -1,14 +1,15 @@
 //! Error messages for invalid broker settings.
 
-use vestibule_brokers::{Broker, BrokerSettings};
+use crate::Table;
+use vestibule_brokers::Broker;
 
 const NATS: &str = "kind = 'nats'\nurl = 'nats://localhost'\n";
 const KAFKA: &str = "kind = 'kafka'\nservers = ['localhost:9092', '[::1]']\ntopic = 'events'\n";
 const RABBITMQ: &str = "kind = 'rabbitmq'\nurl = 'amqps://localhost/'\nexchange = 'x'\nuser = 'u'\npassword = '4711'\n";
 
 fn settings_error(table: &str) -> Option<String> {
-    match toml::from_str::<BrokerSettings>(table) {
-        Ok(settings) => Broker::new(&settings).err().map(|error| error.to_string()),
+    match toml::from_str::<Table>(table) {
+        Ok(table) => Broker::with_credentials(&table.settings, &table.credentials).err().map(|error| error.to_string()),
         Err(error) => Some(error.message().to_owned()),
     }
 }
@@ -44,6 +45,15 @@ fn errors_name_the_problem_without_leaking_secrets() {
         (format!("{KAFKA}sasl = {{ mechanism = 'gssapi', user = 'u', password = '4711' }}"), "scram-sha-512"),
         (format!("{RABBITMQ}ca_file = 'missing.pem'"), "`ca_file` cannot be read"),
         (format!("{RABBITMQ}ca_file = 'Cargo.toml'"), "`ca_file` holds no certificate"),
+        (format!("{RABBITMQ}cert_file = 'Cargo.toml'"), "`cert_file` and `key_file` must be set together"),
+        (format!("{RABBITMQ}cert_file = 'Cargo.toml'\nkey_file = 'Cargo.toml'"), "`cert_file` holds no certificate"),
+        (format!("{KAFKA}cert_file = 'Cargo.toml'\nkey_file = 'Cargo.toml'"), "without TLS"),
+        (format!("{KAFKA}oauth_token_file = 'Cargo.toml'"), "`oauth_token_file` needs `tls`"),
+        (format!("{KAFKA}nkey = '4711'"), "`nkey` does not apply"),
+        (format!("{NATS}nkey = '4711'"), "`nkey` must be a seed"),
+        (format!("{NATS}nkey = '4711'\ntoken = '4711'"), "`nkey` cannot be used with"),
+        (format!("{NATS}credentials_file = 'Cargo.toml'"), "`credentials_file` must hold"),
+        (NATS.replace("localhost", "localhost,tls://localhost"), "with the same scheme"),
         (RABBITMQ.replace("'x'", "''"), "`exchange` must have"),
         (RABBITMQ.replace("localhost/", "localhost/shop"), "`url` must be"),
     ] {
