@@ -15,7 +15,8 @@
 //!
 //! - `deliverer`: the trait for a delivery channel. `relay`: runs the deliverers.
 //! - `consumer`: serves one sink of one group. `start_times`: copies showtime start times to the shards.
-//! - `deliverers`: the built-in channels. `settings`: their configuration file.
+//! - `deliverers`: the built-in channels. `settings`: their configuration file. `mail_oauth`: access
+//!   tokens for mail servers.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
@@ -24,6 +25,7 @@ mod consumer;
 mod context;
 mod deliverer;
 mod deliverers;
+mod mail_oauth;
 mod metrics;
 mod relay;
 mod settings;

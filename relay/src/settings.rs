@@ -4,6 +4,7 @@ use crate::deliverer::Deliverer;
 use crate::deliverers::{
     Bounces, BrokerDeliverer, EmailTransport, MailDeliverer, TextChannel, TextDeliverer, TextSettings, WebhookDeliverer,
 };
+use crate::mail_oauth::{OAuthClient, OAuthSettings};
 use crate::relay::PARK_AFTER;
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -32,6 +33,8 @@ pub struct Settings {
     mail: Option<SmtpSettings>,
     /// The IMAP mailbox that receives bounces.
     bounces: Option<ImapSettings>,
+    /// The OAuth 2.0 client with which `[mail]` and `[bounces]` log in (XOAUTH2) if they have a user but no password.
+    mail_oauth: Option<OAuthSettings>,
     /// The HTTP service that sends text messages.
     sms: Option<TextSettings>,
     /// The HTTP service that sends push notifications.
@@ -108,7 +111,14 @@ impl Settings {
         let outbound = Outbound::new();
         let webhooks = WebhookDeliverer { composer: Arc::clone(composer), outbound: outbound.clone(), own_hosts };
         let mut deliverers: Vec<Arc<dyn Deliverer>> = vec![Arc::new(webhooks)];
-        let server = self.mail.as_ref().map(Smtp::new).transpose().map_err(invalid_setting("[mail]"))?;
+        let tokens = self.mail_oauth.map(|settings| OAuthClient::token_source(settings, outbound.clone()));
+        let tokens = tokens.transpose().map_err(invalid_setting("[mail_oauth]"))?;
+        let server = self
+            .mail
+            .as_ref()
+            .map(|mail| Smtp::with_oauth(mail, tokens.clone()))
+            .transpose()
+            .map_err(invalid_setting("[mail]"))?;
         let transport =
             server.map(|smtp| EmailTransport::Server(Arc::new(smtp))).or(mailbox.map(EmailTransport::Mailbox));
         deliverers.extend(transport.iter().flat_map(|transport| MailDeliverer::all(composer, transport)));
@@ -139,7 +149,12 @@ impl Settings {
         }
         let poll_interval =
             parse_seconds("bounces_every_seconds", self.bounces_every_seconds, Duration::from_secs(60))?;
-        let inbox = self.bounces.as_ref().map(Inbox::new).transpose().map_err(invalid_setting("[bounces]"))?;
+        let inbox = self
+            .bounces
+            .as_ref()
+            .map(|bounces| Inbox::with_oauth(bounces, tokens))
+            .transpose()
+            .map_err(invalid_setting("[bounces]"))?;
         let bounces = inbox.map(|inbox| Bounces { inbox, composer: Arc::clone(composer), poll_interval });
         Ok(Outlets {
             couriers: deliverers,

@@ -107,7 +107,7 @@ fn mail() -> Vec<Call> {
         )
         .about(
             "For essential information about this showtime only. \
-             Recipients cannot unsubscribe, so do not use it for marketing.",
+             Recipients who have unsubscribed are skipped. Do not use it for marketing.",
         )
         .takes_idempotency_key()
         .takes::<WordingInput>(wording())

@@ -132,6 +132,8 @@ table! {
     GET "/passes/{pass}/{token}/send" Anybody => pass_transfer::show_form;
     POST "/passes/{pass}/{token}/send" Anybody => pass_transfer::send;
     POST "/passes/{pass}/{token}/take-back" Anybody => pass_transfer::take_back;
+    GET "/unsubscribe/{token}" Anybody => identity::unsubscribe::show;
+    POST "/unsubscribe/{token}" Anybody => identity::unsubscribe::submit;
     GET "/mailbox" Anybody => mailbox::show_newest;
     GET "/mailbox/{mail}" Anybody => mailbox::show_one;
     GET "/mailbox/{mail}/{part}" Anybody => mailbox::show_part;

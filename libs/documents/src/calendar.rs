@@ -8,6 +8,9 @@ const VALUE_CHARS_MAX: usize = 4_000;
 /// The maximum line length in RFC 5545.
 const LINE_LEN_MAX: usize = 75;
 
+/// The length of an entry whose running time is unknown. Calendar apps show an entry without an end badly.
+const MINUTES_DEFAULT: u32 = 120;
+
 /// One entry in a buyer's calendar.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Appointment {
@@ -19,7 +22,7 @@ pub struct Appointment {
     pub stamp_millis: u64,
     /// When the show starts, in Unix time.
     pub starts_millis: u64,
-    /// The running time, if known.
+    /// The running time. The default is two hours.
     pub minutes: Option<u32>,
     /// The name of the show.
     pub title: String,
@@ -47,8 +50,8 @@ pub fn calendar(appointment: &Appointment) -> String {
         url,
         is_canceled,
     } = appointment;
-    let ends_millis =
-        minutes.filter(|&minutes| minutes > 0).map(|minutes| starts_millis.saturating_add(u64::from(minutes) * 60_000));
+    let minutes = minutes.filter(|&minutes| minutes > 0).unwrap_or(MINUTES_DEFAULT);
+    let ends_millis = starts_millis.saturating_add(u64::from(minutes) * 60_000);
     let properties = [
         ("BEGIN", "VCALENDAR".to_owned()),
         ("VERSION", "2.0".to_owned()),
@@ -58,7 +61,7 @@ pub fn calendar(appointment: &Appointment) -> String {
         ("UID", escape_text(uid)),
         ("DTSTAMP", format_time(*stamp_millis)),
         ("DTSTART", format_time(*starts_millis)),
-        ("DTEND", ends_millis.map(format_time).unwrap_or_default()),
+        ("DTEND", format_time(ends_millis)),
         ("SEQUENCE", sequence.to_string()),
         ("STATUS", if *is_canceled { "CANCELLED" } else { "CONFIRMED" }.to_owned()),
         ("SUMMARY", escape_text(title)),
@@ -139,14 +142,19 @@ mod tests {
     }
 
     #[test]
-    fn renders_cancellation_missing_end_and_clamped_year() {
+    fn show_without_a_length_lasts_two_hours() {
+        assert!(calendar(&Appointment { minutes: None, ..sample_appointment() }).contains("DTEND:20270313T213000Z"));
+    }
+
+    #[test]
+    fn renders_cancellation_and_clamped_year() {
         let file = calendar(&Appointment {
             is_canceled: true,
             minutes: None,
             starts_millis: u64::MAX,
             ..sample_appointment()
         });
-        assert!(file.contains("STATUS:CANCELLED") && file.contains("DTSTART:9999") && !file.contains("DTEND"));
+        assert!(file.contains("STATUS:CANCELLED") && file.contains("DTSTART:9999"));
     }
 
     #[test]

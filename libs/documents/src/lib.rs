@@ -29,6 +29,7 @@ pub use calendar::{Appointment, calendar};
 pub use colour::text_colour_on;
 pub use document::pdf;
 pub use error::DocumentError;
+pub use paragraph::isolate;
 pub use qr_code::{CODE_LEN_MAX, code_png};
 pub use ticket_document::{FACTS_MAX, TICKETS_MAX, Ticket, TicketDocument};
 

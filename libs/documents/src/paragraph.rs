@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use krilla::text::{GlyphId, KrillaGlyph};
-use unicode_bidi::{Level, ParagraphBidiInfo};
+use unicode_bidi::{BidiClass, Level, ParagraphBidiInfo, bidi_class};
 use unicode_script::{Script, UnicodeScript};
 use unicode_segmentation::UnicodeSegmentation;
 
@@ -58,7 +58,7 @@ struct Run {
 
 impl Paragraph {
     pub(crate) fn new(text: &str, weight: Weight, fonts: Fonts) -> Self {
-        let mut text = sanitise(text);
+        let mut text = without_missing_emoji(sanitise(text), weight, fonts);
         let bidi = ParagraphBidiInfo::new(&text, None);
         let level = bidi.paragraph_level;
         let runs = runs(&text, &bidi.levels, weight, fonts);
@@ -72,6 +72,25 @@ impl Paragraph {
     pub(crate) fn width(&self) -> f32 {
         self.clusters.iter().map(|cluster| cluster.width).sum()
     }
+}
+
+/// Wraps a right-to-left name in Unicode isolates, so that it does not reorder the line that it is inserted into.
+pub fn isolate(name: String) -> String {
+    let is_rtl = |letter| matches!(bidi_class(letter), BidiClass::R | BidiClass::AL | BidiClass::AN);
+    if name.contains(is_rtl) { format!("\u{2068}{name}\u{2069}") } else { name }
+}
+
+/// Removes the emoji that no font covers. They are decoration, so a placeholder box would only look like a fault.
+fn without_missing_emoji(text: String, weight: Weight, fonts: Fonts) -> String {
+    let is_emoji = |letter: char| {
+        matches!(letter, '\u{20e3}' | '\u{2300}'..='\u{23ff}' | '\u{2600}'..='\u{27bf}' | '\u{2b00}'..='\u{2bff}')
+            || matches!(letter, '\u{1f000}'..='\u{1faff}')
+    };
+    if !text.contains(is_emoji) {
+        return text;
+    }
+    let is_kept = |grapheme: &&str| !grapheme.contains(is_emoji) || typeface_for(grapheme, weight, fonts).is_some();
+    sanitise(&text.graphemes(true).filter(is_kept).collect::<String>())
 }
 
 /// Reduces text to one line of bounded length, without characters that are invalid in a PDF.
@@ -191,4 +210,25 @@ fn glyphs(typeface: &Typeface, text: &str, is_rtl: bool) -> Vec<KrillaGlyph> {
 fn is_invisible(letter: char) -> bool {
     matches!(letter, '\u{34f}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}')
         || matches!(letter, '\u{fe00}'..='\u{fe0f}' | '\u{e0000}'..='\u{e0fff}')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn paragraph(text: &str) -> Paragraph {
+        Paragraph::new(text, Weight::Regular, Fonts::BuiltIn)
+    }
+
+    #[test]
+    fn isolated_name_does_not_set_the_direction_of_its_line() {
+        let line = |section: String| paragraph(&format!("{section}, row 2, seat 7")).level.is_rtl();
+        assert_eq!([line("الصالة".into()), line(isolate("الصالة".into()))], [true, false]);
+        assert_eq!(isolate("Stalls".into()), "Stalls");
+    }
+
+    #[test]
+    fn emoji_without_a_glyph_are_omitted() {
+        assert_eq!(paragraph("🎄 Carols 🇮🇪 ♥ 李").text, "Carols ♥ 李…");
+    }
 }

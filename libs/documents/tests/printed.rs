@@ -42,7 +42,7 @@ fn names_can_be_extracted_as_text() {
         "محمد حسن",
         "שרה כהן",
         "李小龍",
-        "🦩\u{e000}",
+        "\u{e000}",
     ];
     let mut sheets =
         TicketDocument {

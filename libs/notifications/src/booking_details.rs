@@ -5,6 +5,7 @@ use crate::passes::{Pass, Spot};
 use crate::reader::{ShowtimeInfo, ShowtimeSeats};
 use crate::seats;
 use std::sync::Arc;
+use vestibule_documents::isolate;
 use vestibule_engine::{BoughtView, CategoryId, Money, Timestamp};
 use vestibule_web::views::{self, Moment, SeatKind};
 use vestibule_web::{Language, Words};
@@ -94,8 +95,12 @@ pub(crate) fn format_money(amount: Money, language: Language) -> String {
 pub(crate) fn place_of(spot: Spot, seating: &ShowtimeSeats, words: Words) -> Option<(String, CategoryId)> {
     let ShowtimeSeats { map, index, .. } = seating;
     match spot {
-        Spot::Seat(seat) => Some((words.seat(&seats::name_of(map, index, seat)?), index.category(seat)?)),
-        Spot::InArea(area, _) => map.area(area).map(|area| (area.name.clone(), area.category)),
+        Spot::Seat(seat) => {
+            let views::SeatName { section, row, seat: number } = seats::name_of(map, index, seat)?;
+            let name = views::SeatName { section: isolate(section), row: isolate(row), seat: isolate(number) };
+            Some((words.seat(&name), index.category(seat)?))
+        }
+        Spot::InArea(area, _) => map.area(area).map(|area| (isolate(area.name.clone()), area.category)),
     }
 }
 

@@ -44,6 +44,11 @@ pub(crate) fn language_of(code: LanguageCode) -> Language {
     Language::choose(Some(code.as_str()), None)
 }
 
+/// A link for an SMS. Some apps leave a final `-` or `_` out of a link, so such a link gets a query.
+pub(crate) fn link_for_sms(link: &str, language: Language) -> String {
+    if link.ends_with(['-', '_']) { format!("{link}?lang={}", language.code()) } else { link.to_owned() }
+}
+
 impl Composer {
     /// `origin` is the public base URL for links, such as `https://tickets.example`.
     pub fn new(reader: Arc<CachedReader>, origin: &str) -> Self {
@@ -148,6 +153,7 @@ impl Composer {
             has_sent_tickets: false,
             link: format!("{link}?lang={}", language.code()),
         };
+        let link = link_for_sms(&link, language);
         let (words, short) = (booking.words(), booking.show.title.chars().take(40).collect::<String>());
         let text = words.say(
             "email-turn-short",
@@ -210,5 +216,16 @@ impl Composer {
     /// Verifies a bounce tag and returns its order.
     pub async fn order_of_tag(&self, tag: &str) -> Result<Option<OrderId>, ComposeError> {
         Ok(self.reader.keys().await?.1.order_of_tag(tag))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sms_link_ends_in_a_letter_or_digit() {
+        let links = ["/place/a-", "/place/a_", "/place/a7"].map(|link| link_for_sms(link, Language::English));
+        assert_eq!(links, ["/place/a-?lang=en", "/place/a_?lang=en", "/place/a7"]);
     }
 }

@@ -66,6 +66,8 @@ pub struct Email {
     pub html: String,
     /// The order that the email is about, and the tag that identifies the order in a bounce.
     pub order: Option<(OrderId, String)>,
+    /// The URL that unsubscribes the recipient, if the email is optional.
+    pub unsubscribe_url: Option<String>,
     /// When the email was composed.
     pub written_at: Timestamp,
     /// The source data for images and attachments. Rendering those is slow, so it happens on demand.
@@ -157,6 +159,17 @@ impl Email {
         template: Option<&EmailTemplate>,
         to: String,
     ) -> Result<Self, ComposeError> {
+        Self::compose_with_link(booking, occasion, template, to, None)
+    }
+
+    /// Like [`compose`](Self::compose), with an optional unsubscribe link in the footer.
+    pub(crate) fn compose_with_link(
+        booking: BookingDetails,
+        occasion: &EmailReason,
+        template: Option<&EmailTemplate>,
+        to: String,
+        unsubscribe_url: Option<String>,
+    ) -> Result<Self, ComposeError> {
         let (words, organisation, show, date) = (booking.words(), &booking.organisation, &booking.show, booking.date());
         let (template, head) = match (occasion, occasion.kind()) {
             (EmailReason::Message(own), _) => (own.clone(), None),
@@ -219,6 +232,7 @@ impl Email {
             (button == Some("email-open-place")).then_some("email-place-secret"),
             (!account.is_empty()).then_some("transfer-reference-why"),
         ];
+        let unsubscribe = unsubscribe_url.iter().flat_map(|url| [words.word("email-unsubscribe"), url.clone()]);
         let view = EmailView {
             shows_subject: to.is_empty(),
             head: head.unwrap_or_else(|| subject.clone()),
@@ -240,11 +254,19 @@ impl Email {
             tickets: booking.tickets.iter().take(count.min(ATTACHED_TICKETS_MAX)).enumerate().map(ticket).collect(),
             button: button.map(|id| (words.word(id), booking.link.clone())),
             notes: notes.into_iter().flatten().map(|id| words.word(id)).collect(),
-            foot: order.into_iter().chain(booking.contact_sentence()).collect(),
+            foot: order.into_iter().chain(booking.contact_sentence()).chain(unsubscribe).collect(),
             ..blank_view(organisation, booking.language, subject)
         };
         let plain = Self::from_view(&view, organisation, to, booking.now)?;
-        Ok(Self { to_name: booking.name.clone(), booking: Some(booking), pictures, has_pdf, has_calendar, ..plain })
+        Ok(Self {
+            to_name: booking.name.clone(),
+            booking: Some(booking),
+            pictures,
+            has_pdf,
+            has_calendar,
+            unsubscribe_url,
+            ..plain
+        })
     }
 
     /// Composes an email to the organisation itself. It contains every language, because the staff's language is
@@ -284,6 +306,7 @@ impl Email {
             text: view.as_text(),
             html: vestibule_web::render_email(view).map_err(ComposeError::internal)?,
             order: None,
+            unsubscribe_url: None,
             written_at,
             booking: None,
             pictures: 0,

@@ -94,7 +94,9 @@ impl EmailTemplate {
 fn split_placeholders(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
     text.split_inclusive('}').map(|piece| {
         let named = piece.strip_suffix('}').and_then(|piece| piece.rsplit_once('{'));
-        let named = named.filter(|(_, name)| !name.is_empty() && name.chars().all(char::is_alphabetic));
+        let named = named.filter(|(_, name)| {
+            name.starts_with(char::is_alphabetic) && name.chars().all(|it| it.is_alphanumeric() || "_.-".contains(it))
+        });
         named.map_or((piece, None), |(plain, name)| (plain, Some(name)))
     })
 }

@@ -16,6 +16,7 @@
 //! - `composer`: loads that data. `order_emails`, `pass_transfer_emails`, `notice` and `staff_alerts` map events to
 //!   emails. `accounts`: account and invitation emails.
 //! - `waitlist_offer`: the notification of a waitlist offer, and its link.
+//! - `suppression`: opt-outs and hard bounces. `placeholders`: finds mistyped placeholders in templates.
 //! - `mailbox`: the demo's in-memory mailbox.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
@@ -37,10 +38,12 @@ mod organisation;
 mod pass_transfer_emails;
 pub mod pass_verifier;
 pub mod passes;
+mod placeholders;
 mod reader;
 pub mod seats;
 mod setting;
 mod staff_alerts;
+mod suppression;
 mod waitlist_offer;
 mod webhook_endpoint;
 
@@ -52,6 +55,7 @@ pub use email_template::{EmailKind, EmailTemplate, PLACEHOLDERS, fill, unknown_p
 pub use error::ComposeError;
 pub use mailbox::{MAILBOX_LEN_MAX, Mailbox};
 pub use organisation::{DEFAULT_COLOUR, OrganisationSettings, colour_text, parse_colour};
+pub use placeholders::invalid_placeholder;
 pub use reader::{AGE_MAX, CachedReader, ShowtimeSeats};
 pub use waitlist_offer::OfferLink;
 pub use webhook_endpoint::{

@@ -5,6 +5,7 @@
 //! the first pass key, which is never retired, because a link must stay valid until the show.
 
 mod pass_transfer;
+mod unsubscribe;
 
 pub use pass_transfer::{TransferToken, received_pass_path};
 

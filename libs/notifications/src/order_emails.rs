@@ -9,8 +9,8 @@ use crate::notice::{Notice, PendingTransfer, Repayment, RepaymentRoute};
 use crate::organisation::bank_details;
 use crate::passes::RETURN_REASON;
 use vestibule_engine::{
-    AddressKey, BY_TRANSFER, Event, EventRecord, Money, News, OrderChanged, OrderId, OrderState, OrderView,
-    PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction, TransactionKind, TransactionState,
+    BY_TRANSFER, Event, EventRecord, Money, News, OrderChanged, OrderId, OrderState, OrderView, PaymentHistory,
+    PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction, TransactionKind, TransactionState,
 };
 
 /// The engine's reason for a refund that is due because a payment does not settle its order.
@@ -39,7 +39,9 @@ impl Composer {
                 return Ok(None);
             }
             Event::PaymentRefunded { refund, .. } if manual_refund(&history, refund).is_none() => return Ok(None),
-            Event::BuyerInformed { news, .. } if self.has_opted_out(news, &order.email).await => return Ok(None),
+            Event::BuyerInformed { news, .. } if self.has_opted_out(news, order.showtime, &order.email).await => {
+                return Ok(None);
+            }
             _ => {}
         }
         let booking = self.facts(&found.bought, found.link, language_of(found.language)).await?;
@@ -49,24 +51,9 @@ impl Composer {
             ref event => facts.reason(event),
         };
         let Some(occasion) = occasion else { return Ok(None) };
-        let mut email = Email::compose(booking, &occasion, None, order.email.clone())?;
+        let mut email = self.compose_for(&record.event, booking, &occasion, order.email.clone()).await?;
         email.order = Some((id, self.reader().keys().await?.1.tag(id)));
         Ok(Some(email))
-    }
-
-    /// Whether the account with this address has opted out of such emails. If the account's shard is unavailable, the
-    /// email is sent: a failed shard must affect only its own showtimes.
-    pub(crate) async fn has_opted_out(&self, news: News, email: &str) -> bool {
-        let cluster = self.cluster();
-        let owner = async {
-            let key = AddressKey::of_mail(&cluster.account_spelling(email).await.ok()?);
-            cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()?
-        };
-        match news {
-            News::Reminder => owner.await.is_some_and(|(_, account)| !account.wishes.reminders),
-            News::Message(_) => owner.await.is_some_and(|(_, account)| !account.wishes.messages),
-            News::Moved | News::CalledOff => false,
-        }
     }
 
     async fn news_reason(&self, news: News, facts: &OrderFacts<'_>) -> Result<Option<EmailReason>, ComposeError> {

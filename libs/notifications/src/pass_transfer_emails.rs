@@ -91,7 +91,11 @@ impl Composer {
         }
         let booking = self.recipient_facts(&buyer.bought, lines, transfer, language_of(transfer.language)).await?;
         let reason = match *event {
-            Event::RecipientInformed { news, .. } if self.has_opted_out(news, &transfer.email).await => None,
+            Event::RecipientInformed { news, .. }
+                if self.has_opted_out(news, lines.showtime, &transfer.email).await =>
+            {
+                None
+            }
             Event::RecipientInformed { news: News::Message(index), .. } => {
                 let message = self.reader().message(lines.showtime, index).await?;
                 (booking.show.is_canceled || facts.is_live())
@@ -99,7 +103,8 @@ impl Composer {
             }
             _ => recipient_reason(event, &facts, &booking, self.place_name(&facts, booking.language).await?),
         };
-        reason.map(|reason| Email::compose(booking, &reason, None, transfer.email.clone())).transpose()
+        let Some(reason) = reason else { return Ok(None) };
+        self.compose_for(event, booking, &reason, transfer.email.clone()).await.map(Some)
     }
 
     /// Composes the email that tells the sender that a transfer was accepted, or gives them their new code after they

@@ -1,7 +1,7 @@
 //! The notification of a waitlist offer, and the signed link in it.
 
 use crate::booking_details::{BookingDetails, Show, format_money};
-use crate::composer::{Composer, TurnNotification, language_of};
+use crate::composer::{Composer, TurnNotification, language_of, link_for_sms};
 use crate::email::{Email, blank_view};
 use crate::error::ComposeError;
 use crate::links::LinkKey;
@@ -89,7 +89,7 @@ impl Composer {
         if booking.show.is_canceled {
             return Ok(None);
         }
-        let words = booking.words();
+        let (words, link) = (booking.words(), link_for_sms(&link, language));
         let deadline = words.date(&booking.local_time(hold.expires_at));
         let title: String = booking.show.title.chars().take(SHORT_TITLE_LEN).collect();
         let text = words.say("email-offer-short", &[("show", &title), ("when", &deadline), ("link", &link)]);

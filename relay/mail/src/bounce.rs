@@ -24,6 +24,41 @@ pub struct Bounce {
     pub why: String,
 }
 
+/// Phrases with which servers report a missing mailbox or domain, if they give no specific status code.
+const NO_MAILBOX_PHRASES: &[&str] = &[
+    "no such user",
+    "no such mailbox",
+    "no such recipient",
+    "no mailbox",
+    "user unknown",
+    "unknown user",
+    "unknown recipient",
+    "invalid recipient",
+    "user not found",
+    "recipient not found",
+    "mailbox not found",
+    "mailbox unavailable",
+    "does not exist",
+    "unrouteable",
+    "name not found",
+];
+
+/// Whether the reason for a bounce says that the address does not exist. A full mailbox or a spam filter also causes
+/// a bounce, but the next email may arrive.
+pub fn is_hard_bounce(why: &str) -> bool {
+    let why = why.to_ascii_lowercase();
+    let mut words = why.split(|c: char| !c.is_ascii_alphanumeric() && c != '.').map(|word| word.trim_end_matches('.'));
+    let is_status =
+        |word: &&str| word.starts_with(['4', '5']) && word.get(1..2) == Some(".") && word.matches('.').count() == 2;
+    match words.find(is_status) {
+        Some("5.1.1" | "5.1.2" | "5.1.3" | "5.1.6" | "5.1.10") => true,
+        None | Some("5.0.0" | "5.1.0" | "5.2.1" | "5.4.4" | "5.5.0") => {
+            !why.contains("sender") && NO_MAILBOX_PHRASES.iter().any(|phrase| why.contains(phrase))
+        }
+        Some(_) => false,
+    }
+}
+
 /// The raw fields of a bounce report.
 struct Failure {
     address: Option<String>,
@@ -157,6 +192,24 @@ mod tests {
                      This is a permanent error; I've given up.\n\n<ann@mail.example>:\nNo mailbox here. (#5.1.1)\n\n\
                      --- Below this line is a copy of the message.\n\nX-Vestibule-Tag: o-2\n";
         assert_eq!(parse(qmail).unwrap(), "o-2 | ann@mail.example | No mailbox here. (#5.1.1)");
+    }
+
+    #[test]
+    fn only_a_missing_address_is_a_hard_bounce() {
+        for (why, is_hard) in [
+            ("550-5.1.1 The email account that you tried to reach does not exist.", true),
+            ("No mailbox here by that name. (#5.1.1)", true),
+            ("Unrouteable address", true),
+            ("Host or domain name not found. Name service error for name=a.example type=AAAA", true),
+            ("550 5.5.0 Requested action not taken: mailbox unavailable", true),
+            ("552 5.2.2 Mailbox full", false),
+            ("554 5.7.1 Mailbox unavailable: rejected as spam", false),
+            ("550 Sender does not exist", false),
+            ("450 4.1.1 User unknown", false),
+            ("the mail could not be delivered", false),
+        ] {
+            assert_eq!(is_hard_bounce(why), is_hard, "{why}");
+        }
     }
 
     #[test]

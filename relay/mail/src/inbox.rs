@@ -6,6 +6,7 @@
 
 use crate::bounce::Bounce;
 use crate::header::one_line;
+use crate::login::{ImapXoauth2, Login, TokenSource};
 use crate::send_error::REASON_CHARS_MAX;
 use crate::server::Server;
 use crate::settings::{ImapSettings, MailError, Security};
@@ -16,6 +17,7 @@ use async_imap::types::Flag;
 use futures::TryStreamExt;
 use lettre::transport::smtp::client::AsyncTokioStream;
 use std::fmt::Display;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
@@ -33,7 +35,8 @@ type Session = async_imap::Session<Box<dyn AsyncTokioStream>>;
 /// The bounce mailbox. Each read opens a new connection.
 pub struct Inbox {
     server: Server,
-    settings: ImapSettings,
+    login: Login,
+    folder: String,
     cursor: Mutex<Cursor>,
 }
 
@@ -52,17 +55,27 @@ struct Cursor {
 impl Inbox {
     /// Checks the settings, and reads `ca_file`.
     pub fn new(settings: &ImapSettings) -> Result<Self, MailError> {
-        for (key, value) in [("user", &settings.user), ("password", &settings.password), ("folder", &settings.folder)] {
-            if value.is_empty() || value.contains(char::is_control) {
+        Self::with_oauth(settings, None)
+    }
+
+    /// Like [`new`](Self::new). With an empty `password`, it logs in with an access token from `tokens`.
+    pub fn with_oauth(settings: &ImapSettings, tokens: Option<Arc<dyn TokenSource>>) -> Result<Self, MailError> {
+        let password = Some(settings.password.as_str()).filter(|password| !password.is_empty() || tokens.is_none());
+        for (key, value) in
+            [("user", Some(&*settings.user)), ("password", password), ("folder", Some(&*settings.folder))]
+        {
+            if value.is_some_and(|value| value.is_empty() || value.contains(char::is_control)) {
                 return Err(MailError::setting(key, "must be one line, and not empty"));
             }
         }
+        let login = Login::new(Some(&settings.user), password, tokens)?;
+        let login = login.ok_or_else(|| MailError::setting("user", "is required"))?;
         if !settings.folder.is_ascii() {
             return Err(MailError::setting("folder", "must be ASCII"));
         }
         let port = settings.port.unwrap_or(if settings.security == Security::Tls { 993 } else { 143 });
         let server = Server::new(&settings.host, port, settings.security, settings.ca_file.as_deref(), true)?;
-        Ok(Self { server, settings: settings.clone(), cursor: Mutex::default() })
+        Ok(Self { server, login, folder: settings.folder.clone(), cursor: Mutex::default() })
     }
 
     /// Reads up to 200 new messages, oldest first, and returns how many were processed.
@@ -76,7 +89,7 @@ impl Inbox {
         let mut cursor = self.cursor.try_lock().map_err(|_| unreadable("another read is under way"))?;
         let started_at = Instant::now();
         let mut session = with_timeout(Box::pin(self.log_in())).await?;
-        let folder = with_timeout(session.select(&self.settings.folder)).await?;
+        let folder = with_timeout(session.select(&self.folder)).await?;
         let has_keywords = folder.permanent_flags.contains(&Flag::MayCreate);
         cursor.start(folder.uid_validity);
         let uids = with_timeout(search(&mut session, cursor.next, has_keywords)).await?;
@@ -130,9 +143,16 @@ impl Inbox {
         if self.server.security != Security::StartTls {
             client.read_response().await?;
         }
+        let (login, secret) = (&self.login, self.login.secret().await?);
+        let session = match login.is_oauth() {
+            true => client.authenticate("XOAUTH2", ImapXoauth2::new(&login.user, &secret)).await,
+            false => client.login(&login.user, &secret).await,
+        };
         // Omit the server's message, which might echo the credentials.
-        client.login(&self.settings.user, &self.settings.password).await.map_err(|(error, _)| match error {
-            ImapError::No(_) | ImapError::Bad(_) => "the server refused the user and password".into(),
+        session.inspect_err(|_| login.failed(&secret)).map_err(|(error, _)| match error {
+            ImapError::No(_) | ImapError::Bad(_) => {
+                format!("the server refused the user and {}", login.secret_name()).into()
+            }
             _ => "the connection broke while logging in".into(),
         })
     }

@@ -6,7 +6,7 @@
 //! A server may accept an email and later report that delivery failed. [`Inbox`] reads those reports. Each [`Bounce`]
 //! carries the original email's [`tag`](Mail::tag).
 //!
-//! - Connections: `settings`, `server` (TCP and TLS).
+//! - Connections: `settings`, `server` (TCP and TLS), `login` (password or XOAUTH2).
 //! - Messages: `address` (validation), `header` (encoding), `mail` (MIME).
 //! - Sending: `smtp`, `send_error` (classification of SMTP errors).
 //! - Bounces: `inbox` (IMAP), `bounce` (parsing).
@@ -16,18 +16,20 @@ mod bounce;
 mod compat;
 mod header;
 mod inbox;
+mod login;
 mod mail;
 mod send_error;
 mod server;
 mod settings;
 mod smtp;
 
-pub use bounce::Bounce;
+pub use bounce::{Bounce, is_hard_bounce};
 pub use inbox::{Inbox, MESSAGES_PER_READ_MAX};
-pub use mail::{Mail, Part, TAG_LEN_MAX};
+pub use login::TokenSource;
+pub use mail::{Mail, OutgoingMail, Part, TAG_LEN_MAX};
 pub use send_error::Unsent;
 pub use settings::{ImapSettings, MailError, Security, SmtpSettings};
-pub use smtp::{MAIL_TIMEOUT, Smtp};
+pub use smtp::{DATA_TIMEOUT, MAIL_TIMEOUT, Smtp};
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

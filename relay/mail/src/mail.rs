@@ -54,10 +54,27 @@ pub struct Mail {
     pub text: String,
     /// The body as HTML.
     pub html: String,
-    /// Pictures that the HTML shows as `cid:NAME`. A name is up to 75 of `A-Z a-z 0-9 . - _ @`.
+    /// Pictures that the HTML shows as `cid:NAME`. A name is up to 75 of `A-Z a-z 0-9 . - _ @`. Unless it has an `@`,
+    /// the message id is appended to it, because a `Content-ID` must be globally unique.
     pub inline: Vec<Part>,
     /// The attached files.
     pub attachments: Vec<Part>,
+}
+
+/// A [`Mail`] with its optional headers.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct OutgoingMail {
+    /// The email.
+    pub mail: Mail,
+    /// The URL for `List-Unsubscribe`, which must accept a one-click POST (RFC 8058): up to 900 bytes of ASCII.
+    pub unsubscribe_url: Option<String>,
+}
+
+impl From<Mail> for OutgoingMail {
+    fn from(mail: Mail) -> Self {
+        Self { mail, unsubscribe_url: None }
+    }
 }
 
 /// An inline image or an attachment.
@@ -73,15 +90,16 @@ pub struct Part {
 
 impl Mail {
     /// Encodes the message in lines of at most 998 bytes. The result is ASCII if `to` is ASCII.
-    pub(crate) fn to_mime(&self, from: &Address, to: &Address) -> io::Result<Vec<u8>> {
-        self.check().map_err(io::Error::other)?;
+    pub(crate) fn to_mime(&self, from: &Address, to: &Address, unsubscribe_url: Option<&str>) -> io::Result<Vec<u8>> {
+        self.check(unsubscribe_url).map_err(io::Error::other)?;
         let mut out = Vec::new();
         let mut put = |name: &str, value: &str| write!(out, "{name}: {value}\r\n");
         // The tag comes first, because some bounces quote only the first lines.
         if let Some(tag) = &self.tag {
             put(TAG_HEADER, tag)?;
         }
-        put("Message-ID", &format!("<{}@{}>", self.id, from.domain()))?;
+        let message_id = format!("{}@{}", self.id, from.domain());
+        put("Message-ID", &format!("<{message_id}>"))?;
         put("Date", &Date::from(self.date_secs).to_rfc822())?;
         put("From", &header::mailbox(&self.from_name, from))?;
         put("To", &header::mailbox(self.to_name.as_deref().unwrap_or_default(), to))?;
@@ -89,15 +107,19 @@ impl Mail {
             put("Reply-To", &header::mailbox("", &reply_to))?;
         }
         put("Subject", &header::subject(&self.subject))?;
+        if let Some(url) = unsubscribe_url {
+            put("List-Unsubscribe", &format!("<{url}>"))?;
+            put("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")?;
+        }
         put("Auto-Submitted", "auto-generated")?;
         put("Content-Language", &self.language)?;
         put("MIME-Version", "1.0")?;
-        self.body()?.write_part(&mut out)?;
+        self.body(&message_id)?.write_part(&mut out)?;
         Ok(out)
     }
 
     /// Validates the fields that are written to headers without escaping.
-    fn check(&self) -> Result<(), &'static str> {
+    fn check(&self, unsubscribe_url: Option<&str>) -> Result<(), &'static str> {
         let is_media_type = |part: &Part| is_made_of(part.media_type, 200, b"/+.-_;= ");
         let rules = [
             (is_made_of(&self.id, 200, b".-") && !self.id.split('.').any(str::is_empty), "its id is not valid"),
@@ -106,17 +128,28 @@ impl Mail {
             (is_made_of(&self.language, 35, b"-"), "its language is not valid"),
             (self.inline.iter().all(|part| is_made_of(&part.name, 75, b".-_@")), "a picture's name is not valid"),
             (self.inline.iter().chain(&self.attachments).all(is_media_type), "a media type is not valid"),
+            (
+                unsubscribe_url.is_none_or(|url| is_made_of(url, 900, b":/?=&.-_~%[]")),
+                "its unsubscribe URL is not valid",
+            ),
         ];
         rules.into_iter().try_for_each(|(holds, problem)| if holds { Ok(()) } else { Err(problem) })
     }
 
-    fn body(&self) -> io::Result<MimePart<'static>> {
-        let mut html = MimePart::new("text/html", clean_lines(&self.html));
-        if !self.inline.is_empty() {
-            html = MimePart::new(ContentType::new("multipart/related").attribute("type", "text/html"), vec![html]);
-            for part in &self.inline {
-                html.add_part(part.to_mime("inline")?.header("Content-ID", Raw::new(format!("<{}>", part.name))));
+    fn body(&self, message_id: &str) -> io::Result<MimePart<'static>> {
+        let (mut markup, mut pictures) = (clean_lines(&self.html), Vec::new());
+        for part in &self.inline {
+            let name = &part.name;
+            let id = if name.contains('@') { name.clone() } else { format!("{name}.{message_id}") };
+            for end in ['"', '\'', ')', '>', ' '] {
+                markup = markup.replace(&format!("cid:{name}{end}"), &format!("cid:{id}{end}"));
             }
+            pictures.push(part.to_mime("inline")?.header("Content-ID", Raw::new(format!("<{id}>"))));
+        }
+        let mut html = MimePart::new("text/html", markup);
+        if !pictures.is_empty() {
+            pictures.insert(0, html);
+            html = MimePart::new(ContentType::new("multipart/related").attribute("type", "text/html"), pictures);
         }
         let text = MimePart::new("text/plain", clean_lines(&self.text));
         let mut body = MimePart::new("multipart/alternative", vec![text, html]);

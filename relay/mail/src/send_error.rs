@@ -43,6 +43,8 @@ const SENDER_KEYWORDS: &[&str] = &[
     "rate limit",
     "too many",
     "submissionquota",
+    // Microsoft 365 uses this for failures of the mailbox that submits the email.
+    "storedrv",
 ];
 /// Substrings that indicate a policy rejection. It is attributed to the sender if the server has not received the
 /// message yet, and otherwise to the content.
@@ -117,7 +119,9 @@ impl Reply<'_> {
     fn blames_message(&self) -> bool {
         match (self.code, self.status()) {
             (..550, _) | (_, Some((1, 7 | 8) | (7, 8 | 20..=27))) => false,
-            (552, _) | (_, Some((3, 4) | (2, 3))) => true,
+            // A full mailbox at this stage is usually the sender's own.
+            (_, Some((2, 2))) => false,
+            (552, _) | (_, Some((3, 4) | (2, 3 | 270))) => true,
             _ => !self.mentions(SENDER_KEYWORDS),
         }
     }
@@ -174,6 +178,9 @@ mod tests {
             ("554 Message rejected: Email address is not verified.", false),
             ("550 5.4.5 Daily user sending limit exceeded.", false),
             ("550 5.7.26 This mail is not accepted", false),
+            ("554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException", false),
+            ("554 5.2.0 STOREDRV.Submission.Exception:OutboundSpamException; Failed to process message", false),
+            ("554 5.2.270 Message size exceeded; STOREDRV.Submission.Exception:MessageTooBigException", true),
         ] {
             assert_eq!(reply(line).blames_message(), is_final, "{line}");
         }

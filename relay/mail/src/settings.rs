@@ -15,7 +15,7 @@ pub struct SmtpSettings {
     /// `starttls` (the default), `tls` or `none`. `none` is allowed only for loopback, or without a password.
     #[serde(default)]
     pub security: Security,
-    /// The user name. Requires `password`.
+    /// The user name. Requires `password` or `[mail_oauth]`.
     pub user: Option<String>,
     /// The password of `user`.
     pub password: Option<String>,
@@ -46,7 +46,8 @@ pub struct ImapSettings {
     pub security: Security,
     /// The user name.
     pub user: String,
-    /// The password of `user`.
+    /// The password of `user`. Required without `[mail_oauth]`.
+    #[serde(default)]
     pub password: String,
     /// A PEM file with the CAs to trust instead of the public root CAs.
     pub ca_file: Option<PathBuf>,

@@ -5,7 +5,8 @@
 //! this.
 
 use crate::address;
-use crate::mail::{Mail, TAG_LEN_MAX, is_tag};
+use crate::login::{Login, TokenSource};
+use crate::mail::{Mail, OutgoingMail, TAG_LEN_MAX, is_tag};
 use crate::send_error::Unsent;
 use crate::server::Server;
 use crate::settings::{MailError, Security, SmtpSettings};
@@ -16,11 +17,15 @@ use lettre::transport::smtp::commands;
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use lettre::transport::smtp::response::Response;
 use parking_lot::Mutex;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
 
-/// The timeout for one send, and for each step of reading the mailbox.
+/// The timeout for a send up to its `DATA` command, and for each step of reading the mailbox.
 pub const MAIL_TIMEOUT: Duration = Duration::from_secs(30);
+/// The timeout for the message and the reply to it. The server may already have accepted the email, so giving up early
+/// causes duplicates (RFC 5321, section 4.5.3.2.6).
+pub const DATA_TIMEOUT: Duration = Duration::from_secs(10 * 60);
 /// Connections idle for longer are discarded, because servers and firewalls drop them.
 const IDLE_MAX: Duration = Duration::from_secs(30);
 /// How long a reused connection has to respond. The remaining time is left for a new connection.
@@ -34,7 +39,7 @@ pub struct Smtp {
     server: Server,
     starttls: Option<TlsParameters>,
     hello: ClientId,
-    credentials: Option<Credentials>,
+    login: Option<Login>,
     from: Address,
     bounces_to: Option<Address>,
     connections: usize,
@@ -45,18 +50,19 @@ pub struct Smtp {
 impl Smtp {
     /// Checks the settings, and reads `ca_file`.
     pub fn new(settings: &SmtpSettings) -> Result<Self, MailError> {
-        let credentials = match (&settings.user, &settings.password) {
-            (Some(user), Some(password)) => Some(Credentials::new(user.clone(), password.clone())),
-            (None, None) => None,
-            _ => return Err(MailError::setting("user", "and `password` must be set together")),
-        };
+        Self::with_oauth(settings, None)
+    }
+
+    /// Like [`new`](Self::new). A `user` without a `password` logs in with an access token from `tokens`.
+    pub fn with_oauth(settings: &SmtpSettings, tokens: Option<Arc<dyn TokenSource>>) -> Result<Self, MailError> {
+        let login = Login::new(settings.user.as_deref(), settings.password.as_deref(), tokens)?;
         let port = settings.port.unwrap_or(match settings.security {
             Security::Tls => 465,
             Security::StartTls => 587,
             Security::None => 25,
         });
         let ca_file = settings.ca_file.as_deref();
-        let server = Server::new(&settings.host, port, settings.security, ca_file, credentials.is_some())?;
+        let server = Server::new(&settings.host, port, settings.security, ca_file, login.is_some())?;
         let starttls = (settings.security == Security::StartTls).then(|| server.tls_parameters()).transpose()?;
 
         let from = parse_address_setting("from", &settings.from)?;
@@ -73,7 +79,7 @@ impl Smtp {
         if !(1..=CONNECTIONS_MAX).contains(&connections) {
             return Err(MailError::setting("connections", format!("must be from 1 to {CONNECTIONS_MAX}")));
         }
-        Ok(Self { server, starttls, hello, credentials, from, bounces_to, connections, idle: Mutex::default() })
+        Ok(Self { server, starttls, hello, login, from, bounces_to, connections, idle: Mutex::default() })
     }
 
     /// How many sends the caller may run at a time.
@@ -81,11 +87,10 @@ impl Smtp {
         self.connections
     }
 
-    /// Sends an email and waits up to [`MAIL_TIMEOUT`] for the server to accept it. The future may be dropped at any
-    /// time.
+    /// Sends an email and waits for the server to accept it. The future may be dropped at any time.
     pub async fn send(&self, mail: &Mail) -> Result<(), Unsent> {
         let to = recipient(&mail.to)?;
-        let message = self.message(mail, &to)?;
+        let message = self.message(mail, None, &to)?;
         self.submit(&to, mail.tag.as_deref(), async { Ok(message) }).await
     }
 
@@ -95,17 +100,21 @@ impl Smtp {
         &self,
         to: &str,
         tag: Option<&str>,
-        make: impl Future<Output = Result<Mail, Unsent>>,
+        make: impl Future<Output = Result<impl Into<OutgoingMail>, Unsent>>,
     ) -> Result<(), Unsent> {
         let to = recipient(to)?;
         if !tag.is_none_or(is_tag) {
             return Err(Unsent::Refused("its tag is not valid".to_owned()));
         }
-        self.submit(&to, tag, async { self.message(&make.await?, &to) }).await
+        let message = async {
+            let made: OutgoingMail = make.await?.into();
+            self.message(&made.mail, made.unsubscribe_url.as_deref(), &to)
+        };
+        self.submit(&to, tag, message).await
     }
 
-    fn message(&self, mail: &Mail, to: &Address) -> Result<Vec<u8>, Unsent> {
-        mail.to_mime(&self.from, to).map_err(|error| Unsent::Refused(error.to_string()))
+    fn message(&self, mail: &Mail, unsubscribe_url: Option<&str>, to: &Address) -> Result<Vec<u8>, Unsent> {
+        mail.to_mime(&self.from, to, unsubscribe_url).map_err(|error| Unsent::Refused(error.to_string()))
     }
 
     async fn submit(
@@ -121,8 +130,7 @@ impl Smtp {
             (None, _) => self.from.clone(),
         };
         // Boxed, because the state of a TLS handshake would make every caller's future many kilobytes larger.
-        let sent = timeout(MAIL_TIMEOUT, Box::pin(self.deliver(&sender, to, message))).await;
-        sent.unwrap_or_else(|_| Err(Unsent::later("the server did not answer in time")))
+        Box::pin(self.deliver(&sender, to, message)).await
     }
 
     async fn deliver(
@@ -131,12 +139,18 @@ impl Smtp {
         to: &Address,
         message: impl Future<Output = Result<Vec<u8>, Unsent>>,
     ) -> Result<(), Unsent> {
-        let mut connection = self.begin(sender, to).await?;
-        let recipient = commands::Rcpt::new(to.clone(), Vec::new());
-        require_code(connection.command(recipient).await.map_err(Unsent::of_recipient)?, &[250, 251, 252])?;
-        let message = message.await?;
-        require_code(connection.command(commands::Data).await.map_err(Unsent::of_server)?, &[354])?;
-        require_code(connection.message(&message).await.map_err(Unsent::of_message)?, &[250])?;
+        let envelope = async {
+            let mut connection = self.begin(sender, to).await?;
+            let recipient = commands::Rcpt::new(to.clone(), Vec::new());
+            require_code(connection.command(recipient).await.map_err(Unsent::of_recipient)?, &[250, 251, 252])?;
+            let message = message.await?;
+            require_code(connection.command(commands::Data).await.map_err(Unsent::of_server)?, &[354])?;
+            Ok::<_, Unsent>((connection, message))
+        };
+        let too_slow = |_| Unsent::later("the server did not answer in time");
+        let (mut connection, message) = timeout(MAIL_TIMEOUT, envelope).await.map_err(too_slow)??;
+        let reply = timeout(DATA_TIMEOUT, connection.message(&message)).await.map_err(too_slow)?;
+        require_code(reply.map_err(Unsent::of_message)?, &[250])?;
 
         let mut idle = self.idle.lock();
         if idle.len() < self.connections {
@@ -179,12 +193,17 @@ impl Smtp {
             }
             connection.starttls(tls.clone(), &self.hello).await.map_err(Unsent::of_server)?;
         }
-        if let Some(credentials) = &self.credentials {
-            let reply = connection.auth(&[Mechanism::Plain, Mechanism::Login], credentials).await;
+        if let Some(login) = &self.login {
+            let secret = login.secret().await.map_err(Unsent::later)?;
+            let mechanisms: &[Mechanism] =
+                if login.is_oauth() { &[Mechanism::Xoauth2] } else { &[Mechanism::Plain, Mechanism::Login] };
+            let reply = connection.auth(mechanisms, &Credentials::new(login.user.clone(), secret.clone())).await;
             // Keep only the status code, because the message might echo the credentials.
-            reply.map_err(|error| match error.status() {
-                Some(code) => Unsent::later(format_args!("the server answered {code} to the user and password")),
-                None => Unsent::later(format_args!("logging in failed: {error}")),
+            reply.inspect_err(|_| login.failed(&secret)).map_err(|error| match error.status() {
+                Some(code) => {
+                    Unsent::later(format_args!("the server answered {code} to the user and {}", login.secret_name()))
+                }
+                None => Unsent::later(format_args!("logging in with the {} failed: {error}", login.secret_name())),
             })?;
         }
         Ok(connection)

@@ -86,9 +86,12 @@ async fn email_arrives_intact() {
     assert_eq!(message.reply_to().unwrap().first().unwrap().address(), Some("kasse@xn--bhne-0ra.example"));
     assert_eq!(message.header_raw("Auto-Submitted").unwrap().trim(), "auto-generated");
     assert_eq!(message.body_text(0).unwrap().replace("\r\n", "\n"), mail.text);
-    assert_eq!(message.body_html(0).unwrap(), mail.html);
+    assert_eq!(message.body_html(0).unwrap(), "<img src=\"cid:code.png.order.1@venue.example\">");
     let [picture, file] = message.attachments().collect::<Vec<_>>()[..] else { panic!("two parts were sent") };
-    assert_eq!((picture.content_id(), picture.contents()), (Some("code.png"), &*mail.inline[0].bytes));
+    assert_eq!(
+        (picture.content_id(), picture.contents()),
+        (Some("code.png.order.1@venue.example"), &*mail.inline[0].bytes)
+    );
     assert_eq!((file.attachment_name(), file.contents()), (Some("Flöte 1.ics"), &*mail.attachments[0].bytes));
 }
 
@@ -195,6 +198,26 @@ async fn server_failures_are_retryable() {
     server.trouble(Some(Trouble::Slow));
     tokio::time::pause();
     assert_eq!(smtp.send(&mail).await, Err(Unsent::Later("the server did not answer in time".into())));
+}
+
+#[tokio::test]
+async fn reply_to_the_message_may_take_minutes() {
+    use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let (smtp, mail) = (smtp(listener.local_addr().unwrap().port(), PLAIN), mail("ann@mail.example"));
+    let server = async {
+        let mut lines = BufReader::new(listener.accept().await.unwrap().0).lines();
+        for reply in ["220 Hello", "250 EHLO", "250 MAIL", "250 RCPT", "354 DATA"] {
+            lines.get_mut().write_all(format!("{reply}\r\n").as_bytes()).await.unwrap();
+            lines.next_line().await.unwrap();
+        }
+        while lines.next_line().await.unwrap().unwrap() != "." {}
+        tokio::time::pause();
+        tokio::time::sleep(Duration::from_secs(9 * 60)).await;
+        tokio::time::resume();
+        lines.get_mut().write_all(b"250 OK\r\n").await.unwrap();
+    };
+    assert_eq!(tokio::join!(smtp.send(&mail), server).0, Ok(()));
 }
 
 #[tokio::test]

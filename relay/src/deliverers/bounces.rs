@@ -1,4 +1,4 @@
-//! Polls the bounce mailbox and records each bounce on its order.
+//! Polls the bounce mailbox and records each bounce on its order, and hard bounces in the suppression list.
 //!
 //! Every relay does this without a lease, because recording a bounce is idempotent.
 
@@ -6,7 +6,7 @@ use crate::deliverer::truncate_response;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{NoteMailBounce, ShardCommand};
-use vestibule_mail::{Bounce, Inbox, MESSAGES_PER_READ_MAX};
+use vestibule_mail::{Bounce, Inbox, MESSAGES_PER_READ_MAX, is_hard_bounce};
 use vestibule_notifications::{ComposeError, Composer};
 
 /// The bounce mailbox poller.
@@ -34,8 +34,13 @@ impl Bounces {
 
     async fn record(&self, Bounce { tag, address, why }: Bounce) -> Result<(), ComposeError> {
         // Anyone can write to the mailbox, but only those who handled the original email know its tag.
+        let address = address.filter(|address| (1..=254).contains(&address.len()));
+        if let Some(address) = address.as_deref().filter(|_| is_hard_bounce(&why))
+            && self.composer.is_recipient_of_tag(&tag, address).await?
+        {
+            self.composer.set_hard_bounced(address, true).await?;
+        }
         if let Some(order) = self.composer.order_of_tag(&tag).await? {
-            let address = address.filter(|address| (1..=254).contains(&address.len()));
             let note = ShardCommand::NoteMailBounce(NoteMailBounce { order, address, why: truncate_response(&why) });
             self.composer.cluster().tell_shard(order.group(), note).await?;
         }

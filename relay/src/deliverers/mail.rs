@@ -3,7 +3,7 @@
 
 use super::pass_transfers;
 use super::quota::Quota;
-use super::turns;
+use super::{suppression, turns};
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, truncate_response};
 use futures::future::BoxFuture;
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use vestibule_cluster::CallError;
 use vestibule_engine::{
     ERASED_ADDRESS, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, RelayJob, ShardCommand,
 };
-use vestibule_mail::{Mail, Part, Smtp, Unsent};
+use vestibule_mail::{Mail, OutgoingMail, Part, Smtp, Unsent, is_hard_bounce};
 use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, sinks};
 
 const RESENT_PER_HOUR: usize = 300;
@@ -163,6 +163,9 @@ impl MailDeliverer {
         let _slot = self.slots.acquire().await;
         let email = self.compose(group, lane, delivery).await?;
         let Some(email) = email.filter(|email| email.to != ERASED_ADDRESS) else { return Ok(Sent::Moot) };
+        if suppression::skips(&self.composer, &delivery.parcel.record.event, &email).await? {
+            return Ok(Sent::Moot);
+        }
         let smtp = match &self.transport {
             EmailTransport::Server(smtp) => smtp,
             EmailTransport::Mailbox(mailbox) => {
@@ -170,9 +173,11 @@ impl MailDeliverer {
                 return Ok(Sent::All(String::new()));
             }
         };
-        let ((order, tag), to, id) = (email.order.clone().unzip(), email.to.clone(), delivery.id.clone());
+        let (order, to, id) = (email.order.as_ref().map(|it| it.0), email.to.clone(), delivery.id.clone());
+        let tag = self.composer.bounce_tag(&email).await;
+        let own_tag = tag.clone();
         let make = async {
-            let made = tokio::task::spawn_blocking(move || build_mail(id, email)).await;
+            let made = tokio::task::spawn_blocking(move || build_mail(id, own_tag, email)).await;
             made.map_err(|error| Unsent::Refused(error.to_string()))?
                 .map_err(|error| Unsent::Refused(error.to_string()))
         };
@@ -182,6 +187,10 @@ impl MailDeliverer {
             Err(Unsent::Refused(why)) => Err(Failure::Final(why)),
             // Do not dead-letter a bounce: only the box office can fix it, by changing the address.
             Err(Unsent::Bounced(why)) => {
+                if is_hard_bounce(&why) {
+                    // If the directory is unavailable, the next bounce lists the address.
+                    let _ = self.composer.set_hard_bounced(&to, true).await;
+                }
                 if let Some(order) = order {
                     let note = NoteMailBounce { order, address: Some(to), why: truncate_response(&why) };
                     self.composer.cluster().tell_shard(group, ShardCommand::NoteMailBounce(note)).await?;
@@ -193,15 +202,32 @@ impl MailDeliverer {
 }
 
 /// Renders an email's images and attachments, which takes a few milliseconds.
-fn build_mail(id: String, email: Email) -> Result<Mail, ComposeError> {
-    let parts = |files: Vec<vestibule_notifications::File>| {
-        files.into_iter().map(|file| Part { name: file.name, media_type: file.media_type, bytes: file.bytes }).collect()
+fn build_mail(id: String, tag: Option<String>, email: Email) -> Result<OutgoingMail, ComposeError> {
+    let part = |file: vestibule_notifications::File| {
+        let media_type = match file.media_type {
+            // RFC 6047 requires both parameters in an email. The method must equal the one in the file.
+            "text/calendar" => "text/calendar; charset=utf-8; method=PUBLISH",
+            other => other,
+        };
+        Part { name: file.name, media_type, bytes: file.bytes }
     };
-    let (inline, attachments) = (parts(email.pictures()?), parts(email.attachments()?));
-    let Email { to, to_name, house: organisation, reply_to, language, subject, text, html, order, written_at, .. } =
-        email;
-    let (tag, date_secs, language) = (order.map(|(_, tag)| tag), written_at.0 / 1_000, language.code().to_owned());
-    Ok(Mail {
+    let [inline, attachments] =
+        [email.pictures()?, email.attachments()?].map(|files| files.into_iter().map(part).collect::<Vec<_>>());
+    let Email {
+        to,
+        to_name,
+        house: organisation,
+        reply_to,
+        language,
+        subject,
+        text,
+        html,
+        unsubscribe_url,
+        written_at,
+        ..
+    } = email;
+    let (date_secs, language) = (written_at.0 / 1_000, language.code().to_owned());
+    let mut outgoing = OutgoingMail::from(Mail {
         id,
         tag,
         date_secs,
@@ -215,7 +241,9 @@ fn build_mail(id: String, email: Email) -> Result<Mail, ComposeError> {
         html,
         inline,
         attachments,
-    })
+    });
+    outgoing.unsubscribe_url = unsubscribe_url;
+    Ok(outgoing)
 }
 
 impl Deliverer for MailDeliverer {

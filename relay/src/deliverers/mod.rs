@@ -9,6 +9,7 @@
 //! | `brokers` | `broker:NAME` | showtime |
 //!
 //! `turns` routes "your turn" notifications and waitlist offers, and `quota` rate-limits messages per recipient.
+//! `suppression` skips addresses that have bounced. `text_format` and `text_response` belong to `sms_push`.
 
 mod bounces;
 mod brokers;
@@ -16,6 +17,9 @@ mod mail;
 mod pass_transfers;
 mod quota;
 mod sms_push;
+mod suppression;
+mod text_format;
+mod text_response;
 mod turns;
 mod webhooks;
 

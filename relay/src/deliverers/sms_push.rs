@@ -1,7 +1,7 @@
 //! Delivers SMS and push notifications, with one HTTP request each to the configured service.
 
 use super::quota::Quota;
-use super::turns;
+use super::{text_format, text_response, turns};
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
 use futures::future::BoxFuture;
 use http::header::CONTENT_TYPE;
@@ -36,6 +36,10 @@ pub(crate) struct TextSettings {
     /// SMS only, and required there: the allowed dialling prefixes, such as `+44`. Other destinations can be expensive
     /// and attract toll fraud.
     countries: Option<Vec<String>>,
+    /// For a service that reports failures with status 200: JSON pointers into its response, each with the value that
+    /// means success, such as `{ "/ok" = "true" }`. Vonage's responses are understood without this.
+    #[serde(default)]
+    success: BTreeMap<String, String>,
 }
 
 #[derive(Default, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -92,6 +96,9 @@ impl TextDeliverer {
                 .ok_or_else(|| format!("headers: {name} is not a valid HTTP header name or has an invalid value"))?;
             headers.insert(name, value);
         }
+        if let Some(pointer) = settings.success.keys().find(|pointer| !pointer.starts_with('/')) {
+            return Err(format!("success: expected a JSON pointer such as /status, not {pointer}"));
+        }
         let (mut unknown, mut has_recipient) = (None, false);
         map_strings(&settings.body.clone().into(), &mut |text| {
             unknown = unknown.take().or(unknown_placeholder(text, &PLACEHOLDERS));
@@ -132,7 +139,11 @@ impl TextDeliverer {
         if !self.quota.allows(to, &delivery.id) {
             return Ok(Sent::Moot);
         }
-        let values = [to, &turn.text, &turn.title, &turn.link, turn.contact.language.as_str(), &delivery.id];
+        let [text, title] = [&turn.text, &turn.title].map(|text| match self.channel {
+            TextChannel::Sms => text_format::plain_punctuation(text),
+            TextChannel::Push => text.clone(),
+        });
+        let values = [to, &text, &title, &turn.link, turn.contact.language.as_str(), &delivery.id];
         let values: Vec<_> = PLACEHOLDERS.into_iter().zip(values).collect();
         let body = map_strings(&self.settings.body.clone().into(), &mut |text| fill(text, &values));
         let body = match (self.settings.format, &body) {
@@ -145,12 +156,17 @@ impl TextDeliverer {
         let mut headers = self.headers.clone();
         headers.extend(HeaderValue::try_from(&delivery.id).map(|id| (HeaderName::from_static("idempotency-key"), id)));
         let answer = self.outbound.send(Method::POST, &self.address, headers, body.into()).await;
-        match answer.map_err(|error| Failure::Later(error.to_string()))?.status {
-            200..300 => Ok(Sent::All(String::new())),
-            // Retried until the buyer's turn ends. The message is then obsolete, so it never stays dead-lettered for
-            // long.
-            status => Err(Failure::Later(format!("it answered {status}"))),
+        let answer = answer.map_err(|error| Failure::Later(error.to_string()))?;
+        let sent = text_response::interpret(&self.settings.success, answer.status, &answer.body)?;
+        if let Sent::Lost(why) = &sent {
+            tracing::warn!(
+                event = "text_rejected",
+                sink = self.sink(),
+                why,
+                "the SMS or push service rejected a message"
+            );
         }
+        Ok(sent)
     }
 }
 

@@ -19,6 +19,7 @@ const TABLES: &[[&str; 3]] = &[
     ["## Relay file\n\nPass this file to a relay with `--relay`.", "relay/src/settings.rs", "Settings"],
     ["### `[mail]`", MAIL, "SmtpSettings"],
     ["### `[bounces]`", MAIL, "ImapSettings"],
+    ["### `[mail_oauth]`", "relay/src/mail_oauth.rs", "OAuthSettings"],
     ["### `[sms]` and `[push]`", "relay/src/deliverers/sms_push.rs", "TextSettings"],
     ["### `[brokers.NAME]` with `kind = \"nats\"`", BROKERS, "NatsSettings"],
     ["### `[brokers.NAME]` with `kind = \"kafka\"`", BROKERS, "KafkaSettings"],

@@ -9,7 +9,7 @@ use vestibule_web::views::{
 };
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
-    invited-new invited-known invited-other no-scope no-house authorize leaving vouched";
+    invited-new invited-known invited-other no-scope no-house authorize leaving vouched unsubscribe unsubscribed";
 const SUCCESS_KEYS: &str =
     "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody";
 const ERROR_KEYS: &str = "short long common credentials password code passkey often in-use last-way last-admin member exists full \

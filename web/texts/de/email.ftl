@@ -76,6 +76,7 @@ email-attached = Zum Drucken öffnen Sie das angehängte PDF.
 email-code = Einlasscode für { $seat }. Wenn Sie ihn nicht sehen, öffnen Sie Ihre Karten mit dem Link unten.
 email-paid = Bestellung { $number }, { $amount } bezahlt.
 email-questions = Fragen? { $ways }
+email-unsubscribe = Erinnerungen und Nachrichten dieses Veranstalters abbestellen:
 email-paper-title = Karten für { $show }, { $date }
 email-paper-how = Zeigen Sie diesen Code am Einlass, auf Papier oder auf dem Handy. Wer eine Kopie hat, kann Ihre Karte nutzen.
 email-file-tickets = karten

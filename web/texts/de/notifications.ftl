@@ -76,7 +76,7 @@ mail-is-show = Titel
 mail-is-date = Tag und Uhrzeit
 mail-is-venue = Spielstätte
 mail-is-house = Ihr Name
-form-error-placeholder = Ein Wort in geschweiften Klammern können wir nicht einsetzen. Verwenden Sie nur die unten genannten.
+form-error-placeholder = Dieser Text enthält einen Platzhalter, den wir nicht ausfüllen können. Verwenden Sie nur die unten genannten, in einfachen geschweiften Klammern.
 mail-save = Speichern
 mail-preview = Vorschau
 mail-reset = Standardtext verwenden
@@ -94,7 +94,7 @@ messages-lead = { $count ->
     [one] Ihre Nachricht geht an die eine Bestellung mit Karten für diesen Termin.
    *[other] Ihre Nachricht geht an alle { $count } Bestellungen mit Karten für diesen Termin.
 }
-messages-no-adverts = Schreiben Sie, was Ihre Gäste wissen müssen. Sie können sich nicht abmelden, Werbung gehört also nicht hinein.
+messages-no-adverts = Schreiben Sie nur, was sie wissen müssen, und keine Werbung. Wer die Nachrichten abbestellt hat, erhält sie nicht.
 messages-next = Weiter
 messages-sure = { $count ->
     [one] An { $count } Bestellung senden?

@@ -76,6 +76,7 @@ email-attached = To print your tickets, open the attached PDF.
 email-code = Entry code for { $seat }. If you can’t see it, open your tickets with the link below.
 email-paid = Order { $number }, { $amount } paid.
 email-questions = Questions? { $ways }
+email-unsubscribe = Unsubscribe from this organiser’s reminders and messages:
 email-paper-title = Tickets for { $show }, { $date }
 email-paper-how = Show this code at the door, on paper or on your phone. Anyone who has a copy can use your ticket.
 email-file-tickets = tickets

@@ -76,7 +76,7 @@ mail-is-show = the title
 mail-is-date = the date and time
 mail-is-venue = the venue
 mail-is-house = your name
-form-error-placeholder = A word in curly brackets is not one we can fill in. Use only those listed below.
+form-error-placeholder = This text has a placeholder that we can’t fill in. Use only those listed below, in single curly brackets.
 mail-save = Save
 mail-preview = Preview
 mail-reset = Use the standard text
@@ -94,7 +94,7 @@ messages-lead = { $count ->
     [one] Your message goes to the one order that has tickets for this date.
    *[other] Your message goes to all { $count } orders that have tickets for this date.
 }
-messages-no-adverts = Use it for what they need to know. They can’t unsubscribe, so it is not for advertising.
+messages-no-adverts = Use it for what they need to know, not for advertising. Ticket holders who have unsubscribed don’t get it.
 messages-next = Continue
 messages-sure = { $count ->
     [one] Send this to { $count } order?

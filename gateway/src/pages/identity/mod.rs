@@ -2,7 +2,7 @@
 //!
 //! | For | Modules |
 //! |---|---|
-//! | buyers | `sign_in`, `email_links`, `two_factor`, `account`, `sso` |
+//! | buyers | `sign_in`, `email_links`, `two_factor`, `account`, `sso`, `unsubscribe` |
 //! | staff | `staff_access`, `team` (with API keys and privacy), `audit_log` |
 //! | both | `entry`: who may take part in a sale |
 //! | operators | `organisations` |
@@ -21,3 +21,4 @@ pub(super) mod sso;
 pub(super) mod staff_access;
 pub(super) mod team;
 pub(super) mod two_factor;
+pub(super) mod unsubscribe;

@@ -13,7 +13,7 @@ use vestibule_engine::{
     SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeId, Timestamp, WriteToHolders,
 };
 use vestibule_notifications::{
-    BookingDetails, Email, EmailKind, EmailTemplate, OrganisationSettings, parse_colour, unknown_placeholder,
+    BookingDetails, Email, EmailKind, EmailTemplate, OrganisationSettings, invalid_placeholder, parse_colour,
 };
 use vestibule_web::Language;
 
@@ -41,10 +41,10 @@ pub(crate) fn validate_email_template(
         if !(1..=max).contains(&typed.chars().count()) {
             return Err(out_of_bounds(field, format!("must be 1 to {max} characters")));
         }
-        if let Some(name) = unknown_placeholder(typed, &known) {
+        if let Some(found) = invalid_placeholder(typed, &known) {
             return Err(out_of_bounds(
                 field,
-                format!("unknown placeholder {{{name}}}: expected one of {{{}}}", known.join("}, {")),
+                format!("unknown placeholder {found}: expected one of {{{}}}", known.join("}, {")),
             ));
         }
     }

@@ -5,6 +5,7 @@ pub(super) mod emails;
 mod outbox;
 mod service;
 mod test_email_quota;
+mod unsubscribe;
 pub(super) mod webhooks;
 
 pub(crate) use service::NotificationService;

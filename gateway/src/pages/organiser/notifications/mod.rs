@@ -11,14 +11,14 @@ use crate::pages::visit::{FrameSettings, Visit};
 use crate::services::validate_email_template;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_notifications::{EmailKind, EmailTemplate, OrganisationSettings, unknown_placeholder};
+use vestibule_notifications::{EmailKind, EmailTemplate, OrganisationSettings, invalid_placeholder};
 use vestibule_web::View;
 use vestibule_web::views::{Forms, NotificationsPage};
 
 /// Parses and validates the subject and text in a form.
 fn parse_template(form: &Form, kind: Option<EmailKind>) -> Result<EmailTemplate, FieldErrors> {
     validate_email_template(kind, form.text("subject"), form.text("text")).map_err(|_| {
-        let why = |text: &str| match unknown_placeholder(text, &EmailKind::placeholders(kind)) {
+        let why = |text: &str| match invalid_placeholder(text, &EmailKind::placeholders(kind)) {
             _ if text.is_empty() => "needed",
             Some(_) => "placeholder",
             None => "text",

@@ -1,0 +1,31 @@
+//! The unsubscribe link in reminders and organisers' messages. Its token is the only credential.
+
+use super::service::NotificationService;
+use crate::common::error::ServiceError;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{OrganisationId, RequestId, StaffCommand, Suppression};
+
+impl NotificationService {
+    async fn verify_unsubscribe_token(&self, token: &str) -> Result<(OrganisationId, Suppression), ServiceError> {
+        let found = self.ctx.link_key().await?.read_unsubscribe_token(token);
+        let (organisation, address) = found.ok_or(ServiceError::SignInLinkExpired)?;
+        Ok((organisation, Suppression::Unsubscribed(organisation, address)))
+    }
+
+    /// The link's organisation, and whether its address has unsubscribed.
+    pub(crate) async fn get_unsubscribed(&self, token: &str) -> Result<(OrganisationId, bool), ServiceError> {
+        let (organisation, entry) = self.verify_unsubscribe_token(token).await?;
+        Ok((organisation, self.ctx.cluster.is_suppressed(entry, Consistency::Linearizable).await?))
+    }
+
+    /// Unsubscribes the link's address, or subscribes it again.
+    pub(crate) async fn set_unsubscribed(&self, token: &str, is_unsubscribed: bool) -> Result<(), ServiceError> {
+        let (_, entry) = self.verify_unsubscribe_token(token).await?;
+        // A repeated request causes no write.
+        if self.ctx.cluster.is_suppressed(entry, Consistency::Linearizable).await? != is_unsubscribed {
+            let command = StaffCommand::SetSuppressed(entry, is_unsubscribed);
+            self.ctx.cluster.staff(RequestId(self.ctx.ids.draw()), command).await?;
+        }
+        Ok(())
+    }
+}
