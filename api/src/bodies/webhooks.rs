@@ -57,6 +57,32 @@ pub struct EndpointBody {
     pub former_secret_until: Option<Time>,
 }
 
+/// How fast, and in which order, an endpoint receives events.
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct FlowControlBody {
+    #[serde(default)]
+    pub ordering: WebhookOrdering,
+    /// The maximum number of requests per second from each relay. `null` means no limit.
+    #[schema(minimum = 1, maximum = 10_000)]
+    pub per_second: Option<u32>,
+    /// The maximum number of concurrent requests from each relay. `null` means 32.
+    #[schema(minimum = 1, maximum = 64)]
+    pub max_connections: Option<u32>,
+}
+
+/// Which events arrive one at a time and in order. `showtime`, the default: all events of a showtime. `order`: those of
+/// one order, of one hold or of one waitlist entry, and a showtime's remaining events.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum WebhookOrdering {
+    #[default]
+    Showtime,
+    Order,
+}
+
 /// An organisation's webhook endpoints, oldest first.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct EndpointList {

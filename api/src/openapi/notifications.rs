@@ -7,7 +7,7 @@ use crate::bodies::mail::{
 use crate::bodies::settings::{EmailPreviewBody, WordingPatch};
 use crate::bodies::webhooks::{
     DeadLetterActionBody, DeadLetterActionInput, DeadLettersBody, DeliveryBody, DeliveryList, EndpointBody,
-    EndpointInput, EndpointList, EndpointPatch, SecretInput,
+    EndpointInput, EndpointList, EndpointPatch, FlowControlBody, SecretInput,
 };
 use crate::code::Code;
 use serde_json::json;
@@ -22,7 +22,7 @@ pub(super) const GROUPS: &[Group] = &[
     Group {
         name: "Webhooks",
         about: "Events sent to your server with Standard Webhooks signatures. \
-         Delivery is at least once, and in order per showtime.",
+         Delivery is at least once, and by default in order per showtime.",
         calls: webhooks,
     },
     Group { name: "Dead letters", about: "Messages that relays could not deliver.", calls: dead_letters },
@@ -151,6 +151,21 @@ fn webhooks() -> Vec<Call> {
             "Deletes an endpoint and its pending deliveries.",
         )
         .returns_empty(204, "Deleted"),
+        call(
+            "getFlowControl",
+            "GET /webhook-endpoints/{endpoint}/flow-control",
+            "Returns an endpoint's ordering and limits.",
+        )
+        .returns::<FlowControlBody>(200, "The settings"),
+        call(
+            "setFlowControl",
+            "POST /webhook-endpoints/{endpoint}/flow-control",
+            "Replaces an endpoint's ordering and limits.",
+        )
+        .about("Omitted fields get their defaults. After a change of `ordering`, new events can overtake waiting ones.")
+        .takes::<FlowControlBody>(json!({"ordering": "order", "perSecond": 200, "maxConnections": 32}))
+        .returns::<FlowControlBody>(200, "The settings")
+        .errors(&[Code::OutOfBounds, Code::AtCapacity]),
         call("renewSecret", "POST /webhook-endpoints/{endpoint}/secret", "Rotates an endpoint's signing secret.")
             .about("For one day, webhooks are signed with both secrets, so you can switch without downtime.")
             .takes_idempotency_key()

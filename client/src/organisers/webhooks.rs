@@ -3,8 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Client, Deliveries, Delivery, DeliveryId, Endpoint, EndpointChange, EndpointId, Error, IdempotencyKey, List,
-    NewEndpoint, Token,
+    Client, Deliveries, Delivery, DeliveryId, Endpoint, EndpointChange, EndpointId, Error, FlowControl, IdempotencyKey,
+    List, NewEndpoint, Token,
 };
 use http::{Method, StatusCode};
 use serde_json::json;
@@ -42,6 +42,22 @@ impl<C: Connector> Client<C> {
     ) -> Result<Endpoint, Error> {
         self.fetch_json(Call::new(Method::PATCH, segments!["webhook-endpoints", endpoint]).token(token).json(change))
             .await
+    }
+
+    /// Fetches an endpoint's ordering and limits.
+    pub async fn flow_control(&self, token: &Token, endpoint: &EndpointId) -> Result<FlowControl, Error> {
+        self.fetch_json(Call::get(segments!["webhook-endpoints", endpoint, "flow-control"]).token(token)).await
+    }
+
+    /// Replaces an endpoint's ordering and limits.
+    pub async fn set_flow_control(
+        &self,
+        token: &Token,
+        endpoint: &EndpointId,
+        settings: &FlowControl,
+    ) -> Result<FlowControl, Error> {
+        let call = Call::post(segments!["webhook-endpoints", endpoint, "flow-control"]);
+        self.fetch_json(call.token(token).json(settings)).await
     }
 
     /// Deletes an endpoint and its pending deliveries.

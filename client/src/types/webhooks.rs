@@ -61,6 +61,22 @@ pub struct Endpoint {
     pub former_secret_until: Option<OffsetDateTime>,
 }
 
+/// How fast, and in which order, an endpoint receives events.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct FlowControl {
+    /// Which events arrive in order: those of a `showtime`, which is the default, or those of an `order`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ordering: Option<String>,
+    /// The maximum number of requests per second from each relay. `None` means no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub per_second: Option<u32>,
+    /// The maximum number of concurrent requests from each relay. `None` means 32.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_connections: Option<u32>,
+}
+
 /// Recent deliveries to an endpoint.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]

@@ -270,6 +270,8 @@ table! {
     GET "/webhook-endpoints/{endpoint}" Organisation(Post) => webhooks::show;
     PATCH "/webhook-endpoints/{endpoint}" Organisation(Post, "webhook") => webhooks::change;
     DELETE "/webhook-endpoints/{endpoint}" Organisation(Post, "webhook") => webhooks::remove;
+    GET "/webhook-endpoints/{endpoint}/flow-control" Organisation(Post) => webhooks::flow_control;
+    POST "/webhook-endpoints/{endpoint}/flow-control" Organisation(Post, "webhook") => webhooks::set_flow_control;
     POST "/webhook-endpoints/{endpoint}/secret" Organisation(Post, "webhook") => webhooks::rotate_secret;
     POST "/webhook-endpoints/{endpoint}/test" Organisation(Post, "webhook") => webhooks::test;
     GET "/webhook-endpoints/{endpoint}/deliveries" Organisation(Post) => webhooks::deliveries;

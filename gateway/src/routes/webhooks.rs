@@ -15,11 +15,11 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::webhooks::{
     DeadLetterActionBody, DeadLetterActionInput, DeadLetterActionName, DeliveryBody, DeliveryList, EndpointBody,
-    EndpointInput, EndpointList, EndpointPatch, SecretInput,
+    EndpointInput, EndpointList, EndpointPatch, FlowControlBody, SecretInput, WebhookOrdering,
 };
 use vestibule_api::time::Time;
 use vestibule_engine::DeadLetterAction;
-use vestibule_notifications::{DisabledReason, Endpoint, endpoint_name};
+use vestibule_notifications::{DisabledReason, Endpoint, WebhookFlow, endpoint_name};
 
 type HandlerResult = Result<Response, Problem>;
 
@@ -97,6 +97,30 @@ pub(super) async fn remove(
 ) -> HandlerResult {
     app.notifications.delete_webhook_endpoint(caller, &name).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
+}
+
+/// `GET /webhook-endpoints/{id}/flow-control`
+pub(super) async fn flow_control(
+    State(app): State<Arc<AppState>>,
+    Path(name): Path<String>,
+    caller: Caller,
+) -> HandlerResult {
+    let (flow, mut body) = (app.notifications.get_webhook_flow(caller, &name).await?, FlowControlBody::default());
+    body.ordering = if flow.is_ordered_per_order { WebhookOrdering::Order } else { WebhookOrdering::Showtime };
+    (body.per_second, body.max_connections) = (flow.per_second, flow.max_connections);
+    json(StatusCode::OK, &body)
+}
+
+/// `POST /webhook-endpoints/{id}/flow-control`
+pub(super) async fn set_flow_control(
+    State(app): State<Arc<AppState>>,
+    Path(name): Path<String>,
+    caller: Caller,
+    Body(input): Body<FlowControlBody>,
+) -> HandlerResult {
+    let flow = WebhookFlow::new(input.ordering == WebhookOrdering::Order, input.per_second, input.max_connections);
+    app.notifications.set_webhook_flow(caller, &name, flow).await?;
+    json(StatusCode::OK, &input)
 }
 
 /// `POST /webhook-endpoints/{id}/secret`

@@ -185,7 +185,9 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
         }
         ("POST", "/mails/{kind}/{language}/test") => json!({"email": "office@theatre.example"}),
         ("POST", "/webhook-endpoints") => json!({"url": hook, "events": ["waitlist.*"]}),
-        ("PATCH", "/webhook-endpoints/{endpoint}") => json!({}),
+        ("PATCH", "/webhook-endpoints/{endpoint}") | ("POST", "/webhook-endpoints/{endpoint}/flow-control") => {
+            json!({})
+        }
         ("PATCH", "/showtimes/{showtime}/entry") | ("POST", "/retention") => json!({}),
         ("POST", "/showtimes/{showtime}/invitation-codes") => json!({"count": 1}),
         ("PATCH", "/members/{member}") => json!({"role": "staff"}),

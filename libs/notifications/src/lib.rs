@@ -46,6 +46,7 @@ mod staff_alerts;
 mod suppression;
 mod waitlist_offer;
 mod webhook_endpoint;
+mod webhook_flow;
 
 pub use attachments::File;
 pub use booking_details::BookingDetails;
@@ -62,6 +63,7 @@ pub use webhook_endpoint::{
     DisabledReason, ENDPOINTS_MAX, Endpoint, PrivateHostAllowlist, SECRET_OVERLAP, endpoint_name, matches_event_type,
     parse_endpoint_name,
 };
+pub use webhook_flow::WebhookFlow;
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

@@ -3,6 +3,7 @@
 use crate::email_template::{EmailKind, EmailTemplate};
 use crate::setting::put_setting_command;
 use crate::webhook_endpoint::{self, Endpoint};
+use crate::webhook_flow::WebhookFlow;
 use std::collections::BTreeMap;
 use vestibule_engine::{DirectoryCommand, OrderId, OrganisationId, Profile, Setting};
 use vestibule_payments::bank::reference;
@@ -25,6 +26,8 @@ pub struct OrganisationSettings {
     pub colour: [u8; 3],
     /// The webhook endpoints, oldest first.
     pub endpoints: Vec<Endpoint>,
+    /// The ordering and limits of the endpoints that do not have the defaults, by endpoint id.
+    webhook_flows: BTreeMap<u64, WebhookFlow>,
     /// Custom email templates, keyed by setting name.
     templates: BTreeMap<String, EmailTemplate>,
 }
@@ -71,7 +74,15 @@ impl OrganisationSettings {
             named("mail_").filter_map(|(name, it)| Some((name.clone(), serde_json::from_str(&it.value.0).ok()?)));
         let colour =
             settings.get(COLOUR).and_then(|it| serde_json::from_str(&it.value.0).ok()).unwrap_or(DEFAULT_COLOUR);
-        Self { id, name, profile, colour, endpoints, templates: templates.collect() }
+        Self {
+            id,
+            name,
+            profile,
+            colour,
+            endpoints,
+            webhook_flows: WebhookFlow::read_all(settings),
+            templates: templates.collect(),
+        }
     }
 
     /// Returns a profile field.
@@ -82,6 +93,11 @@ impl OrganisationSettings {
     /// Returns the webhook endpoint with this id.
     pub fn endpoint(&self, id: u64) -> Option<&Endpoint> {
         self.endpoints.iter().find(|endpoint| endpoint.id == id)
+    }
+
+    /// Returns the ordering and limits of the webhook endpoint with this id.
+    pub fn webhook_flow(&self, id: u64) -> WebhookFlow {
+        self.webhook_flows.get(&id).copied().unwrap_or_default()
     }
 
     /// Returns the organisation's custom template for an email, if any.

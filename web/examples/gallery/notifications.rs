@@ -173,7 +173,7 @@ fn add_webhook_pages(samples: &mut Vec<Sample>) {
         let is_new = done == "saved";
         let page = NotificationsPage::Endpoint {
             endpoint: endpoint(state),
-            forms: forms(&[("url", url)], &[], Some(done)),
+            forms: forms(&[("url", url), ("ordering", if is_new { "showtime" } else { "order" })], &[], Some(done)),
             types: types(),
             secret: is_new.then(|| "whsec_c2FtcGxlIG9ubHk=".to_owned()),
             former_until: is_new.then(|| moment(OPENING)),

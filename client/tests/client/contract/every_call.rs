@@ -500,6 +500,9 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         endpoint(token, endpoint);
         change_endpoint(token, endpoint, &EndpointChange::default());
         change_endpoint(token, endpoint, &change);
+        flow_control(token, endpoint);
+        set_flow_control(token, endpoint, &FlowControl::default());
+        set_flow_control(token, endpoint, &with!(FlowControl::default(), ordering: Some("order".to_owned()), per_second: Some(1), max_connections: Some(1)));
         remove_endpoint(token, endpoint);
         renew_secret(token, endpoint, true, key);
         test_endpoint(token, endpoint, key);

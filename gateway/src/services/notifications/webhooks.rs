@@ -18,7 +18,7 @@ use vestibule_engine::{
 };
 use vestibule_notifications::sinks::WEBHOOKS;
 use vestibule_notifications::{
-    DisabledReason, ENDPOINTS_MAX, Endpoint, SECRET_OVERLAP, matches_event_type, parse_endpoint_name,
+    DisabledReason, ENDPOINTS_MAX, Endpoint, SECRET_OVERLAP, WebhookFlow, matches_event_type, parse_endpoint_name,
 };
 
 /// The maximum number of attempts in an endpoint's delivery log.
@@ -171,6 +171,34 @@ impl NotificationService {
         Ok(endpoint)
     }
 
+    pub(crate) async fn get_webhook_flow(&self, caller: Caller, name: &str) -> Result<WebhookFlow, ServiceError> {
+        let organisation = self.get_notification_settings(caller).await?;
+        let endpoint = parse_endpoint_name(name).and_then(|id| organisation.endpoint(id));
+        endpoint.map(|endpoint| organisation.webhook_flow(endpoint.id)).ok_or(ServiceError::NoSuchEndpoint)
+    }
+
+    /// Replaces an endpoint's ordering and limits.
+    pub(crate) async fn set_webhook_flow(
+        &self,
+        caller: Caller,
+        name: &str,
+        flow: WebhookFlow,
+    ) -> Result<(), ServiceError> {
+        let endpoint = self.get_webhook_endpoint(caller, name).await?;
+        for (field, value, max) in [
+            ("perSecond", flow.per_second, WebhookFlow::PER_SECOND_MAX),
+            ("maxConnections", flow.max_connections, WebhookFlow::CONNECTIONS_MAX),
+        ] {
+            if value.is_some_and(|value| !(1..=max).contains(&value)) {
+                return Err(out_of_bounds(field, format!("expected a number from 1 to {max}")));
+            }
+        }
+        let command = flow.stored(caller.organiser()?.organisation()?, endpoint.id);
+        self.update_organisation_setting(caller, &IdempotencyKey::new(None), command).await?;
+        wait_for_relay_cache_expiry().await;
+        Ok(())
+    }
+
     /// Rotates an endpoint's signing secret. Webhooks are also signed with the old secret for a day, unless `ends_now`
     /// is set.
     pub(crate) async fn rotate_webhook_secret(
@@ -197,8 +225,11 @@ impl NotificationService {
         // Drop the deliveries first, so that a partly failed call can be retried. Messages dead-lettered in between are
         // discarded when they become due.
         self.retry_or_drop_in_all_groups(WEBHOOKS, Lanes::Of(endpoint.id), DeadLetterAction::Drop).await?;
-        let command = endpoint.removed(caller.organiser()?.organisation()?);
-        self.update_organisation_setting(caller, &IdempotencyKey::new(None), command).await.map(drop)
+        let organisation = caller.organiser()?.organisation()?;
+        for command in [WebhookFlow::default().stored(organisation, endpoint.id), endpoint.removed(organisation)] {
+            self.update_organisation_setting(caller, &IdempotencyKey::new(None), command).await?;
+        }
+        Ok(())
     }
 
     /// Retries or drops all pending deliveries of an endpoint.
@@ -220,10 +251,13 @@ impl NotificationService {
         let of_group = async |group| {
             let (sink, lanes) = (WEBHOOKS.to_owned(), Lanes::Of(endpoint.id));
             let log = self.webhook_log_in_group(group, endpoint.id).await?;
-            // A lane is dead-lettered only after an attempt, so skip the query for groups with an empty log and avoid
-            // waking them.
+            // Listing the lanes wakes the group, so first ask a replica whether there can be any.
+            let may_have_lanes = !log.is_empty() || {
+                let view = self.ctx.cluster.sinks(group, Some(WEBHOOKS), Consistency::AppliedMin(0)).await?;
+                view.sinks.iter().any(|sink| sink.parked > 0)
+            };
             let filter = LaneFilter { sink, lanes, after: None, limit: PARKED_PER_ANSWER_MAX };
-            let lanes = if log.is_empty() { Vec::new() } else { self.ctx.cluster.lanes(group, filter).await? };
+            let lanes = if may_have_lanes { self.ctx.cluster.lanes(group, filter).await? } else { Vec::new() };
             Ok::<_, ServiceError>((log, lanes))
         };
         let (logs, lanes): (Vec<_>, Vec<_>) =

@@ -130,6 +130,11 @@ pub(crate) async fn handle_action(
         what @ ("on" | "off") => {
             change(EndpointChange { is_on: Some(what == "on"), ..EndpointChange::default() }).await.map(|_| "saved")?
         }
+        "per-order" | "per-showtime" => {
+            let mut flow = with_retry(|| app.notifications.get_webhook_flow(caller, name)).await?;
+            flow.is_ordered_per_order = form.text("do") == "per-order";
+            with_retry(|| app.notifications.set_webhook_flow(caller, name, flow)).await.map(|()| "saved")?
+        }
         "retry" => with_retry(|| app.notifications.retry_or_drop_webhooks(caller, name, DeadLetterAction::Retry))
             .await
             .map(|_| "sending")?,
@@ -187,10 +192,11 @@ async fn render_endpoint(
         let (at, took, is_delivered) = (moment(tried.at, None), tried.took, tried.is_delivered);
         DeliveryAttemptRow { id: name, event, kind: kind.to_owned(), at, took, is_delivered, said: tried.said }
     };
+    let ordering = if organisation.webhook_flow(endpoint.id).is_ordered_per_order { "order" } else { "showtime" };
     let view = NotificationsPage::Endpoint {
         endpoint: row(endpoint),
         forms: form_state(
-            [("url", form.map_or(&endpoint.url, |form| form.text("url")))],
+            [("url", form.map_or(&endpoint.url, |form| form.text("url"))), ("ordering", ordering)],
             wrong.unwrap_or_default(),
             extras.done,
         ),
