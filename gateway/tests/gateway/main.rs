@@ -27,6 +27,7 @@ mod dedicated_groups;
 mod demand;
 mod drafts;
 mod draws;
+mod email_addresses;
 mod emails;
 mod entry;
 mod figures;

@@ -1,15 +1,26 @@
 //! Erasure and retention of personal data. Financial records are preserved.
 
+use crate::support::browser::signed_in;
+use crate::support::eur;
 use crate::support::identity::PASSWORD;
 use crate::support::notifications::RelayFixture;
-use crate::support::shop::{DAY, Order, SECOND, text};
+use crate::support::shop::{DAY, HOUR, ORGANISATION, Order, SECOND, text};
+use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
-use vestibule_engine::ERASED_ADDRESS;
+use std::collections::BTreeSet;
+use std::sync::atomic::Ordering;
+use vestibule_engine::{ERASED_ADDRESS, Millis, NoteMailBounce, OrderId, RequestId, SetLimits, ShardCommand};
 
 const ANN: &str = "ann@example.org";
 
 async fn order_of(fixture: &RelayFixture, order: &Order) -> Value {
     fixture.world.ok(&fixture.world.organizer().await, &format!("GET /orders/{}", order.id), Null).await
+}
+
+/// Erases an address. Returns the number of records, and whether the erasure is complete.
+async fn erase(fixture: &RelayFixture, token: &str, email: &str) -> (u64, bool) {
+    let erased = fixture.world.ok(token, "POST /erasures", json!({"email": email})).await;
+    (erased["orders"].as_u64().unwrap(), erased["complete"] == true)
 }
 
 #[tokio::test(start_paused = true)]
@@ -20,11 +31,8 @@ async fn erasure_keeps_ledger_and_is_reapplied_after_restore() {
     world.ok(&staff, &format!("PATCH /orders/{}", paid.id), json!({"name": "Ann Example"})).await;
     let (mut wanted, backup) = (order_of(&fixture, &paid).await, world.cluster.back_up());
     let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
-    assert_eq!(world.ok(&opera, "POST /erasures", json!({"email": ANN})).await, json!({"orders": 0, "complete": true}));
-    assert_eq!(
-        world.ok(&staff, "POST /erasures", json!({"email": "Ann@example.org"})).await,
-        json!({"orders": 1, "complete": false})
-    );
+    assert_eq!(erase(&fixture, &opera, ANN).await, (0, true));
+    assert_eq!(erase(&fixture, &staff, "Ann@example.org").await, (1, false));
     wanted["email"] = ERASED_ADDRESS.into();
     wanted.as_object_mut().unwrap().remove("name").unwrap();
     assert_eq!(order_of(&fixture, &paid).await, wanted);
@@ -67,4 +75,254 @@ async fn retention_erases_past_orders_and_unpaid_ones_sooner() {
     world.ok(&world.organizer().await, "POST /retention", json!({"months": 3})).await;
     assert_eq!([erased(0).await, erased(60).await, erased(2).await], [[false, true], [false, true], [true, true]]);
     assert_eq!(order_of(&fixture, &paid).await["total"]["amount"], 5_000);
+}
+
+/// Every planted text is this name, a hyphen and the name of its input.
+const PLANTED: &str = "zqerika";
+
+fn plant(input: &str) -> String {
+    format!("{PLANTED}-{input}")
+}
+
+fn planted_address(input: &str) -> String {
+    format!("{}@example.org", plant(input))
+}
+
+/// The inputs whose planted text these bytes contain.
+fn planted_in(bytes: &[u8]) -> BTreeSet<String> {
+    let text = String::from_utf8_lossy(bytes).to_lowercase();
+    let name = |rest: &str| INPUTS.into_iter().find(|input| rest.starts_with(&format!("-{input}"))).unwrap_or("other");
+    text.split(PLANTED).skip(1).map(|rest| name(rest).to_owned()).collect()
+}
+
+const INPUTS: [&str; 17] = [
+    "bounce",
+    "buyer",
+    "contact",
+    "email",
+    "former",
+    "note",
+    "own-refund",
+    "pass-refund",
+    "payer",
+    "recipient",
+    "reference",
+    "refund",
+    "renamed",
+    "return",
+    "reversal",
+    "second",
+    "waitlist",
+];
+
+async fn order_as_planted(fixture: &RelayFixture, seats: &[&str], input: &str) -> Order {
+    let (world, token) = (&fixture.world, fixture.world.guest().await);
+    let hold = world.ok(&token, &format!("POST /showtimes/{}/holds", fixture.showtime), json!({"seats": seats})).await;
+    let body = json!({
+        "holdId": hold["holdId"], "email": planted_address(input), "name": plant("buyer"),
+    });
+    Order { id: text(&world.ok(&token, "POST /orders", body).await["orderId"]), token }
+}
+
+/// Enters a planted text into every input that takes personal data of a buyer. Returns the orders.
+async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
+    let world = &fixture.world;
+    let book = async |order: &Order, what: &str, body: Value| {
+        let answer = fixture.book(order, what, body).await;
+        assert!(answer.status.is_success(), "{what}: {}", answer.line());
+    };
+    let patch = async |order: &Order, body: Value| {
+        fixture.staff("PATCH", &format!("/orders/{}", order.id), body).await.expect(StatusCode::OK);
+    };
+    fixture.offer_transfers(3).await;
+
+    // A transfer from a statement, which is refunded by hand in two parts.
+    let by_transfer = order_as_planted(fixture, &["Stalls-A-1", "Stalls-A-2"], "email").await;
+    let reference = text(&fixture.choose_transfer(&by_transfer).await["reference"]);
+    let statement = format!("Date;Name;Text;Amount\n20.11.2026;{};{reference};100,00\n", plant("payer"));
+    fixture.staff("POST", "/statements", statement.into()).await.expect(StatusCode::OK);
+    patch(&by_transfer, json!({"name": plant("renamed")})).await;
+    book(&by_transfer, "resend", Null).await;
+    book(&by_transfer, "refunds", json!({"seats": ["Stalls-A-1"], "reason": plant("refund")})).await;
+    let passes = fixture.passes_of(&by_transfer).await;
+    let valid = passes.as_array().unwrap().iter().find(|pass| pass["state"] == "valid").unwrap();
+    book(&by_transfer, "pass-refunds", json!({"passIds": [valid["passId"]], "reason": plant("pass-refund")})).await;
+    book(&by_transfer, "own-refunds", json!({"amount": eur(10_000), "way": "cash", "reference": plant("own-refund")}))
+        .await;
+    let order: OrderId = by_transfer.id.parse().unwrap();
+    let bounce = NoteMailBounce { order, address: None, why: format!("550 {}", plant("bounce")) };
+    world.calls().tell_shard(order.group(), ShardCommand::NoteMailBounce(bounce)).await.unwrap().outcome().unwrap();
+
+    // A transfer that staff book, reverse and book again. The order then passes to somebody else.
+    let handed_over = order_as_planted(fixture, &["Stalls-A-3"], "former").await;
+    book(&handed_over, "transfers", json!({"amount": eur(5_000)})).await;
+    let entries = fixture.read(&format!("/orders/{}/transactions", handed_over.id)).await;
+    book(
+        &handed_over,
+        "reversals",
+        json!({"paymentId": entries["items"][0]["paymentId"], "reason": plant("reversal")}),
+    )
+    .await;
+    book(&handed_over, "transfers", json!({"amount": eur(5_000), "note": plant("note")})).await;
+    patch(&handed_over, json!({"email": ANN, "name": "Ann Example"})).await;
+    fixture
+        .send_pass(&handed_over, &fixture.passes_of(&handed_over).await[0], &planted_address("recipient"))
+        .await
+        .expect(StatusCode::OK);
+
+    // A shop's order, which takes the remaining stalls.
+    let url = "https://shop.example/done";
+    let key = json!({"name": "Shop", "scopes": ["buyers"], "redirectUris": [url], "expiresAt": "2026-12-01T00:00:00Z"});
+    fixture.staff("POST", "/api-keys", key).await.expect(StatusCode::CREATED);
+    let (token, show) = (world.guest().await, format!("/showtimes/{}", fixture.showtime));
+    let hold = world
+        .ok(
+            &token,
+            &format!("POST {show}/holds"),
+            json!({"best": {"quantity": 5, "category": "Stalls", "together": false}}),
+        )
+        .await;
+    let body =
+        json!({"holdId": hold["holdId"], "email": planted_address("second"), "externalReference": plant("reference")});
+    let by_shop = Order { id: text(&world.ok(&token, "POST /orders", body).await["orderId"]), token };
+    let payment =
+        json!({"method": {"type": "card", "token": "tok_ok"}, "returnUrl": format!("{url}?name={}", plant("return"))});
+    world.ok(&by_shop.token, &format!("POST /orders/{}/payments", by_shop.id), payment).await;
+
+    // A waitlist entry and a queue contact, both without an order.
+    fixture.staff("PATCH", &format!("{show}/sale"), json!({"waitlist": true})).await.expect(StatusCode::OK);
+    let entry = json!({"quantity": 1, "category": "Stalls", "email": planted_address("waitlist")});
+    world.ok(&world.guest().await, &format!("POST {show}/waitlist"), entry).await;
+    let (queued, token) = (world.open_sale("fifo").await, world.guest().await);
+    world.advance(SECOND).await;
+    let entries = format!("POST /showtimes/{queued}/queue/entries");
+    let ticket = text(&world.ok(&token, &entries, Null).await["ticketId"]);
+    world.ok(&token, &format!("{entries}/{ticket}/contact"), json!({"email": planted_address("contact")})).await;
+    fixture.settle().await;
+    vec![by_transfer, handed_over, by_shop]
+}
+
+/// Reads every API resource, export and staff page that names no more than a showtime or an order. Returns the inputs
+/// that were found, each with a path.
+async fn search_answers(fixture: &RelayFixture, orders: &[Order]) -> Vec<(String, String)> {
+    let contract = fixture.world.get("/openapi.json").send().await.expect(StatusCode::OK);
+    let paths = contract["paths"].as_object().unwrap().iter().filter(|(_, item)| item.get("get").is_some());
+    let paths = paths.map(|(path, _)| path.trim_start_matches("/api/v1").to_owned());
+    let pages = [
+        "",
+        "/orders",
+        "/orders/{order}",
+        "/money",
+        "/log",
+        "/showtimes/{showtime}/guests",
+        "/showtimes/{showtime}/report",
+    ];
+    let mut all = BTreeSet::new();
+    for template in paths.chain(pages.map(|page| format!("/organiser{page}"))) {
+        let filled =
+            orders.iter().map(|it| template.replace("{order}", &it.id).replace("{showtime}", &fixture.showtime));
+        all.extend(filled.filter(|path| !path.contains('{') && !path.ends_with("/live")));
+    }
+    let (mut browser, mut found) = (signed_in(&fixture.world, ORGANISATION).await, Vec::new());
+    for path in all {
+        let mut bytes = Vec::new();
+        if path.starts_with("/organiser") {
+            bytes.extend(browser.open(&path).await.html.bytes());
+        } else {
+            for query in ["", "?format=csv"] {
+                bytes.extend(fixture.staff("GET", &format!("{path}{query}"), Null).await.body);
+            }
+        }
+        found.extend(planted_in(&bytes).into_iter().map(|input| (input, path.clone())));
+    }
+    found
+}
+
+fn search_rows(fixture: &RelayFixture) -> BTreeSet<String> {
+    let rows = fixture.world.cluster.back_up().into_values().flatten().chain(fixture.world.cluster.directory_rows());
+    rows.flat_map(|row| planted_in(&row.value)).collect()
+}
+
+/// Lets newer records replace the cached replies and the events, which an erasure reports as kept.
+async fn replace_recent_records(fixture: &RelayFixture) {
+    let (world, calls) = (&fixture.world, fixture.world.calls());
+    world.cluster.audits.store(false, Ordering::SeqCst);
+    for round in 0..2 {
+        for group in world.cluster.back_up().into_keys() {
+            // Each change of a limit has a reply and an event, and both are stored in pages of 256.
+            for number in 0..if round == 0 { 256 } else { 8 } {
+                let limits = SetLimits {
+                    request_age_max: Some(Millis::from_secs(60 + number % 2)),
+                    event_age_min: Some(Millis(0)),
+                    ..SetLimits::default()
+                };
+                let request = RequestId(u128::from(1_000 * round + number));
+                calls.shard(group, request, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
+            }
+        }
+        fixture.settle().await;
+        world.advance(HOUR / 30).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn erasure_leaves_no_planted_name_in_answers_exports_or_rows() {
+    let fixture = RelayFixture::open().await;
+    let (orders, staff) = (plant_everywhere(&fixture).await, fixture.world.organizer().await);
+    assert_eq!(Vec::from_iter(search_rows(&fixture)), INPUTS, "every input is stored");
+    let shown: BTreeSet<_> = search_answers(&fixture, &orders).await.into_iter().map(|(input, _)| input).collect();
+    for input in ["bounce", "email", "former", "payer", "reference", "refund", "renamed"] {
+        assert!(shown.contains(input), "the search does not reach {input}");
+    }
+
+    // The indexes are rebuilt from the stored rows.
+    fixture.world.cluster.reload();
+    let opera = fixture.world.gateway.organizer_token("Opera").await.unwrap().token;
+    for input in ["email", "former", "recipient", "second", "waitlist", "contact"] {
+        assert_eq!(erase(&fixture, &opera, &planted_address(input)).await, (0, true), "{input}");
+        assert_eq!(erase(&fixture, &staff, &planted_address(input)).await, (1, true), "{input}");
+    }
+    assert_eq!(search_answers(&fixture, &orders).await, []);
+    let handed_over = order_of(&fixture, &orders[1]).await;
+    assert_eq!([&handed_over["email"], &handed_over["name"]], [ANN, "Ann Example"]);
+    replace_recent_records(&fixture).await;
+    assert_eq!(search_rows(&fixture), BTreeSet::new());
+}
+
+#[tokio::test(start_paused = true)]
+async fn erasure_names_what_it_keeps() {
+    let fixture = RelayFixture::without_relay().await;
+    let (tagged, _) = (fixture.sold("A-1").await, fixture.sold("A-2").await);
+    let change = json!({"email": "Ann+tickets@example.org"});
+    fixture.staff("PATCH", &format!("/orders/{}", tagged.id), change).await.expect(StatusCode::OK);
+    let mut organiser = signed_in(&fixture.world, ORGANISATION).await;
+    organiser.open("/organiser/privacy").await;
+    let page = organiser.submit("/organiser/privacy/erase", &[("email", ANN)]).await;
+    assert!(page.contains("ann+tickets@example.org") && page.contains("This data is kept"));
+
+    let opera = fixture.world.gateway.organizer_token("Opera").await.unwrap().token;
+    let request =
+        async |token: &str, email: &str| fixture.world.ok(token, "POST /erasures", json!({"email": email})).await;
+    assert_eq!(request(&opera, ANN).await["relatedAddresses"], json!([]));
+    let staff = fixture.world.organizer().await;
+    assert_eq!(request(&staff, "ann+x@example.org").await["relatedAddresses"], json!(["ann+tickets@example.org", ANN]));
+    let erased = request(&staff, ANN).await;
+    assert_eq!(erased["relatedAddresses"], json!(["ann+tickets@example.org"]));
+    assert_eq!(erased["kept"][0]["kind"], "accounting");
+    assert_eq!(order_of(&fixture, &tagged).await["email"], "Ann+tickets@example.org");
+}
+
+#[tokio::test(start_paused = true)]
+async fn retention_erases_a_reason_that_was_entered_after_an_erasure() {
+    let fixture = RelayFixture::without_relay().await;
+    let (world, order, staff) = (&fixture.world, fixture.sold("A-1").await, fixture.world.organizer().await);
+    assert_eq!(erase(&fixture, &staff, ANN).await, (1, true));
+    fixture.book(&order, "refunds", json!({"reason": plant("refund")})).await.expect(StatusCode::ACCEPTED);
+    fixture.until_transactions(&order, "payment done 5000, refund done 5000").await;
+    fixture.stop_reconciling();
+    world.ok(&staff, "POST /retention", json!({"months": 1})).await;
+    world.advance(70 * DAY).await;
+    world.gateway.forget_due().await.unwrap();
+    let notes = world.calls().order_notes(order.id.parse().unwrap()).await.unwrap();
+    assert_eq!((notes.len(), planted_in(format!("{notes:?}").as_bytes())), (1, BTreeSet::new()));
 }

@@ -231,7 +231,8 @@ async fn entry_without_an_order_is_exported_found_and_erased() {
     organiser.open("/organiser/privacy").await;
     assert!(organiser.submit("/organiser/privacy/erase", &[("email", BOB)]).await.contains("Waitlist entry:"));
 
-    assert_eq!(world.ok(&staff, "POST /erasures", json!({"email": BOB})).await, json!({"orders": 1, "complete": true}));
+    let erased = world.ok(&staff, "POST /erasures", json!({"email": BOB})).await;
+    assert_eq!((&erased["orders"], &erased["complete"]), (&json!(1), &json!(true)));
     world.ok(&cat.token, "DELETE /account", Null).await;
     for (token, path) in entries {
         assert_eq!(world.result(&token, &format!("GET {path}")).await, "no_such_entry");

@@ -226,6 +226,17 @@ impl LocalCluster {
         self.machines.lock().shards.iter().map(|(&group, shard)| (group, shard.rows())).collect()
     }
 
+    pub fn directory_rows(&self) -> Vec<Row> {
+        self.machines.lock().directory.rows()
+    }
+
+    /// Loads all shard groups from their rows, as a restart does.
+    pub fn reload(&self) {
+        for (&group, shard) in &mut self.machines.lock().shards {
+            *shard = Shard::load(group, shard.rows()).unwrap();
+        }
+    }
+
     /// Replaces all shard groups by a backup, which begins another history.
     pub fn restore(&self, backup: BTreeMap<GroupId, Vec<Row>>, history: u64) {
         for (group, rows) in backup {

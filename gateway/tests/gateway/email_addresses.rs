@@ -1,0 +1,127 @@
+//! One mailbox is one address in every spelling, including those that earlier releases stored.
+
+use crate::support::World;
+use crate::support::identity::{PASSWORD, Person};
+use crate::support::notifications::RelayFixture;
+use crate::support::shop::{ORGANISATION, Order, Shop, lines, text};
+use http::StatusCode;
+use serde_json::{Value, Value::Null, json};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    AddressKey, ERASED_ADDRESS, NewSession, OrderId, Origin, PeopleCommand, ReaddressOrder, Registration, RequestId,
+    ShardCommand, UserId,
+};
+
+const UNICODE: &str = "ann@müller.example";
+/// What Chromium sends for [`UNICODE`].
+const PUNYCODE: &str = "ann@xn--mller-kva.example";
+
+/// Gives an order an address without canonicalising it, as releases before 0.4.0 did.
+async fn store_as_typed(shop: &Shop, order: &Order, email: &str) {
+    let order: OrderId = order.id.parse().unwrap();
+    let command = ShardCommand::ReaddressOrder(ReaddressOrder { order, email: email.to_owned() });
+    shop.world.calls().tell_shard(order.group(), command).await.unwrap().outcome().unwrap();
+}
+
+/// Creates a confirmed account without canonicalising its address. Returns its id.
+async fn register_as_typed(fixture: &RelayFixture, email: &str) -> String {
+    let (calls, template) = (fixture.world.calls(), fixture.person("template@example.org").await);
+    let template = calls.account(template.id.parse().unwrap(), Consistency::Linearizable).await.unwrap().unwrap();
+    let home = AddressKey::of_mail(email).home(calls.account_groups().await.unwrap());
+    let user = UserId::of_account(home, 1);
+    let origin = Origin::Invited(email.to_owned(), template.password.unwrap());
+    let session = NewSession { id: 1, secret: 1, device: String::new(), former: None };
+    let registration = Registration { user, wishes: template.wishes, origin, session };
+    calls.people(home, RequestId(1), PeopleCommand::Register(registration)).await.unwrap();
+    user.to_string()
+}
+
+async fn erase(shop: &Shop, email: &str) -> Value {
+    shop.staff("POST", "/erasures", json!({"email": email})).await.expect(StatusCode::OK)
+}
+
+async fn accept_invitation(fixture: &RelayFixture, person: &Person, email: &str) {
+    fixture.staff("POST", "/invitations", json!({"email": email, "role": "door"})).await.expect(StatusCode::CREATED);
+    let token = fixture.link(PUNYCODE, "/invitations").await;
+    fixture.world.ok(&person.token, "POST /account/memberships", json!({"token": token})).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn pasted_address_is_corrected_or_refused() {
+    let fixture = RelayFixture::without_relay().await;
+    let path = format!("/orders/{}", fixture.sold("A-1").await.id);
+    for (typed, stored) in [
+        ("\u{202a}bob@example.org\u{202c}", "bob@example.org"),
+        ("o’neill@example.org", "o'neill@example.org"),
+        ("“ann@my–office.example”", "ann@my-office.example"),
+        ("\"ann\"@example.org", "ann@example.org"),
+        (UNICODE, PUNYCODE),
+    ] {
+        assert_eq!(
+            fixture.staff("PATCH", &path, json!({"email": typed})).await.expect(StatusCode::OK)["email"],
+            stored
+        );
+    }
+    fixture.staff("PATCH", &path, json!({"email": "“ann@example.org"})).await.expect_problem(422, "out_of_bounds");
+}
+
+#[tokio::test(start_paused = true)]
+async fn account_with_an_international_domain_works_in_both_spellings() {
+    let fixture = RelayFixture::open().await;
+    let ann = fixture.world.register("", UNICODE, PASSWORD).await;
+    let token = fixture.link(PUNYCODE, "/account/confirm").await;
+    fixture.world.ok(&ann.token, "POST /auth/confirm", json!({"token": token})).await;
+    for typed in [UNICODE, PUNYCODE, "Ann@MÜLLER.example"] {
+        assert_eq!(Person::of(&fixture.world.log_in(typed, PASSWORD).await.expect(StatusCode::OK)).id, ann.id);
+    }
+    accept_invitation(&fixture, &ann, UNICODE).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn account_that_a_release_stored_as_typed_is_found_in_every_spelling() {
+    let fixture = RelayFixture::open().await;
+    let (world, id) = (&fixture.world, register_as_typed(&fixture, UNICODE).await);
+    for typed in [UNICODE, "\u{202a}Ann@MÜLLER.example\u{202c}"] {
+        assert_eq!(Person::of(&world.log_in(typed, PASSWORD).await.expect(StatusCode::OK)).id, id);
+    }
+    let ann = Person::of(&world.log_in(PUNYCODE, PASSWORD).await.expect(StatusCode::OK));
+    world.ok("", "POST /auth/mail", json!({"email": PUNYCODE, "purpose": "signIn"})).await;
+    let [link] = fixture.expect_emails().await;
+    assert_eq!((link.to.as_str(), &ann.id), (UNICODE, &id));
+    accept_invitation(&fixture, &ann, PUNYCODE).await;
+
+    let order = fixture.order("A-1").await;
+    fixture.staff("PATCH", &format!("/orders/{}", order.id), json!({"email": UNICODE})).await.expect(StatusCode::OK);
+    let own = world.ok(&ann.token, "GET /account/orders", Null).await;
+    assert_eq!(lines(&own["items"], &["/order/orderId"]), [order.id]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn orders_that_a_release_stored_as_typed_are_found_and_erased() {
+    let fixture = RelayFixture::without_relay().await;
+    let spellings = [UNICODE, PUNYCODE, "Ann@MU\u{308}LLER.example", "\"ann\"@müller.example", "“ann@müller.example”"];
+    for (spelling, seat) in spellings.into_iter().zip(["A-1", "A-2", "A-3", "B-1", "B-2"]) {
+        store_as_typed(&fixture, &fixture.sold(seat).await, spelling).await;
+    }
+    // The indexes are rebuilt from the stored rows.
+    fixture.world.cluster.reload();
+    for query in ["ann@m%C3%BCller.example", PUNYCODE] {
+        assert_eq!(fixture.read(&format!("/orders?q={query}")).await["items"].as_array().unwrap().len(), 5, "{query}");
+    }
+    let erased = erase(&fixture, PUNYCODE).await;
+    assert_eq!((&erased["orders"], &erased["complete"]), (&json!(5), &json!(true)));
+    assert_eq!(lines(&fixture.read("/orders").await["items"], &["/email"]), [ERASED_ADDRESS; 5]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn erasure_of_another_spelling_is_completed_after_the_upgrade() {
+    let shop = Shop::open(World::at_level(3), ORGANISATION).await;
+    let order = shop.order("A-1").await;
+    shop.cancel(&order).await;
+    store_as_typed(&shop, &order, UNICODE).await;
+    assert_eq!(erase(&shop, UNICODE).await["complete"], false);
+
+    shop.world.cluster.raise_to(4);
+    shop.world.gateway.forget_due().await.unwrap();
+    assert_eq!(text(&shop.get_order(&order).await["email"]), ERASED_ADDRESS);
+}
