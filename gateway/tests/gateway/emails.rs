@@ -60,7 +60,9 @@ async fn ticket_email_uses_buyer_language_and_custom_template() {
     let write = async |text: &str| {
         fixture.staff("POST", "/mails/tickets/de", json!({"subject": "{show} im {house}", "text": text})).await
     };
-    assert_eq!(write("Hallo {Vorname}").await.expect_problem(422, "out_of_bounds")["field"], "text");
+    for mistyped in ["Hallo {Vorname}", "Hallo {first_name}", "Hallo {{name}}", "Hallo *|FNAME|*"] {
+        assert_eq!(write(mistyped).await.expect_problem(422, "out_of_bounds")["field"], "text");
+    }
     write("Hallo {name},\n\n<b>bis bald</b>").await.expect(StatusCode::NO_CONTENT);
     let all = fixture.read("/mails").await;
     assert_eq!((&all["sent"], &all["colour"]), (&json!(true), &json!("#7a1f3d")));

@@ -70,6 +70,7 @@ mod shop_orders;
 mod sso;
 mod sso_providers;
 mod statements;
+mod suppression;
 mod teams;
 mod throughput;
 mod tokens;
