@@ -1,5 +1,6 @@
 //! The trait for a delivery channel: it selects events and delivers them.
 
+use crate::flow::Destination;
 use futures::future::BoxFuture;
 use std::time::Duration;
 use vestibule_cluster::CallError;
@@ -22,6 +23,22 @@ pub trait Deliverer: Send + Sync + 'static {
 
     /// Called when a lane has exhausted its retries, or the dead-letter queue has no room for it.
     fn give_up<'a>(&'a self, _group: GroupId, _lane: Lane) -> BoxFuture<'a, ()> {
+        Box::pin(async {})
+    }
+
+    /// The flow control that a lane's sends must pass. The relay waits for it before each call of [`send`](Self::send).
+    fn destination(&self, _lane: Lane) -> BoxFuture<'_, Option<Destination>> {
+        Box::pin(async { None })
+    }
+
+    /// Whether later messages pass one that has failed for good. That message then moves to a dead-letter lane whose
+    /// `receiver` has the highest bit set, so the deliverer must neither set nor depend on that bit.
+    fn skips_abandoned(&self) -> bool {
+        false
+    }
+
+    /// Called for each message that has failed for good, if [`skips_abandoned`](Self::skips_abandoned) is set.
+    fn note_abandoned<'a>(&'a self, _group: GroupId, _lane: Lane, _message: &'a OutboxMessage, _why: &'a str) -> BoxFuture<'a, ()> {
         Box::pin(async {})
     }
 }

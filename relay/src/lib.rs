@@ -15,6 +15,7 @@
 //!
 //! - `deliverer`: the trait for a delivery channel. `relay`: runs the deliverers.
 //! - `consumer`: serves one sink of one group. `start_times`: copies showtime start times to the shards.
+//! - `flow`: the rate limit, connection limit and circuit breaker of each destination.
 //! - `deliverers`: the built-in channels. `settings`: their configuration file. `mail_oauth`: access
 //!   tokens for mail servers.
 
@@ -26,13 +27,16 @@ mod context;
 mod deliverer;
 mod deliverers;
 mod mail_oauth;
+mod flow;
 mod metrics;
+mod order_of;
 mod relay;
 mod settings;
 mod start_times;
 
 pub use deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
 pub use deliverers::{Bounces, EmailTransport};
+pub use flow::Destination;
 pub use relay::{PARK_AFTER, Relay, calls};
 pub use settings::{Outlets, Settings, SettingsError};
 

@@ -12,7 +12,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{DeliveryFailure, Lane, MESSAGES_PER_COMMAND_MAX, OutboxMessage, ParkDelivery, Sequence};
+use vestibule_engine::{DeliveryFailure, Lane, MESSAGES_PER_COMMAND_MAX, OutboxMessage, OutboxMessageId, ParkDelivery, Sequence};
 
 /// The backpressure limit: with this many buffered messages, further events stay in the log.
 const LEN_MAX: usize = 20_000;
@@ -20,6 +20,14 @@ const LEN_MAX: usize = 20_000;
 pub(super) const JOB_LEN_MAX: usize = 256;
 /// No more messages are added to a command once it reaches this size in bytes.
 const COMMAND_LEN: usize = 256 << 10;
+
+/// Set in the receiver of a lane that holds the abandoned messages of another lane.
+const ABANDONED: u64 = 1 << 63;
+
+/// The lane that takes a lane's abandoned messages. `None` if it is such a lane itself.
+pub(super) fn abandoned_lane(lane: Lane) -> Option<Lane> {
+    (lane.receiver & ABANDONED == 0).then_some(Lane { receiver: lane.receiver | ABANDONED, ..lane })
+}
 
 #[derive(Default)]
 pub(super) struct Backlog {
@@ -40,6 +48,8 @@ struct LaneState {
     failure: Option<DeliveryFailure>,
     /// For a failing live lane, the time of the first failure and the failure count.
     failing: Option<(Instant, u32)>,
+    /// Whether a retry has failed since the lane was parked.
+    has_failed_retry: bool,
     /// When the next send is due.
     due: Option<Instant>,
     job: Option<InFlight>,
@@ -66,6 +76,10 @@ pub(super) struct Job {
     pub(super) lane: Lane,
     /// The messages to send. If `None`, the job fetches the lane's dead-lettered messages from the group.
     pub(super) messages: Option<Vec<OutboxMessage>>,
+    /// Whether a retry has failed since the lane was parked. A paused destination then counts as another failure.
+    pub(super) has_failed_retry: bool,
+    /// A message that had already failed for good when the lease began, and why. It is not sent again.
+    pub(super) abandoned: Option<(OutboxMessageId, String)>,
 }
 
 impl Backlog {
@@ -80,6 +94,27 @@ impl Backlog {
     /// The earliest event that still has a buffered message.
     pub(super) fn first_buffered(&self) -> Option<Sequence> {
         self.open.keys().next().copied()
+    }
+
+    pub(super) fn has_event(&self, sequence: Sequence) -> bool {
+        self.open.contains_key(&sequence)
+    }
+
+    pub(super) fn has_buffered(&self, lane: Lane) -> bool {
+        self.lanes.get(&lane).is_some_and(|state| !state.waiting.is_empty())
+    }
+
+    pub(super) fn is_parked(&self, lane: Lane) -> bool {
+        self.lanes.get(&lane).is_some_and(|state| state.failure.is_some())
+    }
+
+    /// The number of a receiver's buffered messages.
+    pub(super) fn len_of(&self, receiver: u64) -> usize {
+        self.receivers.get(&receiver).map_or(0, |receiver| receiver.len)
+    }
+
+    pub(super) fn set_failed_retry(&mut self, lane: Lane, has_failed: bool) {
+        self.lanes.entry(lane).and_modify(|state| state.has_failed_retry = has_failed);
     }
 
     pub(super) fn has_messages_to_park(&self) -> bool {
@@ -126,7 +161,7 @@ impl Backlog {
         (state.due, state.job) =
             (None, Some(if is_live { InFlight::Live } else { InFlight::Parked { has_more: false } }));
         let messages = state.waiting.iter().take(JOB_LEN_MAX).map(|(message, _)| message.clone());
-        Some(Job { lane, messages: is_live.then(|| messages.collect()) })
+        Some(Job { lane, messages: is_live.then(|| messages.collect()), has_failed_retry: state.has_failed_retry, abandoned: None })
     }
 
     /// When the next job is due, ignoring receivers that are at their concurrency limit.
@@ -167,8 +202,31 @@ impl Backlog {
     /// Whether a lane lags so far, or its receiver uses so much of the backlog, that it would delay other receivers.
     pub(super) fn blocks_others(&self, lane: Lane, now: Instant, age_max: Duration) -> bool {
         let Some((_, came_at)) = self.lanes.get(&lane).and_then(|state| state.waiting.front()) else { return false };
-        let own = self.receivers.get(&lane.receiver).map_or(0, |receiver| receiver.len);
-        now - *came_at >= age_max || self.len >= LEN_MAX / 2 && own * self.receivers.len() >= self.len
+        now - *came_at >= age_max || self.is_crowded_by(lane.receiver)
+    }
+
+    /// Whether the backlog is half full, and this receiver has at least its share of it.
+    pub(super) fn is_crowded_by(&self, receiver: u64) -> bool {
+        self.len >= LEN_MAX / 2 && self.len_of(receiver) * self.receivers.len() >= self.len
+    }
+
+    /// Parks all live lanes of a receiver that are not being sent.
+    pub(super) fn park_receiver(&mut self, receiver: u64, failure: &DeliveryFailure, due: Option<Instant>) {
+        let lanes = self.lanes.range(Lane { receiver, ..Lane::default() }..);
+        let lanes = lanes.take_while(|(lane, _)| lane.receiver == receiver);
+        let live: Vec<Lane> =
+            lanes.filter(|(_, state)| state.failure.is_none() && state.job.is_none()).map(|(lane, _)| *lane).collect();
+        live.into_iter().for_each(|lane| self.park(lane, failure.clone(), due));
+    }
+
+    /// Keeps a receiver's messages buffered until it gets more, or until [`Self::resume_parking`] is called.
+    pub(super) fn suspend_parking(&mut self, receiver: u64) {
+        self.to_park.retain(|lane| lane.receiver != receiver);
+    }
+
+    pub(super) fn resume_parking(&mut self) {
+        let lanes = self.lanes.iter().filter(|(_, state)| state.failure.is_some() && !state.waiting.is_empty());
+        self.to_park.extend(lanes.map(|(lane, _)| *lane));
     }
 
     /// Ends a lane's job and reschedules the lane, which stays live or parked.
@@ -194,7 +252,7 @@ impl Backlog {
     pub(super) fn finish_drained(&mut self, lane: Lane, now: Instant) {
         if let Some(state) = self.lanes.get_mut(&lane).filter(|it| it.job == Some(InFlight::Parked { has_more: false }))
         {
-            (state.failure, state.failing) = (None, None);
+            (state.failure, state.failing, state.has_failed_retry) = (None, None, false);
             self.to_park.remove(&lane);
         }
         self.finish_job(lane, Some(now));

@@ -8,10 +8,12 @@
 //! ```
 //!
 //! `standby` acquires the lease only when there is work, so an idle group has no lease to renew and stays quiescent.
-//! `catch_up` compensates for events that left the log before the sink read them.
+//! `catch_up` compensates for events that left the log before the sink read them. `overflow` leaves a slow
+//! receiver's events in the log when the dead-letter queue has no room for them.
 
 mod backlog;
 mod catch_up;
+mod overflow;
 mod reader;
 mod routing;
 mod sending;

@@ -3,18 +3,21 @@
 use super::backlog::{JOB_LEN_MAX, Job};
 use super::{GroupSink, spans};
 use crate::deliverer::{Delivery, Failure, Sent, truncate_response};
+use crate::flow::{Destination, Paused, Permit};
 use parking_lot::Mutex;
 use std::future::poll_fn;
 use std::pin::pin;
 use std::sync::Arc;
 use std::task::Poll;
 use std::time::Duration;
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep_until};
 use vestibule_api::since::Since;
 use vestibule_engine::{DeliveryAttempt, Lane, OutboxMessage, OutboxMessageId, Sequence};
 
 /// A job starts no further batch after this long, so that its progress is acknowledged promptly.
 const JOB_TIME: Duration = Duration::from_millis(500);
+/// A live lane of a shared sink waits this long for a permit. Its worker then checks whether it delays other receivers.
+const SHARED_WAIT_MAX: Duration = Duration::from_secs(5);
 
 /// The lease state shared with a worker's jobs.
 pub(super) struct LeaseState {
@@ -33,6 +36,10 @@ pub(super) struct JobReport {
     pub(super) delivered: Vec<OutboxMessageId>,
     /// Why the next message failed.
     pub(super) failure: Option<Failure>,
+    /// The message that failed.
+    pub(super) failed: Option<OutboxMessage>,
+    /// Set if the job made no attempt, because the destination is paused.
+    pub(super) paused: Option<Paused>,
     pub(super) attempts: Vec<DeliveryAttempt>,
 }
 
@@ -46,9 +53,17 @@ pub(super) async fn send(target: GroupSink, lease_state: Arc<LeaseState>, job: J
     .await
 }
 
-async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages }: Job) -> JobReport {
+async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobReport {
+    let Job { lane, messages, has_failed_retry, abandoned } = job;
     let (context, deliverer, options) = (&target.context, &target.deliverer, target.deliverer.manner());
-    let mut report = JobReport { lane, parked: None, delivered: Vec::new(), failure: None, attempts: Vec::new() };
+    let mut report = JobReport { lane, parked: None, delivered: Vec::new(), failure: None, failed: None, paused: None, attempts: Vec::new() };
+    let destination = deliverer.destination(lane).await;
+    if !has_failed_retry && abandoned.is_none() {
+        report.paused = destination.as_ref().and_then(|destination| destination.paused(lane));
+        if report.paused.is_some() {
+            return report;
+        }
+    }
     let messages = match messages {
         Some(messages) => messages,
         None => loop {
@@ -62,15 +77,36 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages
             }
         },
     };
+    if let Some((id, why)) = abandoned
+        && let Some(first) = messages.first().filter(|first| first.id() == id)
+    {
+        return JobReport { failure: Some(Failure::Final(why)), failed: Some(first.clone()), ..report };
+    }
     let deliveries: Vec<_> = messages
         .into_iter()
         .map(|message| Delivery { id: lease_state.delivery_id(&message), parcel: message })
         .collect();
     let begun = Instant::now();
     for batch in deliveries.chunks(options.batch.max(1)) {
+        let is_first = report.delivered.is_empty();
+        let deadline = if is_first {
+            (options.is_shared && report.parked.is_none()).then(|| begun + SHARED_WAIT_MAX)
+        } else {
+            Some(begun + JOB_TIME)
+        };
+        let permit = match wait_for_permit(target, destination.as_ref(), lane, batch.len(), deadline).await {
+            Ok(permit) => permit,
+            Err(_) if !is_first => break,
+            Err(Some(Paused { why, .. })) if has_failed_retry => {
+                return JobReport { failure: Some(Failure::Later(why)), failed: Some(batch[0].parcel.clone()), ..report };
+            }
+            // Without `parked`, the worker does not take the lane for empty.
+            Err(paused) => return JobReport { parked: None, paused, ..report },
+        };
         let (at, called_at) = (context.clock.now(), Instant::now());
         let spans = spans::start(deliverer.sink(), batch);
         let sent = deliverer.send(target.group, lane, batch).await;
+        drop(permit);
         spans::finish(spans, &sent);
         let (count, said) = match &sent {
             Sent::All(said) | Sent::Lost(said) => (batch.len(), Some(said.as_str())),
@@ -96,13 +132,31 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages
             }));
         }
         if let Sent::Until(_, failure) = sent {
-            report.failure = Some(failure);
+            (report.failure, report.failed) = (Some(failure), Some(batch[count].parcel.clone()));
         }
         if report.failure.is_some() || begun.elapsed() >= JOB_TIME {
             break;
         }
     }
     report
+}
+
+/// Waits for the destination's flow control, if it has any. `Err(None)` means that the deadline passed or that the relay
+/// is stopping.
+async fn wait_for_permit(
+    target: &GroupSink,
+    destination: Option<&Destination>,
+    lane: Lane,
+    count: usize,
+    deadline: Option<Instant>,
+) -> Result<Option<Permit>, Option<Paused>> {
+    let Some(destination) = destination else { return Ok(None) };
+    tokio::select! {
+        biased;
+        () = target.context.stopped() => Err(None),
+        permit = destination.acquire(lane, count) => permit.map(Some).map_err(Some),
+        () = sleep_until(deadline.unwrap_or_else(Instant::now)), if deadline.is_some() => Err(None),
+    }
 }
 
 impl LeaseState {

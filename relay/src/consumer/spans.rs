@@ -1,7 +1,7 @@
 //! The spans of deliveries, in the traces of their orders.
 
 use crate::deliverer::{Delivery, Sent};
-use vestibule_engine::{Event, OrderId};
+use crate::order_of::order_of;
 use vestibule_trace::{Span, SpanKind};
 
 /// Starts a span for each delivery of a batch. The result is empty if tracing is off.
@@ -27,36 +27,5 @@ pub(super) fn finish(spans: Vec<Span>, sent: &Sent) {
             Sent::Until(count, _) if index >= *count => span.fail("not_delivered"),
             Sent::All(_) | Sent::Until(..) => span.set_text("vestibule.result", "delivered"),
         }
-    }
-}
-
-fn order_of(event: &Event) -> Option<OrderId> {
-    match event {
-        Event::OrderPlaced { order, .. }
-        | Event::OrderCompleted { order, .. }
-        | Event::OrderCanceled { order, .. }
-        | Event::OrderExpired { order, .. }
-        | Event::OrderReopened { order, .. }
-        | Event::PaymentSucceeded { order, .. }
-        | Event::PaymentFailed { order, .. }
-        | Event::RefundDue { order, .. }
-        | Event::PaymentRefunded { order, .. }
-        | Event::RefundFailed { order, .. }
-        | Event::RefundNeedsAttention { order, .. }
-        | Event::WithdrawalNoted { order, .. }
-        | Event::EntryReversed { order, .. }
-        | Event::TransferAwaited { order, .. }
-        | Event::TransferDeadlineChanged { order, .. }
-        | Event::TransferReminderDue { order, .. }
-        | Event::BuyerInformed { order, .. }
-        | Event::TicketsRequested { order, .. }
-        | Event::TicketsWithdrawn { order, .. }
-        | Event::OrderRefunded { order, .. }
-        | Event::BuyerChanged { order }
-        | Event::PassesVoided { order, .. }
-        | Event::PassScanned { order, .. }
-        | Event::PassTransferChanged { order, .. }
-        | Event::PassesReturned { order, .. } => Some(*order),
-        _ => None,
     }
 }

@@ -3,14 +3,16 @@
 //! *Invariant:* an event is acknowledged only after each of its messages has been delivered or parked in the group.
 
 use super::GroupSink;
-use super::backlog::Backlog;
+use super::backlog::{Backlog, abandoned_lane};
+use super::overflow::{Overflow, REREAD_LEN, Reread, reread};
 use super::reader::read;
 use super::routing::ReadBatch;
 use super::sending::{JobReport, LeaseState, send};
 use crate::context::{LEASE_DURATION, RETRY_DELAY};
 use crate::deliverer::{Failure, truncate_response};
+use crate::flow::Paused;
 use parking_lot::Mutex;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -20,7 +22,7 @@ use tokio::time::{Instant, sleep_until, timeout_at};
 use vestibule_cluster::CallError;
 use vestibule_engine::{
     AcknowledgeLeased, DeliveryAttempt, DeliveryFailure, Gap, Lane, LaneFilter, LaneProgress, Lanes, Lease,
-    MESSAGES_PER_COMMAND_MAX, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries, Refusal, Sequence, ShardCommand, codec,
+    MESSAGES_PER_COMMAND_MAX, Millis, OutboxMessage, OutboxMessageId, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries, Refusal, Sequence, ShardCommand, codec,
 };
 
 /// The minimum interval between acknowledgements. Messages sent since the last one are redelivered after a crash.
@@ -48,12 +50,19 @@ pub(super) struct SinkWorker {
     /// The sends in flight. `background_tasks` holds tasks whose results are not awaited.
     jobs: JoinSet<Option<JobReport>>,
     background_tasks: JoinSet<()>,
+    overflow: Overflow,
+    /// The running reread for a lagging receiver, if any.
+    rereads: JoinSet<Reread>,
     gap: Option<Gap>,
     /// The last event read; `None` until all catch-up events for the gap have been read.
     read: Option<Sequence>,
     acknowledged: Sequence,
     /// Progress not yet reported to the group. These lanes get no new job until it is reported.
     progress: VecDeque<LaneProgress>,
+    /// Removals of abandoned messages from parked lanes. Each becomes progress once its copy is parked.
+    removals: Vec<LaneProgress>,
+    /// The first message and the failure of each lane that an earlier release gave up as a whole.
+    given_up: BTreeMap<Lane, (OutboxMessageId, String)>,
     attempts: VecDeque<DeliveryAttempt>,
     /// Whether the list of parked lanes must be reloaded.
     is_stale: bool,
@@ -62,6 +71,8 @@ pub(super) struct SinkWorker {
     flushed_at: Instant,
     /// The dead-letter queue was full, so parking is suspended until this instant.
     full_until: Instant,
+    /// When to try again to park the messages of receivers that have filled their share of the dead-letter queue.
+    resume_parking_at: Option<Instant>,
 }
 
 impl SinkWorker {
@@ -77,15 +88,20 @@ impl SinkWorker {
             backlog: Backlog::default(),
             jobs: JoinSet::new(),
             background_tasks: JoinSet::new(),
+            overflow: Overflow::new(requested_at),
+            rereads: JoinSet::new(),
             gap: lease.gap,
             read: None,
             acknowledged: lease.acknowledged,
             progress: VecDeque::new(),
+            removals: Vec::new(),
+            given_up: BTreeMap::new(),
             attempts: VecDeque::new(),
             is_stale: true,
             renewed_at: requested_at,
             flushed_at: requested_at,
             full_until: requested_at,
+            resume_parking_at: None,
         }
     }
 
@@ -97,7 +113,8 @@ impl SinkWorker {
         self.background_tasks.spawn(read(target.clone(), self.gap, self.acknowledged, out));
         let mut active_at = Instant::now();
         loop {
-            while let Some(job) = self.backlog.next_job(Instant::now(), concurrency) {
+            while let Some(mut job) = self.backlog.next_job(Instant::now(), concurrency) {
+                job.abandoned = self.given_up.remove(&job.lane);
                 self.jobs.spawn(send(target.clone(), Arc::clone(&self.lease_state), job));
             }
             let flush_at = self.flushed_at + if self.needs_flush() { ACK_INTERVAL } else { RENEWAL_INTERVAL };
@@ -106,6 +123,7 @@ impl SinkWorker {
                 () = target.context.stopped() => break,
                 () = sleep_until(flush_at) => {
                     self.flush().await?;
+                    self.start_reread();
                     if self.is_idle(concurrency) && active_at.elapsed() >= IDLE_TIMEOUT {
                         break;
                     }
@@ -114,6 +132,9 @@ impl SinkWorker {
                     let report = ended.map_err(|error| CallError::Bug(error.to_string()))?;
                     self.handle_report(report.ok_or_else(lease_lost)?);
                     active_at = Instant::now();
+                }
+                Some(ended) = self.rereads.join_next() => {
+                    self.handle_reread(ended.map_err(|error| CallError::Bug(error.to_string()))?);
                 }
                 found = reads.recv(), if self.backlog.has_room() => {
                     // The reader ends when the sink has fallen behind the log's retention. The next lease reports the
@@ -138,17 +159,18 @@ impl SinkWorker {
     fn is_idle(&self, concurrency: usize) -> bool {
         let is_far = |due: Instant| due > Instant::now() + IDLE_TIMEOUT;
         let is_done = self.read.is_some() && self.backlog.is_empty() && self.jobs.is_empty() && !self.needs_flush();
+        let is_done = is_done && self.overflow.buffered_through().is_none();
         is_done && self.backlog.next_due(concurrency).is_none_or(is_far)
     }
 
     /// The sequence up to which all messages have been delivered or parked.
     fn done_through(&self) -> Sequence {
-        let read = self.read.unwrap_or_default();
+        let read = self.overflow.buffered_through().or(self.read).unwrap_or_default();
         self.backlog.first_buffered().map_or(read, |first| read.min(first - 1)).max(self.acknowledged)
     }
 
     fn closes_gap(&self) -> bool {
-        self.gap.is_some_and(|gap| self.read.is_some() && self.backlog.first_buffered() != Some(gap.sequence))
+        self.gap.is_some_and(|gap| self.read.is_some() && !self.backlog.has_event(gap.sequence))
     }
 
     fn needs_flush(&self) -> bool {
@@ -159,23 +181,52 @@ impl SinkWorker {
 
     fn handle_batch(&mut self, ReadBatch { messages, through, dead_letters_changed }: ReadBatch) {
         let now = Instant::now();
-        messages.into_iter().for_each(|(lane, message)| self.backlog.add(lane, message, now));
+        let messages = messages.into_iter().filter(|(lane, _)| !self.overflow.is_lagging(lane.receiver));
+        messages.for_each(|(lane, message)| self.backlog.add(lane, message, now));
         self.read = through.or(self.read);
         self.is_stale |= dead_letters_changed;
     }
 
-    fn handle_report(&mut self, JobReport { lane, parked, delivered, failure, attempts: tries }: JobReport) {
+    fn start_reread(&mut self) {
+        if self.rereads.is_empty()
+            && self.backlog.has_room()
+            && let Some(read) = self.read
+            && let Some((receiver, after)) = self.overflow.next_reread(|receiver| self.backlog.len_of(receiver) < REREAD_LEN)
+        {
+            self.rereads.spawn(reread(self.target.clone(), receiver, after, read));
+        }
+    }
+
+    fn handle_reread(&mut self, found: Reread) {
+        self.overflow.advance(&found, self.read.unwrap_or_default());
+        let now = Instant::now();
+        found.messages.into_iter().for_each(|(lane, message)| self.backlog.add(lane, message, now));
+    }
+
+    fn handle_report(&mut self, report: JobReport) {
+        let JobReport { lane, parked, delivered, failure, failed, paused, attempts: tries } = report;
         let (now, context, options) =
             (Instant::now(), Arc::clone(&self.target.context), self.target.deliverer.manner());
         self.backlog.release_slot(lane);
         self.attempts.extend(tries);
         self.attempts.drain(..self.attempts.len().saturating_sub(ATTEMPTS_MAX));
+        if let Some(paused) = paused {
+            return self.defer(lane, &paused);
+        }
+        if !delivered.is_empty() {
+            self.overflow.note_delivery(lane.receiver, now);
+        }
         if let Some(failures) = parked {
             if delivered.is_empty() && failure.is_none() {
                 return self.backlog.finish_drained(lane, now);
             }
             // After partial progress, retry immediately instead of backing off.
             let retry = failure.filter(|_| delivered.is_empty()).map(|it| self.schedule_retry(lane, &it, failures + 1));
+            if let Some(id) = retry.as_ref().and_then(|retry| self.set_aside(lane, failed, retry)) {
+                self.backlog.set_failed_retry(lane, false);
+                return self.removals.push(LaneProgress { lane, delivered: vec![id], setback: None });
+            }
+            self.backlog.set_failed_retry(lane, retry.is_some());
             return self.progress.push_back(LaneProgress { lane, delivered, setback: retry });
         }
 
@@ -204,10 +255,54 @@ impl SinkWorker {
             }
             Some(failure) => self.schedule_retry(lane, failure, 0),
         };
+        if self.set_aside(lane, failed, &retry).is_some() {
+            self.backlog.remove_completed(lane, 1);
+            return self.backlog.finish_job(lane, Some(now));
+        }
+        self.park_lane(lane, retry);
+    }
+
+    /// Ends a live lane's job, and parks the lane. If its receiver crowds the backlog, its other lanes are parked too.
+    fn park_lane(&mut self, lane: Lane, retry: DeliveryFailure) {
+        let context = &self.target.context;
         // Allow time for parking to finish. An earlier job would find the lane empty.
-        let due = retry.next_at.map(|at| context.instant_of(at).max(now + 2 * ACK_INTERVAL));
+        let earliest = Instant::now() + 2 * ACK_INTERVAL;
+        let due = retry.next_at.map(|at| context.instant_of(at).max(earliest));
+        if self.target.deliverer.manner().is_shared && self.backlog.is_crowded_by(lane.receiver) {
+            let failure = DeliveryFailure { next_at: Some(context.clock.now()), why: retry.why.clone() };
+            self.backlog.park_receiver(lane.receiver, &failure, Some(earliest));
+        }
         self.backlog.park(lane, retry, None);
         self.backlog.finish_job(lane, due);
+    }
+
+    /// Reschedules a lane whose destination is paused. A live lane is parked as if it had failed, but its retry follows
+    /// the destination's next probe instead of a backoff of its own.
+    fn defer(&mut self, lane: Lane, Paused { until, why }: &Paused) {
+        if self.backlog.is_parked(lane) {
+            return self.backlog.finish_job(lane, Some(*until));
+        }
+        let (now, park_after) = (Instant::now(), self.target.context.park_after);
+        let blocks_others = self.target.deliverer.manner().is_shared && self.backlog.blocks_others(lane, now, park_after);
+        let (failing_for, _) = self.backlog.count_failure(lane, now);
+        if failing_for < park_after && !blocks_others {
+            return self.backlog.finish_job(lane, Some((now + BACKOFF_MAX).min(*until)));
+        }
+        let next_at = self.target.context.clock.now() + Millis((*until - now).as_millis() as u64);
+        self.park_lane(lane, DeliveryFailure { next_at: Some(next_at), why: truncate_response(why) });
+    }
+
+    /// Copies a message that has failed for good to a lane of abandoned messages, if the deliverer skips those. Returns
+    /// its id, and the caller must then remove it from its own lane.
+    fn set_aside(&mut self, lane: Lane, failed: Option<OutboxMessage>, retry: &DeliveryFailure) -> Option<OutboxMessageId> {
+        let is_skipped = retry.next_at.is_none() && self.target.deliverer.skips_abandoned();
+        let (message, aside) = failed.zip(abandoned_lane(lane)).filter(|_| is_skipped)?;
+        let (id, target, why) = (message.id(), self.target.clone(), retry.why.clone());
+        self.backlog.park(aside, retry.clone(), None);
+        self.backlog.add(aside, message.clone(), Instant::now());
+        while self.background_tasks.try_join_next().is_some() {}
+        self.background_tasks.spawn(async move { target.deliverer.note_abandoned(target.group, lane, &message, &why).await });
+        Some(id)
     }
 
     /// Computes the next retry of a parked lane after this many failures, or gives up.
@@ -240,7 +335,12 @@ impl SinkWorker {
 
     /// Reports progress to the group. If the group is unavailable, later flushes retry until the lease expires.
     async fn flush(&mut self) -> Result<(), CallError> {
+        if self.resume_parking_at.take_if(|at| *at <= Instant::now()).is_some() {
+            self.backlog.resume_parking();
+        }
         let mut result = self.park().await;
+        let is_copy_parked = |it: &mut LaneProgress| abandoned_lane(it.lane).is_none_or(|aside| !self.backlog.has_buffered(aside));
+        self.progress.extend(self.removals.extract_if(.., is_copy_parked));
         if result.is_ok() {
             result = self.acknowledge(LEASE_DURATION).await;
         }
@@ -279,6 +379,13 @@ impl SinkWorker {
         let (metrics, group, sink) = (&target.context.metrics, target.group, target.deliverer.sink());
         if has_room {
             metrics.parked(sink, count);
+        } else if target.deliverer.manner().is_shared && self.overflow.is_healthy(lane.receiver, Instant::now()) {
+            // Catch-up events are not in the log, so they all stay buffered.
+            if let Some(read) = self.read {
+                self.overflow.begin(lane.receiver, read);
+            }
+            self.resume_parking_at.get_or_insert(Instant::now() + RENEWAL_INTERVAL);
+            return self.backlog.suspend_parking(lane.receiver);
         } else if target.deliverer.manner().is_shared {
             tracing::warn!(
                 event = "dead_letter_queue_full",
@@ -341,8 +448,13 @@ impl SinkWorker {
             after = lanes.last().filter(|_| lanes.len() == PARKED_PER_ANSWER_MAX as usize).map(|last| last.lane);
             for view in lanes {
                 missing.remove(&view.lane);
-                let due = view.setback.next_at.map(|at| context.instant_of(at));
+                let mut due = view.setback.next_at.map(|at| context.instant_of(at));
+                if due.is_none() && self.target.deliverer.skips_abandoned() && abandoned_lane(view.lane).is_some() {
+                    self.given_up.insert(view.lane, (view.first, view.setback.why.clone()));
+                    due = Some(Instant::now());
+                }
                 self.backlog.park(view.lane, view.setback, due);
+                self.backlog.set_failed_retry(view.lane, view.failures > 0);
             }
             if after.is_none() {
                 break;

@@ -5,7 +5,7 @@
 //! | `mail`, with `bounces` | `mail`, `mail:news`, `mail:turns` | order, queue ticket or waitlist entry |
 //! | `mail` | `mail:accounts` | account or invitation |
 //! | `sms_push` | `sms`, `push` | queue ticket or waitlist entry |
-//! | `webhooks` | `webhooks` | endpoint and showtime |
+//! | `webhooks` | `webhooks` | endpoint and showtime, or endpoint and order |
 //! | `brokers` | `broker:NAME` | showtime |
 //!
 //! `turns` routes "your turn" notifications and waitlist offers, and `quota` rate-limits messages per recipient.

@@ -1,27 +1,56 @@
 //! Delivers webhooks to organisations' endpoints, signed according to Standard Webhooks.
 
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, unless_missing};
+use crate::flow::{Destination, Feedback, Limits};
+use crate::order_of::order_of;
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use futures::future::BoxFuture;
 use http::{HeaderMap, HeaderName, HeaderValue, Method};
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
 use vestibule_api::time::time_text;
 use vestibule_cluster::CallError;
 use vestibule_engine::{AskErrand, Event, EventRecord, GroupId, Lane, OrganisationId, RelayJob, ShardCommand};
-use vestibule_notifications::{Composer, DisabledReason, Endpoint, PrivateHostAllowlist, endpoint_name, sinks};
+use vestibule_notifications::{Composer, DisabledReason, Endpoint, PrivateHostAllowlist, WebhookFlow, endpoint_name, sinks};
 use vestibule_outbound::{Outbound, OutboundError};
 
 /// The backoff schedule of a dead-lettered lane, in minutes: three days in total.
 const BACKOFF_MINUTES: [u64; 8] = [5, 30, 2 * 60, 5 * 60, 10 * 60, 14 * 60, 20 * 60, 24 * 60];
 
+/// The number of endpoints whose flow control a relay remembers.
+const DESTINATIONS_MAX: NonZeroUsize = NonZeroUsize::new(4_096).expect("the constant is not zero");
+/// Added to the counter of a hold or a waitlist entry, so that its lane differs from that of every order.
+const HOLD_LANES: u64 = 1 << 52;
+const WAITLIST_LANES: u64 = 2 << 52;
+
 pub(crate) struct WebhookDeliverer {
-    pub(crate) composer: Arc<Composer>,
-    pub(crate) outbound: Outbound,
-    pub(crate) own_hosts: PrivateHostAllowlist,
+    composer: Arc<Composer>,
+    outbound: Outbound,
+    own_hosts: PrivateHostAllowlist,
+    /// The flow control by endpoint and URL. A new URL does not inherit the pause of the previous one.
+    destinations: Mutex<LruCache<(u64, String), Destination>>,
+}
+
+/// An event's lane key for an endpoint that is ordered per order. Events about the whole showtime share the key 0.
+fn per_order_key(event: &Event) -> u64 {
+    match event {
+        Event::SeatsHeld { hold, .. }
+        | Event::HoldChanged { hold, .. }
+        | Event::HoldReleased { hold, .. }
+        | Event::HoldExpired { hold, .. } => HOLD_LANES + hold.counter(),
+        Event::WaitlistJoined { entry, .. }
+        | Event::WaitlistOffered { entry, .. }
+        | Event::WaitlistAccepted { entry, .. }
+        | Event::WaitlistLeft { entry, .. }
+        | Event::WaitlistExpired { entry, .. } => WAITLIST_LANES + entry.counter(),
+        event => order_of(event).map_or(0, |order| order.counter()),
+    }
 }
 
 /// The header `webhook-signature`, with one signature for each secret.
@@ -39,6 +68,20 @@ fn test_webhook_target(event: &Event) -> Option<(OrganisationId, u64)> {
 }
 
 impl WebhookDeliverer {
+    pub(crate) fn new(composer: Arc<Composer>, outbound: Outbound, own_hosts: PrivateHostAllowlist) -> Self {
+        Self { composer, outbound, own_hosts, destinations: Mutex::new(LruCache::sparse(DESTINATIONS_MAX)) }
+    }
+
+    fn destination_of(&self, endpoint: &Endpoint, flow: WebhookFlow) -> Destination {
+        let connections = flow.max_connections.unwrap_or(WebhookFlow::DEFAULT_CONNECTIONS).max(1);
+        let per_second = flow.per_second.filter(|limit| *limit > 0);
+        let limits = Limits { per_second, ..Limits::of_connections(connections as usize) };
+        let key = (endpoint.id, endpoint.url.clone());
+        let destination = self.destinations.lock().get_or_insert(key, || Destination::new(limits)).clone();
+        destination.set_limits(limits);
+        destination
+    }
+
     async fn deliver(
         &self,
         group: GroupId,
@@ -75,7 +118,9 @@ impl WebhookDeliverer {
         if endpoint.off.is_some() && trial.is_none() {
             return Err(Failure::Final("the endpoint is switched off".to_owned()));
         }
-        match self.call(endpoint, id, body).await {
+        let destination = trial.is_none().then(|| self.destination_of(endpoint, organisation.webhook_flow(endpoint.id)));
+        let record = |feedback: Feedback| destination.iter().for_each(|it| it.record(lane, 1, &feedback));
+        match self.call(endpoint, id, body, record).await {
             Ok(status @ 200..300) => Ok(Sent::All(format!("it answered {status}"))),
             // Test webhooks are not retried, because a user is waiting for the result now.
             Ok(status) if trial.is_some() => Ok(Sent::Lost(format!("it answered {status}"))),
@@ -90,7 +135,7 @@ impl WebhookDeliverer {
     }
 
     /// Sends the request and returns the response status. The response body must not be exposed.
-    async fn call(&self, endpoint: &Endpoint, id: &str, body: Vec<u8>) -> Result<u16, String> {
+    async fn call(&self, endpoint: &Endpoint, id: &str, body: Vec<u8>, record: impl FnOnce(Feedback)) -> Result<u16, String> {
         let address = self.own_hosts.address(&endpoint.url).map_err(|error| error.to_string())?;
         let now = self.composer.now();
         let headers = [
@@ -102,7 +147,9 @@ impl WebhookDeliverer {
         ];
         let header = |(name, value)| Some((HeaderName::from_static(name), HeaderValue::try_from(value).ok()?));
         let headers: HeaderMap = headers.into_iter().filter_map(header).collect();
-        match self.outbound.send(Method::POST, &address, headers, body.into()).await {
+        let result = self.outbound.send(Method::POST, &address, headers, body.into()).await;
+        record(Feedback::of_http(&result, self.composer.now()));
+        match result {
             Ok(answer) => Ok(answer.status),
             Err(OutboundError::TooLong { status }) => Ok(status),
             Err(error) => Err(error.to_string()),
@@ -137,7 +184,7 @@ impl Deliverer for WebhookDeliverer {
 
     fn manner(&self) -> DeliveryOptions {
         let pause = |failures| BACKOFF_MINUTES.get(failures as usize).map(|minutes| Duration::from_secs(60 * minutes));
-        DeliveryOptions { batch: 1, at_once: 4, is_shared: true, pause }
+        DeliveryOptions { batch: 1, at_once: WebhookFlow::CONNECTIONS_MAX as usize, is_shared: true, pause }
     }
 
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
@@ -152,7 +199,12 @@ impl Deliverer for WebhookDeliverer {
             };
             let organisation = async { reader.organisation(reader.organisation_of(showtime).await?).await };
             let Some(organisation) = unless_missing(organisation.await)? else { return Ok(Vec::new()) };
-            Ok(organisation.endpoints.iter().filter(|it| it.wants(kind, record.at)).map(|it| lane(it.id)).collect())
+            let ordered_lane = |endpoint: &Endpoint| {
+                let is_per_order = organisation.webhook_flow(endpoint.id).is_ordered_per_order;
+                let key = if is_per_order { per_order_key(&record.event) } else { 0 };
+                (Lane { receiver: endpoint.id, showtime: record.showtime, key }, 0)
+            };
+            Ok(organisation.endpoints.iter().filter(|it| it.wants(kind, record.at)).map(ordered_lane).collect())
         })
     }
 
@@ -160,6 +212,16 @@ impl Deliverer for WebhookDeliverer {
         Box::pin(async move {
             let Some(delivery) = deliveries.first() else { return Sent::Moot };
             self.deliver(group, lane, delivery).await.unwrap_or_else(Sent::from)
+        })
+    }
+
+    /// A test webhook has no showtime, and bypasses flow control because a user is waiting for it.
+    fn destination(&self, lane: Lane) -> BoxFuture<'_, Option<Destination>> {
+        Box::pin(async move {
+            let reader = self.composer.reader();
+            let organisation = reader.organisation(reader.organisation_of(lane.showtime?).await.ok()?).await.ok()?;
+            let endpoint = organisation.endpoint(lane.receiver).filter(|endpoint| endpoint.off.is_none())?;
+            Some(self.destination_of(endpoint, organisation.webhook_flow(endpoint.id)))
         })
     }
 

@@ -18,9 +18,9 @@ use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
-use vestibule_engine::{EventRecord, GroupId, Lane, SetLimits, ShardCommand, ShowtimeId};
+use vestibule_engine::{EventRecord, GroupId, Lane, OutboxMessage, SetLimits, ShardCommand, ShowtimeId};
 use vestibule_notifications::{CachedReader, Composer, Email, Mailbox, PrivateHostAllowlist};
-use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Relay, Sent, Settings};
+use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Destination, Relay, Sent, Settings};
 
 /// How long a lane may fail before it is dead-lettered.
 const PARK_AFTER: Duration = Duration::from_secs(2);
@@ -195,6 +195,18 @@ impl Deliverer for ClockBlockingDeliverer {
 
     fn give_up<'a>(&'a self, group: GroupId, lane: Lane) -> BoxFuture<'a, ()> {
         self.0.give_up(group, lane)
+    }
+
+    fn destination(&self, lane: Lane) -> BoxFuture<'_, Option<Destination>> {
+        self.0.destination(lane)
+    }
+
+    fn skips_abandoned(&self) -> bool {
+        self.0.skips_abandoned()
+    }
+
+    fn note_abandoned<'a>(&'a self, group: GroupId, lane: Lane, message: &'a OutboxMessage, why: &'a str) -> BoxFuture<'a, ()> {
+        self.0.note_abandoned(group, lane, message, why)
     }
 }
 

@@ -1,0 +1,209 @@
+//! Flow control for one destination: a mail server, an SMS or push service, a webhook endpoint or a broker.
+//!
+//! ```text
+//!   job ─▶ queue by priority ─▶ breaker ─▶ connection limit ─▶ rate ─▶ permit ─▶ deliverer
+//!                                  ▲                            ▲                   │
+//!                                  └────────── feedback ────────┴───────────────────┘
+//! ```
+//!
+//! All sinks and groups of a relay share a destination's state. Relays do not share it with each other.
+
+mod breaker;
+mod feedback;
+mod rate;
+mod settings;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use breaker::Paused;
+pub(crate) use feedback::Feedback;
+pub(crate) use settings::{Limits, WithFlow};
+
+use breaker::Breaker;
+use parking_lot::Mutex;
+use rate::Rate;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::Notify;
+use tokio::time::{Instant, timeout_at};
+use vestibule_engine::Lane;
+
+/// The priority of messages that share a destination, highest first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Priority {
+    /// Messages that give a buyer a deadline.
+    Urgent,
+    /// Tickets and events.
+    Normal,
+    /// Links for accounts, which anyone can request.
+    Low,
+    /// Messages to all ticket holders.
+    Bulk,
+}
+
+impl Priority {
+    /// How long later sends of the highest priority may overtake a waiting send. The bound prevents starvation.
+    fn overtaken_for(self) -> Duration {
+        Duration::from_secs(match self {
+            Self::Urgent => 0,
+            Self::Normal => 2,
+            Self::Low => 8,
+            Self::Bulk => 120,
+        })
+    }
+}
+
+/// A handle to the flow control of a built-in deliverer's destination: its rate limit, connection limit and circuit
+/// breaker.
+#[derive(Clone)]
+pub struct Destination {
+    state: Arc<Mutex<State>>,
+    priority: Priority,
+}
+
+/// A position in the queue. The counter makes it unique.
+type Position = (Instant, u64);
+
+struct State {
+    limits: Limits,
+    breaker: Breaker,
+    rate: Rate,
+    /// The number of permits for each priority.
+    active: [usize; 4],
+    queue: BTreeMap<Position, (Priority, Arc<Notify>)>,
+    arrivals: u64,
+}
+
+/// The permission for one call to the destination.
+pub(crate) struct Permit {
+    destination: Destination,
+    reservation: rate::Reservation,
+    is_probe: bool,
+}
+
+/// Removes a send from the queue when it stops waiting.
+struct Queued<'a>(&'a Destination, Position);
+
+enum Admission {
+    Granted(Permit),
+    Paused(Paused),
+    /// Wait for a notification, or until this instant.
+    Wait(Option<Instant>),
+}
+
+impl State {
+    /// The first waiting send whose priority has a free connection.
+    fn head(&self) -> Option<(&Position, &(Priority, Arc<Notify>))> {
+        self.queue.iter().find(|(_, (priority, _))| self.active[*priority as usize] < self.limits.per_priority)
+    }
+
+    fn wake_head(&self) {
+        if let Some((_, (_, wake))) = self.head() {
+            wake.notify_one();
+        }
+    }
+}
+
+impl Destination {
+    pub(crate) fn new(limits: Limits) -> Self {
+        let (breaker, rate) = (Breaker::new(), Rate::default());
+        let state = State { limits, breaker, rate, active: [0; 4], queue: BTreeMap::new(), arrivals: 0 };
+        Self { state: Arc::new(Mutex::new(state)), priority: Priority::Normal }
+    }
+
+    /// Returns a handle to the same destination for messages of another priority.
+    pub(crate) fn with_priority(&self, priority: Priority) -> Self {
+        Self { state: Arc::clone(&self.state), priority }
+    }
+
+    pub(crate) fn set_limits(&self, limits: Limits) {
+        let mut state = self.state.lock();
+        if std::mem::replace(&mut state.limits, limits) != limits {
+            state.wake_head();
+        }
+    }
+
+    /// The current pause, if it is too long to wait for.
+    pub(crate) fn paused(&self, lane: Lane) -> Option<Paused> {
+        self.state.lock().breaker.paused(lane, Instant::now())
+    }
+
+    /// Waits for the permission to send `count` messages in one call. The future may be dropped at any time.
+    pub(crate) async fn acquire(&self, lane: Lane, count: usize) -> Result<Permit, Paused> {
+        let wake = Arc::new(Notify::new());
+        let queued = self.enqueue(Arc::clone(&wake));
+        loop {
+            match self.admit(queued.1, lane, count) {
+                Admission::Granted(permit) => return Ok(permit),
+                Admission::Paused(paused) => return Err(paused),
+                Admission::Wait(Some(until)) => _ = timeout_at(until, wake.notified()).await,
+                Admission::Wait(None) => wake.notified().await,
+            }
+        }
+    }
+
+    fn enqueue(&self, wake: Arc<Notify>) -> Queued<'_> {
+        let mut state = self.state.lock();
+        state.arrivals += 1;
+        let position = (Instant::now() + self.priority.overtaken_for(), state.arrivals);
+        state.queue.insert(position, (self.priority, wake));
+        Queued(self, position)
+    }
+
+    fn admit(&self, position: Position, lane: Lane, count: usize) -> Admission {
+        let (mut guard, now) = (self.state.lock(), Instant::now());
+        let state = &mut *guard;
+        if let Some(paused) = state.breaker.paused(lane, now) {
+            return Admission::Paused(paused);
+        }
+        let is_full = state.active.iter().sum::<usize>() >= state.limits.connections;
+        if is_full || state.breaker.is_probing || state.head().is_none_or(|(head, _)| *head != position) {
+            return Admission::Wait(None);
+        }
+        let Some(free_at) = state.rate.free_at(&state.limits, count, now) else { return Admission::Wait(None) };
+        let probe_at = state.breaker.probe_at();
+        let at = free_at.max(probe_at.unwrap_or(now));
+        if at > now {
+            return Admission::Wait(Some(at));
+        }
+        state.active[self.priority as usize] += 1;
+        state.breaker.is_probing = probe_at.is_some();
+        let reservation = state.rate.reserve(&state.limits, count, now);
+        Admission::Granted(Permit { destination: self.clone(), reservation, is_probe: probe_at.is_some() })
+    }
+
+    /// Records the result of a call that carried `count` messages. A permit that made no call records nothing, and does
+    /// not count against the rate.
+    pub(crate) fn record(&self, lane: Lane, count: usize, feedback: &Feedback) {
+        let (mut guard, now) = (self.state.lock(), Instant::now());
+        let state = &mut *guard;
+        state.rate.record(&state.limits, count, now);
+        match feedback {
+            Feedback::Responded => state.rate.speed_up(),
+            // Only the first throttled call of a pause shows that the rate was too high.
+            Feedback::Throttled { .. } if state.breaker.probe_at().is_none() => state.rate.slow_down(&state.limits),
+            _ => {}
+        }
+        state.breaker.record(lane, feedback, now);
+        state.wake_head();
+    }
+}
+
+impl Drop for Queued<'_> {
+    fn drop(&mut self) {
+        let mut state = self.0.state.lock();
+        state.queue.remove(&self.1);
+        state.wake_head();
+    }
+}
+
+impl Drop for Permit {
+    fn drop(&mut self) {
+        let mut state = self.destination.state.lock();
+        state.active[self.destination.priority as usize] -= 1;
+        state.breaker.is_probing &= !self.is_probe;
+        state.rate.release(&self.reservation);
+        state.wake_head();
+    }
+}

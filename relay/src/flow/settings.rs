@@ -1,0 +1,156 @@
+//! The flow control keys that every destination's table in the relay's file accepts.
+
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{DeserializeSeed, IntoDeserializer, MapAccess, Visitor};
+use serde::{Deserialize, Deserializer};
+use std::fmt;
+use std::marker::PhantomData;
+use std::time::Duration;
+
+#[derive(Default)]
+pub(crate) struct FlowSettings {
+    /// The maximum number of messages per second from this relay: 1 to 100,000. There is no limit by default.
+    per_second: Option<u32>,
+    /// The maximum number of messages per minute from this relay: 1 to 100,000. There is no limit by default.
+    per_minute: Option<u32>,
+    /// The maximum number of concurrent sends from this relay: 1 to 256. The default is four times `connections` for
+    /// `[mail]`, and otherwise 32.
+    max_connections: Option<u32>,
+    /// Brokers only: the event types to publish, such as `orders.completed` or `orders.*`. The default is all types.
+    pub(crate) events: Option<Vec<String>>,
+}
+
+/// A destination's validated limits. None of them is zero.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Limits {
+    pub(crate) per_second: Option<u32>,
+    pub(crate) per_minute: Option<u32>,
+    /// The maximum number of concurrent calls.
+    pub(crate) connections: usize,
+    /// The maximum number of concurrent calls of one priority.
+    pub(crate) per_priority: usize,
+}
+
+impl Limits {
+    /// Limits only the number of concurrent calls.
+    pub(crate) fn of_connections(connections: usize) -> Self {
+        Self { per_second: None, per_minute: None, connections, per_priority: connections }
+    }
+
+    /// Each rate limit, as a number of messages and the time in which they may be sent.
+    pub(super) fn windows(&self) -> impl Iterator<Item = (usize, Duration)> {
+        let windows = [(self.per_second, 1), (self.per_minute, 60)].into_iter();
+        windows.filter_map(|(limit, seconds)| Some((limit? as usize, Duration::from_secs(seconds))))
+    }
+
+    /// The time between two messages at the highest allowed rate.
+    pub(crate) fn interval(&self) -> Duration {
+        self.windows().map(|(limit, window)| window / limit as u32).max().unwrap_or_default()
+    }
+}
+
+impl FlowSettings {
+    /// Validates the limits. The caller must have taken `events` if it supports them.
+    pub(crate) fn limits(&self, default_connections: usize) -> Result<Limits, String> {
+        if self.events.is_some() {
+            return Err("events: applies only to brokers".to_owned());
+        }
+        for (key, value, max) in [
+            ("per_second", self.per_second, 100_000),
+            ("per_minute", self.per_minute, 100_000),
+            ("max_connections", self.max_connections, 256),
+        ] {
+            if value.is_some_and(|value| !(1..=max).contains(&value)) {
+                return Err(format!("{key}: must be between 1 and {max}"));
+            }
+        }
+        let connections = self.max_connections.map_or(default_connections, |count| count as usize);
+        Ok(Limits { per_second: self.per_second, per_minute: self.per_minute, ..Limits::of_connections(connections) })
+    }
+}
+
+/// A table with the keys of both `T` and [`FlowSettings`]. `#[serde(flatten)]` would accept unknown keys, and lose the
+/// line numbers of errors.
+pub(crate) struct WithFlow<T> {
+    pub(crate) settings: T,
+    pub(crate) flow: FlowSettings,
+}
+
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for WithFlow<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(TableVisitor(PhantomData))
+    }
+}
+
+struct TableVisitor<T>(PhantomData<T>);
+
+impl<'de, T: Deserialize<'de>> Visitor<'de> for TableVisitor<T> {
+    type Value = WithFlow<T>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a table")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, table: A) -> Result<Self::Value, A::Error> {
+        let mut flow = FlowSettings::default();
+        let settings = T::deserialize(MapAccessDeserializer::new(OtherKeys { table, flow: &mut flow }))?;
+        Ok(WithFlow { settings, flow })
+    }
+}
+
+/// Stores a table's flow control keys, and yields the others.
+struct OtherKeys<'a, A> {
+    table: A,
+    flow: &'a mut FlowSettings,
+}
+
+enum Key<T> {
+    PerSecond,
+    PerMinute,
+    MaxConnections,
+    Events,
+    Other(T),
+}
+
+/// Reads a key, and passes it to the inner seed unless it is a flow control key.
+struct KeySeed<'a, K>(&'a mut Option<K>);
+
+impl<'de, K: DeserializeSeed<'de>> DeserializeSeed<'de> for KeySeed<'_, K> {
+    type Value = Key<Option<K::Value>>;
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
+        let key = String::deserialize(deserializer)?;
+        Ok(match key.as_str() {
+            "per_second" => Key::PerSecond,
+            "per_minute" => Key::PerMinute,
+            "max_connections" => Key::MaxConnections,
+            "events" => Key::Events,
+            other => {
+                let other = IntoDeserializer::<'de, D::Error>::into_deserializer(other);
+                Key::Other(self.0.take().map(|seed| seed.deserialize(other)).transpose()?)
+            }
+        })
+    }
+}
+
+impl<'de, A: MapAccess<'de>> MapAccess<'de> for OtherKeys<'_, A> {
+    type Error = A::Error;
+
+    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, A::Error> {
+        let mut seed = Some(seed);
+        while let Some(key) = self.table.next_key_seed(KeySeed(&mut seed))? {
+            match key {
+                Key::PerSecond => self.flow.per_second = self.table.next_value()?,
+                Key::PerMinute => self.flow.per_minute = self.table.next_value()?,
+                Key::MaxConnections => self.flow.max_connections = self.table.next_value()?,
+                Key::Events => self.flow.events = self.table.next_value()?,
+                Key::Other(key) => return Ok(key),
+            }
+        }
+        Ok(None)
+    }
+
+    fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, A::Error> {
+        self.table.next_value_seed(seed)
+    }
+}
