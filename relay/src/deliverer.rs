@@ -38,7 +38,13 @@ pub trait Deliverer: Send + Sync + 'static {
     }
 
     /// Called for each message that has failed for good, if [`skips_abandoned`](Self::skips_abandoned) is set.
-    fn note_abandoned<'a>(&'a self, _group: GroupId, _lane: Lane, _message: &'a OutboxMessage, _why: &'a str) -> BoxFuture<'a, ()> {
+    fn note_abandoned<'a>(
+        &'a self,
+        _group: GroupId,
+        _lane: Lane,
+        _message: &'a OutboxMessage,
+        _why: &'a str,
+    ) -> BoxFuture<'a, ()> {
         Box::pin(async {})
     }
 }

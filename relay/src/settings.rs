@@ -4,6 +4,7 @@ use crate::deliverer::Deliverer;
 use crate::deliverers::{
     Bounces, BrokerDeliverer, EmailTransport, MailDeliverer, TextChannel, TextDeliverer, TextSettings, WebhookDeliverer,
 };
+use crate::flow::{Destination, Limits, WithFlow};
 use crate::mail_oauth::{OAuthClient, OAuthSettings};
 use crate::relay::PARK_AFTER;
 use serde::Deserialize;
@@ -17,6 +18,8 @@ use vestibule_outbound::Outbound;
 
 /// The maximum number of brokers. Each has a sink in every group.
 const BROKERS_MAX: usize = 16;
+/// The default of `max_connections`, except for an SMTP server.
+const DEFAULT_CONNECTIONS: usize = 32;
 
 /// A relay's settings. By default it delivers only webhooks.
 #[derive(Default, Deserialize)]
@@ -30,19 +33,19 @@ pub struct Settings {
     /// `local.vestibule` for an IP address or a name without a dot.
     event_type_prefix: Option<String>,
     /// The SMTP server that sends emails.
-    mail: Option<SmtpSettings>,
+    mail: Option<WithFlow<SmtpSettings>>,
     /// The IMAP mailbox that receives bounces.
     bounces: Option<ImapSettings>,
     /// The OAuth 2.0 client with which `[mail]` and `[bounces]` log in (XOAUTH2) if they have a user but no password.
     mail_oauth: Option<OAuthSettings>,
     /// The HTTP service that sends text messages.
-    sms: Option<TextSettings>,
+    sms: Option<WithFlow<TextSettings>>,
     /// The HTTP service that sends push notifications.
-    push: Option<TextSettings>,
+    push: Option<WithFlow<TextSettings>>,
     /// Up to 16 message brokers by name. A name has 1 to 40 letters, digits and hyphens. Each broker needs a `kind`,
     /// and the build must enable the Cargo feature named after that kind, or `brokers`.
     #[serde(default)]
-    brokers: BTreeMap<String, BrokerSettings>,
+    brokers: BTreeMap<String, WithFlow<BrokerSettings>>,
 }
 
 /// Why settings cannot be used.
@@ -109,24 +112,29 @@ impl Settings {
         mailbox: Option<Arc<Mailbox>>,
     ) -> Result<Outlets, SettingsError> {
         let outbound = Outbound::new();
-        let webhooks = WebhookDeliverer { composer: Arc::clone(composer), outbound: outbound.clone(), own_hosts };
+        let webhooks = WebhookDeliverer::new(Arc::clone(composer), outbound.clone(), own_hosts);
         let mut deliverers: Vec<Arc<dyn Deliverer>> = vec![Arc::new(webhooks)];
         let tokens = self.mail_oauth.map(|settings| OAuthClient::token_source(settings, outbound.clone()));
         let tokens = tokens.transpose().map_err(invalid_setting("[mail_oauth]"))?;
         let server = self
             .mail
             .as_ref()
-            .map(|mail| Smtp::with_oauth(mail, tokens.clone()))
+            .map(|mail| Smtp::with_oauth(&mail.settings, tokens.clone()))
             .transpose()
             .map_err(invalid_setting("[mail]"))?;
+        let limits = match &self.mail {
+            Some(mail) => mail.flow.limits(4 * mail.settings.connections).map_err(invalid_setting("[mail]"))?,
+            None => Limits::of_connections(DEFAULT_CONNECTIONS),
+        };
         let transport =
             server.map(|smtp| EmailTransport::Server(Arc::new(smtp))).or(mailbox.map(EmailTransport::Mailbox));
-        deliverers.extend(transport.iter().flat_map(|transport| MailDeliverer::all(composer, transport)));
+        deliverers.extend(transport.iter().flat_map(|transport| MailDeliverer::all(composer, transport, limits)));
         for (place, channel, settings) in
             [("[sms]", TextChannel::Sms, self.sms), ("[push]", TextChannel::Push, self.push)]
         {
-            if let Some(settings) = settings {
-                let deliverer = TextDeliverer::new(channel, settings, Arc::clone(composer), outbound.clone());
+            if let Some(WithFlow { settings, flow }) = settings {
+                let limits = flow.limits(DEFAULT_CONNECTIONS).map_err(invalid_setting(place))?;
+                let deliverer = TextDeliverer::new(channel, settings, Arc::clone(composer), outbound.clone(), limits);
                 deliverers.push(Arc::new(deliverer.map_err(invalid_setting(place))?));
             }
         }
@@ -134,13 +142,18 @@ impl Settings {
         if self.brokers.len() > BROKERS_MAX {
             return Err(invalid_setting("[brokers]")(format!("at most {BROKERS_MAX} brokers are allowed")));
         }
-        for (name, settings) in &self.brokers {
+        for (name, WithFlow { settings, mut flow }) in self.brokers {
             let place = format!("[brokers.{name}]");
             if !(1..=40).contains(&name.len()) || !name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-') {
                 return Err(invalid_setting(&place)("the name must be 1 to 40 letters, digits and hyphens"));
             }
-            let (sink, broker) = (format!("broker:{name}"), Broker::new(settings).map_err(invalid_setting(&place))?);
+            let (sink, broker) = (format!("broker:{name}"), Broker::new(&settings).map_err(invalid_setting(&place))?);
+            let event_types = BrokerDeliverer::event_types(flow.events.take()).map_err(invalid_setting(&place))?;
+            let limits = flow.limits(DEFAULT_CONNECTIONS).map_err(invalid_setting(&place))?;
             deliverers.push(Arc::new(BrokerDeliverer {
+                event_types,
+                destination: Destination::new(limits),
+                batch: BrokerDeliverer::batch_len(&limits),
                 sink,
                 broker,
                 type_prefix: type_prefix.clone(),
@@ -180,6 +193,20 @@ mod tests {
             "line 4: expected a string"
         );
         assert_eq!(error(""), "");
+    }
+
+    #[test]
+    fn flow_control_keys_are_read_from_a_destination_table() {
+        let limits = |keys: &str| {
+            let settings = Settings::read(&format!("[mail]\nhost = 'a'\n{keys}\nfrom = 'a@b.example'"));
+            settings.map_err(|error| error.to_string())?.mail.unwrap().flow.limits(16)
+        };
+        let wanted = Limits { per_second: Some(14), per_minute: Some(30), ..Limits::of_connections(3) };
+        assert_eq!(limits("per_second = 14\nper_minute = 30\nmax_connections = 3"), Ok(wanted));
+        assert_eq!(limits(""), Ok(Limits::of_connections(16)));
+        assert_eq!(limits("per_second = 0").unwrap_err(), "per_second: must be between 1 and 100000");
+        assert_eq!(limits("per_second = 'x'").unwrap_err(), "line 3: expected u32");
+        assert_eq!(limits("events = ['*']").unwrap_err(), "events: applies only to brokers");
     }
 
     #[test]

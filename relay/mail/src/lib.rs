@@ -27,7 +27,7 @@ pub use bounce::{Bounce, is_hard_bounce};
 pub use inbox::{Inbox, MESSAGES_PER_READ_MAX};
 pub use login::TokenSource;
 pub use mail::{Mail, OutgoingMail, Part, TAG_LEN_MAX};
-pub use send_error::Unsent;
+pub use send_error::{FailureScope, Unsent};
 pub use settings::{ImapSettings, MailError, Security, SmtpSettings};
 pub use smtp::{DATA_TIMEOUT, MAIL_TIMEOUT, Smtp};
 

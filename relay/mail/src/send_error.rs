@@ -51,6 +51,33 @@ const SENDER_KEYWORDS: &[&str] = &[
 const POLICY_KEYWORDS: &[&str] =
     &["spam", "blocked", "banned", "policy", "denied", "prohibit", "not permitted", "listed"];
 
+/// Substrings indicating that the server gets more emails or connections than it accepts.
+const RATE_KEYWORDS: &[&str] = &[
+    "throttl",
+    "rate limit",
+    "ratelimit",
+    "rate exceeded",
+    "sending rate",
+    "submission rate",
+    "too many",
+    "too fast",
+    "concurrent",
+];
+
+/// What a failure says about other emails.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum FailureScope {
+    /// It concerns only this email or its recipient.
+    Message,
+    /// The server cannot be reached, or accepts no email from this sender.
+    Server,
+    /// The server is throttling this sender.
+    Rate,
+    /// The reply does not say.
+    Unknown,
+}
+
 /// Why an email was not sent. The reason is one line of up to 200 characters.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Unsent {
@@ -67,13 +94,33 @@ pub enum Unsent {
 }
 
 impl Unsent {
+    /// Whether other emails would fail too.
+    pub fn scope(&self) -> FailureScope {
+        let Self::Later(why) = self else { return FailureScope::Message };
+        // Only a reply to the recipient or to the message begins with its code.
+        let code = why.split(' ').next().and_then(|code| code.parse::<u16>().ok());
+        let status = why.split(' ').nth(1).unwrap_or_default();
+        let is_about_mailbox =
+            status.starts_with("4.2.") || status.starts_with("4.1.") && !matches!(status, "4.1.7" | "4.1.8");
+        match code {
+            Some(_) if is_about_mailbox => FailureScope::Message,
+            _ if (Reply { code: 0, text: why }).mentions(RATE_KEYWORDS) => FailureScope::Rate,
+            None | Some(421 | 454 | 530 | 535) => FailureScope::Server,
+            Some(450) if !status.starts_with("4.") => FailureScope::Message,
+            Some(_) => FailureScope::Unknown,
+        }
+    }
+
     pub(crate) fn later(why: impl Display) -> Self {
         Self::Later(one_line(&why.to_string(), REASON_CHARS_MAX))
     }
 
     /// A failure before `RCPT`, or one that is unrelated to this email.
     pub(crate) fn of_server(error: SmtpError) -> Self {
-        Self::classify(&error, |_| Self::Later)
+        match Self::classify(&error, |_| Self::Later) {
+            Self::Later(reply) if error.status().is_some() => Self::later(format_args!("the server answered {reply}")),
+            other => other,
+        }
     }
 
     /// A failure in reply to `RCPT`.
@@ -147,6 +194,27 @@ mod tests {
 
     fn reply(line: &str) -> Reply<'_> {
         Reply { code: line[..3].parse().unwrap(), text: &line[4..] }
+    }
+
+    #[test]
+    fn temporary_failures_say_whether_other_emails_would_fail() {
+        for (why, scope) in [
+            ("454 Throttling failure: Maximum sending rate exceeded.", FailureScope::Rate),
+            ("432 4.3.2 Concurrent connections limit exceeded", FailureScope::Rate),
+            (
+                "the server answered 421 4.4.2 Message submission rate for this client has exceeded the limit",
+                FailureScope::Rate,
+            ),
+            ("the server answered 535 to the user and password", FailureScope::Server),
+            ("the server did not answer in time", FailureScope::Server),
+            ("421 4.3.0 Shutting down", FailureScope::Server),
+            ("450 4.2.1 The user is receiving too many messages", FailureScope::Message),
+            ("450 4.1.2 <a@b.example>: Domain not found", FailureScope::Message),
+            ("450 <throttle@b.example> is busy", FailureScope::Message),
+            ("452 4.3.1 No room", FailureScope::Unknown),
+        ] {
+            assert_eq!(Unsent::later(why).scope(), scope, "{why}");
+        }
     }
 
     #[test]

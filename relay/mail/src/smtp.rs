@@ -1,16 +1,17 @@
 //! The SMTP client. Each connection sends one email at a time.
 //!
-//! A send owns its connection and returns it to the pool only after the server has accepted the email. A failed or
-//! cancelled send closes its connection, so a later send never reads a stale reply. lettre's pool does not guarantee
-//! this.
+//! A send owns its connection and returns it to the pool only after the server has accepted the email, or has rejected
+//! it and confirmed `RSET`. Any other failure or a cancellation closes the connection, so a later send never reads a
+//! stale reply. lettre's pool does not guarantee this.
 
 use crate::address;
 use crate::login::{Login, TokenSource};
 use crate::mail::{Mail, OutgoingMail, TAG_LEN_MAX, is_tag};
-use crate::send_error::Unsent;
+use crate::send_error::{FailureScope, Unsent};
 use crate::server::Server;
 use crate::settings::{MailError, Security, SmtpSettings};
 use lettre::Address;
+use lettre::transport::smtp::Error as SmtpError;
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, AsyncTokioStream, TlsParameters};
 use lettre::transport::smtp::commands;
@@ -30,6 +31,8 @@ pub const DATA_TIMEOUT: Duration = Duration::from_secs(10 * 60);
 const IDLE_MAX: Duration = Duration::from_secs(30);
 /// How long a reused connection has to respond. The remaining time is left for a new connection.
 const REUSE_TIMEOUT: Duration = Duration::from_secs(5);
+/// A password is not tried again for this long after a failure, so that sends that began together log in only once.
+const LOGIN_PAUSE: Duration = Duration::from_millis(900);
 const CONNECTIONS_MAX: usize = 64;
 /// An address's local part is limited to 64 bytes, which must include the plus sign and the tag.
 const BOUNCES_LOCAL_LEN_MAX: usize = 64 - 1 - TAG_LEN_MAX;
@@ -45,6 +48,8 @@ pub struct Smtp {
     connections: usize,
     /// Idle connections with their time of last use, oldest first.
     idle: Mutex<Vec<(AsyncSmtpConnection, Instant)>>,
+    /// The time and reason of the last failure to connect. Locked while a connection is being opened.
+    connect_failure: tokio::sync::Mutex<Option<(Instant, Unsent)>>,
 }
 
 impl Smtp {
@@ -79,7 +84,17 @@ impl Smtp {
         if !(1..=CONNECTIONS_MAX).contains(&connections) {
             return Err(MailError::setting("connections", format!("must be from 1 to {CONNECTIONS_MAX}")));
         }
-        Ok(Self { server, starttls, hello, login, from, bounces_to, connections, idle: Mutex::default() })
+        Ok(Self {
+            server,
+            starttls,
+            hello,
+            login,
+            from,
+            bounces_to,
+            connections,
+            idle: Mutex::default(),
+            connect_failure: Default::default(),
+        })
     }
 
     /// How many sends the caller may run at a time.
@@ -142,7 +157,10 @@ impl Smtp {
         let envelope = async {
             let mut connection = self.begin(sender, to).await?;
             let recipient = commands::Rcpt::new(to.clone(), Vec::new());
-            require_code(connection.command(recipient).await.map_err(Unsent::of_recipient)?, &[250, 251, 252])?;
+            match connection.command(recipient).await {
+                Ok(reply) => require_code(reply, &[250, 251, 252])?,
+                Err(error) => return Err(Unsent::of_recipient(self.reset_after(connection, error).await)),
+            }
             let message = message.await?;
             require_code(connection.command(commands::Data).await.map_err(Unsent::of_server)?, &[354])?;
             Ok::<_, Unsent>((connection, message))
@@ -150,26 +168,85 @@ impl Smtp {
         let too_slow = |_| Unsent::later("the server did not answer in time");
         let (mut connection, message) = timeout(MAIL_TIMEOUT, envelope).await.map_err(too_slow)??;
         let reply = timeout(DATA_TIMEOUT, connection.message(&message)).await.map_err(too_slow)?;
-        require_code(reply.map_err(Unsent::of_message)?, &[250])?;
-
-        let mut idle = self.idle.lock();
-        if idle.len() < self.connections {
-            idle.push((connection, Instant::now()));
+        match reply {
+            Ok(reply) => require_code(reply, &[250])?,
+            Err(error) => return Err(Unsent::of_message(self.reset_after(connection, error).await)),
         }
+        self.put_idle(connection);
         Ok(())
     }
 
-    /// A connection on which the server has accepted the sender.
+    /// Keeps the connection if `error` is a reply of the server, so that a rejection costs no login.
+    async fn reset_after(&self, connection: AsyncSmtpConnection, error: SmtpError) -> SmtpError {
+        if error.status().is_some() {
+            self.reset(connection).await;
+        }
+        error
+    }
+
+    async fn reset(&self, mut connection: AsyncSmtpConnection) {
+        let reply = timeout(REUSE_TIMEOUT, connection.command(commands::Rset)).await;
+        if reply.is_ok_and(|reply| reply.is_ok_and(|reply| reply.has_code(250))) {
+            self.put_idle(connection);
+        }
+    }
+
+    /// A connection on which the server has accepted the sender. Connections are opened one at a time, and the sends
+    /// that waited share a failure.
     async fn begin(&self, sender: &Address, to: &Address) -> Result<AsyncSmtpConnection, Unsent> {
-        // The server may have closed the idle connection. No content has been sent yet, so retrying is safe.
-        if let Some(mut connection) = self.take_idle()
-            && let Ok(Ok(())) = timeout(REUSE_TIMEOUT, send_mail_from(&mut connection, sender, to)).await
-        {
+        let begun_at = Instant::now();
+        if let Some(connection) = self.reuse(sender, to).await? {
             return Ok(connection);
         }
-        let mut connection = self.connect().await?;
-        send_mail_from(&mut connection, sender, to).await?;
-        Ok(connection)
+        let mut failure = self.connect_failure.lock().await;
+        let has_password = self.login.as_ref().is_some_and(|login| !login.is_oauth());
+        if let Some((at, error)) = &*failure
+            && (*at > begun_at || has_password && at.elapsed() < LOGIN_PAUSE)
+        {
+            return Err(error.clone());
+        }
+        if let Some(connection) = self.reuse(sender, to).await? {
+            return Ok(connection);
+        }
+        let connected = self.connect().await;
+        *failure = connected.as_ref().err().map(|error| (Instant::now(), error.clone()));
+        drop(failure);
+        let mut connection = connected?;
+        match send_mail_from(&mut connection, sender, to).await {
+            Ok(()) => Ok(connection),
+            Err(error) => {
+                if error.scope() == FailureScope::Rate {
+                    self.reset(connection).await;
+                }
+                Err(error)
+            }
+        }
+    }
+
+    /// Begins an email on an idle connection. `None` means that a new connection is needed.
+    async fn reuse(&self, sender: &Address, to: &Address) -> Result<Option<AsyncSmtpConnection>, Unsent> {
+        let Some(mut connection) = self.take_idle() else { return Ok(None) };
+        let is_about_session = |error: &Unsent| {
+            let text = error.to_string().to_ascii_lowercase();
+            text.contains("session") || text.contains("connection")
+        };
+        let begun = timeout(REUSE_TIMEOUT, send_mail_from(&mut connection, sender, to)).await;
+        match begun {
+            Ok(Ok(())) => Ok(Some(connection)),
+            Ok(Err(error)) if error.scope() == FailureScope::Rate && !is_about_session(&error) => {
+                self.reset(connection).await;
+                Err(error)
+            }
+            // The server may have closed the connection. No content has been sent yet, so retrying is safe.
+            _ => Ok(None),
+        }
+    }
+
+    fn put_idle(&self, connection: AsyncSmtpConnection) {
+        let mut idle = self.idle.lock();
+        if idle.len() < CONNECTIONS_MAX {
+            idle.push((connection, Instant::now()));
+        }
     }
 
     fn take_idle(&self) -> Option<AsyncSmtpConnection> {

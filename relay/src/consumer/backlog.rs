@@ -12,7 +12,9 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{DeliveryFailure, Lane, MESSAGES_PER_COMMAND_MAX, OutboxMessage, OutboxMessageId, ParkDelivery, Sequence};
+use vestibule_engine::{
+    DeliveryFailure, Lane, MESSAGES_PER_COMMAND_MAX, OutboxMessage, OutboxMessageId, ParkDelivery, Sequence,
+};
 
 /// The backpressure limit: with this many buffered messages, further events stay in the log.
 const LEN_MAX: usize = 20_000;
@@ -161,7 +163,12 @@ impl Backlog {
         (state.due, state.job) =
             (None, Some(if is_live { InFlight::Live } else { InFlight::Parked { has_more: false } }));
         let messages = state.waiting.iter().take(JOB_LEN_MAX).map(|(message, _)| message.clone());
-        Some(Job { lane, messages: is_live.then(|| messages.collect()), has_failed_retry: state.has_failed_retry, abandoned: None })
+        Some(Job {
+            lane,
+            messages: is_live.then(|| messages.collect()),
+            has_failed_retry: state.has_failed_retry,
+            abandoned: None,
+        })
     }
 
     /// When the next job is due, ignoring receivers that are at their concurrency limit.

@@ -48,7 +48,8 @@ impl Overflow {
     }
 
     pub(super) fn is_healthy(&self, receiver: u64, now: Instant) -> bool {
-        now - self.started_at < UNKNOWN_FOR || self.delivered_at.get(&receiver).is_some_and(|at| now - *at < HEALTHY_FOR)
+        now - self.started_at < UNKNOWN_FOR
+            || self.delivered_at.get(&receiver).is_some_and(|at| now - *at < HEALTHY_FOR)
     }
 
     /// Stops buffering a receiver's messages after the event `read`.

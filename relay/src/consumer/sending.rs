@@ -56,7 +56,15 @@ pub(super) async fn send(target: GroupSink, lease_state: Arc<LeaseState>, job: J
 async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobReport {
     let Job { lane, messages, has_failed_retry, abandoned } = job;
     let (context, deliverer, options) = (&target.context, &target.deliverer, target.deliverer.manner());
-    let mut report = JobReport { lane, parked: None, delivered: Vec::new(), failure: None, failed: None, paused: None, attempts: Vec::new() };
+    let mut report = JobReport {
+        lane,
+        parked: None,
+        delivered: Vec::new(),
+        failure: None,
+        failed: None,
+        paused: None,
+        attempts: Vec::new(),
+    };
     let destination = deliverer.destination(lane).await;
     if !has_failed_retry && abandoned.is_none() {
         report.paused = destination.as_ref().and_then(|destination| destination.paused(lane));
@@ -98,7 +106,11 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
             Ok(permit) => permit,
             Err(_) if !is_first => break,
             Err(Some(Paused { why, .. })) if has_failed_retry => {
-                return JobReport { failure: Some(Failure::Later(why)), failed: Some(batch[0].parcel.clone()), ..report };
+                return JobReport {
+                    failure: Some(Failure::Later(why)),
+                    failed: Some(batch[0].parcel.clone()),
+                    ..report
+                };
             }
             // Without `parked`, the worker does not take the lane for empty.
             Err(paused) => return JobReport { parked: None, paused, ..report },

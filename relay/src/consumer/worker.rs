@@ -22,7 +22,8 @@ use tokio::time::{Instant, sleep_until, timeout_at};
 use vestibule_cluster::CallError;
 use vestibule_engine::{
     AcknowledgeLeased, DeliveryAttempt, DeliveryFailure, Gap, Lane, LaneFilter, LaneProgress, Lanes, Lease,
-    MESSAGES_PER_COMMAND_MAX, Millis, OutboxMessage, OutboxMessageId, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries, Refusal, Sequence, ShardCommand, codec,
+    MESSAGES_PER_COMMAND_MAX, Millis, OutboxMessage, OutboxMessageId, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries,
+    Refusal, Sequence, ShardCommand, codec,
 };
 
 /// The minimum interval between acknowledgements. Messages sent since the last one are redelivered after a crash.
@@ -191,7 +192,8 @@ impl SinkWorker {
         if self.rereads.is_empty()
             && self.backlog.has_room()
             && let Some(read) = self.read
-            && let Some((receiver, after)) = self.overflow.next_reread(|receiver| self.backlog.len_of(receiver) < REREAD_LEN)
+            && let Some((receiver, after)) =
+                self.overflow.next_reread(|receiver| self.backlog.len_of(receiver) < REREAD_LEN)
         {
             self.rereads.spawn(reread(self.target.clone(), receiver, after, read));
         }
@@ -283,7 +285,8 @@ impl SinkWorker {
             return self.backlog.finish_job(lane, Some(*until));
         }
         let (now, park_after) = (Instant::now(), self.target.context.park_after);
-        let blocks_others = self.target.deliverer.manner().is_shared && self.backlog.blocks_others(lane, now, park_after);
+        let blocks_others =
+            self.target.deliverer.manner().is_shared && self.backlog.blocks_others(lane, now, park_after);
         let (failing_for, _) = self.backlog.count_failure(lane, now);
         if failing_for < park_after && !blocks_others {
             return self.backlog.finish_job(lane, Some((now + BACKOFF_MAX).min(*until)));
@@ -294,14 +297,20 @@ impl SinkWorker {
 
     /// Copies a message that has failed for good to a lane of abandoned messages, if the deliverer skips those. Returns
     /// its id, and the caller must then remove it from its own lane.
-    fn set_aside(&mut self, lane: Lane, failed: Option<OutboxMessage>, retry: &DeliveryFailure) -> Option<OutboxMessageId> {
+    fn set_aside(
+        &mut self,
+        lane: Lane,
+        failed: Option<OutboxMessage>,
+        retry: &DeliveryFailure,
+    ) -> Option<OutboxMessageId> {
         let is_skipped = retry.next_at.is_none() && self.target.deliverer.skips_abandoned();
         let (message, aside) = failed.zip(abandoned_lane(lane)).filter(|_| is_skipped)?;
         let (id, target, why) = (message.id(), self.target.clone(), retry.why.clone());
         self.backlog.park(aside, retry.clone(), None);
         self.backlog.add(aside, message.clone(), Instant::now());
         while self.background_tasks.try_join_next().is_some() {}
-        self.background_tasks.spawn(async move { target.deliverer.note_abandoned(target.group, lane, &message, &why).await });
+        self.background_tasks
+            .spawn(async move { target.deliverer.note_abandoned(target.group, lane, &message, &why).await });
         Some(id)
     }
 
@@ -339,7 +348,8 @@ impl SinkWorker {
             self.backlog.resume_parking();
         }
         let mut result = self.park().await;
-        let is_copy_parked = |it: &mut LaneProgress| abandoned_lane(it.lane).is_none_or(|aside| !self.backlog.has_buffered(aside));
+        let is_copy_parked =
+            |it: &mut LaneProgress| abandoned_lane(it.lane).is_none_or(|aside| !self.backlog.has_buffered(aside));
         self.progress.extend(self.removals.extract_if(.., is_copy_parked));
         if result.is_ok() {
             result = self.acknowledge(LEASE_DURATION).await;

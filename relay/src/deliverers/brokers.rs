@@ -36,7 +36,9 @@ impl BrokerDeliverer {
         match patterns.iter().find(is_unknown) {
             Some(unknown) => Err(format!("events: unknown event type {unknown:?}")),
             None if patterns.is_empty() => Err("events: expected at least one event type, or *".to_owned()),
-            None => Ok(published_event_types().filter(|kind| patterns.iter().any(|it| matches_event_type(kind, it))).collect()),
+            None => Ok(published_event_types()
+                .filter(|kind| patterns.iter().any(|it| matches_event_type(kind, it)))
+                .collect()),
         }
     }
 

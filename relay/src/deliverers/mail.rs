@@ -1,16 +1,18 @@
-//! Delivers email to buyers and organisations. There are four sinks with separate connections, so that tickets and
+//! Delivers email to buyers and organisations. There are four sinks with separate priorities, so that tickets and
 //! "your turn" emails never wait behind a bulk message or a burst of registrations.
 
 use super::pass_transfers;
 use super::quota::Quota;
 use super::{suppression, turns};
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, truncate_response};
+use crate::flow::{Destination, Feedback, Limits, Priority};
+use crate::order_of::order_of;
 use futures::future::BoxFuture;
 use std::sync::Arc;
-use tokio::sync::Semaphore;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    ERASED_ADDRESS, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, RelayJob, ShardCommand,
+    ERASED_ADDRESS, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, OutboxMessage,
+    RelayJob, ShardCommand,
 };
 use vestibule_mail::{Mail, OutgoingMail, Part, Smtp, Unsent, is_hard_bounce};
 use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, sinks};
@@ -44,8 +46,7 @@ pub(crate) struct MailDeliverer {
     composer: Arc<Composer>,
     transport: EmailTransport,
     concurrency: usize,
-    /// Limits concurrent sends across all groups.
-    slots: Semaphore,
+    destination: Destination,
     /// The rate limit for emails that do not go to an order's address.
     quota: Quota,
     /// The per-showtime rate limit for resent tickets, because a box office can give an order any address.
@@ -55,23 +56,28 @@ pub(crate) struct MailDeliverer {
 }
 
 impl MailDeliverer {
-    pub(crate) fn all(composer: &Arc<Composer>, transport: &EmailTransport) -> [Arc<dyn Deliverer>; 4] {
+    pub(crate) fn all(composer: &Arc<Composer>, transport: &EmailTransport, limits: Limits) -> [Arc<dyn Deliverer>; 4] {
         let concurrency = if let EmailTransport::Server(smtp) = transport { smtp.connections() } else { 2 };
-        [(Stream::Orders, 30), (Stream::Announcements, 0), (Stream::Turns, 3), (Stream::Accounts, INVITED_PER_HOUR)]
-            .map(|(stream, per_hour)| {
-                let (composer, transport, slots) =
-                    (Arc::clone(composer), transport.clone(), Semaphore::new(concurrency));
-                Arc::new(Self {
-                    stream,
-                    composer,
-                    transport,
-                    concurrency,
-                    slots,
-                    quota: Quota::new(per_hour),
-                    resent: Quota::new(RESENT_PER_HOUR),
-                    unconfirmed: Quota::new(pass_transfers::UNCONFIRMED_PER_HOUR),
-                }) as _
-            })
+        let server = Destination::new(Limits { per_priority: concurrency, ..limits });
+        [
+            (Stream::Orders, Priority::Normal, 30),
+            (Stream::Announcements, Priority::Bulk, 0),
+            (Stream::Turns, Priority::Urgent, 3),
+            (Stream::Accounts, Priority::Low, INVITED_PER_HOUR),
+        ]
+        .map(|(stream, priority, per_hour)| {
+            let (composer, transport) = (Arc::clone(composer), transport.clone());
+            Arc::new(Self {
+                stream,
+                composer,
+                transport,
+                concurrency,
+                destination: server.with_priority(priority),
+                quota: Quota::new(per_hour),
+                resent: Quota::new(RESENT_PER_HOUR),
+                unconfirmed: Quota::new(pass_transfers::UNCONFIRMED_PER_HOUR),
+            }) as _
+        })
     }
 
     /// Returns an event's lane key, if this stream handles the event.
@@ -160,7 +166,6 @@ impl MailDeliverer {
     }
 
     async fn deliver(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Sent, Failure> {
-        let _slot = self.slots.acquire().await;
         let email = self.compose(group, lane, delivery).await?;
         let Some(email) = email.filter(|email| email.to != ERASED_ADDRESS) else { return Ok(Sent::Moot) };
         if suppression::skips(&self.composer, &delivery.parcel.record.event, &email).await? {
@@ -181,7 +186,9 @@ impl MailDeliverer {
             made.map_err(|error| Unsent::Refused(error.to_string()))?
                 .map_err(|error| Unsent::Refused(error.to_string()))
         };
-        match smtp.make_and_send(&to, tag.as_deref(), make).await {
+        let result = smtp.make_and_send(&to, tag.as_deref(), make).await;
+        self.destination.record(lane, 1, &Feedback::of_smtp(&result));
+        match result {
             Ok(()) => Ok(Sent::All(String::new())),
             Err(Unsent::Later(why)) => Err(Failure::Later(why)),
             Err(Unsent::Refused(why)) => Err(Failure::Final(why)),
@@ -280,6 +287,34 @@ impl Deliverer for MailDeliverer {
         Box::pin(async move {
             let Some(delivery) = deliveries.first() else { return Sent::Moot };
             self.deliver(group, lane, delivery).await.unwrap_or_else(Sent::from)
+        })
+    }
+
+    fn destination(&self, _: Lane) -> BoxFuture<'_, Option<Destination>> {
+        Box::pin(async { Some(self.destination.clone()) })
+    }
+
+    fn skips_abandoned(&self) -> bool {
+        true
+    }
+
+    /// Shows the failure on the order, if the email was for its buyer.
+    fn note_abandoned<'a>(
+        &'a self,
+        group: GroupId,
+        lane: Lane,
+        message: &'a OutboxMessage,
+        why: &'a str,
+    ) -> BoxFuture<'a, ()> {
+        Box::pin(async move {
+            let event = &message.record.event;
+            let is_for_staff = matches!(event, Event::RefundNeedsAttention { .. });
+            let Some(order) = order_of(event).filter(|_| lane.receiver == 0 && !is_for_staff) else { return };
+            let note = NoteMailBounce { order, address: None, why: truncate_response(why) };
+            // The dead letter remains if this fails.
+            if let Err(error) = self.composer.cluster().tell_shard(group, ShardCommand::NoteMailBounce(note)).await {
+                tracing::debug!(%order, %error, "cannot note an abandoned email");
+            }
         })
     }
 }

@@ -3,6 +3,7 @@
 use super::quota::Quota;
 use super::{text_format, text_response, turns};
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
+use crate::flow::{Destination, Feedback, Limits};
 use futures::future::BoxFuture;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, HeaderName, HeaderValue, Method};
@@ -64,6 +65,7 @@ pub(crate) struct TextDeliverer {
     composer: Arc<Composer>,
     outbound: Outbound,
     quota: Quota,
+    destination: Destination,
 }
 
 /// Applies `change` to every string in a JSON value.
@@ -82,6 +84,7 @@ impl TextDeliverer {
         settings: TextSettings,
         composer: Arc<Composer>,
         outbound: Outbound,
+        limits: Limits,
     ) -> Result<Self, String> {
         if settings.url.contains(['{', '}']) {
             return Err("url: placeholders are filled only in body".to_owned());
@@ -125,7 +128,16 @@ impl TextDeliverer {
             Some(name) => {
                 Err(format!("body: unknown placeholder {{{name}}}, expected one of {}", PLACEHOLDERS.join(", ")))
             }
-            None => Ok(Self { channel, address, headers, settings, composer, outbound, quota: Quota::new(3) }),
+            None => Ok(Self {
+                channel,
+                address,
+                headers,
+                settings,
+                composer,
+                outbound,
+                quota: Quota::new(3),
+                destination: Destination::new(limits),
+            }),
         }
     }
 
@@ -156,8 +168,18 @@ impl TextDeliverer {
         let mut headers = self.headers.clone();
         headers.extend(HeaderValue::try_from(&delivery.id).map(|id| (HeaderName::from_static("idempotency-key"), id)));
         let answer = self.outbound.send(Method::POST, &self.address, headers, body.into()).await;
-        let answer = answer.map_err(|error| Failure::Later(error.to_string()))?;
-        let sent = text_response::interpret(&self.settings.success, answer.status, &answer.body)?;
+        let sent = match &answer {
+            Ok(answer) => text_response::interpret(&self.settings.success, answer.status, &answer.body),
+            Err(error) => Err(Failure::Later(error.to_string())),
+        };
+        // The body may contradict the status.
+        let feedback = match (&sent, Feedback::of_http(&answer, self.composer.now())) {
+            (Ok(_), _) => Feedback::Responded,
+            (Err(failure), Feedback::Responded) => Feedback::Failed { why: failure.why().to_owned() },
+            (Err(_), feedback) => feedback,
+        };
+        self.destination.record(lane, 1, &feedback);
+        let sent = sent?;
         if let Sent::Lost(why) = &sent {
             tracing::warn!(
                 event = "text_rejected",
@@ -188,5 +210,13 @@ impl Deliverer for TextDeliverer {
             let Some(delivery) = deliveries.first() else { return Sent::Moot };
             self.deliver(lane, delivery).await.unwrap_or_else(Sent::from)
         })
+    }
+
+    fn destination(&self, _: Lane) -> BoxFuture<'_, Option<Destination>> {
+        Box::pin(async { Some(self.destination.clone()) })
+    }
+
+    fn skips_abandoned(&self) -> bool {
+        true
     }
 }

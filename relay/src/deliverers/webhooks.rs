@@ -17,7 +17,9 @@ use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event
 use vestibule_api::time::time_text;
 use vestibule_cluster::CallError;
 use vestibule_engine::{AskErrand, Event, EventRecord, GroupId, Lane, OrganisationId, RelayJob, ShardCommand};
-use vestibule_notifications::{Composer, DisabledReason, Endpoint, PrivateHostAllowlist, WebhookFlow, endpoint_name, sinks};
+use vestibule_notifications::{
+    Composer, DisabledReason, Endpoint, PrivateHostAllowlist, WebhookFlow, endpoint_name, sinks,
+};
 use vestibule_outbound::{Outbound, OutboundError};
 
 /// The backoff schedule of a dead-lettered lane, in minutes: three days in total.
@@ -118,7 +120,8 @@ impl WebhookDeliverer {
         if endpoint.off.is_some() && trial.is_none() {
             return Err(Failure::Final("the endpoint is switched off".to_owned()));
         }
-        let destination = trial.is_none().then(|| self.destination_of(endpoint, organisation.webhook_flow(endpoint.id)));
+        let destination =
+            trial.is_none().then(|| self.destination_of(endpoint, organisation.webhook_flow(endpoint.id)));
         let record = |feedback: Feedback| destination.iter().for_each(|it| it.record(lane, 1, &feedback));
         match self.call(endpoint, id, body, record).await {
             Ok(status @ 200..300) => Ok(Sent::All(format!("it answered {status}"))),
@@ -135,7 +138,13 @@ impl WebhookDeliverer {
     }
 
     /// Sends the request and returns the response status. The response body must not be exposed.
-    async fn call(&self, endpoint: &Endpoint, id: &str, body: Vec<u8>, record: impl FnOnce(Feedback)) -> Result<u16, String> {
+    async fn call(
+        &self,
+        endpoint: &Endpoint,
+        id: &str,
+        body: Vec<u8>,
+        record: impl FnOnce(Feedback),
+    ) -> Result<u16, String> {
         let address = self.own_hosts.address(&endpoint.url).map_err(|error| error.to_string())?;
         let now = self.composer.now();
         let headers = [

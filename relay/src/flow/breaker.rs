@@ -46,7 +46,12 @@ struct Outage {
 
 impl Breaker {
     pub(super) fn new() -> Self {
-        Self { outage: None, is_probing: false, failed_in_a_row: 0, failed_lanes: LruCache::sparse(REMEMBERED_LANES_MAX) }
+        Self {
+            outage: None,
+            is_probing: false,
+            failed_in_a_row: 0,
+            failed_lanes: LruCache::sparse(REMEMBERED_LANES_MAX),
+        }
     }
 
     /// When the next probe may start. `None` while the breaker is closed.
@@ -72,7 +77,9 @@ impl Breaker {
                 return;
             }
             Feedback::Failed { why } => (why, None),
-            Feedback::Unavailable { why, retry_after } | Feedback::Throttled { why, retry_after } => (why, *retry_after),
+            Feedback::Unavailable { why, retry_after } | Feedback::Throttled { why, retry_after } => {
+                (why, *retry_after)
+            }
         };
         let is_doubtful = matches!(feedback, Feedback::Failed { .. });
         let is_first_failure = self.failed_lanes.put(lane, ()).is_none();
@@ -89,7 +96,8 @@ impl Breaker {
         // Calls that were in flight together count as one failure.
         if outage.probe_at <= now {
             let is_recent = now - outage.since < Duration::from_secs(60);
-            outage.pause = (outage.pause * 4).min(if is_doubtful && is_recent { DOUBTFUL_PAUSE_MAX } else { PAUSE_MAX });
+            outage.pause =
+                (outage.pause * 4).min(if is_doubtful && is_recent { DOUBTFUL_PAUSE_MAX } else { PAUSE_MAX });
             outage.probe_at = now + outage.pause;
         }
         outage.probe_at = outage.probe_at.max(now + retry_after.unwrap_or_default());

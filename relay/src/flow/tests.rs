@@ -76,7 +76,8 @@ async fn rate_adapts_to_a_lower_limit_of_the_server() {
 
 #[tokio::test(start_paused = true)]
 async fn unavailable_destination_gets_one_probe_at_a_time() {
-    let (destination, calls, start) = (Destination::new(Limits::of_connections(16)), RefCell::new(Vec::new()), Instant::now());
+    let (destination, calls, start) =
+        (Destination::new(Limits::of_connections(16)), RefCell::new(Vec::new()), Instant::now());
     let call = async |_| {
         calls.borrow_mut().push(start.elapsed().as_secs());
         sleep(SECOND / 100).await;

@@ -26,6 +26,11 @@ const TABLES: &[[&str; 3]] = &[
     ["### `[brokers.NAME.sasl]` for Kafka", BROKERS, "Sasl"],
     ["### `[brokers.NAME]` with `kind = \"rabbitmq\"`", BROKERS, "RabbitmqSettings"],
     ["### `[brokers.NAME]`: certificates and credentials", BROKERS, "BrokerCredentials"],
+    [
+        "### Flow control in `[mail]`, `[sms]`, `[push]` and `[brokers.NAME]`",
+        "relay/src/flow/settings.rs",
+        "FlowSettings",
+    ],
 ];
 
 #[test]
@@ -69,7 +74,13 @@ fn key_row(key: Member) -> [String; 4] {
         "u16" | "u32" | "usize" => "integer",
         "bool" => "boolean",
         "Vec<String>" => "array of strings",
-        other if other.contains("Map<") || TABLES.iter().any(|&[_, _, name]| name == other) => "table",
+        other
+            if other.contains("Map<")
+                || other.starts_with("WithFlow<")
+                || TABLES.iter().any(|&[_, _, name]| name == other) =>
+        {
+            "table"
+        }
         other => panic!("`{}` has the unknown type {other}: add it here or to TABLES", key.name),
     };
     let required = if optional.is_some() || key.has_default { "no" } else { "yes" };

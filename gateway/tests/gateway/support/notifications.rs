@@ -205,7 +205,13 @@ impl Deliverer for ClockBlockingDeliverer {
         self.0.skips_abandoned()
     }
 
-    fn note_abandoned<'a>(&'a self, group: GroupId, lane: Lane, message: &'a OutboxMessage, why: &'a str) -> BoxFuture<'a, ()> {
+    fn note_abandoned<'a>(
+        &'a self,
+        group: GroupId,
+        lane: Lane,
+        message: &'a OutboxMessage,
+        why: &'a str,
+    ) -> BoxFuture<'a, ()> {
         self.0.note_abandoned(group, lane, message, why)
     }
 }
