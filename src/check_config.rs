@@ -39,7 +39,10 @@ fn run_checks(words: &[OsString], config: Option<&Path>) -> anyhow::Result<Vec<(
         results.push(("payments".to_owned(), payments::load_accounts(&PaymentsFile { payments }).map(drop)));
     }
     if let sign_in @ Some(_) = file.settings_path("sign_in") {
-        results.push(("sign_in".to_owned(), SignInArgs { sign_in, password_threads: None }.providers().map(drop)));
+        results.push((
+            "sign_in".to_owned(),
+            SignInArgs { sign_in, password_threads: None, password_cpu_share: 100 }.providers().map(drop),
+        ));
     }
     for service in SERVICES.into_iter().filter(|service| file.has_section(service)) {
         results.push((service.join(" "), check(&Invocation::new([&["vestibule"], service].concat()), Some(&file))));

@@ -21,7 +21,9 @@ const RETRY_DELAY: Duration = Duration::from_secs(5);
 impl SignInArgs {
     pub(crate) fn configure(&self, gateway: Gateway) -> anyhow::Result<Gateway> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        let gateway = gateway.with_password_threads(self.password_threads.map_or(cores / 4, usize::from));
+        let threads = self.password_threads.map_or(cores / 4, usize::from);
+        let gateway =
+            gateway.with_password_cpu_limit(threads, cores as f64 * f64::from(self.password_cpu_share) / 100.0);
         Ok(gateway.with_sign_in_providers(self.providers()?))
     }
 

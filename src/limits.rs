@@ -17,6 +17,7 @@ pub(crate) fn apply_limits(gateway: Gateway, args: &LimitArgs) -> anyhow::Result
     if args.address_limit == 0 {
         return Ok(gateway);
     }
+    let gateway = gateway.with_failed_sign_in_limit(args.failed_sign_in_limit);
     match named[..] {
         [] => {
             tracing::warn!(

@@ -109,6 +109,10 @@ pub(crate) struct SignInArgs {
     /// Number of low-priority password hashing threads. By default one per four cores.
     #[arg(long, env = "VESTIBULE_PASSWORD_THREADS", value_parser = clap::value_parser!(u8).range(1..))]
     pub(crate) password_threads: Option<u8>,
+    /// Maximum share of the gateway's cores that password hashing may use, in percent.
+    #[arg(long, env = "VESTIBULE_PASSWORD_CPU_SHARE", value_name = "PERCENT", default_value_t = 25)]
+    #[arg(value_parser = clap::value_parser!(u8).range(1..=100))]
+    pub(crate) password_cpu_share: u8,
 }
 
 /// Connection limits, rate limits and CORS.
@@ -131,6 +135,10 @@ pub(crate) struct LimitArgs {
     /// mutating request counts as ten. Many buyers may share an address.
     #[arg(long, env = "VESTIBULE_ADDRESS_LIMIT", value_name = "REQUESTS", default_value_t = ADDRESS_LIMIT)]
     pub(crate) address_limit: u32,
+    /// Failed password sign-ins per IP address and hour, while the address limit applies; 0 is no limit. Magic links
+    /// and passkeys keep working beyond it.
+    #[arg(long, env = "VESTIBULE_FAILED_SIGN_IN_LIMIT", value_name = "ATTEMPTS", default_value_t = FAILED_SIGN_IN_LIMIT)]
+    pub(crate) failed_sign_in_limit: u32,
     /// Rate limit per buyer, in requests per minute across all their tokens and cookies; 0 is no limit. A mutating
     /// request counts as ten.
     #[arg(long, env = "VESTIBULE_SUBJECT_LIMIT", value_name = "REQUESTS", default_value_t = SUBJECT_LIMIT)]
@@ -148,6 +156,8 @@ pub(crate) struct LimitArgs {
 
 /// Twice the traffic of a school of 1,500 who all join a queue and open its page within one minute.
 const ADDRESS_LIMIT: u32 = 30_000;
+/// Lets a school of 1,500 mistype twice each. Every account has a much lower limit of its own.
+const FAILED_SIGN_IN_LIMIT: u32 = 3_000;
 /// Five mutating requests per second, sustained: faster than anyone clicks.
 const SUBJECT_LIMIT: u32 = 3_000;
 /// Lets a shop's server authenticate 500 buyers per second.

@@ -61,6 +61,7 @@ pub(crate) async fn run(args: &Sizes) {
     );
 
     println!("{:>16} {HEADING}", "sign-ins a second");
+    let mut p99 = Vec::new();
     for storm in [0, args.storm] {
         let (sale, crowd) = (OnSale::with_queue(&nodes, &gateways[0], 20_000, 500).await, Crowd::new(&gateways));
         let (before, begun) = (signed_in.load(Ordering::Relaxed), Instant::now());
@@ -80,5 +81,7 @@ pub(crate) async fn run(args: &Sizes) {
         assert_eq!(people.len(), args.joins * args.seconds, "a buyer got no place in the queue");
         let rate = (signed_in.load(Ordering::Relaxed) - before) as f64 / begun.elapsed().as_secs_f64();
         println!("{rate:>17.0} {}", crowd.table_row("join"));
+        p99.push(crowd.statistics("join").0[1].as_secs_f64());
     }
+    println!("the storm multiplies the p99 of joins by {:.1}; the goal is at most 2", p99[1] / p99[0]);
 }

@@ -257,3 +257,10 @@ impl Query {
         self.text(name).map(|text| read(text.trim()).ok_or_else(error)).transpose()
     }
 }
+
+/// A request extension which says that the client's IP address has used up its failed password sign-ins.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct PasswordsThrottled {
+    /// The time until the next attempt is allowed.
+    pub(crate) wait: std::time::Duration,
+}

@@ -1,8 +1,7 @@
 //! [`Gateway`], the crate's public handle.
 
 use super::edge::Edge;
-use super::rate_limit::AddressLimits;
-use super::rate_limit::TrustedProxies;
+use super::rate_limit::{AddressLimits, FAILED_SIGN_INS_PER_HOUR, TrustedProxies};
 use super::router::router;
 use crate::common::config::GatewayConfig;
 use crate::common::error::ServiceError;
@@ -35,6 +34,7 @@ pub struct Gateway {
     pub(super) protocols: Vec<Router>,
     /// The drand URLs, until the fetch task takes them.
     drand: Arc<Mutex<Option<DrandSources>>>,
+    failed_sign_ins_per_hour: u32,
 }
 
 /// An error from a [`Gateway`] method.
@@ -93,7 +93,13 @@ impl Gateway {
             app.payments.set_payment_accounts(Accounts::only(DIRECT_ACCOUNT, Arc::new(Direct(payments))));
         }
         let edge = Arc::new(Edge::new(Arc::clone(&app)));
-        Self { app, edge, protocols: Vec::new(), drand: Arc::default() }
+        Self {
+            app,
+            edge,
+            protocols: Vec::new(),
+            drand: Arc::default(),
+            failed_sign_ins_per_hour: FAILED_SIGN_INS_PER_HOUR,
+        }
     }
 
     /// Replaces the payment provider with these payment accounts, which must be the same on all gateways of a cluster.
@@ -160,8 +166,14 @@ impl Gateway {
         let proxies = TrustedProxies::new(proxies)
             .map_err(|error| GatewayError { code: "invalid_proxy".to_owned(), detail: error.to_string() })?;
         let salt = self.app.ctx.ids.draw() as u64;
-        self.edge.limits.get_or_init(|| AddressLimits::new(per_minute, proxies, salt));
+        self.edge.limits.get_or_init(|| AddressLimits::new(per_minute, self.failed_sign_ins_per_hour, proxies, salt));
         Ok(self)
+    }
+
+    /// Sets the number of failed password sign-ins per IP address and hour (default: 3,000); 0 is no limit. It is part
+    /// of the [address limit](Self::with_address_limit), so call this first.
+    pub fn with_failed_sign_in_limit(self, per_hour: u32) -> Self {
+        Self { failed_sign_ins_per_hour: per_hour, ..self }
     }
 
     /// Sets the maximum number of open live streams. The default is 80% of the [connection

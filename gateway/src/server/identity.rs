@@ -35,6 +35,13 @@ impl Gateway {
         self
     }
 
+    /// Like [`with_password_threads`](Self::with_password_threads), but the threads together use at most `cores` cores,
+    /// such as 0.5.
+    pub fn with_password_cpu_limit(self, threads: usize, cores: f64) -> Self {
+        self.app.sessions.passwords.get_or_init(|| Pool::with_cpu_limit(threads.max(1), cores));
+        self
+    }
+
     /// Rotates the token signing keys. Requires an operator certificate if the nodes use mTLS.
     pub async fn rotate_keys(&self, old: OldKeys) -> Result<(), GatewayError> {
         self.require_operator()?;

@@ -6,6 +6,7 @@ use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock, mpsc};
+use std::time::Instant;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 use unicode_normalization::UnicodeNormalization;
 use vestibule_engine::PasswordHash;
@@ -20,8 +21,12 @@ pub const LEN_MAX: usize = 1_000;
 /// Argon2id memory cost in KiB. Together with `PASSES`, this is OWASP's recommended minimum.
 const MEMORY_KIB: u32 = 19 * 1_024;
 const PASSES: u32 = 2;
-/// The queue capacity per thread, which is a few seconds of work.
+/// The queue capacity per thread that may use a whole core, which is a few seconds of work.
 const QUEUE_LEN_PER_THREAD: usize = 48;
+/// The queue capacity of a pool with a very small CPU limit.
+const QUEUE_LEN_MIN: usize = 4;
+/// The smallest share of its time that a thread may work.
+const DUTY_CYCLE_MIN: f64 = 0.01;
 
 /// The breached-password list: sorted 5-byte SHA-256 prefixes of lower-cased passwords. Of the million most common
 /// passwords, it contains the 9,728 that meet the minimum length.
@@ -73,6 +78,8 @@ type Job = Box<dyn FnOnce(&mut Vec<Block>) + Send>;
 /// Hashes passwords on dedicated low-priority threads, so that a burst of sign-ins barely slows the waiting room.
 pub struct Pool {
     threads: usize,
+    /// The share of its time that each thread may work.
+    duty_cycle: f64,
     permits: Arc<Semaphore>,
     /// The threads start with the first job, and end when the pool is dropped.
     jobs: OnceLock<mpsc::Sender<Job>>,
@@ -89,9 +96,19 @@ pub struct Busy;
 impl Pool {
     /// Creates a pool. With zero threads, hashing runs inline in the caller's task, for simulations.
     pub fn new(threads: usize) -> Self {
+        Self::with_cpu_limit(threads, f64::INFINITY)
+    }
+
+    /// Creates a pool whose threads together use at most this many cores, by pausing after each job. A low priority is
+    /// not enough, because it does not count against a container's CPU quota or memory bandwidth.
+    pub fn with_cpu_limit(threads: usize, cores: f64) -> Self {
+        let counted = threads.clamp(1, 256) as f64;
+        let duty_cycle = if cores.is_nan() { 1.0 } else { (cores / counted).clamp(DUTY_CYCLE_MIN, 1.0) };
+        let queue_len = (counted * duty_cycle * QUEUE_LEN_PER_THREAD as f64) as usize;
         Self {
             threads,
-            permits: Arc::new(Semaphore::new(threads.clamp(1, 256) * QUEUE_LEN_PER_THREAD)),
+            duty_cycle,
+            permits: Arc::new(Semaphore::new(queue_len.max(QUEUE_LEN_MIN))),
             jobs: OnceLock::new(),
         }
     }
@@ -105,14 +122,18 @@ impl Pool {
         let (sender, jobs) = mpsc::channel::<Job>();
         let jobs = Arc::new(Mutex::new(jobs));
         for _ in 0..self.threads {
-            let jobs = Arc::clone(&jobs);
+            let (jobs, pause_factor) = (Arc::clone(&jobs), 1.0 / self.duty_cycle - 1.0);
             // If no thread starts, the channel closes and callers get `Busy`.
             let _ = std::thread::Builder::new().name("passwords".into()).spawn(move || {
                 // `nice` is per-thread only on Linux.
                 #[cfg(target_os = "linux")]
                 let _ = rustix::process::nice(10);
                 let mut memory = Vec::new();
-                std::iter::from_fn(|| jobs.lock().recv().ok()).for_each(|job| job(&mut memory));
+                std::iter::from_fn(|| jobs.lock().recv().ok()).for_each(|job| {
+                    let begun = Instant::now();
+                    job(&mut memory);
+                    std::thread::sleep(begun.elapsed().mul_f64(pause_factor));
+                });
             });
         }
         sender
@@ -208,5 +229,19 @@ mod tests {
         }
         let taken: Vec<_> = std::iter::from_fn(|| pool.turn().ok()).collect();
         assert!((QUEUE_LEN_PER_THREAD - 1..=QUEUE_LEN_PER_THREAD).contains(&taken.len()));
+    }
+
+    #[tokio::test]
+    async fn cpu_limit_pauses_the_thread_and_shortens_the_queue() {
+        let pool = Pool::with_cpu_limit(1, 0.25);
+        assert_eq!(std::iter::from_fn(|| pool.turn().ok()).collect::<Vec<_>>().len(), QUEUE_LEN_PER_THREAD / 4);
+        let work = |_: &mut Vec<Block>| {
+            let begun = Instant::now();
+            std::thread::sleep(std::time::Duration::from_millis(10));
+            (begun, Instant::now())
+        };
+        let (begun, ended) = pool.turn().unwrap().run(work).await.unwrap();
+        let (next_begun, _) = pool.turn().unwrap().run(work).await.unwrap();
+        assert!(next_begun - ended >= 3 * (ended - begun));
     }
 }

@@ -4,14 +4,19 @@ use super::shared::{
     PageResult, assertion, form_with_confirmation, form_with_error, form_with_values, password, providers,
     to_credential_error, to_field_error,
 };
+use crate::common::error::ServiceError;
 use crate::http::account_cookies;
-use crate::http::extract::Query;
+use crate::http::extract::{PasswordsThrottled, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::visit::{Visit, with_retry};
-use http::HeaderMap;
+use axum::Extension;
+use http::{HeaderMap, StatusCode, header};
 use vestibule_engine::Purpose;
 use vestibule_web::views::{Forms, Topic};
+
+/// The time that a full queue of password checks takes.
+const BUSY_RETRY_SECS: u64 = 5;
 
 /// `GET /account/sign-in`
 pub(crate) async fn show(visit: Visit, query: Query) -> PageResult {
@@ -19,8 +24,22 @@ pub(crate) async fn show(visit: Visit, query: Query) -> PageResult {
 }
 
 /// `POST /account/sign-in`
-pub(crate) async fn submit(visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
+pub(crate) async fn submit(
+    visit: Visit,
+    throttled: Option<Extension<PasswordsThrottled>>,
+    headers: HeaderMap,
+    form: Form,
+) -> PageResult {
     let (app, email, next) = (visit.app.clone(), form.text("email"), visit.next_path());
+    if let Some(Extension(PasswordsThrottled { wait })) = throttled
+        && !matches!(form.text("do"), "link" | "passkey")
+    {
+        app.ctx.metrics.record_rate_limited();
+        let mut response = render_page(visit, form_with_error(&form, &["email"], ("page", "network"))).await?;
+        *response.status_mut() = StatusCode::TOO_MANY_REQUESTS;
+        response.headers_mut().insert(header::RETRY_AFTER, (wait.as_secs() + 1).into());
+        return Ok(response);
+    }
     let (arrival, password) = (visit.login_context(&headers, &form).await?, password(&form));
     let (entered, refusal) = match form.text("do") {
         "link" => match app.sessions.request_email_link(email, Purpose::SignIn).await {
@@ -35,6 +54,14 @@ pub(crate) async fn submit(visit: Visit, headers: HeaderMap, form: Form) -> Page
     };
     match entered {
         Ok(entered) => visit.complete_login(&entered, &next).await,
+        // Show the form again, because its other two ways to sign in still work.
+        Err(ServiceError::Busy(_)) if form.text("do") != "link" => {
+            let mut response =
+                render_page(visit, form_with_error(&form, &["email"], ("page", "passwords-busy"))).await?;
+            *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
+            response.headers_mut().insert(header::RETRY_AFTER, BUSY_RETRY_SECS.into());
+            Ok(response)
+        }
         Err(error) => {
             render_page(visit, form_with_error(&form, &["email"], to_credential_error(error.into(), refusal)?)).await
         }

@@ -13,6 +13,7 @@ mod proxies;
 mod shops;
 mod subjects;
 
+use crate::http::extract::PasswordsThrottled;
 use crate::http::links::SHORT_LINKS;
 use crate::http::problem::Problem;
 use crate::services::AppState;
@@ -36,9 +37,11 @@ const WRITE_COST: u32 = 10;
 const LINK_GUESSES_PER_MINUTE: u32 = 20;
 /// Unknown API keys that are looked up per address and minute before the address limit applies.
 const KEY_LOOKUPS_PER_MINUTE: u32 = 60;
-/// Failed sign-ins allowed per address and hour.
-const FAILED_SIGN_INS_PER_HOUR: u32 = 30;
-const SIGN_IN_PATHS: [&str; 3] = ["/api/v1/auth/login", "/api/v1/auth/link", "/account/sign-in"];
+/// The default for failed password sign-ins per address and hour.
+pub(super) const FAILED_SIGN_INS_PER_HOUR: u32 = 3_000;
+const LOGIN_PATH: &str = "/api/v1/auth/login";
+/// The same form also requests magic links and submits passkeys.
+const SIGN_IN_PAGE: &str = "/account/sign-in";
 /// Jitter for `Retry-After`, because clients that share an address are rejected together.
 const JITTER_SECS: u128 = 10;
 /// Paths exempt from rate limiting. A page is useless without its assets, monitoring must always work, and payment
@@ -55,7 +58,7 @@ pub(crate) struct AddressLimits {
     proxies: TrustedProxies,
     quota: Quota,
     link_guesses: RateLimiter,
-    failed_sign_ins: RateLimiter,
+    failed_sign_ins: Option<RateLimiter>,
     key_lookups: RateLimiter,
     has_warned: AtomicBool,
 }
@@ -89,10 +92,11 @@ impl Quota {
 
 impl AddressLimits {
     /// `salt` must be secret.
-    pub(crate) fn new(per_minute: u32, proxies: TrustedProxies, salt: u64) -> Self {
+    pub(crate) fn new(per_minute: u32, failed_sign_ins_per_hour: u32, proxies: TrustedProxies, salt: u64) -> Self {
         let (quota, guessed) =
             (Quota::new("address", per_minute, salt), RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt));
-        let failed = RateLimiter::with_window(Duration::from_secs(60 * 60), FAILED_SIGN_INS_PER_HOUR, salt);
+        let failed = (failed_sign_ins_per_hour > 0)
+            .then(|| RateLimiter::with_window(Duration::from_secs(60 * 60), failed_sign_ins_per_hour, salt));
         let key_lookups = RateLimiter::new(KEY_LOOKUPS_PER_MINUTE, salt);
         Self {
             proxies,
@@ -143,8 +147,13 @@ impl AddressLimits {
         if path.starts_with(SHORT_LINKS) {
             return Some((&self.link_guesses, &[StatusCode::NOT_FOUND]));
         }
-        (method == Method::POST && SIGN_IN_PATHS.contains(&path))
-            .then_some((&self.failed_sign_ins, &[StatusCode::UNAUTHORIZED, StatusCode::UNPROCESSABLE_ENTITY]))
+        if method == Method::POST && [LOGIN_PATH, SIGN_IN_PAGE].contains(&path) {
+            return Some((
+                self.failed_sign_ins.as_ref()?,
+                &[StatusCode::UNAUTHORIZED, StatusCode::UNPROCESSABLE_ENTITY],
+            ));
+        }
+        None
     }
 }
 
@@ -180,7 +189,7 @@ pub(crate) async fn apply_rate_limits(
     app: &AppState,
     limits: Option<&AddressLimits>,
     subjects: &SubjectLimits,
-    request: Request,
+    mut request: Request,
     next: Next,
 ) -> Response {
     let Some(limits) = limits else { return subjects.limit(app, None, request, next).await };
@@ -190,7 +199,10 @@ pub(crate) async fn apply_rate_limits(
     let Some(address) = sender else { return subjects.limit(app, None, request, next).await };
     let (key, failures) = (address_key(address), limits.failure_limiter(request.method(), request.uri().path()));
     if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
-        return too_many_requests(app, wait, "too many failed attempts from this address".to_owned());
+        if request.uri().path() != SIGN_IN_PAGE {
+            return too_many_requests(app, wait, "too many failed attempts from this address".to_owned());
+        }
+        request.extensions_mut().insert(PasswordsThrottled { wait });
     }
     let caller = match shops::identify(app, request.uri().path(), request.headers(), &limits.key_lookups, key).await {
         Sender::Shop => return subjects.limit(app, None, request, next).await,

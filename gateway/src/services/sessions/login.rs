@@ -155,10 +155,8 @@ impl SessionService {
     /// Emails a magic link or password reset link if an account has this address.
     pub(crate) async fn request_email_link(&self, email: &str, purpose: Purpose) -> Result<(), ServiceError> {
         validation::parse_email(email)?;
+        let _permit = self.link_requests.try_acquire().map_err(|_| password::Busy)?;
         let key = AddressKey::of_mail(&self.ctx.cluster.account_spelling(email).await?);
-        // Take a password-hashing slot although nothing is hashed, to limit the load that a flood of requests puts on
-        // the groups.
-        let _turn = self.password_pool().turn()?;
         self.notifications.require_email_relay(self.address_home_group(key).await?).await?;
         self.send_address_step(key, AddressStep::Mail(purpose)).await.map(drop)
     }

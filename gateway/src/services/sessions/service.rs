@@ -6,9 +6,13 @@ use crate::common::ttl_cache::TtlCache;
 use crate::services::context::Context;
 use crate::services::notifications::NotificationService;
 use std::sync::{Arc, OnceLock};
+use tokio::sync::Semaphore;
 use vestibule_auth::password::Pool;
 use vestibule_auth::provider::Provider;
 use vestibule_engine::{AuthLevel, Credentials, OrganisationId, Team, Timestamp, UserId};
+
+/// The maximum number of concurrent requests for an emailed link.
+const LINK_REQUESTS_MAX: usize = 256;
 
 /// An active session, with the account credentials that entry gates check.
 #[derive(Debug, Clone)]
@@ -48,6 +52,9 @@ pub(crate) struct SessionService {
     pub(super) ctx: Arc<Context>,
     pub(super) notifications: Arc<NotificationService>,
     pub(crate) passwords: OnceLock<Pool>,
+    /// Limits the load that a flood of requests for links puts on the groups. It is separate from the password pool, so
+    /// that links still work while that is full.
+    pub(super) link_requests: Semaphore,
     pub(crate) providers: OnceLock<Vec<Provider>>,
     /// Cached sessions, keyed by user id and session id.
     pub(in crate::services) active: TtlCache<(UserId, u64), Option<CachedSession>>,
@@ -62,6 +69,7 @@ impl SessionService {
             ctx: Arc::clone(ctx),
             notifications: Arc::clone(notifications),
             passwords: OnceLock::new(),
+            link_requests: Semaphore::new(LINK_REQUESTS_MAX),
             providers: OnceLock::new(),
             active: TtlCache::new(100_000),
             teams: TtlCache::new(10_000),
