@@ -65,6 +65,12 @@ impl<C: Connector> Client<C> {
         .await
     }
 
+    /// Removes the second factors of the account with this address, and ends its sessions.
+    pub async fn reset_account_second_factors(&self, token: &Token, email: &str) -> Result<(), Error> {
+        self.send_no_content(Call::post("/admin/second-factor-resets").token(token).json(&json!({"email": email})))
+            .await
+    }
+
     /// Ends all sessions of the account with this address.
     pub async fn sign_account_out(&self, token: &Token, email: &str) -> Result<(), Error> {
         self.send_no_content(Call::post("/admin/sign-outs").token(token).json(&json!({"email": email}))).await

@@ -43,6 +43,9 @@ fn buyer_registers_uses_a_passkey_and_solves_proof_of_work() {
     window.wait_for("#codes");
     window.click("main a.button.main");
     window.wait_for("input[value=remove-passkey] ~ div button");
+    // The device refuses a second passkey, so the first one still signs in below.
+    window.click("form[data-passkey] button");
+    window.wait_for("[data-exists]:not([hidden])");
     window.click("input[value=sign-out] ~ div button");
     window.wait_for("a[href^='/account/register']");
     axe::check(&window, "sign-in");

@@ -77,6 +77,11 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::post("/auth/mail").json(&json!({"email": email, "purpose": purpose}))).await
     }
 
+    /// Emails an address the links of its tickets, if it has any. No account is needed.
+    pub async fn find_tickets(&self, email: &str) -> Result<(), Error> {
+        self.send_no_content(Call::post("/ticket-links").json(&json!({"email": email}))).await
+    }
+
     /// Confirms a new account's address. This needs the account's password or its access token.
     pub async fn confirm_email(
         &self,

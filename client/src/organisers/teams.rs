@@ -39,6 +39,12 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::new(Method::DELETE, segments!["members", member, "sessions"]).token(token)).await
     }
 
+    /// Removes the second factors of a colleague who belongs to no other organisation, and signs them out.
+    pub async fn reset_member_second_factors(&self, token: &Token, member: &UserId) -> Result<(), Error> {
+        self.send_no_content(Call::new(Method::DELETE, segments!["members", member, "second-factors"]).token(token))
+            .await
+    }
+
     /// Invites a member by email.
     pub async fn invite(
         &self,

@@ -138,6 +138,8 @@ table! {
     GET "/mailbox/{mail}" Anybody => mailbox::show_one;
     GET "/mailbox/{mail}/{part}" Anybody => mailbox::show_part;
     GET "/tickets" Anybody => tickets::show_all;
+    GET "/tickets/find" Anybody => identity::find_tickets::show;
+    POST "/tickets/find" Anybody => identity::find_tickets::submit;
     GET "/place/{token}" Anybody => device_link::show_link;
     POST "/place/{token}" Anybody => device_link::accept_link;
     GET "/place/{token}/code.svg" Anybody => device_link::get_qr_code;

@@ -9,7 +9,6 @@ use super::showtime_context::load_event;
 use super::view_models::{self, items, money, order_number, seat_kinds, secs_until, show};
 use super::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::cache::{CachedEvent, Showtime};
-use crate::common::error::no_such_order;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
@@ -137,9 +136,9 @@ pub(super) fn order_page<'a>(
             (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
         }
         let mut back = list_refunds(order);
+        // The short link shows an unpaid order without the forms that pay or cancel it.
+        visit.details.ticket.by_link = matches!(opened, OrderAccess::ByLink { .. });
         let state = match order.state {
-            // The short link does not allow paying.
-            State::PendingPayment if matches!(opened, OrderAccess::ByLink { .. }) => return Err(no_such_order().into()),
             // The order is about to be refunded.
             State::Completed if is_cancelled => {
                 OrderState::Refunded(RefundView { amount: money(refundable_amount(order)), done: false })
@@ -235,7 +234,7 @@ async fn passes(
     let (app, id) = (visit.app.clone(), here.order.order);
     let (code, mut found) = match (opened, visit.caller) {
         (OrderAccess::ByLink { code, passes }, _) => {
-            (visit.details.ticket.by_link, visit.details.ticket.passes.base) = (true, Some(short_link(&code)));
+            visit.details.ticket.passes.base = Some(short_link(&code));
             (Some(code), passes)
         }
         (_, Some(caller)) => match with_retry(|| app.checkout.get_order_passes(caller, id)).await {

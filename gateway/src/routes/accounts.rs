@@ -6,6 +6,7 @@ use super::pagination::Page;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody, Query};
+use crate::http::language;
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
@@ -15,7 +16,7 @@ use axum::extract::Path;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
-use http::{HeaderValue, header};
+use http::{HeaderMap, HeaderValue, header};
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::accounts::*;
@@ -142,6 +143,17 @@ pub(super) async fn orders(State(app): State<Arc<AppState>>, caller: Caller, que
     let mut page = Page::of(&query);
     let list = order_list(&app, caller, is_summary, &mut page).await?;
     page.respond(&list)
+}
+
+/// `POST /ticket-links`
+pub(super) async fn find_tickets(
+    State(app): State<Arc<AppState>>,
+    headers: HeaderMap,
+    Body(input): Body<AddressInput>,
+) -> HandlerResult {
+    let language = language::negotiate("", &headers, &app.ctx.site());
+    app.accounts.email_ticket_links(&input.email, language).await?;
+    Ok(StatusCode::ACCEPTED.into_response())
 }
 
 /// `GET /account/export`

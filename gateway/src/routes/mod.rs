@@ -71,6 +71,7 @@ table! {
     POST "/auth/link" Anybody => sessions::login_by_link;
     POST "/auth/confirm" Anybody => sessions::confirm;
     POST "/auth/reset" Anybody => sessions::reset;
+    POST "/ticket-links" Anybody => accounts::find_tickets;
     GET "/account" Owner => accounts::show;
     PATCH "/account" Owner => accounts::change;
     DELETE "/account" Owner => accounts::close;
@@ -92,6 +93,7 @@ table! {
     GET "/members/{member}" Organisation(Team) => teams::show_member;
     PATCH "/members/{member}" Organisation(Team) => teams::set_role;
     DELETE "/members/{member}/sessions" Organisation(Team) => teams::sign_out;
+    DELETE "/members/{member}/second-factors" Organisation(Team) => teams::reset_member_factors;
     DELETE "/members/{member}" Organisation(Team) => teams::remove;
     POST "/invitations" Organisation(Team) => teams::invite;
     DELETE "/invitations/{invitation}" Organisation(Team) => teams::revoke_invitation;
@@ -282,6 +284,7 @@ table! {
     PATCH "/admin/organisations/{organisation}" Admin => teams::change_organisation;
     POST "/admin/organisations/{organisation}/invitations" Admin => teams::invite_to;
     POST "/admin/sign-outs" Admin => teams::sign_account_out;
+    POST "/admin/second-factor-resets" Admin => teams::reset_account_factors;
     GET "/admin/sinks" Admin => webhooks::sinks;
     POST "/admin/sinks/{sink}/dead-letters" Admin => webhooks::resolve_dead_letters;
     DELETE "/admin/sinks/{sink}" Admin => webhooks::remove_sink;

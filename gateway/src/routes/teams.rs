@@ -146,6 +146,16 @@ pub(super) async fn sign_out(
     change(&app, caller, TeamChange::SignOut(user)).await
 }
 
+/// `DELETE /members/{id}/second-factors`
+pub(super) async fn reset_member_factors(
+    State(app): State<Arc<AppState>>,
+    Id(user): Id<UserId>,
+    caller: Caller,
+    _: NoBody,
+) -> HandlerResult {
+    Ok(app.accounts.reset_member_factors(caller, user).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
+}
+
 fn key_body((id, key): (KeyId, ApiKey)) -> ApiKeyBody {
     ApiKeyBody {
         key_id: id.to_string(),
@@ -349,6 +359,14 @@ pub(super) async fn change_organisation(
         app.organisations.set_organisation_closed(organisation, is_closed).await?;
     }
     json(StatusCode::OK, &organisation_body(app.organisations.get_organisation(organisation).await?))
+}
+
+/// `POST /admin/second-factor-resets`
+pub(super) async fn reset_account_factors(
+    State(app): State<Arc<AppState>>,
+    Body(input): Body<AddressInput>,
+) -> HandlerResult {
+    Ok(app.accounts.reset_factors_by_email(&input.email).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
 }
 
 /// `POST /admin/sign-outs`

@@ -65,7 +65,9 @@ async fn cluster_routes_require_operator() {
                 ("POST", path) if path.ends_with("/invitations") => {
                     call.json(json!({"email": "ann@example.org", "role": "admin"}))
                 }
-                ("POST", "/api/v1/admin/sign-outs") => call.json(json!({"email": "ann@example.org"})),
+                ("POST", "/api/v1/admin/sign-outs" | "/api/v1/admin/second-factor-resets") => {
+                    call.json(json!({"email": "ann@example.org"}))
+                }
                 _ => call,
             };
             call.send().await

@@ -72,12 +72,22 @@ impl Composer {
             path = format!("{path}/{token}");
         }
         let language = language_of(account.wishes.language);
+        self.site_email(&self.site_view(language, name, &path), to).map(Some)
+    }
+
+    /// Builds an email of the site itself from the `email-account-{name}` messages. Its button opens `path`.
+    pub(crate) fn site_view(&self, language: Language, name: &str, path: &str) -> EmailView {
         let url = |path: &str| self.url(&format!("{path}?lang={}", language.code()));
-        let site =
-            OrganisationSettings::new(OrganisationId(0), self.host().to_owned(), Profile::default(), &BTreeMap::new());
         let values = [("site", self.host()), ("reset", &url("/account/reset"))];
-        let view = view(&site, language, &format!("account-{name}"), &values, url(&path));
-        Email::from_view(&view, &site, to.to_owned(), self.now()).map(Some)
+        view(&self.site_settings(), language, &format!("account-{name}"), &values, url(path))
+    }
+
+    pub(crate) fn site_email(&self, view: &EmailView, to: &str) -> Result<Email, ComposeError> {
+        Email::from_view(view, &self.site_settings(), to.to_owned(), self.now())
+    }
+
+    fn site_settings(&self) -> OrganisationSettings {
+        OrganisationSettings::new(OrganisationId(0), self.host().to_owned(), Profile::default(), &BTreeMap::new())
     }
 
     /// Returns the invitation if it is still pending.

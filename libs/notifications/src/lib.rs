@@ -21,6 +21,7 @@
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
+mod account_notices;
 mod accounts;
 mod attachments;
 mod booking_details;

@@ -101,6 +101,11 @@ impl MailDeliverer {
                 | Event::OrderCanceled { order, .. }
                 | Event::OrderExpired { order, .. },
             ) => Some(order.counter()),
+            (Stream::Accounts, Event::AccountNotified { notice }) => Some(match **notice {
+                vestibule_engine::AccountNotice::Changed(user, _) => user.0 as u64,
+                // Lists of ticket links need no order.
+                _ => vestibule_engine::fingerprint(&[&vestibule_engine::codec::encode(notice)]) as u64,
+            }),
             (stream, Event::ErrandAsked { organisation, errand: job }) => match (stream, &**job) {
                 (Stream::Orders, RelayJob::TrialMail { .. } | RelayJob::EndpointOff(_)) => Some(organisation.0),
                 // These bits of the user id are random.
@@ -129,6 +134,7 @@ impl MailDeliverer {
                     _ => None,
                 }
             }
+            (Event::AccountNotified { notice }, _) => self.composer.about_notice(notice).await?,
             (Event::ErrandAsked { organisation, errand: job }, _) => {
                 self.compose_for_job(*organisation, job, id).await?
             }

@@ -17,7 +17,7 @@ function encode(bytes) {
 /** Calls the authenticator and returns the fields of its response. @param {HTMLFormElement} form */
 async function ask(form) {
   const challenge = decode(String(new FormData(form).get("challenge")));
-  const { user, name = "" } = form.dataset;
+  const { user, name = "", credentials = "" } = form.dataset;
   const key = /** @type {PublicKeyCredential} */ (await (user
     ? navigator.credentials.create({
       publicKey: {
@@ -25,6 +25,7 @@ async function ask(form) {
         rp: { id: location.hostname, name: location.hostname },
         user: { id: decode(user), name, displayName: name },
         pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: "public-key", alg })),
+        excludeCredentials: credentials.split(" ").filter(Boolean).map((id) => ({ type: "public-key", id: decode(id) })),
         authenticatorSelection: { residentKey: "required", requireResidentKey: true, userVerification: "required" },
         attestation: "none",
       },
@@ -40,16 +41,18 @@ async function ask(form) {
 for (const form of /** @type {HTMLFormElement[]} */ (all("form[data-passkey]"))) {
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
-    const failure = one(".error", form);
-    failure?.setAttribute("hidden", "");
+    const [failure, exists] = [one(".error", form), one("[data-exists]", form)];
+    for (const message of [failure, exists]) message?.setAttribute("hidden", "");
     try {
       for (const [name, bytes] of Object.entries(await ask(form))) {
         one(`[name=${name}]`, form)?.remove();
         form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value: encode(bytes ?? null) }));
       }
       form.submit();
-    } catch {
-      failure?.removeAttribute("hidden");
+    } catch (error) {
+      // A device reports an excluded credential as an invalid state.
+      const isExcluded = error instanceof DOMException && error.name === "InvalidStateError";
+      ((isExcluded && exists) || failure)?.removeAttribute("hidden");
     }
   });
 }

@@ -5,19 +5,19 @@ use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
     AccountView, AuditEntryRow, CurrentMember, EntryRequirements, Forms, IdentityPage, KeyRow, Listed, NewPasskey,
-    OrganisationRow, SignIn, Topic,
+    OrderState, OrganisationRow, SignIn, Topic,
 };
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
-    invited-new invited-known invited-other no-scope no-house authorize leaving vouched unsubscribe unsubscribed";
+    invited-new invited-known invited-other no-scope no-house authorize leaving vouched find found unsubscribe unsubscribed";
 const SUCCESS_KEYS: &str =
-    "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody";
+    "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody factors-reset";
 const ERROR_KEYS: &str = "short long common credentials password code passkey often in-use last-way last-admin member exists full \
-    no-mail has-shows name provider within-year showtimes months count codes invitation used entry";
+    no-mail has-shows name provider within-year showtimes months count codes invitation used entry network passwords-busy other-teams";
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key confirm-key retention close reopen venue event \
     draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller mail webhook entry erase \
-    room room-secret room-run room-delete something-new";
+    room room-secret room-run room-delete reset-factors something-new";
 const SCOPES: [&str; 13] = [
     "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid",
     "scan",
@@ -82,6 +82,7 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
     for step in STEPS.split(' ') {
         add(samples, step, Topic::Step { step }, &form_values);
     }
+    add(samples, "found-incomplete", Topic::Step { step: "found" }, &[ANN, ("incomplete", "1")]);
     let sign_in = || Topic::SignIn { challenge: "AAAA".to_owned(), providers: providers() };
     add(samples, "sign-in", sign_in(), &[]);
     for done in SUCCESS_KEYS.split(' ') {
@@ -118,7 +119,16 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
     };
     add(samples, "account", Topic::Account(Box::new(full)), &[("name", "Ann Byrne"), ("reminders", "1")]);
     let linked = AccountView { email: Some(ANN.1.to_owned()), is_confirmed: true, ..AccountView::default() };
-    add(samples, "account-linked", Topic::Account(Box::new(linked)), &[]);
+    add(samples, "account-linked", Topic::Account(Box::new(linked.clone())), &[]);
+    add(samples, "account-unpaid", Topic::Account(Box::new(AccountView { has_password: true, ..linked })), &[]);
+    let unpaid = &mut samples.last_mut().expect("a sample was just added").details.ticket.paths;
+    unpaid.insert("1-0013".to_owned(), "/orders/order_13".to_owned());
+    let is_unpaid = |it: &&Sample| {
+        matches!(&it.view, View::Order(order) if matches!(order.state, OrderState::ToPay { .. }))
+            && it.details.pay.awaited.is_none()
+    };
+    let unpaid = samples.iter().find(is_unpaid).expect("an unpaid order").name.clone();
+    add_variant(samples, &unpaid, "by-link").ticket.by_link = true;
     add(samples, "account-bare", Topic::Account(Box::default()), &[]);
 }
 

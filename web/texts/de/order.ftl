@@ -37,7 +37,11 @@ order-back-soon = Sie bekommen { $amount } zurück. Sie müssen nichts tun.
 tickets-places = Ihre Plätze in der Warteschlange
 tickets-bought = Ihre Bestellungen
 tickets-none = Noch keine Karten
-tickets-none-why = Hier stehen Karten, die Sie auf diesem Gerät kaufen oder öffnen. Haben Sie woanders gekauft? Dann öffnen Sie die Karten dort und scannen Sie den Code unter „Auf dem Handy öffnen“.
+tickets-none-why = Hier stehen Karten, die Sie auf diesem Gerät kaufen oder öffnen.
+tickets-missing = Fehlen Karten?
+tickets-missing-why = Wenn Sie auf einem anderen Gerät gekauft haben, senden wir Ihnen die Links per E-Mail. Sie brauchen nur die E-Mail-Adresse Ihrer Bestellung.
+tickets-find-guest = Ohne Konto gekauft?
+tickets-sign-in = Sie haben ein Konto? Anmelden
 order-waits = Noch nicht bezahlt
 tickets-count = { $count ->
     [one] { $count } Karte
@@ -45,7 +49,7 @@ tickets-count = { $count ->
 }
 tickets-returned = Erstattung: { $amount }
 tickets-code = Sie haben einen Kartencode?
-tickets-code-hint = Er hat fünf Gruppen zu je vier Zeichen. Die Kasse kann ihn Ihnen durchsagen.
+tickets-code-hint = Er hat fünf Gruppen mit je vier Zeichen und ist nicht die Bestellnummer. Die Kasse kann ihn Ihnen vorlesen.
 tickets-code-button = Karten öffnen
 tickets-code-wrong = Mit diesem Code lassen sich keine Karten öffnen. Bitte prüfen Sie ihn Zeichen für Zeichen.
 tickets-code-replaced = Dieser Link wurde ersetzt. Den neuen bekommen Sie von der Person, die gekauft hat, oder an der Kasse.

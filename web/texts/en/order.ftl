@@ -37,7 +37,11 @@ order-back-soon = You get { $amount } back. You do not need to do anything.
 tickets-places = Your places in the queue
 tickets-bought = Your orders
 tickets-none = No tickets yet
-tickets-none-why = Tickets you buy or open on this device appear here. If you bought them on another device, open them there and scan the code under “Open on your phone”.
+tickets-none-why = Tickets you buy or open on this device appear here.
+tickets-missing = Missing tickets?
+tickets-missing-why = If you bought them on another device, we can email you their links. You only need the email address of your order.
+tickets-find-guest = Bought without an account?
+tickets-sign-in = Have an account? Sign in
 order-waits = Not paid yet
 tickets-count = { $count ->
     [one] { $count } ticket
@@ -45,7 +49,7 @@ tickets-count = { $count ->
 }
 tickets-returned = Refund: { $amount }
 tickets-code = Have a ticket code?
-tickets-code-hint = It has five groups of four characters. The box office can read it out to you.
+tickets-code-hint = It has five groups of four characters, and is not the order number. The box office can read it out to you.
 tickets-code-button = Open tickets
 tickets-code-wrong = This code does not open any tickets. Please check it character by character.
 tickets-code-replaced = This link has been replaced. Ask the buyer or the box office for the new one.

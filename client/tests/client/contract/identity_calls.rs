@@ -26,6 +26,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         log_out(token);
         request_link(email, LinkPurpose::SignIn);
         request_link(email, LinkPurpose::Reset);
+        find_tickets(email);
         confirm_email(word, Some(word), None);
         reset_password(word, word);
         account(token);
@@ -57,6 +58,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_member(token, member, MemberRole::Finance);
         remove_member(token, member);
         sign_member_out(token, member);
+        reset_member_second_factors(token, member);
         invite(token, email, MemberRole::Organizer, key);
         withdraw_invitation(token, &InvitationId::from("invitation_1"));
         add_api_key(token, new_key, key);
@@ -78,6 +80,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_organisation(token, organisation, organisation_change);
         invite_to(token, organisation, email, MemberRole::Admin, key);
         sign_account_out(token, email);
+        reset_account_second_factors(token, email);
     }
 
     let sign_in = &with!(AuthorizationRequest::default(), client_id: text(), redirect_uri: text(), scope: text(),

@@ -9,16 +9,24 @@ use super::two_factor::{add_passkey, new_passkey, render_recovery_codes, require
 use crate::common::error::ServiceError;
 use crate::http::account_cookies;
 use crate::http::extract::Query;
+use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::orders::order_path;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{Visit, with_retry};
 use crate::services::{AppState, Membership, SecondFactorId, SignedIn};
 use crate::tokens::Caller;
+use futures::FutureExt;
 use http::HeaderMap;
 use std::cmp::Reverse;
+use std::time::Duration;
 use vestibule_engine::AuthLevel;
+use vestibule_notifications::links::order_number;
 use vestibule_web::views::{AccountView, Forms, Listed, Topic};
+
+/// How long the page waits for the unpaid orders, which it lists before the account is closed.
+const UNPAID_ORDERS_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The result of an action on the account page.
 enum ActionOutcome {
@@ -144,6 +152,12 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
         let is_marked = account.logins.iter().any(|login| login.provider == id);
         Listed { id, name, is_marked, ..Listed::default() }
     };
+    // The page must also load while a group with orders is unavailable.
+    let unpaid = tokio::time::timeout(UNPAID_ORDERS_TIMEOUT, app.accounts.list_unpaid_orders(caller).boxed()).await;
+    for (order, code) in unpaid.ok().and_then(Result::ok).unwrap_or_default() {
+        let path = code.map_or_else(|| order_path(order), |code| short_link(&code));
+        visit.details.ticket.paths.insert(order_number(order), path);
+    }
     let view = AccountView {
         email: account.email.clone(),
         is_confirmed: account.is_confirmed,
@@ -163,7 +177,7 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
             .collect(),
         // Require reauthentication first: a device keeps a passkey that it created even if the server then rejects it.
         passkey: match app.sessions.require_recent_auth(caller).await {
-            Ok(_) => Some(new_passkey(&app, caller, &account).await?),
+            Ok(_) => Some(new_passkey(&app, caller, &account, &mut forms).await?),
             Err(_) => None,
         },
         providers: providers(&app).into_iter().map(provider).collect(),

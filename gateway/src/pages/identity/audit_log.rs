@@ -70,5 +70,11 @@ async fn resolve_subject(app: &AppState, organisation: OrganisationId, id: &str)
         // Every role that can read the audit log can also see the report.
         return (cached_event.event.details.title.clone(), Some(format!("/organiser/showtimes/{id}/report")));
     }
+    if let Ok(user) = id.parse::<vestibule_engine::UserId>()
+        && let Ok(mut team) = app.ctx.cluster.team(organisation).await
+        && let Some(member) = team.members.remove(&user)
+    {
+        return (member.name, None);
+    }
     (id.to_owned(), None)
 }

@@ -2,7 +2,7 @@
 //!
 //! | For | Modules |
 //! |---|---|
-//! | buyers | `sign_in`, `email_links`, `two_factor`, `account`, `sso`, `unsubscribe` |
+//! | buyers | `sign_in`, `email_links`, `two_factor`, `account`, `sso`, `find_tickets`, `unsubscribe` |
 //! | staff | `staff_access`, `team` (with API keys and privacy), `audit_log` |
 //! | both | `entry`: who may take part in a sale |
 //! | operators | `organisations` |
@@ -14,6 +14,7 @@ pub(super) mod account;
 pub(super) mod audit_log;
 pub(super) mod email_links;
 pub(super) mod entry;
+pub(super) mod find_tickets;
 pub(super) mod organisations;
 mod shared;
 pub(super) mod sign_in;

@@ -20,7 +20,8 @@ pub(super) const ACCOUNT: &str = "/account";
 pub(super) const SIGN_IN: &str = "/account/sign-in";
 pub(super) const VERIFY: &str = "/account/verify";
 /// The accepted values of `?done=`.
-const DONE: [&str; 12] = [
+const DONE: [&str; 13] = [
+    "factors-reset",
     "saved",
     "removed",
     "mailed",
@@ -218,7 +219,10 @@ impl Visit {
             }
             if matches!(
                 topic,
-                Topic::Step { step: "mailed" } | Topic::Account(_) | Topic::Team { .. } | Topic::Organisations { .. }
+                Topic::Step { step: "mailed" | "found" }
+                    | Topic::Account(_)
+                    | Topic::Team { .. }
+                    | Topic::Organisations { .. }
             ) {
                 // Relays serve all groups, so checking any one group is enough.
                 self.details.channels = self.app.notifications.cached_relay_capabilities(GroupId(1)).await;

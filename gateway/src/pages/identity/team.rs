@@ -50,6 +50,9 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
         "withdraw" => (change(TeamChange::Withdraw(form.parsed("id").ok_or_else(unknown_action)?)).await, "removed"),
         "role" => (change(TeamChange::SetRank(member()?, rank()?)).await, "saved"),
         "sign-out" => (change(TeamChange::SignOut(member()?)).await, "signed-out"),
+        "reset-factors" => {
+            (app.accounts.reset_member_factors(caller, member()?).await.map_err(Problem::from), "factors-reset")
+        }
         "remove" => (change(TeamChange::Remove(member()?)).await, "removed"),
         _ => return Err(unknown_action()),
     };
@@ -63,6 +66,9 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
         Ok(()) => visit.redirect_to(&format!("{TEAM}?done={written}")),
         // The member or invitation was removed concurrently.
         Err(problem) if matches!(problem.code(), Code::NoSuchUser | Code::NoSuchSignIn) => visit.redirect_to(TEAM),
+        Err(problem) if problem.code() == Code::WrongRole && form.text("do") == "reset-factors" => {
+            render_team(caller, visit, form_with_error(&form, &[], ("page", "other-teams"))).await
+        }
         Err(problem) => {
             let kept: &[&str] = if form.has("email") { &["email", "role", "language"] } else { &[] };
             render_team(caller, visit, form_with_error(&form, kept, to_field_error(problem)?)).await

@@ -9,7 +9,7 @@ use crate::http::account_cookies;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::visit::{Visit, with_retry};
-use crate::services::{AccountService, AppState, Attestation, SignedIn};
+use crate::services::{AppState, Attestation, SignedIn};
 use crate::tokens::Caller;
 use http::HeaderMap;
 use vestibule_api::Code;
@@ -105,12 +105,19 @@ fn label(account: &Account) -> &str {
     account.email.as_deref().unwrap_or(&account.wishes.name)
 }
 
-pub(super) async fn new_passkey(app: &AppState, caller: Caller, account: &Account) -> Result<NewPasskey, Problem> {
-    let (challenge, user) = (
-        app.accounts.create_passkey_challenge(Some(caller)).await?,
-        AccountService::passkey_user_handle(caller.session()?.0),
-    );
-    Ok(NewPasskey { challenge, user, name: label(account).to_owned() })
+/// The options for a new passkey. The credential ids to exclude go into `forms`.
+pub(super) async fn new_passkey(
+    app: &AppState,
+    caller: Caller,
+    account: &Account,
+    forms: &mut Forms,
+) -> Result<NewPasskey, Problem> {
+    let (user, _) = caller.session()?;
+    if !account.passkeys.is_empty() {
+        forms.values.insert("credentials".to_owned(), app.accounts.list_credential_ids(user).await?.join(" "));
+    }
+    let challenge = app.accounts.create_passkey_challenge(Some(caller)).await?;
+    Ok(NewPasskey { challenge, user: app.accounts.generate_passkey_user_handle(user), name: label(account).to_owned() })
 }
 
 /// Shows new recovery codes, or redirects to the next page if there are none.
@@ -154,10 +161,10 @@ pub(crate) async fn choose_passkey(visit: Visit, headers: HeaderMap, form: Form)
     }
 }
 
-async fn render_choice(visit: Visit, forms: Forms) -> PageResult {
+async fn render_choice(visit: Visit, mut forms: Forms) -> PageResult {
     match require_recent_auth(&visit).await? {
         Ok((caller, account)) => {
-            let passkey = new_passkey(&visit.app, caller, &account).await?;
+            let passkey = new_passkey(&visit.app, caller, &account, &mut forms).await?;
             visit.render_identity_page(Topic::Factor { passkey }, forms).await
         }
         Err(step) => visit.redirect_via(step),

@@ -11,7 +11,7 @@ use std::cmp::Reverse;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Account, AccountChange, AccountPreferences, AddressKey, AddressRecords, AddressStep, Denial, ExactAddress,
-    OrderView, Purpose, ReceivedTransfer,
+    OrderView, Purpose, ReceivedTransfer, Timestamp,
 };
 use vestibule_notifications::links::received_pass_path;
 use vestibule_web::Language;
@@ -158,27 +158,44 @@ impl AccountService {
         Ok(())
     }
 
-    /// The orders placed with the caller's confirmed email address, and the tickets sent to it. Each group is asked once.
+    /// The orders placed with the caller's confirmed email address, and the tickets sent to it. Former addresses count
+    /// up to the time at which the account gave them up.
     pub(crate) async fn list_tickets_by_email(&self, caller: Caller) -> Result<AddressTickets, ServiceError> {
         let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
         self.sessions.merge_guests(user, &account).await;
         let mut found = AddressTickets { is_complete: true, ..AddressTickets::default() };
-        let Some(email) = account.confirmed() else { return Ok(found) };
-        let (groups, address) = (self.ctx.all_groups().await?.collect(), ExactAddress::of(email));
+        let Some(current) = account.confirmed().map(ExactAddress::of) else { return Ok(found) };
+        let mut addresses = self.sessions.read_account_details(user).await?.former_addresses;
+        addresses.retain(|(address, _)| *address != current);
+        addresses.push((current, Timestamp(u64::MAX)));
+        for (address, until) in addresses {
+            self.add_address_tickets(&mut found, address, until).await?;
+        }
+        Ok(found)
+    }
+
+    /// Adds the tickets that an address received up to a given time. Each group is asked once.
+    pub(super) async fn add_address_tickets(
+        &self,
+        found: &mut AddressTickets,
+        address: ExactAddress,
+        until: Timestamp,
+    ) -> Result<(), ServiceError> {
+        let groups = self.ctx.all_groups().await?.collect();
         for (_, records) in self.query_address_records(groups, address, Consistency::AppliedMin(0)).await {
             found.is_complete &= records.is_ok();
             let AddressRecords { orders, transfers, .. } = records.unwrap_or_default();
-            for (order, generation) in orders {
+            for (order, generation) in orders.into_iter().filter(|(order, _)| order.placed_at <= until) {
                 let code = Some(self.ctx.link_key().await?.code(order.order, generation));
                 found.orders.push(AccountOrderEntry { code, order });
             }
-            for received in transfers.into_iter().filter(|received| received.is_current) {
+            for received in transfers.into_iter().filter(|it| it.is_current && it.transfer.sent_at <= until) {
                 let token = self.ctx.link_key().await?.transfer_token(received.order, &received.transfer);
                 let path = received_pass_path(received.order, received.transfer.spot, &token);
                 found.received.push((received, path));
             }
         }
-        Ok(found)
+        Ok(())
     }
 
     /// Loads the buyer name and showtime of an account's order.
@@ -200,7 +217,12 @@ impl AccountService {
     /// The orders placed by the caller or with their confirmed email address, newest first, and whether the list is
     /// complete.
     pub(crate) async fn list_own_orders(&self, caller: Caller) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
-        let AddressTickets { mut orders, is_complete: has_all, .. } = match caller.via {
+        self.list_own_tickets(caller).await.map(|found| (found.orders, found.is_complete))
+    }
+
+    /// Like [`Self::list_own_orders`], with the tickets that others have sent.
+    pub(super) async fn list_own_tickets(&self, caller: Caller) -> Result<AddressTickets, ServiceError> {
+        let AddressTickets { mut orders, received, is_complete: has_all } = match caller.via {
             // A shop's buyer has no account, and so no confirmed address.
             AuthSource::Shop(_) => AddressTickets { is_complete: true, ..AddressTickets::default() },
             _ => self.list_tickets_by_email(caller).await?,
@@ -209,6 +231,6 @@ impl AccountService {
         orders.retain(|found| own.orders.iter().all(|order| order.order != found.order.order));
         orders.extend(own.orders.into_iter().map(|order| AccountOrderEntry { order, code: None }));
         orders.sort_by_key(|found| Reverse((found.order.placed_at, found.order.order)));
-        Ok((orders, has_all && has_own))
+        Ok(AddressTickets { orders, received, is_complete: has_all && has_own })
     }
 }

@@ -3,8 +3,10 @@
 mod account;
 pub(super) mod address_records;
 mod external_logins;
+mod factor_reset;
 pub(super) mod privacy;
 pub(super) mod second_factors;
 mod service;
+mod ticket_links;
 
 pub(crate) use service::AccountService;

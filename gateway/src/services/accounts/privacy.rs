@@ -102,7 +102,10 @@ impl AccountService {
                 return Err(Denial::LastAdmin.into());
             }
         }
-        self.begin_erasure(self.ctx.clock.now(), Erasure::Account(user)).await.map(drop)
+        let notices = self.prepare_closure_notices(caller).await?;
+        self.begin_erasure(self.ctx.clock.now(), Erasure::Account(user)).await?;
+        self.send_closure_notices(notices).await;
+        Ok(())
     }
 
     /// Records an erasure, so that it is resumed after any failure, and then executes it.

@@ -7,6 +7,8 @@ use crate::services::sessions::account_store::{decode_token, encode_token};
 use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext, hash_code};
 use crate::tokens::Caller;
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use vestibule_auth::{passkey, totp};
 use vestibule_engine::{
     Account, AccountChange, Authenticator, Denial, Factor, Fingerprint, Millis, Passkey, Proof, UserId, fingerprint,
@@ -135,9 +137,16 @@ impl AccountService {
         self.ctx.tokens.sign_payload("passkey", (session, self.ctx.ids.draw()), CHALLENGE_TTL).await
     }
 
-    /// An account's WebAuthn user handle, in base64url.
-    pub(crate) fn passkey_user_handle(user: UserId) -> String {
-        encode_token(&[user.0])
+    /// A WebAuthn user handle for a new passkey, in base64url. A device overwrites a passkey that has the same handle,
+    /// so each gets its own. This also protects the passkeys whose credential ids are not known.
+    pub(crate) fn generate_passkey_user_handle(&self, user: UserId) -> String {
+        encode_token(&[user.0, self.ctx.ids.draw()])
+    }
+
+    /// The known credential ids of an account's passkeys, in base64url. A device that has one makes no second passkey.
+    pub(crate) async fn list_credential_ids(&self, user: UserId) -> Result<Vec<String>, ServiceError> {
+        let ids = self.sessions.read_account_details(user).await?.credential_ids;
+        Ok(ids.iter().map(|id| BASE64_URL_SAFE_NO_PAD.encode(id)).collect())
     }
 
     async fn check_passkey_challenge(&self, caller: Option<Caller>, challenge: &str) -> Result<(), ServiceError> {
@@ -164,6 +173,8 @@ impl AccountService {
         let passkey::RegisteredCredential { id, key: public, count } = made.ok_or(Denial::Credentials)?;
         let passkey = Passkey { id: fingerprint(&[&id]), key: public, count, device, added_at: self.ctx.clock.now() };
         self.sessions.change_account(user, AccountChange::AddPasskey(passkey, session)).await?;
+        // This fails below level 4. The passkey works without it, and its user handle prevents an overwrite.
+        let _ = self.sessions.change_account(user, AccountChange::SetCredentialId(id)).await;
         self.issue_initial_recovery_codes(caller, &account, key).await
     }
 
@@ -188,7 +199,9 @@ impl AccountService {
         answer: &Assertion<'_>,
         sign_in: SignInContext,
     ) -> Result<IssuedSession, ServiceError> {
-        let [user] = decode_token(answer.user).ok_or(Denial::Credentials)?.map(UserId);
+        // The handles of older passkeys have no random part.
+        let user = decode_token(answer.user).map(|[user, _]| [user]).or_else(|| decode_token(answer.user));
+        let [user] = user.ok_or(Denial::Credentials)?.map(UserId);
         let account = self.sessions.read_account(user).await?.ok_or(Denial::Credentials)?;
         let factor = self.verify_passkey(&account, None, answer).await?;
         let sign_in = SignInContext { key: IdempotencyKey::new(Some("passkey".to_owned())), ..sign_in };

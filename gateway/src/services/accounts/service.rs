@@ -5,6 +5,10 @@ use crate::services::notifications::NotificationService;
 use crate::services::organisations::OrganisationService;
 use crate::services::sessions::SessionService;
 use std::sync::Arc;
+use tokio::sync::Semaphore;
+
+/// The maximum number of concurrent searches for the tickets of an address, each of which asks every group.
+const TICKET_SEARCHES_MAX: usize = 32;
 
 /// User accounts: profile, second factors, single sign-on and erasure.
 pub(crate) struct AccountService {
@@ -12,6 +16,7 @@ pub(crate) struct AccountService {
     pub(super) notifications: Arc<NotificationService>,
     pub(super) sessions: Arc<SessionService>,
     pub(super) organisations: Arc<OrganisationService>,
+    pub(super) ticket_searches: Semaphore,
 }
 
 impl AccountService {
@@ -26,6 +31,7 @@ impl AccountService {
             notifications: Arc::clone(notifications),
             sessions: Arc::clone(sessions),
             organisations: Arc::clone(organisations),
+            ticket_searches: Semaphore::new(TICKET_SEARCHES_MAX),
         })
     }
 }

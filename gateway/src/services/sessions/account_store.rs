@@ -8,10 +8,10 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
-use vestibule_cluster::Consistency;
+use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    Account, AccountChange, AddressKey, AddressStep, Denial, Fingerprint, GroupId, Outcome, PeopleAnswer,
-    PeopleCommand, PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
+    Account, AccountChange, AccountDetails, AddressKey, AddressStep, Denial, Fingerprint, GroupId, Outcome,
+    PeopleAnswer, PeopleCommand, PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
 };
 
 const GROUP_CONCURRENCY: usize = 16;
@@ -104,6 +104,16 @@ impl SessionService {
             }
             Ok(self.ctx.cluster.account(user, Consistency::Linearizable).await?)
         })
+    }
+
+    /// The credential ids and former addresses of an existing account. Empty while older nodes answer.
+    pub(in crate::services) async fn read_account_details(&self, user: UserId) -> Result<AccountDetails, ServiceError> {
+        let home = user.home().ok_or(Refusal::NoSuchUser)?;
+        match self.ctx.cluster.ask_people(home, PeopleQuery::AccountDetails(user), Consistency::Linearizable).await {
+            Ok(PeopleAnswer::AccountDetails(details)) => Ok(details),
+            Ok(_) | Err(CallError::Upgrading) => Ok(AccountDetails::default()),
+            Err(error) => Err(error.into()),
+        }
     }
 
     /// The group that stores an address. The first call in a cluster permanently fixes the number of account groups.

@@ -1,0 +1,111 @@
+//! Emails with the links of a person's tickets: "Find my tickets", and the confirmation that an account was closed.
+
+use super::account::{AccountOrderEntry, AddressTickets};
+use super::service::AccountService;
+use crate::common::error::ServiceError;
+use crate::common::validation;
+use crate::services::sessions::authentication::SignedIn;
+use crate::services::sessions::login::language_code;
+use crate::tokens::Caller;
+use std::collections::BTreeMap;
+use vestibule_auth::password::Busy;
+use vestibule_engine::{
+    AccountNotice, AddressKey, ERASED_ADDRESS, ExactAddress, OrderId, OrderState, OrderView, PeopleCommand, ShowtimeId,
+    TICKET_LINKS_MAX, TicketRef, Timestamp,
+};
+use vestibule_web::Language;
+
+/// How many addresses get their ticket links when an account without a confirmed address is closed.
+const CLOSURE_ADDRESSES_MAX: usize = 10;
+
+/// An email to send, with the key of its recipient.
+pub(super) type PendingNotice = (AddressKey, AccountNotice);
+
+/// Whether an order has tickets or awaits payment or a refund.
+fn is_current(order: &OrderView) -> bool {
+    !matches!(order.state, OrderState::Canceled | OrderState::Expired | OrderState::Refunded)
+}
+
+impl AccountService {
+    /// Emails an address the links of its orders and of the tickets sent to it. Returns whether all groups were
+    /// searched. The response does not reveal whether there are any tickets.
+    pub(crate) async fn email_ticket_links(&self, email: &str, language: Language) -> Result<bool, ServiceError> {
+        let email = validation::parse_email(email)?;
+        let (key, _permit) = (AddressKey::of_mail(&email), self.ticket_searches.try_acquire().map_err(|_| Busy)?);
+        self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
+        let mut found = AddressTickets { is_complete: true, ..AddressTickets::default() };
+        self.add_address_tickets(&mut found, ExactAddress::of(&email), Timestamp(u64::MAX)).await?;
+        let notice = AccountNotice::TicketLinks(language_code(language), self.select_tickets(&found).await);
+        self.send_notice((key, notice)).await.map(|()| found.is_complete)
+    }
+
+    /// The caller's orders that await payment, each with its ticket link code if it was placed as a guest elsewhere.
+    pub(crate) async fn list_unpaid_orders(
+        &self,
+        caller: Caller,
+    ) -> Result<Vec<(OrderId, Option<String>)>, ServiceError> {
+        let orders = self.list_own_tickets(caller).await?.orders.into_iter();
+        Ok(orders
+            .filter(|it| it.order.state == OrderState::PendingPayment)
+            .map(|it| (it.order.order, it.code))
+            .collect())
+    }
+
+    /// The emails to send once the caller's account is closed. Without a confirmed address, the link of each order
+    /// goes to the order's own address.
+    pub(super) async fn prepare_closure_notices(&self, caller: Caller) -> Result<Vec<PendingNotice>, ServiceError> {
+        let SignedIn { account, .. } = self.sessions.get_own_account(caller).await?;
+        let (found, language) = (self.list_own_tickets(caller).await?, account.wishes.language);
+        if let Some(email) = account.confirmed() {
+            let notice = AccountNotice::Closed(email.to_owned(), language, self.select_tickets(&found).await);
+            return Ok(vec![(AddressKey::of_mail(email), notice)]);
+        }
+        let mut by_address: BTreeMap<(ExactAddress, AddressKey), AddressTickets> = BTreeMap::new();
+        for entry in found.orders.into_iter().filter(|it| is_current(&it.order) && it.order.email != ERASED_ADDRESS) {
+            let keys = (ExactAddress::of(&entry.order.email), AddressKey::of_mail(&entry.order.email));
+            by_address.entry(keys).or_default().orders.push(entry);
+        }
+        let mut notices = Vec::new();
+        for ((_, key), found) in by_address.into_iter().take(CLOSURE_ADDRESSES_MAX) {
+            notices.push((key, AccountNotice::TicketLinks(language, self.select_tickets(&found).await)));
+        }
+        Ok(notices)
+    }
+
+    /// Sends the emails about a closed account. A failure is only logged, because the account is gone and "Find my
+    /// tickets" still works.
+    pub(super) async fn send_closure_notices(&self, notices: Vec<PendingNotice>) {
+        for notice in notices {
+            if let Err(error) = self.send_notice(notice).await {
+                tracing::info!(
+                    event = "closure_email_skipped",
+                    code = %error.code(),
+                    "failed to queue the email about a closed account"
+                );
+            }
+        }
+    }
+
+    async fn send_notice(&self, (key, notice): PendingNotice) -> Result<(), ServiceError> {
+        let home = self.sessions.address_home_group(key).await?;
+        self.sessions.send_identity_command(home, PeopleCommand::Notify(key, notice)).await.map(drop)
+    }
+
+    /// Chooses the tickets for one email: the next shows first, then the most recent ones.
+    async fn select_tickets(&self, found: &AddressTickets) -> Vec<TicketRef> {
+        let mut tickets: Vec<(ShowtimeId, TicketRef)> = Vec::new();
+        for AccountOrderEntry { order, .. } in &found.orders {
+            tickets.extend(is_current(order).then_some((order.showtime, TicketRef::Order(order.order))));
+        }
+        for (received, _) in &found.received {
+            tickets.push((received.showtime, TicketRef::Transfer(received.order, received.transfer.number)));
+        }
+        let (now, mut sorted) = (self.ctx.clock.now(), Vec::new());
+        for (showtime, ticket) in tickets {
+            let starts_at = self.ctx.cache.showtime(showtime).await.map_or(now, |showtime| showtime.starts_at());
+            sorted.push(((starts_at < now, starts_at.0.abs_diff(now.0)), ticket));
+        }
+        sorted.sort_by_key(|(rank, _)| *rank);
+        sorted.into_iter().take(TICKET_LINKS_MAX).map(|(_, ticket)| ticket).collect()
+    }
+}
