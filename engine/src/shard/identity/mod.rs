@@ -12,8 +12,8 @@ use crate::identity::account_store::{self, AccountStore};
 use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use crate::{
-    ErasureLevel, GateView, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, QueryStep, Refusal,
-    ShardAnswer, ShowtimeId, UserId,
+    ErasureLevel, GateView, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, QueryStep, Refusal, ShardAnswer,
+    ShowtimeId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
