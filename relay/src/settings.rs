@@ -11,7 +11,7 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_brokers::{Broker, BrokerSettings};
+use vestibule_brokers::{Broker, BrokerTable};
 use vestibule_mail::{ImapSettings, Inbox, Smtp, SmtpSettings};
 use vestibule_notifications::{Composer, Mailbox, PrivateHostAllowlist};
 use vestibule_outbound::Outbound;
@@ -45,7 +45,7 @@ pub struct Settings {
     /// Up to 16 message brokers by name. A name has 1 to 40 letters, digits and hyphens. Each broker needs a `kind`,
     /// and the build must enable the Cargo feature named after that kind, or `brokers`.
     #[serde(default)]
-    brokers: BTreeMap<String, WithFlow<BrokerSettings>>,
+    brokers: BTreeMap<String, WithFlow<BrokerTable>>,
 }
 
 /// Why settings cannot be used.
@@ -147,7 +147,8 @@ impl Settings {
             if !(1..=40).contains(&name.len()) || !name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-') {
                 return Err(invalid_setting(&place)("the name must be 1 to 40 letters, digits and hyphens"));
             }
-            let (sink, broker) = (format!("broker:{name}"), Broker::new(&settings).map_err(invalid_setting(&place))?);
+            let broker = Broker::with_credentials(&settings.connection, &settings.credentials);
+            let (sink, broker) = (format!("broker:{name}"), broker.map_err(invalid_setting(&place))?);
             let event_types = BrokerDeliverer::event_types(flow.events.take()).map_err(invalid_setting(&place))?;
             let limits = flow.limits(DEFAULT_CONNECTIONS).map_err(invalid_setting(&place))?;
             deliverers.push(Arc::new(BrokerDeliverer {

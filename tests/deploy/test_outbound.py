@@ -148,3 +148,13 @@ class Outbound(ProcessTest):
                 self.assertEqual(done.returncode, 2)
                 self.assertIn(f"invalid {name.upper()}", done.stdout + done.stderr)
                 self.assertNotIn("sesame", done.stdout + done.stderr)
+
+    def test_relay_settings_are_checked_at_start(self):
+        flags = ["check-config", "relay", "--nodes", "127.0.0.1:1", "--public-url", "http://127.0.0.1", "--relay", "r.toml"]
+        for settings, error in [
+            ('[push]\nurl = "https://127.0.0.1/3/device/{to}"\nformat = "json"\nbody = { to = "{to}" }', "placeholders"),
+            ('[brokers.a]\nkind = "kafka"\nservers = ["localhost"]\ntopic = "t"\nper_second = 1\nnkey = "S"', "does not apply"),
+            ('[brokers.a]\nkind = "nats"\nurl = "nats://localhost"\nnkye = "S"', "unknown field `nkye`"),
+        ]:
+            (self.directory / "r.toml").write_text(settings)
+            self.assertIn(error, run(vestibule(), *flags, cwd=self.directory, check=False).stdout)

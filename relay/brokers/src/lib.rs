@@ -45,7 +45,8 @@ pub use client::PUBLISH_TIMEOUT;
 pub use error::BrokerError;
 pub use message::{BODY_LEN_MAX, Message, Unpublished};
 pub use settings::{
-    BrokerCredentials, BrokerSettings, KafkaSettings, Mechanism, NatsSettings, RabbitmqSettings, Sasl, Secret,
+    BrokerCredentials, BrokerSettings, BrokerTable, KafkaSettings, Mechanism, NatsSettings, RabbitmqSettings, Sasl,
+    Secret,
 };
 
 #[doc(hidden)]

@@ -6,6 +6,18 @@ use serde::de::{Deserializer, Error};
 use std::fmt;
 use std::path::PathBuf;
 
+/// All keys of a broker's table.
+#[derive(Clone, Deserialize)]
+#[non_exhaustive]
+pub struct BrokerTable {
+    /// The certificates and credentials. This field is first, because `connection` refuses all keys that remain.
+    #[serde(flatten)]
+    pub credentials: BrokerCredentials,
+    /// The keys of the broker's kind.
+    #[serde(flatten)]
+    pub connection: BrokerSettings,
+}
+
 /// Which broker, and how to reach it. [`Broker::new`](crate::Broker::new) checks the values.
 #[derive(Clone, Deserialize)]
 #[serde(tag = "kind", rename_all = "lowercase")]

@@ -8,14 +8,3 @@ mod real;
 #[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
 mod scenario;
 mod settings;
-
-use vestibule_brokers::{BrokerCredentials, BrokerSettings};
-
-/// A broker's table in the relay's settings.
-#[derive(serde::Deserialize)]
-struct Table {
-    #[serde(flatten)]
-    credentials: BrokerCredentials,
-    #[serde(flatten)]
-    settings: BrokerSettings,
-}

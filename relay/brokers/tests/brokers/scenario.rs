@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::time::Duration;
-use vestibule_brokers::{Broker, Message, Unpublished};
+use vestibule_brokers::{Broker, BrokerTable, Message, Unpublished};
 use vestibule_servers::{BrokerServer, Trouble};
 
 pub(crate) fn broker(table: &str) -> Broker {
-    let crate::Table { settings, credentials } = toml::from_str(table).unwrap();
-    Broker::with_credentials(&settings, &credentials).unwrap()
+    let table: BrokerTable = toml::from_str(table).unwrap();
+    Broker::with_credentials(&table.connection, &table.credentials).unwrap()
 }
 
 pub(crate) fn messages(key: &str, numbers: Range<usize>) -> Vec<Message> {

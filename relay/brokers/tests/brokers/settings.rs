@@ -1,15 +1,16 @@
 //! Error messages for invalid broker settings.
 
-use crate::Table;
-use vestibule_brokers::Broker;
+use vestibule_brokers::{Broker, BrokerTable};
 
 const NATS: &str = "kind = 'nats'\nurl = 'nats://localhost'\n";
 const KAFKA: &str = "kind = 'kafka'\nservers = ['localhost:9092', '[::1]']\ntopic = 'events'\n";
 const RABBITMQ: &str = "kind = 'rabbitmq'\nurl = 'amqps://localhost/'\nexchange = 'x'\nuser = 'u'\npassword = '4711'\n";
 
 fn settings_error(table: &str) -> Option<String> {
-    match toml::from_str::<Table>(table) {
-        Ok(table) => Broker::with_credentials(&table.settings, &table.credentials).err().map(|error| error.to_string()),
+    match toml::from_str::<BrokerTable>(table) {
+        Ok(table) => {
+            Broker::with_credentials(&table.connection, &table.credentials).err().map(|error| error.to_string())
+        }
         Err(error) => Some(error.message().to_owned()),
     }
 }
