@@ -124,6 +124,13 @@ async fn order_as_planted(fixture: &RelayFixture, seats: &[&str], input: &str) -
     Order { id: text(&world.ok(&token, "POST /orders", body).await["orderId"]), token }
 }
 
+async fn bounce(fixture: &RelayFixture, order: &Order) {
+    let order: OrderId = order.id.parse().unwrap();
+    let bounce = NoteMailBounce { order, address: Some(planted_address("email")), why: plant("bounce") };
+    let reply = fixture.world.calls().tell_shard(order.group(), ShardCommand::NoteMailBounce(bounce)).await;
+    reply.unwrap().outcome().unwrap();
+}
+
 /// Enters a planted text into every input that takes personal data of a buyer. Returns the orders.
 async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
     let world = &fixture.world;
@@ -149,9 +156,7 @@ async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
     book(&by_transfer, "pass-refunds", json!({"passIds": [valid["passId"]], "reason": plant("pass-refund")})).await;
     book(&by_transfer, "own-refunds", json!({"amount": eur(10_000), "way": "cash", "reference": plant("own-refund")}))
         .await;
-    let order: OrderId = by_transfer.id.parse().unwrap();
-    let bounce = NoteMailBounce { order, address: None, why: format!("550 {}", plant("bounce")) };
-    world.calls().tell_shard(order.group(), ShardCommand::NoteMailBounce(bounce)).await.unwrap().outcome().unwrap();
+    bounce(fixture, &by_transfer).await;
 
     // A transfer that staff book, reverse and book again. The order then passes to somebody else.
     let handed_over = order_as_planted(fixture, &["Stalls-A-3"], "former").await;
@@ -282,6 +287,7 @@ async fn erasure_leaves_no_planted_name_in_answers_exports_or_rows() {
         assert_eq!(erase(&fixture, &opera, &planted_address(input)).await, (0, true), "{input}");
         assert_eq!(erase(&fixture, &staff, &planted_address(input)).await, (1, true), "{input}");
     }
+    bounce(&fixture, &orders[0]).await;
     assert_eq!(search_answers(&fixture, &orders).await, []);
     let handed_over = order_of(&fixture, &orders[1]).await;
     assert_eq!([&handed_over["email"], &handed_over["name"]], [ANN, "Ann Example"]);

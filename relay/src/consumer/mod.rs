@@ -15,6 +15,7 @@ mod backlog;
 mod catch_up;
 mod overflow;
 mod reader;
+mod redaction;
 mod routing;
 mod sending;
 mod spans;

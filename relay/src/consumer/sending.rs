@@ -1,8 +1,9 @@
 //! Runs one send job: passes a lane's messages to the deliverer while the lease is valid.
 
 use super::backlog::{JOB_LEN_MAX, Job};
+use super::redaction::redact_response;
 use super::{GroupSink, spans};
-use crate::deliverer::{Delivery, Failure, Sent, truncate_response};
+use crate::deliverer::{Delivery, Failure, Sent};
 use crate::flow::{Destination, Paused, Permit};
 use parking_lot::Mutex;
 use std::future::poll_fn;
@@ -139,7 +140,7 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
                     at,
                     took,
                     is_delivered,
-                    said: truncate_response(said),
+                    said: redact_response(said),
                 }
             }));
         }

@@ -6,10 +6,11 @@ use super::GroupSink;
 use super::backlog::{Backlog, abandoned_lane};
 use super::overflow::{Overflow, REREAD_LEN, Reread, reread};
 use super::reader::read;
+use super::redaction::redact_response;
 use super::routing::ReadBatch;
 use super::sending::{JobReport, LeaseState, send};
 use crate::context::{LEASE_DURATION, RETRY_DELAY};
-use crate::deliverer::{Failure, truncate_response};
+use crate::deliverer::Failure;
 use crate::flow::Paused;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, VecDeque};
@@ -242,7 +243,7 @@ impl SinkWorker {
             tracing::warn!(
                 event = "delivery_failed",
                 sink = self.target.deliverer.sink(),
-                why,
+                why = redact_response(why),
                 "delivery failed, will retry"
             );
         }
@@ -292,7 +293,7 @@ impl SinkWorker {
             return self.backlog.finish_job(lane, Some((now + BACKOFF_MAX).min(*until)));
         }
         let next_at = self.target.context.clock.now() + Millis((*until - now).as_millis() as u64);
-        self.park_lane(lane, DeliveryFailure { next_at: Some(next_at), why: truncate_response(why) });
+        self.park_lane(lane, DeliveryFailure { next_at: Some(next_at), why: redact_response(why) });
     }
 
     /// Copies a message that has failed for good to a lane of abandoned messages, if the deliverer skips those. Returns
@@ -318,7 +319,7 @@ impl SinkWorker {
     fn schedule_retry(&mut self, lane: Lane, failure: &Failure, failures: u32) -> DeliveryFailure {
         let pause = (self.target.deliverer.manner().pause)(failures).filter(|_| matches!(failure, Failure::Later(_)));
         if pause.is_none() {
-            let (group, sink, why) = (self.target.group, self.target.deliverer.sink(), failure.why());
+            let (group, sink, why) = (self.target.group, self.target.deliverer.sink(), redact_response(failure.why()));
             tracing::warn!(
                 event = "delivery_abandoned",
                 %group,
@@ -332,7 +333,7 @@ impl SinkWorker {
         }
         DeliveryFailure {
             next_at: pause.map(|pause| self.target.context.jittered_deadline(pause)),
-            why: truncate_response(failure.why()),
+            why: redact_response(failure.why()),
         }
     }
 

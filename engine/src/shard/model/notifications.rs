@@ -90,7 +90,9 @@ impl Model {
                 check_len("why", &args.why, 0, 300)?;
                 let current = &self.orders[self.order_index(args.order)?].email;
                 let address = args.address.as_ref().unwrap_or(current).clone();
-                self.note_change(args.order, OrderChanged::Bounced { address, why: args.why.clone() });
+                if current != ERASED_ADDRESS || self.level < 4 {
+                    self.note_change(args.order, OrderChanged::Bounced { address, why: args.why.clone() });
+                }
             }
             ShardCommand::AskErrand(AskErrand { organisation, errand: job }) => {
                 if let RelayJob::TrialMail { kind, language, to } = job {

@@ -4,8 +4,8 @@ use crate::group_state::{Events, check_email, check_text};
 use crate::shard::Shard;
 use crate::shard::relays::check_response_text;
 use crate::{
-    Addressee, AskErrand, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState, Outcome, Refusal,
-    RelayJob, ResendTickets, SetLanguage,
+    Addressee, AskErrand, ERASED_ADDRESS, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState,
+    Outcome, Refusal, RelayJob, ResendTickets, SetLanguage,
 };
 
 pub(crate) fn check_language(language: LanguageCode) -> Result<(), Refusal> {
@@ -40,6 +40,10 @@ impl Shard {
         check_response_text("why", &args.why)?;
         let order = self.order(args.order)?;
 
+        // A bounce can arrive days later, and must not bring an erased address back.
+        if order.email == ERASED_ADDRESS && self.state.rules().erases_mentions {
+            return Ok(Outcome::Done);
+        }
         let address = args.address.as_ref().unwrap_or(&order.email).clone();
         let change = OrderChanged::Bounced { address, why: args.why.clone() };
         if self.order_notes(args.order).last().is_none_or(|last| last.change != change) {
