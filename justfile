@@ -194,6 +194,11 @@ bench-scale *options:
 bench-relay *options:
     {{cluster_bench}} relay {{options}}
 
+# Flow control: `webhooks` for the events a second to a slow endpoint, `email` for a wrong password and a rate limit.
+bench-delivery *options:
+    cargo build --locked --release --bin vestibule
+    VESTIBULE_BIN={{target}}/release/vestibule python3 -B benches/delivery.py {{options}}
+
 # Benchmarks, with their baselines in the same run.
 bench:
     cargo bench -p vestibule-benches

@@ -32,6 +32,7 @@ mod email_addresses;
 mod emails;
 mod entry;
 mod figures;
+mod flow_control;
 mod grpc;
 mod guard;
 mod guard_adapters;

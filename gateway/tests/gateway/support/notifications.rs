@@ -227,6 +227,9 @@ pub struct Receiver {
 struct Inbox {
     /// The default is 200.
     status: StatusCode,
+    response_headers: HeaderMap,
+    /// If set, the status applies only to bodies that contain this text.
+    only_for: Option<String>,
     requests: Vec<Received>,
 }
 
@@ -246,11 +249,27 @@ impl Receiver {
         receiver
     }
 
-    async fn receive(State(receiver): State<Self>, uri: Uri, headers: HeaderMap, body: Bytes) -> StatusCode {
+    async fn receive(
+        State(receiver): State<Self>,
+        uri: Uri,
+        headers: HeaderMap,
+        body: Bytes,
+    ) -> (StatusCode, HeaderMap) {
         let mut paths = receiver.paths.lock();
         let inbox = paths.entry(uri.path().to_owned()).or_default();
+        let applies = inbox.only_for.as_ref().is_none_or(|text| String::from_utf8_lossy(&body).contains(text.as_str()));
         inbox.requests.push(Received { headers, body });
-        inbox.status
+        (if applies { inbox.status } else { StatusCode::OK }, inbox.response_headers.clone())
+    }
+
+    /// Limits a path's status to requests whose body contains `text`. The others get 200.
+    pub fn limit_status_to(&self, path: &str, text: &str) {
+        self.paths.lock().entry(path.to_owned()).or_default().only_for = Some(text.to_owned());
+    }
+
+    /// Adds a header to a path's responses.
+    pub fn set_header(&self, path: &str, name: &'static str, value: &str) {
+        self.paths.lock().entry(path.to_owned()).or_default().response_headers.insert(name, value.parse().unwrap());
     }
 
     pub fn url(&self, path: &str) -> String {
