@@ -29,7 +29,6 @@ mod sales;
 mod sessions;
 mod state;
 
-pub(crate) use accounts::AccountService;
 pub(crate) use accounts::address_records::PersonalRecords;
 pub(crate) use accounts::privacy::{format_tombstone, parse_tombstones};
 pub(crate) use accounts::second_factors::{Assertion, Attestation, SecondFactorId};

@@ -43,7 +43,7 @@ pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResu
         let (ids, mut subjects) = (std::mem::take(&mut audit_entry.subjects), Vec::new());
         for id in ids.iter().take(SUBJECTS_MAX) {
             if !known.contains_key(id) {
-                let named = tokio::time::timeout_at(until, resolve_subject(&app, organisation, id)).await;
+                let named = tokio::time::timeout_at(until, resolve_subject(&app, caller, organisation, id)).await;
                 known.insert(id.clone(), named.unwrap_or_else(|_| (id.clone(), None)));
             }
             subjects.extend(known.get(id).cloned());
@@ -58,7 +58,12 @@ pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResu
 }
 
 /// Resolves a subject's id to its display name and the path of its page.
-async fn resolve_subject(app: &AppState, organisation: OrganisationId, id: &str) -> (String, Option<String>) {
+async fn resolve_subject(
+    app: &AppState,
+    caller: Caller,
+    organisation: OrganisationId,
+    id: &str,
+) -> (String, Option<String>) {
     if let Ok(order) = id.parse::<OrderId>() {
         return (order_number(order), Some(format!("/organiser/orders/{order}")));
     }
@@ -71,7 +76,7 @@ async fn resolve_subject(app: &AppState, organisation: OrganisationId, id: &str)
         return (cached_event.event.details.title.clone(), Some(format!("/organiser/showtimes/{id}/report")));
     }
     if let Ok(user) = id.parse::<vestibule_engine::UserId>()
-        && let Ok(mut team) = app.ctx.cluster.team(organisation).await
+        && let Ok(mut team) = app.organisations.get_team(caller).await
         && let Some(member) = team.members.remove(&user)
     {
         return (member.name, None);
