@@ -34,7 +34,7 @@ pub(super) struct Breaker {
     /// The number of lanes that failed for the first time since the last success.
     failed_in_a_row: u32,
     /// Lanes whose last attempt failed. Their further failures say little about the destination.
-    failed_lanes: LruCache<Lane, ()>,
+    failed_lanes: LruCache<[u64; 3], ()>,
 }
 
 struct Outage {
@@ -42,6 +42,10 @@ struct Outage {
     pause: Duration,
     probe_at: Instant,
     why: String,
+}
+
+fn key(lane: Lane) -> [u64; 3] {
+    [lane.receiver, lane.showtime.map_or(0, |showtime| showtime.0), lane.key]
 }
 
 impl Breaker {
@@ -63,14 +67,14 @@ impl Breaker {
     pub(super) fn paused(&self, lane: Lane, now: Instant) -> Option<Paused> {
         let outage = self.outage.as_ref().filter(|it| it.probe_at > now.max(it.since + WAIT_MAX))?;
         // A lane that has not failed yet is the better probe, so it returns first.
-        let delay = if self.failed_lanes.contains(&lane) { PAUSE_MIN } else { Duration::ZERO };
+        let delay = if self.failed_lanes.contains(&key(lane)) { PAUSE_MIN } else { Duration::ZERO };
         Some(Paused { until: outage.probe_at + delay, why: outage.why.clone() })
     }
 
     pub(super) fn record(&mut self, lane: Lane, feedback: &Feedback, now: Instant) {
         let (why, retry_after) = match feedback {
             Feedback::Responded => {
-                self.failed_lanes.pop(&lane);
+                self.failed_lanes.pop(&key(lane));
                 self.failed_in_a_row = 0;
                 // A call that began before the pause does not end it.
                 self.outage.take_if(|outage| outage.probe_at <= now);
@@ -82,7 +86,7 @@ impl Breaker {
             }
         };
         let is_doubtful = matches!(feedback, Feedback::Failed { .. });
-        let is_first_failure = self.failed_lanes.put(lane, ()).is_none();
+        let is_first_failure = self.failed_lanes.put(key(lane), ()).is_none();
         self.failed_in_a_row = self.failed_in_a_row.saturating_add(is_first_failure.into());
         if is_doubtful && self.outage.is_none() && self.failed_in_a_row < FAILED_LANES_MIN {
             return;
