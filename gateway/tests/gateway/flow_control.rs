@@ -2,7 +2,7 @@
 
 use crate::support::browser::signed_in;
 use crate::support::notifications::{Receiver, RelayFixture, assert_contains_all};
-use crate::support::shop::{MINUTE, ORGANISATION, SECOND, text};
+use crate::support::shop::{DAY, MINUTE, ORGANISATION, SECOND, text};
 use futures::future::BoxFuture;
 use http::StatusCode;
 use parking_lot::Mutex;
@@ -15,7 +15,7 @@ use tokio::task::JoinHandle;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     DeadLetterAction, Event, EventRecord, GroupId, Lane, Lanes, MendLanes, OutboxMessage, OutboxMessageId, SetLimits,
-    ShardCommand, SinkView,
+    ShardCommand, ShowtimeId, SinkView,
 };
 use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Failure, Relay, Sent};
 
@@ -67,6 +67,24 @@ async fn failing_order_delays_only_its_own_events_if_ordered_per_order() {
     };
     assert_eq!(types_of(&stuck.id), ["orders.created"]);
     assert_eq!(types_of(&other.id), ["orders.created", "orders.completed"]);
+
+    // The endpoint accepts other orders while the retries run out, so it stays enabled.
+    let group = fixture.showtime.parse::<ShowtimeId>().unwrap().group();
+    let view = async || {
+        fixture.world.calls().sinks(group, Some("webhooks"), Consistency::Linearizable).await.unwrap().sinks.remove(0)
+    };
+    for seat in ["A-3", "B-1", "B-2", "B-3"] {
+        fixture.sold(seat).await;
+        fixture.settle().await;
+        for _ in 0..2 {
+            let Some(due) = view().await.next_at else { break };
+            fixture.world.advance(DAY + 180 * MINUTE).await;
+            fixture.until("the retry has failed", async || view().await.next_at != Some(due)).await;
+        }
+    }
+    assert_eq!(view().await.given_up, 2);
+    fixture.run(5 * SECOND, SECOND).await;
+    assert_eq!(fixture.read(&endpoint.path).await["enabled"], true);
 }
 
 #[tokio::test(start_paused = true)]

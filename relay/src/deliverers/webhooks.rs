@@ -16,7 +16,7 @@ use std::time::Duration;
 use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
 use vestibule_api::time::time_text;
 use vestibule_cluster::CallError;
-use vestibule_engine::{AskErrand, Event, EventRecord, GroupId, Lane, OrganisationId, RelayJob, ShardCommand};
+use vestibule_engine::{AskErrand, Event, EventRecord, GroupId, Lane, Millis, OrganisationId, RelayJob, ShardCommand};
 use vestibule_notifications::{
     Composer, DisabledReason, Endpoint, PrivateHostAllowlist, WebhookFlow, endpoint_name, sinks,
 };
@@ -165,6 +165,13 @@ impl WebhookDeliverer {
         }
     }
 
+    /// Whether the endpoint's delivery log has a success from within the retry period.
+    async fn has_delivered_recently(&self, group: GroupId, endpoint: u64) -> bool {
+        let (period, now) = (Millis::from_secs(60 * BACKOFF_MINUTES.iter().sum::<u64>()), self.composer.now());
+        let log = self.composer.cluster().tries(group, sinks::WEBHOOKS, endpoint).await;
+        log.is_ok_and(|log| log.iter().any(|attempt| attempt.is_delivered && attempt.at + period > now))
+    }
+
     /// Disables an endpoint and notifies its organisation.
     async fn disable_endpoint(
         &self,
@@ -237,6 +244,10 @@ impl Deliverer for WebhookDeliverer {
     fn give_up<'a>(&'a self, group: GroupId, lane: Lane) -> BoxFuture<'a, ()> {
         Box::pin(async move {
             let Some(showtime) = lane.showtime else { return };
+            // One order's events do not disable an endpoint that accepts those of other orders.
+            if lane.key != 0 && self.has_delivered_recently(group, lane.receiver).await {
+                return;
+            }
             let organisation = self.composer.reader().organisation_of(showtime).await;
             let switched =
                 async { self.disable_endpoint(group, organisation?, lane.receiver, DisabledReason::Failing).await };
