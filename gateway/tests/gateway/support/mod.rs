@@ -233,7 +233,7 @@ impl LocalCluster {
     /// Loads all shard groups from their rows, as a restart does.
     pub fn reload(&self) {
         for (&group, shard) in &mut self.machines.lock().shards {
-            *shard = Shard::load(group, shard.rows()).unwrap();
+            *shard = Shard::load(group, shard.rows().into_iter()).unwrap();
         }
     }
 
