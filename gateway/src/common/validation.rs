@@ -57,6 +57,11 @@ pub(crate) fn parse_stored_email(text: &str) -> Result<String, ServiceError> {
     })
 }
 
+/// The canonical form of a search text that is a pasted or international email address, or else the text itself.
+pub(crate) fn normalise_search(text: &str) -> String {
+    parse_email_address(text).filter(|_| !text.is_ascii()).unwrap_or_else(|| text.to_owned())
+}
+
 /// Whether two stored addresses are the same for an account: in any spelling, and with any subaddress.
 pub(crate) fn is_same_mailbox(one: &str, other: &str) -> bool {
     AddressKey::of_mail(&canonical_email(one)) == AddressKey::of_mail(&canonical_email(other))

@@ -105,7 +105,7 @@ async fn orders_that_a_release_stored_as_typed_are_found_and_erased() {
     }
     // The indexes are rebuilt from the stored rows.
     fixture.world.cluster.reload();
-    for query in ["ann@m%C3%BCller.example", PUNYCODE] {
+    for query in ["ann@m%C3%BCller.example", "%E2%80%AAann@m%C3%BCller.example%E2%80%AC", "m%C3%BCller.ex", PUNYCODE] {
         assert_eq!(fixture.read(&format!("/orders?q={query}")).await["items"].as_array().unwrap().len(), 5, "{query}");
     }
     let erased = erase(&fixture, PUNYCODE).await;

@@ -9,7 +9,9 @@ use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
-use vestibule_engine::{ERASED_ADDRESS, Millis, NoteMailBounce, OrderId, RequestId, SetLimits, ShardCommand};
+use vestibule_engine::{
+    ERASED_ADDRESS, Millis, NoteMailBounce, OrderId, PaymentId, RequestId, SetLimits, SetReturnUrl, ShardCommand,
+};
 
 const ANN: &str = "ann@example.org";
 
@@ -176,9 +178,6 @@ async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
         .expect(StatusCode::OK);
 
     // A shop's order, which takes the remaining stalls.
-    let url = "https://shop.example/done";
-    let key = json!({"name": "Shop", "scopes": ["buyers"], "redirectUris": [url], "expiresAt": "2026-12-01T00:00:00Z"});
-    fixture.staff("POST", "/api-keys", key).await.expect(StatusCode::CREATED);
     let (token, show) = (world.guest().await, format!("/showtimes/{}", fixture.showtime));
     let hold = world
         .ok(
@@ -190,9 +189,12 @@ async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
     let body =
         json!({"holdId": hold["holdId"], "email": planted_address("second"), "externalReference": plant("reference")});
     let by_shop = Order { id: text(&world.ok(&token, "POST /orders", body).await["orderId"]), token };
-    let payment =
-        json!({"method": {"type": "card", "token": "tok_ok"}, "returnUrl": format!("{url}?name={}", plant("return"))});
-    world.ok(&by_shop.token, &format!("POST /orders/{}/payments", by_shop.id), payment).await;
+    fixture.pay_by(&by_shop, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
+    // Only a hosted payment stores its return URL, and this shop's provider has no hosted page.
+    let (order, url): (OrderId, _) =
+        (by_shop.id.parse().unwrap(), format!("https://shop.example/?{}", plant("return")));
+    let command = ShardCommand::SetReturnUrl(SetReturnUrl { order, payment: PaymentId(1), url });
+    world.calls().tell_shard(order.group(), command).await.unwrap().outcome().unwrap();
 
     // A waitlist entry and a queue contact, both without an order.
     fixture.staff("PATCH", &format!("{show}/sale"), json!({"waitlist": true})).await.expect(StatusCode::OK);

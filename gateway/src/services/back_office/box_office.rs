@@ -89,7 +89,7 @@ impl BackOfficeService {
             organisation,
             showtime: search.showtime,
             state: search.state,
-            text: Some(text.to_owned()).filter(|text| !text.is_empty()),
+            text: Some(validation::normalise_search(text)).filter(|text| !text.is_empty()),
             seats: self.find_matching_seats(organisation, search.showtime, text).await?,
             before: None,
             limit: search.limit,

@@ -4,6 +4,7 @@ use super::pass_places::PassPlace;
 use super::service::CheckInService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::validation::normalise_search;
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{BoughtView, ExactAddress, OrderFilter, OrderState, PassHolder, ShowtimeId};
@@ -43,7 +44,7 @@ impl CheckInService {
             if text.contains('@') {
                 found.extend(self.find_received_passes(showtime, text).await?);
             }
-            let orders = self.search_paid_orders(showtime, text, orders_left).await?;
+            let orders = self.search_paid_orders(showtime, &normalise_search(text), orders_left).await?;
             orders_left = orders_left.saturating_sub(orders.len());
             for BoughtView { order, name, .. } in orders {
                 let Some(lines) = self.ctx.cluster.order_lines(order.order).await? else { continue };
