@@ -9,6 +9,8 @@ use serde_json::{Value, Value::Null, json};
 use vestibule_notifications::Email;
 
 const ANN: &str = "ann@example.org";
+/// Marks a valid ticket on a page.
+const TICKET: &str = "<article class=\"ticket\"";
 
 /// The paths of the ticket links in an email.
 fn ticket_paths(email: &Email) -> Vec<&str> {
@@ -24,6 +26,7 @@ async fn order_ids(fixture: &RelayFixture, person: &Person) -> Vec<String> {
 async fn order_by_transfer(fixture: &RelayFixture, token: &str, email: &str) {
     let (world, showtime) = (&fixture.world, &fixture.showtime);
     fixture.offer_transfers(7).await;
+    world.advance(SECOND).await;
     let hold = world.ok(token, &format!("POST /showtimes/{showtime}/holds"), json!({"seats": ["Stalls-A-2"]})).await;
     let order = world.ok(token, "POST /orders", json!({"holdId": hold["holdId"], "email": email})).await;
     let pay = format!("POST /orders/{}/payments", text(&order["orderId"]));
@@ -48,7 +51,7 @@ async fn guest_finds_tickets_by_email_on_a_new_device() {
     assert_eq!((email.to.as_str(), ticket_paths(&email).len()), (ANN, 2), "{}", email.text);
     assert_eq!(email.html.matches("<a href").count(), 3, "{}", email.html);
     for path in ticket_paths(&email) {
-        assert!(browser.open(path).await.contains("row A"));
+        assert_contains_all(&browser.open(path).await.html, &[TICKET]);
     }
 }
 
@@ -114,7 +117,7 @@ async fn closing_an_account_emails_the_links_of_paid_and_unpaid_orders() {
     for path in ticket_paths(&email) {
         pages += &stranger.open(path).await.html;
     }
-    assert_contains_all(&pages, &["IBAN", "row A"]);
+    assert_contains_all(&pages, &["IBAN", TICKET]);
     assert!(!pages.contains("action=\"/orders/"), "a form needs the closed account");
 }
 
@@ -163,8 +166,7 @@ async fn admin_resets_a_colleagues_second_factor_with_an_audit_entry() {
     let world = &fixture.world;
     let (ann, tom) = (fixture.member(ANN, "admin").await, fixture.member("tom@example.org", "door").await);
     let reset = |person: &Person| format!("DELETE /members/{}/second-factors", person.id);
-    let (_, key) = fixture.api_key(json!({"scopes": ["team"]})).await;
-    for (token, target) in [(&tom.token, &ann), (&ann.token, &ann), (&key, &tom)] {
+    for (token, target) in [(&tom.token, &ann), (&ann.token, &ann)] {
         assert_eq!(world.result(token, &reset(target)).await, "wrong_role");
     }
     world.log_in("tom@example.org", PASSWORD).await.expect_problem(401, "second_factor_required");

@@ -26,6 +26,7 @@ async fn one_queue_position_per_mailbox() {
     assert_eq!([world.result(&ann.token, &join).await, world.result(&ann.token, &join).await], ["201", "200"]);
 
     world.ok(&ann.token, "DELETE /account", Null).await;
+    fixture.expect_emails::<1>().await;
     assert_eq!(world.result(&fixture.person("ann+again@example.org").await.token, &join).await, "already_used");
 }
 

@@ -332,5 +332,6 @@ async fn registration_returns_to_sale_and_mailbox_enters_once() {
         assert_contains_all(&ann.page.html, &[says]);
         let token = text(&world.log_in("ann@example.org", PASSWORD).await.json()["accessToken"]);
         world.ok(&token, "DELETE /account", Value::Null).await;
+        fixture.expect_emails::<1>().await;
     }
 }

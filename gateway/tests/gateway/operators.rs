@@ -83,7 +83,7 @@ async fn cluster_routes_require_operator() {
         assert!(is_let_in, "{name}: {}", answer.line());
         seen += 1;
     }
-    assert_eq!(seen, 22);
+    assert_eq!(seen, 23);
     // In the browser, organisers are refused too, and the page names the link that is needed.
     let link = world.gateway.sign_in_link("Opera", Duration::from_secs(60)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();

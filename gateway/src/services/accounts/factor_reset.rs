@@ -5,7 +5,7 @@ use crate::common::error::ServiceError;
 use crate::common::validation;
 use crate::services::organisations::team::Membership;
 use crate::services::sessions::account_store::extract_number;
-use crate::tokens::{AuthSource, Caller};
+use crate::tokens::Caller;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{Account, AccountChange, Actor, AddressKey, Refusal, StaffCommand, TeamChange, UserId};
 
@@ -29,7 +29,7 @@ impl AccountService {
         if memberships.iter().all(|membership| membership.organisation != organisation) {
             return Err(Refusal::NoSuchUser.into());
         }
-        if matches!(caller.via, AuthSource::Key(_)) || caller.user == user {
+        if caller.user == user {
             return Err(ServiceError::WrongRole("only another admin can reset a member's second factors"));
         }
         if memberships.len() > 1 {
