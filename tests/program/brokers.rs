@@ -81,3 +81,25 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     relay.process.signal("TERM");
     assert!(relay.process.wait().success());
 }
+
+#[test]
+fn broker_gets_only_the_selected_event_types() {
+    let runtime = runtime();
+    let _inside = runtime.enter();
+    let brokers = runtime.block_on(AnyBroker::start_all());
+    let cluster = Cluster::start(1, 1);
+    let keys = "]\nevents = [\"orders.*\"]\nper_second = 50\n";
+    let tables: String = brokers.iter().map(|broker| broker.table().replacen("]\n", keys, 1)).collect();
+    let relay = Relay::start(&cluster, &format!("event_type_prefix = \"example\"\n{tables}"));
+    let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
+    runtime.block_on(buy(&cluster, &showtime, "ann@example.org"));
+
+    for broker in &brokers {
+        let delivered = format!("delivered_total{{sink=\"broker:{}\"}}", broker.name());
+        eventually("both events are delivered", || (relay.metric_value(&delivered) >= 2).then_some(()));
+        let held = runtime.block_on(broker.held());
+        let events = held.iter().map(|message| serde_json::from_slice::<Value>(&message.body).expect("JSON"));
+        let types: Vec<_> = events.map(|event| event["type"].clone()).collect();
+        assert_eq!(types, ["example.orders.created", "example.orders.completed"], "{}", broker.name());
+    }
+}
