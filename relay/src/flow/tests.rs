@@ -88,7 +88,8 @@ async fn unavailable_destination_gets_one_probe_at_a_time() {
     };
     send_all(&destination, 10_000, call).await;
     let calls = calls.into_inner();
-    assert_eq!(calls[15..21], [0, 1, 5, 21, 51, 81]);
+    // Every waiting lane has failed before, so each returns a second after a long pause.
+    assert_eq!(calls[15..21], [0, 1, 5, 22, 53, 84]);
     assert_eq!(calls.len(), 10_020);
 }
 
