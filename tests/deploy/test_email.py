@@ -80,6 +80,8 @@ class Smtp:
         return AuthResult(success=base64.b64decode(args[1]) == LOGIN, handled=False)
 
     async def handle_RCPT(self, server, session, envelope, address, options):
+        if not session.authenticated:
+            return "530 5.7.0 Authentication required"
         self.recipients.append(address)
         if address.startswith("nobody"):
             return "550 5.1.1 No such user"
@@ -102,7 +104,7 @@ class Email(ProcessTest):
 
     def start_demo(self):
         self.smtp, smtp_port, self.uid = Smtp(), free_port(), 0
-        controller = Controller(self.smtp, hostname="127.0.0.1", port=smtp_port, auth_required=True, auth_require_tls=False)
+        controller = Controller(self.smtp, hostname="127.0.0.1", port=smtp_port, auth_require_tls=False)
         controller.start()
         self.addCleanup(controller.stop)
         self.tokens = http.server.ThreadingHTTPServer(("127.0.0.1", 0), TokenEndpoint)
