@@ -57,18 +57,30 @@ pub struct EndpointBody {
     pub former_secret_until: Option<Time>,
 }
 
-/// How fast, and in which order, an endpoint receives events.
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+/// The body of `POST /webhook-endpoints/{endpoint}/flow-control`.
+#[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[non_exhaustive]
-pub struct FlowControlBody {
+pub struct FlowControlInput {
     #[serde(default)]
     pub ordering: WebhookOrdering,
-    /// The maximum number of requests per second from each relay. `null` means no limit.
+    /// The maximum number of requests per second from each relay. There is no limit by default.
     #[schema(minimum = 1, maximum = 10_000)]
     pub per_second: Option<u32>,
-    /// The maximum number of concurrent requests from each relay. `null` means 32.
+    /// The maximum number of concurrent requests from each relay. The default is 32.
     #[schema(minimum = 1, maximum = 64)]
+    pub max_connections: Option<u32>,
+}
+
+/// How fast, and in which order, an endpoint receives events.
+#[derive(Debug, Default, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct FlowControlBody {
+    pub ordering: WebhookOrdering,
+    /// The maximum number of requests per second from each relay. `null` means no limit.
+    pub per_second: Option<u32>,
+    /// The maximum number of concurrent requests from each relay. `null` means 32.
     pub max_connections: Option<u32>,
 }
 

@@ -7,7 +7,7 @@ use crate::bodies::mail::{
 use crate::bodies::settings::{EmailPreviewBody, WordingPatch};
 use crate::bodies::webhooks::{
     DeadLetterActionBody, DeadLetterActionInput, DeadLettersBody, DeliveryBody, DeliveryList, EndpointBody,
-    EndpointInput, EndpointList, EndpointPatch, FlowControlBody, SecretInput,
+    EndpointInput, EndpointList, EndpointPatch, FlowControlBody, FlowControlInput, SecretInput,
 };
 use crate::code::Code;
 use serde_json::json;
@@ -163,7 +163,7 @@ fn webhooks() -> Vec<Call> {
             "Replaces an endpoint's ordering and limits.",
         )
         .about("Omitted fields get their defaults. After a change of `ordering`, new events can overtake waiting ones.")
-        .takes::<FlowControlBody>(json!({"ordering": "order", "perSecond": 200, "maxConnections": 32}))
+        .takes::<FlowControlInput>(json!({"ordering": "order", "perSecond": 200, "maxConnections": 32}))
         .returns::<FlowControlBody>(200, "The settings")
         .errors(&[Code::OutOfBounds, Code::AtCapacity]),
         call("renewSecret", "POST /webhook-endpoints/{endpoint}/secret", "Rotates an endpoint's signing secret.")

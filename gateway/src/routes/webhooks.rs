@@ -15,7 +15,7 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::webhooks::{
     DeadLetterActionBody, DeadLetterActionInput, DeadLetterActionName, DeliveryBody, DeliveryList, EndpointBody,
-    EndpointInput, EndpointList, EndpointPatch, FlowControlBody, SecretInput, WebhookOrdering,
+    EndpointInput, EndpointList, EndpointPatch, FlowControlBody, FlowControlInput, SecretInput, WebhookOrdering,
 };
 use vestibule_api::time::Time;
 use vestibule_engine::DeadLetterAction;
@@ -38,6 +38,13 @@ fn body(app: &AppState, endpoint: &Endpoint) -> EndpointBody {
 
 fn with_secret(app: &AppState, endpoint: &Endpoint) -> EndpointBody {
     EndpointBody { secret: Some(endpoint.secret.0.clone()), ..body(app, endpoint) }
+}
+
+fn flow_control_body(flow: WebhookFlow) -> FlowControlBody {
+    let mut body = FlowControlBody::default();
+    body.ordering = if flow.is_ordered_per_order { WebhookOrdering::Order } else { WebhookOrdering::Showtime };
+    (body.per_second, body.max_connections) = (flow.per_second, flow.max_connections);
+    body
 }
 
 fn delivery_body(WebhookLogEntry { name, event, kind, attempt: tried }: WebhookLogEntry) -> DeliveryBody {
@@ -105,10 +112,7 @@ pub(super) async fn flow_control(
     Path(name): Path<String>,
     caller: Caller,
 ) -> HandlerResult {
-    let (flow, mut body) = (app.notifications.get_webhook_flow(caller, &name).await?, FlowControlBody::default());
-    body.ordering = if flow.is_ordered_per_order { WebhookOrdering::Order } else { WebhookOrdering::Showtime };
-    (body.per_second, body.max_connections) = (flow.per_second, flow.max_connections);
-    json(StatusCode::OK, &body)
+    json(StatusCode::OK, &flow_control_body(app.notifications.get_webhook_flow(caller, &name).await?))
 }
 
 /// `POST /webhook-endpoints/{id}/flow-control`
@@ -116,11 +120,11 @@ pub(super) async fn set_flow_control(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
-    Body(input): Body<FlowControlBody>,
+    Body(input): Body<FlowControlInput>,
 ) -> HandlerResult {
     let flow = WebhookFlow::new(input.ordering == WebhookOrdering::Order, input.per_second, input.max_connections);
     app.notifications.set_webhook_flow(caller, &name, flow).await?;
-    json(StatusCode::OK, &input)
+    json(StatusCode::OK, &flow_control_body(flow))
 }
 
 /// `POST /webhook-endpoints/{id}/secret`
