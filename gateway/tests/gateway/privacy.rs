@@ -212,7 +212,7 @@ async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
 /// Reads every API resource, export and staff page that names no more than a showtime or an order. Returns the inputs
 /// that were found, each with a path.
 async fn search_answers(fixture: &RelayFixture, orders: &[Order]) -> Vec<(String, String)> {
-    let contract = fixture.world.get("/openapi.json").send().await.expect(StatusCode::OK);
+    let contract = fixture.world.plain("GET", "/api/v1/openapi.json").send().await.expect(StatusCode::OK);
     let paths = contract["paths"].as_object().unwrap().iter().filter(|(_, item)| item.get("get").is_some());
     let paths = paths.map(|(path, _)| path.trim_start_matches("/api/v1").to_owned());
     let pages = [
