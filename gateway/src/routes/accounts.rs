@@ -134,7 +134,7 @@ pub(super) async fn change(
 
 /// `DELETE /account`
 pub(super) async fn close(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> HandlerResult {
-    Ok(app.accounts.close_account(caller).await.map(|()| no_content())?)
+    Ok(app.accounts.close_account(caller).await.map(|_| no_content())?)
 }
 
 /// `GET /account/orders`

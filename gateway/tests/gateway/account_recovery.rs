@@ -3,7 +3,7 @@
 use crate::support::browser::Browser;
 use crate::support::identity::{PASSWORD, Person};
 use crate::support::notifications::{RelayFixture, assert_contains_all};
-use crate::support::shop::{HOUR, SECOND, SITE, text};
+use crate::support::shop::{SECOND, SITE, text};
 use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
 use vestibule_notifications::Email;
@@ -68,7 +68,8 @@ async fn ticket_search_does_not_reveal_orders_and_is_rate_limited() {
         find(email).await.expect_problem(429, "too_many_tries");
     }
     assert!(fixture.expect_emails::<3>().await.iter().all(|email| email.to == ANN));
-    fixture.world.advance(HOUR).await;
+    // Sign-in emails have a quota of their own.
+    fixture.person(ANN).await;
     // Some hosts give this address to another person.
     assert_eq!(find("ann+other@example.org").await.status, 202);
     fixture.expect_emails::<0>().await;
@@ -106,10 +107,12 @@ async fn closing_an_account_emails_the_links_of_paid_and_unpaid_orders() {
     order_by_transfer(&fixture, &ann.token, "work@example.org").await;
     let mut browser = Browser::new(world);
     browser.open("/account/sign-in").await;
-    let page = browser.submit("/account/sign-in", &[("email", ANN), ("password", PASSWORD)]).await;
+    browser.submit("/account/sign-in", &[("email", ANN), ("password", PASSWORD)]).await;
+    let page = browser.send("POST", "/account", "key=1&do=close".to_owned()).await;
     assert_contains_all(&page.html, &["These orders are not paid yet", "Order "]);
+    assert_eq!(world.result(&ann.token, "GET /account").await, "200");
 
-    world.ok(&ann.token, "DELETE /account", Null).await;
+    assert!(browser.submit("/account", &[]).await.contains("We are emailing you their links"));
     let [email] = fixture.expect_emails().await;
     assert_eq!((email.to.as_str(), email.subject.as_str()), (ANN, "Your account at tickets.example is closed"));
     assert_eq!(email.text.matches("Not paid yet").count(), 1, "{}", email.text);
@@ -177,6 +180,10 @@ async fn admin_resets_a_colleagues_second_factor_with_an_audit_entry() {
     assert_eq!(signed_in["user"]["hasAuthenticator"], false);
     assert_contains_all(&fixture.expect_emails::<1>().await[0].subject, &["reset your second factor"]);
     assert_contains_all(&latest_audit_entry(&fixture).await.to_string(), &["reset-factors", &tom.id, "ann Example"]);
+
+    assert_eq!(world.result(&ann.token, &reset(&tom)).await, "204");
+    assert_eq!(world.result(&Person::of(&signed_in).token, "GET /account").await, "200", "a repeat changes nothing");
+    fixture.expect_emails::<0>().await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -195,4 +202,33 @@ async fn only_an_operator_resets_a_member_of_several_organisations() {
     world.log_in(ANN, PASSWORD).await.expect(StatusCode::OK);
     assert_eq!(latest_audit_entry(&fixture).await["action"], "reset-factors");
     assert_eq!(world.ok(&opera, "GET /audit-log", Null).await["items"][0]["action"], "reset-factors");
+}
+
+#[tokio::test(start_paused = true)]
+async fn account_stays_open_while_a_group_is_unavailable() {
+    let fixture = RelayFixture::open().await;
+    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
+    let home = ann.id.parse::<vestibule_engine::UserId>().unwrap().home().unwrap();
+    world.cluster.unreachable_groups.lock().insert(vestibule_engine::GroupId(3 - home.0));
+    assert_eq!(world.api(&ann.token, "DELETE /account", Null).await.status, 503);
+    assert_eq!(world.result(&ann.token, "GET /account").await, "200");
+}
+
+#[tokio::test(start_paused = true)]
+async fn ticket_searches_are_limited_per_ip_address() {
+    let fixture = RelayFixture::open().await;
+    let world = fixture.world.another_gateway().with_rate_limit(30_000, &[]);
+    let find = async |number: u32, peer: &str| {
+        world
+            .post("/ticket-links")
+            .from(peer)
+            .json(json!({"email": format!("{number}@example.org")}))
+            .send()
+            .await
+            .status
+    };
+    for number in 0..60 {
+        assert_eq!(find(number, "203.0.113.9").await, 202);
+    }
+    assert_eq!([find(60, "203.0.113.9").await, find(60, "198.51.100.4").await], [429, 202]);
 }

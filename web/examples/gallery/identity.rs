@@ -120,7 +120,9 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
     add(samples, "account", Topic::Account(Box::new(full)), &[("name", "Ann Byrne"), ("reminders", "1")]);
     let linked = AccountView { email: Some(ANN.1.to_owned()), is_confirmed: true, ..AccountView::default() };
     add(samples, "account-linked", Topic::Account(Box::new(linked.clone())), &[]);
-    add(samples, "account-unpaid", Topic::Account(Box::new(AccountView { has_password: true, ..linked })), &[]);
+    add(samples, "account-password", Topic::Account(Box::new(AccountView { has_password: true, ..linked })), &[]);
+    add(samples, "closed-emailed", Topic::Step { step: "closed" }, &[("emailed", "1")]);
+    add(samples, "close-unpaid", Topic::Step { step: "close-unpaid" }, &[]);
     let unpaid = &mut samples.last_mut().expect("a sample was just added").details.ticket.paths;
     unpaid.insert("1-0013".to_owned(), "/orders/order_13".to_owned());
     let is_unpaid = |it: &&Sample| {

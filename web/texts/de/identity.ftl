@@ -100,7 +100,8 @@ step-taken = Es gibt schon ein Konto
 step-taken-lead = Ein Konto hat hier schon diese E-Mail-Adresse oder diese Anmeldung. Melden Sie sich dort auf anderem Weg an. Dort können Sie den Dienst verknüpfen.
 step-taken-button = Zurück zur Anmeldung
 step-closed = Ihr Konto ist geschlossen
-step-closed-lead = Ihre Karten und Reservierungen bleiben gültig. Wir senden Ihnen die Links per E-Mail.
+step-closed-lead = Ihre Karten und Reservierungen bleiben gültig.
+step-closed-emailed = Wir senden Ihnen die Links per E-Mail.
 step-closed-button = Zum Programm
 step-find = Meine Karten finden
 step-find-lead = Geben Sie die E-Mail-Adresse Ihrer Bestellung ein. Wir senden Ihnen die Links zu Ihren Karten. Sie brauchen kein Konto.
@@ -216,7 +217,9 @@ account-export = Meine Daten herunterladen
 account-close = Mein Konto schließen
 account-close-lost = Ihr Konto wird endgültig gelöscht. Ihre Karten und Reservierungen bleiben gültig, und wir senden Ihnen die Links per E-Mail. Die Veranstalter behalten ihre Bestellungen.
 account-password-alone = Ihr Passwort allein genügt weiterhin zur Anmeldung. Für einen zweiten Schritt richten Sie eine Authenticator-App ein.
-account-unpaid = Diese Bestellungen sind noch nicht bezahlt. Wenn Sie Ihr Konto schließen, werden sie nicht storniert.
+step-close-unpaid = Konto schließen?
+step-close-unpaid-keep = Konto behalten
+step-close-unpaid-lead = Diese Bestellungen sind noch nicht bezahlt. Wenn Sie Ihr Konto schließen, werden sie nicht storniert.
 account-unpaid-order = Bestellung { $number }
 
 ## The team

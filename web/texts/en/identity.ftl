@@ -100,7 +100,8 @@ step-taken = There is already an account
 step-taken-lead = An account here already has this email address or this sign-in. Sign in to it another way. You can link the service there.
 step-taken-button = Back to sign-in
 step-closed = Your account is closed
-step-closed-lead = Your tickets and reservations stay valid. We are emailing you their links.
+step-closed-lead = Your tickets and reservations stay valid.
+step-closed-emailed = We are emailing you their links.
 step-closed-button = See what’s on
 step-find = Find my tickets
 step-find-lead = Enter the email address that you ordered with. We’ll email you the links to your tickets. You don’t need an account.
@@ -216,7 +217,9 @@ account-export = Download my data
 account-close = Close my account
 account-close-lost = This deletes your account for good. Your tickets and reservations stay valid, and we email you their links. Organisers keep their orders.
 account-password-alone = Your password alone still signs you in. To require a second step, set up an authenticator app.
-account-unpaid = These orders are not paid yet. Closing your account does not cancel them.
+step-close-unpaid = Close your account?
+step-close-unpaid-keep = Keep my account
+step-close-unpaid-lead = These orders are not paid yet. Closing your account does not cancel them.
 account-unpaid-order = Order { $number }
 
 ## The team

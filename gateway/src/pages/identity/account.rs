@@ -20,13 +20,9 @@ use crate::tokens::Caller;
 use futures::FutureExt;
 use http::HeaderMap;
 use std::cmp::Reverse;
-use std::time::Duration;
-use vestibule_engine::AuthLevel;
+use vestibule_engine::{AuthLevel, OrderId};
 use vestibule_notifications::links::order_number;
 use vestibule_web::views::{AccountView, Forms, Listed, Topic};
-
-/// How long the page waits for the unpaid orders, which it lists before the account is closed.
-const UNPAID_ORDERS_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The result of an action on the account page.
 enum ActionOutcome {
@@ -35,7 +31,11 @@ enum ActionOutcome {
     RecoveryCodes(Vec<String>),
     /// The URL of an identity provider, and the login state to keep in a cookie.
     ProviderRedirect(String, String),
-    Closed,
+    /// The account is still open, because it has these unpaid orders. Some have a ticket link code.
+    ConfirmClosure(Vec<(OrderId, Option<String>)>),
+    Closed {
+        is_emailed: bool,
+    },
 }
 
 pub(super) fn membership_row(Membership { organisation, organisation_name, role }: Membership) -> Listed {
@@ -63,9 +63,16 @@ pub(crate) async fn handle_action(mut visit: Visit, headers: HeaderMap, form: Fo
             // The CSP forbids a form from redirecting to another site, so use an interstitial page.
             visit.render_step("leaving", form_with_values(&[("url", &url)])).await
         }
-        Ok(ActionOutcome::Closed) => {
+        Ok(ActionOutcome::ConfirmClosure(unpaid)) => {
+            for (order, code) in unpaid {
+                let path = code.map_or_else(|| order_path(order), |code| short_link(&code));
+                visit.details.ticket.paths.insert(order_number(order), path);
+            }
+            visit.render_step("close-unpaid", Forms::default()).await
+        }
+        Ok(ActionOutcome::Closed { is_emailed }) => {
             super::sign_in::clear_browser_data(&mut visit)?;
-            visit.render_step("closed", Forms::default()).await
+            visit.render_step("closed", form_with_values(&[("emailed", if is_emailed { "1" } else { "" })])).await
         }
         Err(Ok(step)) => visit.redirect_to(&with_next_param(step, &format!("{ACCOUNT}?done=proved"))),
         Err(Err(problem)) => {
@@ -119,7 +126,13 @@ async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form
             app.organisations.leave_organisation(caller, form.parsed("id").ok_or_else(unknown_action)?).await,
             ActionOutcome::Message("left"),
         ),
-        "close" => (app.accounts.close_account(caller).await, ActionOutcome::Closed),
+        "close" => {
+            let unpaid = app.accounts.list_unpaid_orders(caller).boxed().await?;
+            if !unpaid.is_empty() && id != "unpaid" {
+                return Ok(ActionOutcome::ConfirmClosure(unpaid));
+            }
+            return Ok(ActionOutcome::Closed { is_emailed: app.accounts.close_account(caller).await? });
+        }
         _ => return Err(unknown_action()),
     };
     Ok(changed.map(|()| did)?)
@@ -152,12 +165,6 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
         let is_marked = account.logins.iter().any(|login| login.provider == id);
         Listed { id, name, is_marked, ..Listed::default() }
     };
-    // The page must also load while a group with orders is unavailable.
-    let unpaid = tokio::time::timeout(UNPAID_ORDERS_TIMEOUT, app.accounts.list_unpaid_orders(caller).boxed()).await;
-    for (order, code) in unpaid.ok().and_then(Result::ok).unwrap_or_default() {
-        let path = code.map_or_else(|| order_path(order), |code| short_link(&code));
-        visit.details.ticket.paths.insert(order_number(order), path);
-    }
     let view = AccountView {
         email: account.email.clone(),
         is_confirmed: account.is_confirmed,

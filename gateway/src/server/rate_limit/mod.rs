@@ -35,6 +35,9 @@ use vestibule_api::Code;
 const WRITE_COST: u32 = 10;
 /// Invalid ticket links allowed per address and minute. Buyers mistype, and many may share an address.
 const LINK_GUESSES_PER_MINUTE: u32 = 20;
+/// Searches for the tickets of an email address allowed per address and minute. Each asks every group.
+const TICKET_SEARCHES_PER_MINUTE: u32 = 60;
+const TICKET_SEARCH_PATHS: [&str; 2] = ["/api/v1/ticket-links", "/tickets/find"];
 /// Unknown API keys that are looked up per address and minute before the address limit applies.
 const KEY_LOOKUPS_PER_MINUTE: u32 = 60;
 /// The default for failed password sign-ins per address and hour.
@@ -60,6 +63,7 @@ pub(crate) struct AddressLimits {
     link_guesses: RateLimiter,
     failed_sign_ins: Option<RateLimiter>,
     key_lookups: RateLimiter,
+    ticket_searches: RateLimiter,
     has_warned: AtomicBool,
 }
 
@@ -104,6 +108,7 @@ impl AddressLimits {
             link_guesses: guessed,
             failed_sign_ins: failed,
             key_lookups,
+            ticket_searches: RateLimiter::new(TICKET_SEARCHES_PER_MINUTE, salt),
             has_warned: AtomicBool::new(false),
         }
     }
@@ -142,10 +147,13 @@ impl AddressLimits {
         }
     }
 
-    /// For routes that check a secret, returns the brute-force limiter and the statuses that count as failures.
+    /// For routes that check a secret or search all groups, returns their own limiter and the statuses that count.
     fn failure_limiter(&self, method: &Method, path: &str) -> Option<(&RateLimiter, &'static [StatusCode])> {
         if path.starts_with(SHORT_LINKS) {
             return Some((&self.link_guesses, &[StatusCode::NOT_FOUND]));
+        }
+        if method == Method::POST && TICKET_SEARCH_PATHS.contains(&path) {
+            return Some((&self.ticket_searches, &[StatusCode::OK, StatusCode::ACCEPTED]));
         }
         if method == Method::POST && [LOGIN_PATH, SIGN_IN_PAGE].contains(&path) {
             return Some((
@@ -200,7 +208,7 @@ pub(crate) async fn apply_rate_limits(
     let (key, failures) = (address_key(address), limits.failure_limiter(request.method(), request.uri().path()));
     if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
         if request.uri().path() != SIGN_IN_PAGE {
-            return too_many_requests(app, wait, "too many failed attempts from this address".to_owned());
+            return too_many_requests(app, wait, "too many attempts from this address".to_owned());
         }
         request.extensions_mut().insert(PasswordsThrottled { wait });
     }

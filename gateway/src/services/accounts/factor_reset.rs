@@ -48,6 +48,10 @@ impl AccountService {
         by: &Actor,
         memberships: &[Membership],
     ) -> Result<(), ServiceError> {
+        // A repeated reset must not sign the person out or email them again.
+        if !account.has_factor() {
+            return Ok(());
+        }
         let mut entries = Vec::new();
         for &Membership { organisation, .. } in memberships {
             let begin = TeamChange::Begin(AUDIT_ACTION.to_owned(), vec![user.to_string()]);

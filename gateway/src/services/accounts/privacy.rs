@@ -84,7 +84,8 @@ impl AccountService {
     }
 
     /// Deletes the caller's account. Organisations keep the orders they sold.
-    pub(crate) async fn close_account(&self, caller: Caller) -> Result<(), ServiceError> {
+    /// Returns whether the links of its tickets are being emailed.
+    pub(crate) async fn close_account(&self, caller: Caller) -> Result<bool, ServiceError> {
         let user = self.sessions.require_recent_auth(caller).await?.user;
         let organisations = self.organisations.list_memberships(user).await?;
         for Membership { organisation, .. } in organisations.iter().filter(|it| it.role == MemberRole::Admin) {
@@ -104,8 +105,7 @@ impl AccountService {
         }
         let notices = self.prepare_closure_notices(caller).await?;
         self.begin_erasure(self.ctx.clock.now(), Erasure::Account(user)).await?;
-        self.send_closure_notices(notices).await;
-        Ok(())
+        Ok(self.send_closure_notices(notices).await)
     }
 
     /// Records an erasure, so that it is resumed after any failure, and then executes it.

@@ -11,15 +11,21 @@ use std::collections::BTreeMap;
 use vestibule_auth::password::Busy;
 use vestibule_engine::{
     AccountNotice, AddressKey, ERASED_ADDRESS, ExactAddress, OrderId, OrderState, OrderView, PeopleCommand, ShowtimeId,
-    TICKET_LINKS_MAX, TicketRef, Timestamp,
+    TICKET_LINKS_MAX, TicketRef, Timestamp, fingerprint,
 };
 use vestibule_web::Language;
 
 /// How many addresses get their ticket links when an account without a confirmed address is closed.
 const CLOSURE_ADDRESSES_MAX: usize = 10;
 
-/// An email to send, with the key of its recipient.
+/// An email to send, with the key of the quota that it counts against.
 pub(super) type PendingNotice = (AddressKey, AccountNotice);
+
+/// The key of an address's hourly quota for one kind of request. It differs from the address's own key, so that these
+/// requests and sign-in links cannot use up each other's quota.
+fn quota_key(kind: &str, address: ExactAddress) -> AddressKey {
+    AddressKey(fingerprint(&[kind.as_bytes(), &address.0.to_be_bytes()]))
+}
 
 /// Whether an order has tickets or awaits payment or a refund.
 fn is_current(order: &OrderView) -> bool {
@@ -30,13 +36,16 @@ impl AccountService {
     /// Emails an address the links of its orders and of the tickets sent to it. Returns whether all groups were
     /// searched. The response does not reveal whether there are any tickets.
     pub(crate) async fn email_ticket_links(&self, email: &str, language: Language) -> Result<bool, ServiceError> {
-        let email = validation::parse_email(email)?;
-        let (key, _permit) = (AddressKey::of_mail(&email), self.ticket_searches.try_acquire().map_err(|_| Busy)?);
+        let (address, language) = (ExactAddress::of(&validation::parse_email(email)?), language_code(language));
+        let key = quota_key("ticket search", address);
         self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
+        // An empty list only counts against the quota, so that a request beyond it costs no search.
+        self.send_notice((key, AccountNotice::TicketLinks(language, Vec::new()))).await?;
+        let _permit = self.ticket_searches.try_acquire().map_err(|_| Busy)?;
         let mut found = AddressTickets { is_complete: true, ..AddressTickets::default() };
-        self.add_address_tickets(&mut found, ExactAddress::of(&email), Timestamp(u64::MAX)).await?;
-        let notice = AccountNotice::TicketLinks(language_code(language), self.select_tickets(&found).await);
-        self.send_notice((key, notice)).await.map(|()| found.is_complete)
+        self.add_address_tickets(&mut found, address, Timestamp(u64::MAX)).await?;
+        let notice = AccountNotice::TicketLinks(language, self.select_tickets(&found).await);
+        self.send_notice((quota_key("ticket links", address), notice)).await.map(|()| found.is_complete)
     }
 
     /// The caller's orders that await payment, each with its ticket link code if it was placed as a guest elsewhere.
@@ -44,37 +53,46 @@ impl AccountService {
         &self,
         caller: Caller,
     ) -> Result<Vec<(OrderId, Option<String>)>, ServiceError> {
-        let orders = self.list_own_tickets(caller).await?.orders.into_iter();
+        let orders = self.list_all_own_tickets(caller).await?.orders.into_iter();
         Ok(orders
             .filter(|it| it.order.state == OrderState::PendingPayment)
             .map(|it| (it.order.order, it.code))
             .collect())
     }
 
+    /// Fails while a group is unavailable, because closing the account would strand the orders in that group.
+    async fn list_all_own_tickets(&self, caller: Caller) -> Result<AddressTickets, ServiceError> {
+        let found = Some(self.list_own_tickets(caller).await?).filter(|found| found.is_complete);
+        found.ok_or_else(|| ServiceError::Unavailable("some of the account's orders cannot be read".into()))
+    }
+
     /// The emails to send once the caller's account is closed. Without a confirmed address, the link of each order
     /// goes to the order's own address.
     pub(super) async fn prepare_closure_notices(&self, caller: Caller) -> Result<Vec<PendingNotice>, ServiceError> {
         let SignedIn { account, .. } = self.sessions.get_own_account(caller).await?;
-        let (found, language) = (self.list_own_tickets(caller).await?, account.wishes.language);
+        let (found, language) = (self.list_all_own_tickets(caller).await?, account.wishes.language);
         if let Some(email) = account.confirmed() {
             let notice = AccountNotice::Closed(email.to_owned(), language, self.select_tickets(&found).await);
             return Ok(vec![(AddressKey::of_mail(email), notice)]);
         }
-        let mut by_address: BTreeMap<(ExactAddress, AddressKey), AddressTickets> = BTreeMap::new();
+        let mut by_address: BTreeMap<ExactAddress, AddressTickets> = BTreeMap::new();
         for entry in found.orders.into_iter().filter(|it| is_current(&it.order) && it.order.email != ERASED_ADDRESS) {
-            let keys = (ExactAddress::of(&entry.order.email), AddressKey::of_mail(&entry.order.email));
-            by_address.entry(keys).or_default().orders.push(entry);
+            by_address.entry(ExactAddress::of(&entry.order.email)).or_default().orders.push(entry);
         }
         let mut notices = Vec::new();
-        for ((_, key), found) in by_address.into_iter().take(CLOSURE_ADDRESSES_MAX) {
-            notices.push((key, AccountNotice::TicketLinks(language, self.select_tickets(&found).await)));
+        for (address, found) in by_address.into_iter().take(CLOSURE_ADDRESSES_MAX) {
+            notices.push((
+                quota_key("closure", address),
+                AccountNotice::TicketLinks(language, self.select_tickets(&found).await),
+            ));
         }
         Ok(notices)
     }
 
     /// Sends the emails about a closed account. A failure is only logged, because the account is gone and "Find my
-    /// tickets" still works.
-    pub(super) async fn send_closure_notices(&self, notices: Vec<PendingNotice>) {
+    /// tickets" still works. Returns whether any email was queued.
+    pub(super) async fn send_closure_notices(&self, notices: Vec<PendingNotice>) -> bool {
+        let mut is_any_queued = false;
         for notice in notices {
             if let Err(error) = self.send_notice(notice).await {
                 tracing::info!(
@@ -82,8 +100,11 @@ impl AccountService {
                     code = %error.code(),
                     "failed to queue the email about a closed account"
                 );
+            } else {
+                is_any_queued = true;
             }
         }
+        is_any_queued
     }
 
     async fn send_notice(&self, (key, notice): PendingNotice) -> Result<(), ServiceError> {
