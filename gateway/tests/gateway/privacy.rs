@@ -172,10 +172,9 @@ async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
     .await;
     book(&handed_over, "transfers", json!({"amount": eur(5_000), "note": plant("note")})).await;
     patch(&handed_over, json!({"email": ANN, "name": "Ann Example"})).await;
-    fixture
-        .send_pass(&handed_over, &fixture.passes_of(&handed_over).await[0], &planted_address("recipient"))
-        .await
-        .expect(StatusCode::OK);
+    let pass = fixture.passes_of(&handed_over).await[0].take();
+    fixture.send_pass(&handed_over, &pass, &planted_address("recipient")).await.expect(StatusCode::OK);
+    world.ok(&handed_over.token, &format!("DELETE /passes/{}/transfer", text(&pass["passId"])), Null).await;
 
     // A shop's order, which takes the remaining stalls.
     let (token, show) = (world.guest().await, format!("/showtimes/{}", fixture.showtime));
@@ -257,7 +256,7 @@ async fn replace_recent_records(fixture: &RelayFixture) {
     for round in 0..2 {
         for group in world.cluster.back_up().into_keys() {
             // Each change of a limit has a reply and an event, and both are stored in pages of 256.
-            for number in 0..if round == 0 { 256 } else { 8 } {
+            for number in 0..if round == 0 { 256 } else { 64 } {
                 let limits = SetLimits {
                     request_age_max: Some(Millis::from_secs(60 + number % 2)),
                     event_age_min: Some(Millis(0)),
