@@ -1,6 +1,6 @@
 //! Builds the services and connects them.
 
-use super::accounts::AccountService;
+use super::accounts::{AccountService, SsoService};
 use super::back_office::BackOfficeService;
 use super::bank_transfers::BankTransferService;
 use super::catalogue::CatalogueService;
@@ -34,6 +34,7 @@ pub(crate) struct AppState {
     pub(crate) sessions: Arc<SessionService>,
     pub(crate) organisations: Arc<OrganisationService>,
     pub(crate) accounts: Arc<AccountService>,
+    pub(crate) sso: Arc<SsoService>,
     pub(crate) catalogue: Arc<CatalogueService>,
     pub(crate) queue: Arc<QueueService>,
     pub(crate) sales: Arc<SalesService>,
@@ -65,6 +66,7 @@ impl AppState {
         let sessions = SessionService::new(&ctx, &notifications);
         let organisations = OrganisationService::new(&ctx, &notifications, &sessions);
         let accounts = AccountService::new(&ctx, &notifications, &sessions, &organisations);
+        let sso = SsoService::new(&ctx, &notifications, &sessions);
         let catalogue = CatalogueService::new(&ctx, &sessions);
         let queue = QueueService::new(&ctx, &notifications, &sessions);
         let sales = SalesService::new(&ctx, &queue);
@@ -86,6 +88,7 @@ impl AppState {
             sessions,
             organisations,
             accounts,
+            sso,
             catalogue,
             queue,
             sales,

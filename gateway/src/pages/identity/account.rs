@@ -105,15 +105,14 @@ async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form
         }
         "remove-app" => (app.accounts.remove_factor(caller, SecondFactorId::Authenticator).await, removed),
         "link" => {
-            let (url, kept) =
-                app.accounts.begin_external_login(id, &format!("{ACCOUNT}?done=saved"), Some(caller)).await?;
+            let (url, kept) = app.sso.begin_external_login(id, &format!("{ACCOUNT}?done=saved"), Some(caller)).await?;
             return Ok(ActionOutcome::ProviderRedirect(url, kept));
         }
         "unlink" => {
             for login in
                 app.sessions.get_own_account(caller).await?.account.logins.iter().filter(|login| login.provider == id)
             {
-                app.accounts.unlink_external_login(caller, login.key).await?;
+                app.sso.unlink_external_login(caller, login.key).await?;
             }
             (Ok(()), removed)
         }

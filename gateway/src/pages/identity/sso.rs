@@ -23,7 +23,7 @@ const CALLBACK_LEN_MAX: usize = 16 << 10;
 
 /// `GET /account/with/{provider}`
 pub(crate) async fn start_login(Path(provider): Path<String>, mut visit: Visit) -> PageResult {
-    match visit.app.accounts.begin_external_login(&provider, &visit.next_path(), None).await {
+    match visit.app.sso.begin_external_login(&provider, &visit.next_path(), None).await {
         Ok((url, kept)) => {
             visit.add_cookie(account_cookies::login_state_cookie(&visit.app, &kept)?);
             visit.redirect_to(&url)
@@ -47,7 +47,7 @@ pub(crate) async fn handle_callback(
         ..account_cookies::sign_in_context(&app, &headers, key, true).await?
     };
     visit.add_cookie(account_cookies::login_state_cookie(&app, "")?);
-    match app.accounts.finish_external_login(&provider, &kept, |name| query.text(name), &arrival).await {
+    match app.sso.finish_external_login(&provider, &kept, |name| query.text(name), &arrival).await {
         Ok((Some(entered), next)) => visit.complete_login(&entered, &next).await,
         Ok((None, next)) => visit.redirect_to(&next),
         Err(error) => render_login_error(visit, error.into()).await,

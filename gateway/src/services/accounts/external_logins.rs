@@ -1,19 +1,28 @@
 //! Single sign-on (SSO) through external identity providers. Accounts are matched by issuer and subject, never by the
 //! email address that a provider reports.
 
-use super::service::AccountService;
 use crate::common::error::ServiceError;
 use crate::common::validation;
-use crate::services::sessions::TeamSubsetKey;
+use crate::services::context::Context;
+use crate::services::notifications::NotificationService;
 use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext};
+use crate::services::sessions::{SessionService, TeamSubsetKey};
 use crate::tokens::Caller;
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 use vestibule_auth::provider::{Attempt, Failure, Identity, Profile, Provider};
 use vestibule_engine::{AccountChange, AddressKey, AddressStep, Denial, Login, Millis, Origin, Proof, Purpose, UserId};
 
 /// How long a user may take to sign in at the provider.
 const ATTEMPT_TTL: Millis = Millis::from_secs(15 * 60);
+
+/// Signs users in through identity providers, and links those logins to accounts.
+pub(crate) struct SsoService {
+    ctx: Arc<Context>,
+    notifications: Arc<NotificationService>,
+    sessions: Arc<SessionService>,
+}
 
 /// The signed content of the state cookie. The field order is part of the encoding.
 #[derive(Serialize, Deserialize)]
@@ -35,7 +44,19 @@ fn login_error(provider: &Provider, failure: &Failure) -> ServiceError {
     Denial::Credentials.into()
 }
 
-impl AccountService {
+impl SsoService {
+    pub(in crate::services) fn new(
+        ctx: &Arc<Context>,
+        notifications: &Arc<NotificationService>,
+        sessions: &Arc<SessionService>,
+    ) -> Arc<Self> {
+        Arc::new(Self {
+            ctx: Arc::clone(ctx),
+            notifications: Arc::clone(notifications),
+            sessions: Arc::clone(sessions),
+        })
+    }
+
     fn login_provider(&self, name: &str) -> Result<(&Provider, String), ServiceError> {
         let provider = self
             .sessions

@@ -9,4 +9,5 @@ pub(super) mod second_factors;
 mod service;
 mod ticket_links;
 
+pub(crate) use external_logins::SsoService;
 pub(crate) use service::AccountService;

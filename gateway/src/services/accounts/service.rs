@@ -10,7 +10,7 @@ use tokio::sync::Semaphore;
 /// The maximum number of concurrent searches for the tickets of an address, each of which asks every group.
 const TICKET_SEARCHES_MAX: usize = 32;
 
-/// User accounts: profile, second factors, single sign-on and erasure.
+/// User accounts: profile, second factors and erasure.
 pub(crate) struct AccountService {
     pub(super) ctx: Arc<Context>,
     pub(super) notifications: Arc<NotificationService>,
