@@ -83,3 +83,16 @@ async fn bounced_address_is_skipped_until_its_tickets_are_sent_again() {
     announce(&fixture).await;
     let [_] = fixture.expect_emails().await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn bounced_address_gets_the_ticket_links_that_it_asks_for() {
+    let fixture = RelayFixture::open().await;
+    fixture.sold("A-1").await;
+    let [tickets] = fixture.expect_emails().await;
+    let bounce = StaffCommand::SetSuppressed(Suppression::Bounced(ExactAddress::of(&tickets.to)), true);
+    fixture.world.calls().staff(RequestId(1), bounce).await.unwrap();
+
+    assert_eq!(fixture.world.post("/ticket-links").json(json!({"email": tickets.to})).send().await.status, 202);
+    let [links] = fixture.expect_emails().await;
+    assert_eq!(links.to, tickets.to);
+}

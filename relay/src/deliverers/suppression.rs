@@ -4,18 +4,24 @@ use crate::deliverer::Failure;
 use vestibule_engine::{Event, NoteMailBounce, PassTransferState, ShardCommand};
 use vestibule_notifications::{Composer, Email};
 
-/// Whether somebody has just asked for this email, or staff must act on it.
-fn is_always_sent(event: &Event) -> bool {
-    matches!(
-        event,
-        Event::OrderCompleted { .. }
-            | Event::TicketsRequested { .. }
-            | Event::TransferAwaited { .. }
-            | Event::PassTransferChanged { state: PassTransferState::Pending, .. }
-            | Event::ErrandAsked { .. }
-            | Event::WithdrawalNoted { .. }
-            | Event::RefundNeedsAttention { .. }
-    )
+/// Whether the email only reports something. Any other email was requested, asks for action or protects an account.
+fn is_suppressible(event: &Event) -> bool {
+    match event {
+        Event::PassTransferChanged { state, .. } => !matches!(state, PassTransferState::Pending),
+        Event::BuyerInformed { .. }
+        | Event::RecipientInformed { .. }
+        | Event::QueueAdmitted { .. }
+        | Event::QueueRecalled { .. }
+        | Event::WaitlistOffered { .. }
+        | Event::TicketsWithdrawn { .. }
+        | Event::TransferredPassVoided { .. }
+        | Event::PassesReturned { .. }
+        | Event::RefundDue { .. }
+        | Event::PaymentRefunded { .. }
+        | Event::OrderCanceled { .. }
+        | Event::OrderExpired { .. } => true,
+        _ => false,
+    }
 }
 
 /// Whether the email must be skipped, in which case its order shows that. An email that is always sent takes its
@@ -24,7 +30,7 @@ pub(super) async fn skips(composer: &Composer, event: &Event, email: &Email) -> 
     if !composer.has_hard_bounced(&email.to).await {
         return Ok(false);
     }
-    if is_always_sent(event) {
+    if !is_suppressible(event) {
         // The email must not wait for the directory.
         let _ = composer.set_hard_bounced(&email.to, false).await;
         return Ok(false);
