@@ -5,7 +5,7 @@ const NAME_LEN_MAX: usize = 60;
 /// The delimiters of other template systems. Any name between them is a mistake.
 const FOREIGN_DELIMITERS: [(&str, &str); 8] =
     [("{{", "}}"), ("${", "}"), ("%{", "}"), ("*|", "|*"), ("[[", "]]"), ("<%", "%>"), ("%%", "%%"), ("｛", "｝")];
-/// Delimiters that ordinary text has too. They count only around a known name or one like `first_name`.
+/// Delimiters that ordinary text has too. They count only outside URLs, around a known name or one like `surname`.
 const AMBIGUOUS_DELIMITERS: [(&str, &str); 5] = [("[", "]"), ("%", "%"), ("<<", ">>"), ("«", "»"), ("<", ">")];
 
 /// Every short, single-line text between these delimiters that has a letter or digit.
@@ -18,21 +18,24 @@ fn enclosed<'a>(text: &'a str, open: &'a str, close: &'a str) -> impl Iterator<I
     })
 }
 
+/// The first invalid name between these delimiters, with the delimiters.
+fn find(text: &str, (open, close): (&str, &str), is_invalid: impl Fn(&str) -> bool) -> Option<String> {
+    enclosed(text, open, close).find(|name| is_invalid(name)).map(|name| format!("{open}{name}{close}"))
+}
+
 /// Returns the first mistyped or unknown placeholder, with its delimiters. A valid one is a `known` name in single
 /// braces.
 pub fn invalid_placeholder(text: &str, known: &[&str]) -> Option<String> {
-    let find = |(open, close): (&str, &str), is_invalid: &dyn Fn(&str) -> bool| {
-        enclosed(text, open, close).find(|name| is_invalid(name)).map(|name| format!("{open}{name}{close}"))
-    };
     let is_variable = |name: &str| {
         let name = name.to_ascii_lowercase();
         let is_identifier = name.bytes().all(|it| it.is_ascii_alphabetic() || it == b'_');
-        known.contains(&name.as_str()) || is_identifier && (name.contains('_') || name.ends_with("name"))
+        known.contains(&name.as_str()) || is_identifier && name.ends_with("name")
     };
-    let foreign = FOREIGN_DELIMITERS.into_iter().find_map(|pair| find(pair, &|_| true));
+    let find_ambiguous = |word: &str| AMBIGUOUS_DELIMITERS.into_iter().find_map(|pair| find(word, pair, is_variable));
+    let foreign = FOREIGN_DELIMITERS.into_iter().find_map(|pair| find(text, pair, |_| true));
     foreign
-        .or_else(|| find(("{", "}"), &|name| !known.contains(&name)))
-        .or_else(|| AMBIGUOUS_DELIMITERS.into_iter().find_map(|pair| find(pair, &is_variable)))
+        .or_else(|| find(text, ("{", "}"), |name| !known.contains(&name)))
+        .or_else(|| text.split_whitespace().filter(|word| !word.contains("://")).find_map(find_ambiguous))
         .or_else(|| unbalanced(text, known))
 }
 
@@ -73,6 +76,8 @@ mod tests {
             "{name}{show} {date}, {venue}: {house} #{order}",
             "[Update] {show} :-} {} <b>10% or 20% off</b> «Hamlet» <ann_lee@example.org> $5",
             "https://a.example/b%C3%BChne%20x",
+            "https://v.example/Men%C3%BC_Karte%20neu.pdf https://v.example/?filter[name]=x&order={order}",
+            "Use the code [WINTER_SALE] or «EARLY_BIRD»",
         ] {
             assert_eq!(invalid_placeholder(text, &PLACEHOLDERS), None, "{text}");
         }
