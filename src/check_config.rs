@@ -4,7 +4,7 @@
 use crate::cli::{CheckConfigArgs, Command, CtlCommand, GatewayArgs, PaymentsFile, SignInArgs};
 use crate::config::{ConfigFile, Invocation};
 use crate::traces::Tracing;
-use crate::{backup, gateway, limits, metrics, network, node, payments, relay, security};
+use crate::{backup, gateway, limits, metrics, node, payments, relay, security};
 use anyhow::{Context, anyhow};
 use std::ffi::OsString;
 use std::path::Path;
@@ -57,7 +57,6 @@ fn check(invocation: &Invocation, file: Option<&ConfigFile>) -> anyhow::Result<(
         Err(other) => other,
     })?;
     EnvFilter::try_new(cli.log()).context("invalid log filter")?;
-    network::install(cli.command.as_ref())?;
     cli.command.as_ref().and_then(Tracing::of).map_or(Ok(()), |tracing| tracing.check())?;
     match &cli.command {
         Some(Command::Node(args)) => node::prepare(args).map(drop),

@@ -88,7 +88,7 @@ fn main() -> ExitCode {
 }
 
 fn run_to_end(cli: Cli) -> anyhow::Result<ExitCode> {
-    network::install(cli.command.as_ref()).map_err(exit_code::invalid_config)?;
+    network::install();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let done = runtime.block_on(async {
         let tracing = cli.command.as_ref().and_then(traces::Tracing::of);

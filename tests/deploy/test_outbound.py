@@ -140,14 +140,18 @@ class Outbound(ProcessTest):
         self.assertEqual([self.get(f"/account/with/{name}").status for name in ("own", "other")], [303, 403])
         self.assertIn("UnknownIssuer", self.gateway.output())
 
-    def test_invalid_variables_stop_a_relay(self):
-        flags = ["relay", "--nodes", f"127.0.0.1:{free_port()}", "--public-url", "http://127.0.0.1"]
-        for name, value in [("https_proxy", "socks5://ann:sesame@127.0.0.1"), ("SSL_CERT_FILE", self.key)]:
-            for command in flags, ["check-config", *flags]:
-                done = run(vestibule(), *command, env={name: value}, check=False, timeout=20)
-                self.assertEqual(done.returncode, 2)
-                self.assertIn(f"invalid {name.upper()}", done.stdout + done.stderr)
-                self.assertNotIn("sesame", done.stdout + done.stderr)
+    def test_unusable_proxy_is_ignored_and_the_ca_still_applies(self):
+        variables = {"https_proxy": f"socks5://ann:sesame@127.0.0.1:{free_port()}", "SSL_CERT_FILE": self.ca}
+        self.start_gateway({"own": f'issuer = "https://127.0.0.1:{self.issuer_port}"\n'}, variables)
+        self.assertEqual(self.get("/account/with/own").status, 303)
+        self.assertIn("invalid HTTPS_PROXY", self.gateway.output())
+        self.assertNotIn("sesame", self.gateway.output())
+
+    def test_missing_ca_file_is_ignored(self):
+        issuer = f'issuer = "https://127.0.0.1:{self.issuer_port}"\n'
+        self.start_gateway({"own": issuer}, {"SSL_CERT_FILE": self.directory / "missing.pem"})
+        self.assertEqual(self.get("/account/with/own").status, 403)
+        self.assertIn("invalid SSL_CERT_FILE", self.gateway.output())
 
     def test_relay_settings_are_checked_at_start(self):
         flags = ["check-config", "relay", "--nodes", "127.0.0.1:1", "--public-url", "http://127.0.0.1", "--relay", "r.toml"]

@@ -42,26 +42,28 @@ impl Default for Network {
 }
 
 impl Network {
-    /// Reads the environment variables and the CA file.
-    pub fn from_env() -> Result<Self, NetworkError> {
+    /// Reads the environment variables and the CA file. An unusable variable is left out, and its error is returned.
+    pub fn from_env() -> (Self, Vec<NetworkError>) {
         Self::from_variables(|name| std::env::var(name).ok())
     }
 
-    pub(crate) fn from_variables(variable: impl Fn(&str) -> Option<String>) -> Result<Self, NetworkError> {
+    pub(crate) fn from_variables(variable: impl Fn(&str) -> Option<String>) -> (Self, Vec<NetworkError>) {
         let first_of = |names: &[&str]| names.iter().find_map(|name| variable(name).filter(|value| !value.is_empty()));
-        let mut network = Self::default();
+        let (mut network, mut errors) = (Self::default(), Vec::new());
         if let Some(path) = first_of(&["SSL_CERT_FILE"]) {
-            let pem =
-                std::fs::read(&path).map_err(|error| NetworkError::CaFile(format!("cannot read {path}: {error}")))?;
-            let own =
-                parse_roots(&pem).ok_or_else(|| NetworkError::CaFile(format!("{path} has no PEM certificate")))?;
-            Arc::make_mut(&mut network.roots).roots.extend(own.roots);
+            match read_roots(&path) {
+                Ok(own) => Arc::make_mut(&mut network.roots).roots.extend(own.roots),
+                Err(error) => errors.push(error),
+            }
         }
         if let Some(url) = first_of(&["https_proxy", "HTTPS_PROXY"]) {
             let exceptions = first_of(&["no_proxy", "NO_PROXY"]).unwrap_or_default();
-            network.proxy = Some(Arc::new(Proxy::parse(url.trim(), &exceptions).ok_or(NetworkError::Proxy)?));
+            match Proxy::parse(url.trim(), &exceptions) {
+                Some(proxy) => network.proxy = Some(Arc::new(proxy)),
+                None => errors.push(NetworkError::Proxy),
+            }
         }
-        Ok(network)
+        (network, errors)
     }
 
     /// Applies these settings to every client that the process creates from now on. Only the first call has an effect.
@@ -83,6 +85,11 @@ impl Network {
     pub fn proxy_connector(&self) -> Option<Connector> {
         self.proxy.is_some().then(|| Connector { proxy: self.proxy.clone(), is_allowed: None })
     }
+}
+
+fn read_roots(path: &str) -> Result<RootCertStore, NetworkError> {
+    let pem = std::fs::read(path).map_err(|error| NetworkError::CaFile(format!("cannot read {path}: {error}")))?;
+    parse_roots(&pem).ok_or_else(|| NetworkError::CaFile(format!("{path} has no PEM certificate")))
 }
 
 /// Returns `None` if `pem` has no valid certificate.

@@ -135,7 +135,9 @@ async fn private_ca_is_trusted_if_given() {
 }
 
 fn network(variables: &[(&str, &str)]) -> Result<Network, NetworkError> {
-    Network::from_variables(|name| variables.iter().find(|it| it.0 == name).map(|it| it.1.to_owned()))
+    let (network, mut errors) =
+        Network::from_variables(|name| variables.iter().find(|it| it.0 == name).map(|it| it.1.to_owned()));
+    errors.pop().map_or(Ok(network), Err)
 }
 
 /// Starts a proxy that answers with `status` and connects every tunnel to `server`. Returns its address and requests.
@@ -201,7 +203,7 @@ async fn proxy_failures_name_the_proxy() {
 }
 
 #[test]
-fn invalid_variables_are_refused() {
+fn invalid_variables_are_reported() {
     assert_eq!(network(&[("HTTPS_PROXY", "socks5://proxy.test")]).err(), Some(NetworkError::Proxy));
     for path in ["missing.pem", "Cargo.toml"] {
         assert!(matches!(network(&[("SSL_CERT_FILE", path)]), Err(NetworkError::CaFile(_))), "{path}");
