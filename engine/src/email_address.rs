@@ -33,8 +33,7 @@ pub fn canonical_email(text: &str) -> String {
         local.strip_prefix('"').and_then(|it| it.strip_suffix('"')).filter(|it| is_local_part(it)).unwrap_or(local);
     let local: String = local.nfc().collect();
     let has_capital = local.chars().any(|letter| !letter.is_ascii() && lowercase(letter) != letter);
-    let local: String =
-        local.chars().map(|letter| if has_capital { lowercase(letter) } else { letter }).nfc().collect();
+    let local = if has_capital { lowercase_local_part(&local) } else { local };
     format!("{local}@{}", encode_domain(domain))
 }
 
@@ -64,8 +63,9 @@ pub fn email_spellings(text: &str) -> Vec<String> {
     let mut all = vec![text.trim().to_owned()];
     if let Some((local, domain)) = canonical.rsplit_once('@').filter(|_| text.len() <= INPUT_LEN_MAX) {
         let unicode = decode_domain(domain).unwrap_or_else(|| domain.to_owned());
-        for local in [local.to_owned(), local.to_uppercase(), local.replace('\'', "’")] {
-            all.extend([domain, &unicode, &unicode.to_uppercase()].map(|domain| format!("{local}@{domain}")));
+        let domains = [domain.to_owned(), unicode.clone(), unicode.to_uppercase(), capitalise(&unicode)];
+        for local in [local.to_owned(), local.to_uppercase(), capitalise(local), local.replace('\'', "’")] {
+            all.extend(domains.iter().map(|domain| format!("{local}@{domain}")));
         }
         all.push(format!("{local}@{unicode}").nfd().collect());
     }
@@ -93,6 +93,19 @@ pub(crate) fn other_spelling(email: &str) -> Option<String> {
     }
     let (local, domain) = email.rsplit_once('@').filter(|(_, domain)| domain.contains(ACE_PREFIX))?;
     Some(format!("{local}@{}", decode_domain(domain)?))
+}
+
+/// Whether the canonical form names the host that email to the address as written goes to. It does not if punctuation in
+/// the domain was corrected: with an en dash, `my–office.example` is a domain of its own.
+pub(crate) fn keeps_domain(text: &str) -> bool {
+    let canonical = canonical_email(text);
+    let (Some((_, written)), Some((_, corrected))) = (unwrap(text).rsplit_once('@'), canonical.rsplit_once('@')) else {
+        return false;
+    };
+    // IDNA ignores invisible characters other than joiners, and accepts ideographic full stops.
+    let is_ignored = |letter: char| is_invisible(letter) && !matches!(letter, '\u{200c}' | '\u{200d}');
+    let written = written.replace(is_ignored, "").replace(['。', '｡'], ".");
+    text.len() <= INPUT_LEN_MAX && encode_domain(&written).eq_ignore_ascii_case(corrected)
 }
 
 /// Whether the text is certainly in canonical form already.
@@ -153,6 +166,18 @@ fn lowercase(letter: char) -> char {
     }
 }
 
+/// Lowercases a local part. Unlike in a domain, `Σ` becomes `ς` at the end of a word.
+fn lowercase_local_part(local: &str) -> String {
+    let letters: Vec<char> = local.chars().collect();
+    let is_greek = |at: usize| matches!(letters.get(at), Some('\u{386}'..='\u{3ce}' | '\u{1f00}'..='\u{1fff}'));
+    let is_final_sigma = |at: usize| letters[at] == 'Σ' && at > 0 && is_greek(at - 1) && !is_greek(at + 1);
+    letters.iter().enumerate().map(|(at, &it)| if is_final_sigma(at) { 'ς' } else { lowercase(it) }).nfc().collect()
+}
+
+fn capitalise(text: &str) -> String {
+    text.chars().take(1).flat_map(char::to_uppercase).chain(text.chars().skip(1)).collect()
+}
+
 fn encode_domain(domain: &str) -> String {
     if domain.is_ascii() {
         return domain.to_owned();
@@ -188,11 +213,11 @@ fn is_word(word: &str, signs: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{canonical_email, email_spellings, parse_email_address};
+    use super::{canonical_email, email_spellings, keeps_domain, parse_email_address};
 
     #[test]
     fn spellings_of_an_address_have_one_canonical_form() {
-        let cases: [(&str, &[&str]); 6] = [
+        let cases: [(&str, &[&str]); 7] = [
             (
                 "ann@example.org",
                 &[
@@ -210,6 +235,7 @@ mod tests {
             ("o'neill@my-office.example", &["o’neill@my–oﬃce.example", "o´neill@my\u{2011}office.example"]),
             ("ann@xn--mller-kva.example", &["ann@müller.example", "ann@MÜLLER.example", "ann@mu\u{308}ller.example"]),
             ("özlem@example.org", &["Özlem@example.org", "O\u{308}zlem@example.org", "o\u{308}zlem@example.org"]),
+            ("νικος.σασσος@example.org", &["ΝΙΚΟΣ.ΣΑΣΣΟΣ@example.org", "Νικος.Σασσος@example.org"]),
             ("ann@xn--strae-oqa.example", &["ann@straße.example"]),
             ("Ann+Tickets@Example.org", &[" Ann+Tickets@Example.org\n"]),
         ];
@@ -254,5 +280,18 @@ mod tests {
         let spellings = email_spellings("ann@xn--mller-kva.example");
         assert_eq!(spellings[..3], ["ann@xn--mller-kva.example", "ann@müller.example", "ann@MÜLLER.EXAMPLE"]);
         assert_eq!(email_spellings("ann@straße.example"), ["ann@straße.example", "ann@xn--strae-oqa.example"]);
+        for stored in ["ann@Öko-büro.example", "Иван@example.org", "Иван@Пример.рф"] {
+            assert!(email_spellings(&canonical_email(stored)).iter().any(|it| it == stored), "{stored}");
+        }
+    }
+
+    #[test]
+    fn corrected_punctuation_changes_the_domain() {
+        for same in ["o’neill@MÜLLER.example", "\"ann\"@example.org", "ann@ｅxample。org\u{200b}"] {
+            assert!(keeps_domain(same), "{same}");
+        }
+        for other in ["bob@my–office.example", "bob@my\u{2010}office.example", "bob@my\u{200d}office.example"] {
+            assert!(!keeps_domain(other), "{other}");
+        }
     }
 }

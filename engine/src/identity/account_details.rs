@@ -30,7 +30,7 @@ impl AccountDetails {
         account: &Account,
         now: Timestamp,
     ) {
-        match (change, confirmed_before.map(ExactAddress::of)) {
+        match (change, confirmed_before.map(ExactAddress::of_confirmed)) {
             (AccountChange::SetCredentialId(id), _) if !self.credential_ids.contains(id) => {
                 self.credential_ids.push(id.clone());
             }

@@ -1,7 +1,7 @@
 //! Sale eligibility (gates), and the shard commands and queries for accounts, guest merging and data erasure.
 
 use super::{Account, AccountChange, AddressKey, AddressRecord, AddressStep, Fingerprint, Registration, fingerprint};
-use crate::email_address::{canonical_email, is_plain};
+use crate::email_address::{canonical_email, is_plain, keeps_domain};
 use crate::{Growth, HoldId, OrderId, OrderView, OrganisationId, ShowtimeId, TicketId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
@@ -74,6 +74,12 @@ impl ExactAddress {
     /// Hashes the [canonical form](crate::canonical_email) of an email address.
     pub fn of(email: &str) -> Self {
         if is_plain(email) { Self::of_spelling(email) } else { Self::of_spelling(&canonical_email(email)) }
+    }
+
+    /// Hashes the address that an account has confirmed. If its canonical form has another domain, the account has not
+    /// proved that it owns that form, so the address is hashed as it is spelt.
+    pub fn of_confirmed(email: &str) -> Self {
+        if is_plain(email) || !keeps_domain(email) { Self::of_spelling(email) } else { Self::of(email) }
     }
 
     /// Hashes an email address as it is spelt. Erasures below level 4 find only this spelling.

@@ -81,7 +81,8 @@ impl Shard {
         events: &mut Events,
     ) -> Outcome {
         let Refund { part, charged, keeps_places, amount } = refund;
-        self.record_order_change(id, crate::OrderChanged::Refunded { amount, reason: reason.to_owned() });
+        let stored = self.free_text_to_store(id, reason);
+        self.record_order_change(id, crate::OrderChanged::Refunded { amount, reason: stored });
         let free = apply_place_changes(&part, &Places::default(), &charged);
         if keeps_places {
             self.update_refunded_but_kept(id, &charged, &Places::default());

@@ -61,7 +61,7 @@ impl Shard {
             self.record_bounce(id, index, PaymentView { payment: args.id, outcome, amount, at: now, refund: false });
             self.undo_capture(id, amount);
         }
-        let (state, returned_at, memo) = (TransactionState::Ended, Some(now), args.memo.clone());
+        let (state, returned_at, memo) = (TransactionState::Ended, Some(now), self.free_text_to_store(id, &args.memo));
         self.put_transaction(id, Transaction { state, returned_at, memo, ..entry });
         self.plan_refund(id, None);
         self.report_if_refunded(id, state_before, events);

@@ -134,7 +134,7 @@ impl Shard {
             state: TransactionState::Done,
             moved_at: Some(args.at.min(self.state.now)),
             reference: args.line.clone(),
-            memo: args.memo.clone(),
+            memo: self.free_text_to_store(id, &args.memo),
             ..Transaction::new(args.payment, TransactionKind::Payment, BY_TRANSFER, args.amount, self.state.now)
         };
         self.put_transaction(id, booked);
@@ -178,7 +178,7 @@ impl Shard {
         let booked = Transaction {
             state: TransactionState::Done,
             moved_at: Some(args.at.min(now)),
-            memo: args.memo.clone(),
+            memo: self.free_text_to_store(id, &args.memo),
             ..Transaction::new(args.refund, TransactionKind::Refund, &args.way, args.amount, now)
         };
         self.put_transaction(id, booked);

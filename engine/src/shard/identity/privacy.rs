@@ -7,7 +7,7 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
     ERASED_ADDRESS, ErasureLevel, ExactAddress, LeaveWaitlist, OrderChanged, OrderId, OrderNote, OrderState, OrderView,
-    OrganisationId, Outcome, PutContact, Refusal, ShowtimeId, Timestamp,
+    OrganisationId, Outcome, PutContact, Refusal, ShowtimeId, Timestamp, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -61,7 +61,7 @@ impl Shard {
         found.iter().for_each(|order| self.anonymise_order(*order));
         mentioning.iter().for_each(|order| self.erase_from_history(*order, address));
         let others = self.erase_beyond_orders(organisation, address, until, events);
-        let contacts = if erases_mentions { self.erase_queue_contacts(organisation, address) } else { 0 };
+        let contacts = if erases_mentions { self.erase_queue_contacts(organisation, address, until) } else { 0 };
         Outcome::Mended {
             count: (found.len() + mentioning.len() + others + contacts) as u64,
             has_more: has_more || others == BATCH_LEN || contacts == BATCH_LEN,
@@ -100,7 +100,14 @@ impl Shard {
         }
     }
 
-    /// Whether an order has a note or memo that may name a person. These can be added after an erasure.
+    /// The reason or memo to store with an order. It is empty if the order is erased, because no later erasure could find
+    /// the order by its address.
+    pub(in crate::shard) fn free_text_to_store(&self, id: OrderId, text: &str) -> String {
+        let is_erased = self.orders.get(id.counter()).is_some_and(|order| order.email == ERASED_ADDRESS);
+        if is_erased && self.state.rules().erases_memos { String::new() } else { text.to_owned() }
+    }
+
+    /// Whether an order has a note or memo that may name a person. An erasure below level 4 leaves these.
     fn has_free_text(&self, id: OrderId) -> bool {
         let is_blank =
             |note: &OrderNote| matches!(&note.change, OrderChanged::Refunded { reason, .. } if reason.is_empty());
@@ -109,11 +116,12 @@ impl Shard {
             || transactions.any(|it| it.is_manual() && !it.memo.is_empty())
     }
 
-    /// Removes a batch of the queue contacts that have this address. Returns their number.
-    fn erase_queue_contacts(&mut self, organisation: OrganisationId, address: ExactAddress) -> usize {
-        let contacts = self.contacts_of_address(address);
-        let contacts: Vec<_> =
-            contacts.filter(|(id, _)| self.showtimes.is_of_organisation(*id, organisation)).take(BATCH_LEN).collect();
+    /// Removes a batch of the queue contacts that were given with this address up to `until`. Returns their number.
+    fn erase_queue_contacts(&mut self, organisation: OrganisationId, address: ExactAddress, until: Timestamp) -> usize {
+        let is_meant = |&(id, user): &(ShowtimeId, UserId)| {
+            self.showtimes.is_of_organisation(id, organisation) && self.contact_given_at(id, user) <= until
+        };
+        let contacts: Vec<_> = self.contacts_of_address(address).filter(is_meant).take(BATCH_LEN).collect();
         contacts.iter().for_each(|&(id, user)| self.remove_contact(id, user));
         contacts.len()
     }

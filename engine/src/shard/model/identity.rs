@@ -243,6 +243,11 @@ impl Model {
         }
     }
 
+    pub(super) fn free_text_to_store(&self, order: OrderId, text: &str) -> String {
+        let is_erased = self.orders.iter().any(|it| it.order == order && it.email == ERASED_ADDRESS);
+        if is_erased && self.level >= 4 { String::new() } else { text.to_owned() }
+    }
+
     fn notes_of(&self, order: OrderId) -> &[OrderNote] {
         self.people.notes.get(&order).map_or(&[], Vec::as_slice)
     }
@@ -323,9 +328,13 @@ impl Model {
         let entries = self.erase_entries(organisation, address, until);
         let mut contacts = 0;
         for id in if self.level >= 4 { theirs } else { Vec::new() } {
-            let all = &mut self.show_mut(id).notifications.contacts;
+            let notifications = &mut self.show_mut(id).notifications;
+            let (all, times) = (&mut notifications.contacts, &notifications.contact_times);
             let before = all.len();
-            all.retain(|_, contact| contact.email.as_deref().map(ExactAddress::of) != Some(address));
+            all.retain(|user, contact| {
+                contact.email.as_deref().map(ExactAddress::of) != Some(address)
+                    || times.get(user).is_some_and(|at| *at > until)
+            });
             contacts += before - all.len();
         }
         Outcome::Mended { count: (found.len() + contacts) as u64 + recipients + entries, has_more }

@@ -18,6 +18,8 @@ pub(crate) struct ModelNotifications {
     step_at: Timestamp,
     pub(crate) messages: Vec<HolderMessage>,
     pub(crate) contacts: BTreeMap<UserId, Contact>,
+    /// When each buyer last changed their contact, from level 4.
+    pub(super) contact_times: BTreeMap<UserId, Timestamp>,
 }
 
 impl ModelNotifications {
@@ -121,6 +123,10 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "contacts".into() });
         }
         contacts.extend(args.contact.clone().map(|contact| (args.user, contact)));
+        if self.level >= 4 {
+            let now = self.now;
+            self.show_mut(args.showtime).notifications.contact_times.insert(args.user, now);
+        }
         Ok(())
     }
 

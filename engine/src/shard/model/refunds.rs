@@ -113,7 +113,8 @@ impl Model {
             }
         }
         self.kept_after_refund.insert(id, gifts_after);
-        self.note_change(id, OrderChanged::Refunded { amount, reason: reason.into() });
+        let stored = self.free_text_to_store(id, reason);
+        self.note_change(id, OrderChanged::Refunded { amount, reason: stored });
         let order = &mut self.orders[index];
         order.refund_due.amount += amount.amount;
         if !keeps_places {

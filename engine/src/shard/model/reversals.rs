@@ -61,7 +61,8 @@ impl Model {
             _ if was_canceled => OrderState::Canceled,
             _ => OrderState::Expired,
         };
-        let (state, returned_at, memo) = (TransactionState::Ended, Some(self.now), args.memo.clone());
+        let (state, returned_at, memo) =
+            (TransactionState::Ended, Some(self.now), self.free_text_to_store(args.order, &args.memo));
         self.store(args.order, Transaction { state, returned_at, memo, ..entry })?;
         self.plan_refund(args.order, None);
         self.report_if_refunded(index, before.state);

@@ -344,7 +344,7 @@ impl Model {
         }
         let mut booked = Transaction::new(payment, Payment, "transfer", amount, self.now);
         (booked.state, booked.moved_at) = (Done, Some(args.at.min(self.now)));
-        (booked.reference, booked.memo) = (args.line.clone(), args.memo.clone());
+        (booked.reference, booked.memo) = (args.line.clone(), self.free_text_to_store(args.order, &args.memo));
         self.store(order, booked.clone())?;
         let adds_up = self.submitted_refund(order).is_none();
         let outcome =
@@ -373,7 +373,8 @@ impl Model {
         let reported = RecordRefund { order, refund, outcome: PaymentOutcome::Succeeded, amount };
         let outcome = self.record_refund(&reported)?;
         let mut booked = Transaction::new(refund, Refund, &args.way, amount, self.now);
-        (booked.state, booked.moved_at, booked.memo) = (Done, Some(args.at.min(self.now)), args.memo.clone());
+        (booked.state, booked.moved_at, booked.memo) =
+            (Done, Some(args.at.min(self.now)), self.free_text_to_store(args.order, &args.memo));
         self.store(order, booked)?;
         if let Some(asked) = asked {
             self.store(order, Transaction { state: Ended, ..asked })?;

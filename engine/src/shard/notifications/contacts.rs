@@ -9,7 +9,7 @@ use crate::incremental::{QueryBudget, cost};
 use crate::shard::Shard;
 use crate::{
     Contact, ExactAddress, Outcome, PLACES_PER_ANSWER_MAX, PutContact, QueryStep, Reachable, Refusal, ShardAnswer,
-    ShowtimeId, TicketNumber, TicketView, UserId,
+    ShowtimeId, TicketNumber, TicketView, Timestamp, UserId,
 };
 use std::ops::RangeInclusive;
 
@@ -37,6 +37,7 @@ fn index_entry(key: [u64; 3], contact: &Contact) -> Option<(u64, [u64; 3])> {
 impl Notifications {
     /// Stores or removes a contact.
     fn set_contact(&mut self, key: [u64; 3], contact: Option<&Contact>) {
+        self.contact_times.remove(key);
         if let Some(entry) = self.contacts.remove(key).and_then(|before| index_entry(key, &before)) {
             self.contacts_by_address.remove(&entry);
         }
@@ -61,6 +62,9 @@ impl Shard {
         }
 
         self.update_notifications(args.showtime, |all| all.set_contact(key, args.contact.as_ref()));
+        if self.state.rules().erases_mentions && args.contact.as_ref().is_some_and(|it| it.email.is_some()) {
+            self.notifications.contact_times.insert(key, self.state.now);
+        }
         Ok(Outcome::Done)
     }
 
@@ -70,6 +74,11 @@ impl Shard {
         let keys = contacts_by_address.range((hash, [0; 3])..=(hash, [u64::MAX; 3])).map(|entry| entry.1);
         keys.filter(move |key| contacts[key].email.as_deref().map(ExactAddress::of) == Some(address))
             .map(|[showtime, high, low]| (ShowtimeId(showtime), UserId(u128::from(high) << 64 | u128::from(low))))
+    }
+
+    /// When a buyer gave their email address. Below level 4 no time is stored, and this returns the earliest one.
+    pub(crate) fn contact_given_at(&self, id: ShowtimeId, user: UserId) -> Timestamp {
+        self.notifications.contact_times.get(&key(id, user)).copied().unwrap_or(Timestamp(0))
     }
 
     pub(crate) fn remove_contact(&mut self, id: ShowtimeId, user: UserId) {

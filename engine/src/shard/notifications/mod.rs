@@ -21,6 +21,7 @@ const TABLE_MESSAGES: u8 = 0x47;
 const TABLE_CONTACTS: u8 = 0x48;
 const TABLE_LANGUAGES: u8 = 0x49;
 pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_SCHEDULES..=TABLE_LANGUAGES;
+pub(super) const TABLE_CONTACT_TIMES: u8 = 0x8f;
 
 const DAY: Millis = Millis::from_secs(24 * 60 * 60);
 /// The delay between two batches of a showtime's announcements or contact removals.
@@ -34,6 +35,8 @@ pub(super) struct Notifications {
     messages: StoredMap<2, HolderMessage>,
     /// Contact details by showtime and user id.
     contacts: StoredMap<3, Contact>,
+    /// When each contact with an email address was given, so that a repeated erasure leaves later ones.
+    contact_times: StoredMap<3, Timestamp>,
     /// The truncated hash of each contact's email address, with the contact's key. Derived.
     contacts_by_address: std::collections::BTreeSet<(u64, [u64; 3])>,
     /// Non-default languages, by order counter.
@@ -60,6 +63,7 @@ impl Notifications {
         self.messages.write_all(TABLE_MESSAGES, rows);
         self.contacts.write_all(TABLE_CONTACTS, rows);
         self.languages.write_all(TABLE_LANGUAGES, &[], rows);
+        self.contact_times.write_all(TABLE_CONTACT_TIMES, rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -67,6 +71,7 @@ impl Notifications {
         self.messages.write_dirty(TABLE_MESSAGES, rows);
         self.contacts.write_dirty(TABLE_CONTACTS, rows);
         self.languages.write_dirty(TABLE_LANGUAGES, &[], rows);
+        self.contact_times.write_dirty(TABLE_CONTACT_TIMES, rows);
     }
 
     pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
@@ -74,6 +79,7 @@ impl Notifications {
             TABLE_SCHEDULES => self.schedules.load(row),
             TABLE_MESSAGES => self.messages.load(row),
             TABLE_CONTACTS => self.contacts.load(row),
+            TABLE_CONTACT_TIMES => self.contact_times.load(row),
             _ => row.key_parts().and_then(|[page]| self.languages.load_page(page, row)),
         }
     }
@@ -109,6 +115,9 @@ impl Shard {
             ids.chain(contacts.keys().map(|key| key[0])).find(|id| self.showtime(ShowtimeId(*id)).is_err())
         {
             return Err(format!("{} has notification state but does not exist", ShowtimeId(id)));
+        }
+        if self.notifications.contact_times.keys().any(|key| !contacts.contains_key(key)) {
+            return Err("a contact time has no contact".into());
         }
         for (&[id], schedule) in schedules.iter() {
             let orders = self.showtimes[&ShowtimeId(id)].orders.len() as u64;

@@ -136,3 +136,34 @@ fn erasure_removes_the_payer_from_a_transfer() {
         3s org show memos                   => []
     "#]]);
 }
+
+#[test]
+fn erased_order_stores_no_memo() {
+    check(expect![[r#"
+        0s org raise 4                      => done
+        0s org sale passthrough             => created 1
+        1s ann hold A1                      => h1 of ann: A1, 5000 until 301s
+        1s ann order h1                     => o1 pendingPayment until 601s: A1, 5000
+        2s org transfer o1 p1 5000 line=x   => o1 completed: A1, 5000, captured 5000
+        3s org people erase ann@example.org => 1 changed
+        4s org reverse o1 p1 900s           => o1 pendingPayment until 900s: A1, 5000
+        5s org transfer o1 p2 5000 line=y   => o1 completed: A1, 5000, captured 5000
+        5s org show memos                   => [] []
+    "#]]);
+}
+
+#[test]
+fn retention_erases_a_memo_that_an_erasure_left_below_level_4() {
+    check(expect![[r#"
+        0s org raise 3                      => done
+        0s org sale passthrough             => created 1
+        1s ann hold A1                      => h1 of ann: A1, 5000 until 301s
+        1s ann order h1                     => o1 pendingPayment until 601s: A1, 5000
+        2s org transfer o1 p1 5000 line=x   => o1 completed: A1, 5000, captured 5000
+        3s org people erase ann@example.org => 1 changed
+        3s org show memos                   => [some text]
+        4s org raise 4                      => done
+        4s org people forget all            => 1 changed
+        4s org show memos                   => []
+    "#]]);
+}

@@ -139,6 +139,22 @@ fn contacts_expire_a_day_after_the_start() {
 }
 
 #[test]
+fn repeated_erasure_leaves_later_contacts() {
+    check_bounds(expect![[r#"
+        0s org sale fifo room=1                  => created 1
+        0s repeat 7 u{} join                     => #7 waiting, place 7, 6 ahead, eta 1s
+        0s u1 contact email=a@b.example          => done
+        1s org raise 4                           => done
+        2s u2 contact email=a@b.example          => done
+        3s u3 contact email=a@b.example          => done
+        3s org restart                           => restarted
+        4s org people erase a@b.example until=2s => 2 changed
+        4s org show contacts                     => #3
+        4s org people erase a@b.example          => 1 changed
+    "#]]);
+}
+
+#[test]
 fn order_stores_its_language_and_email_status() {
     check_with_orders(expect![[r#"
         1s org show mails                           => in en: nothing
