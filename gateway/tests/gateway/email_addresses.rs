@@ -3,7 +3,7 @@
 use crate::support::World;
 use crate::support::identity::{PASSWORD, Person};
 use crate::support::notifications::RelayFixture;
-use crate::support::shop::{ORGANISATION, Order, Shop, lines, text};
+use crate::support::shop::{ORGANISATION, Order, SECOND, Shop, lines, text};
 use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
 use vestibule_cluster::Consistency;
@@ -24,7 +24,7 @@ async fn store_as_typed(shop: &Shop, order: &Order, email: &str) {
 }
 
 /// Creates a confirmed account without canonicalising its address. Returns its id.
-async fn register_as_typed(fixture: &RelayFixture, email: &str) -> String {
+pub(crate) async fn register_as_typed(fixture: &RelayFixture, email: &str) -> String {
     let (calls, template) = (fixture.world.calls(), fixture.person("template@example.org").await);
     let template = calls.account(template.id.parse().unwrap(), Consistency::Linearizable).await.unwrap().unwrap();
     let home = AddressKey::of_mail(email).home(calls.account_groups().await.unwrap());
@@ -124,4 +124,47 @@ async fn erasure_of_another_spelling_is_completed_after_the_upgrade() {
     shop.world.cluster.raise_to(4);
     shop.world.gateway.forget_due().await.unwrap();
     assert_eq!(text(&shop.get_order(&order).await["email"]), ERASED_ADDRESS);
+}
+
+#[tokio::test(start_paused = true)]
+async fn tickets_go_to_the_canonical_form_of_a_stored_address() {
+    let fixture = RelayFixture::open().await;
+    let order = fixture.sold("A-1").await;
+    fixture.expect_emails::<1>().await;
+    store_as_typed(&fixture, &order, "\"bob\"@my–office.example").await;
+    fixture.world.advance(SECOND).await;
+    fixture.book(&order, "resend", Null).await.expect(StatusCode::ACCEPTED);
+    fixture.world.ok("", "POST /ticket-links", json!({"email": "bob@my-office.example"})).await;
+    assert_eq!(fixture.expect_emails::<2>().await.map(|email| email.to.clone()), ["bob@my-office.example"; 2]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn account_confirmed_at_a_lookalike_domain_does_not_list_the_other_domains_orders() {
+    let (fixture, lookalike) = (RelayFixture::open().await, "bob@my–office.example");
+    register_as_typed(&fixture, lookalike).await;
+    let (own, other) = (fixture.order("A-1").await, fixture.order("A-2").await);
+    store_as_typed(&fixture, &own, lookalike).await;
+    store_as_typed(&fixture, &other, "bob@my-office.example").await;
+    let bob = Person::of(&fixture.world.log_in(lookalike, PASSWORD).await.expect(StatusCode::OK));
+    let listed = fixture.world.ok(&bob.token, "GET /account/orders", Null).await;
+    assert_eq!(lines(&listed["items"], &["/order/orderId"]), [own.id]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn registering_the_text_of_a_stored_address_leaves_it_to_its_account() {
+    // Only the text as typed leads to this spelling.
+    let (fixture, stored) = (RelayFixture::open().await, "Иван.Петров@example.org");
+    register_as_typed(&fixture, stored).await;
+    fixture.world.register("", stored, PASSWORD).await;
+    let [email] = fixture.expect_emails().await;
+    assert!(email.to == stored && !email.text.contains("/account/confirm/"), "{}: {}", email.to, email.text);
+}
+
+#[tokio::test(start_paused = true)]
+async fn password_can_be_reset_for_an_address_that_is_no_longer_accepted() {
+    let (fixture, stored) = (RelayFixture::open().await, "eve@i❤.example");
+    register_as_typed(&fixture, stored).await;
+    fixture.world.ok("", "POST /auth/mail", json!({"email": stored, "purpose": "reset"})).await;
+    let [email] = fixture.expect_emails().await;
+    assert_eq!(email.to, stored);
 }

@@ -320,16 +320,12 @@ async fn erasure_names_what_it_keeps() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn retention_erases_a_reason_that_was_entered_after_an_erasure() {
+async fn reason_that_is_entered_after_an_erasure_is_not_stored() {
     let fixture = RelayFixture::without_relay().await;
     let (world, order, staff) = (&fixture.world, fixture.sold("A-1").await, fixture.world.organizer().await);
     assert_eq!(erase(&fixture, &staff, ANN).await, (1, true));
     fixture.book(&order, "refunds", json!({"reason": plant("refund")})).await.expect(StatusCode::ACCEPTED);
     fixture.until_transactions(&order, "payment done 5000, refund done 5000").await;
-    fixture.stop_reconciling();
-    world.ok(&staff, "POST /retention", json!({"months": 1})).await;
-    world.advance(70 * DAY).await;
-    world.gateway.forget_due().await.unwrap();
     let notes = world.calls().order_notes(order.id.parse().unwrap()).await.unwrap();
     assert_eq!((notes.len(), planted_in(format!("{notes:?}").as_bytes())), (1, BTreeSet::new()));
 }

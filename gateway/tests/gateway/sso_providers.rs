@@ -242,3 +242,19 @@ async fn failures_carry_the_providers_reason_without_the_secret() {
     let failure = issuer.provider("", SECRET).begin(ATTEMPT).await.unwrap_err();
     assert!(failure.to_string().contains("publishes no signing key"), "{failure}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn provider_cannot_take_an_address_that_a_release_stored_as_typed() {
+    let (fixture, stored) = (RelayFixture::open().await, "Иван.Петров@example.org");
+    crate::email_addresses::register_as_typed(&fixture, stored).await;
+    // The issuer needs a running clock.
+    tokio::time::resume();
+    let issuer = FakeIssuer::start().await;
+    let (world, verified) = (issuer.gateway(&fixture.world, SECRET), json!({"email": stored, "email_verified": true}));
+    assert!(issuer.log_in(&world, verified.clone()).await.page.contains("There is already an account"));
+
+    // An account that exists without an address does not get this one later either.
+    issuer.log_in(&world, json!({})).await;
+    let later = account(&mut issuer.log_in(&world, verified).await).await;
+    assert!(later["userId"].is_string() && later["email"].is_null(), "{later}");
+}

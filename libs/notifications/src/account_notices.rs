@@ -7,7 +7,8 @@ use crate::error::ComposeError;
 use crate::links::received_pass_path;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccountNotice, ERASED_ADDRESS, OrderState, SecurityChange, ShowtimeId, TicketRef, UserId, is_same_email,
+    AccountNotice, ERASED_ADDRESS, OrderState, SecurityChange, ShowtimeId, TicketRef, UserId, canonical_email,
+    is_same_email,
 };
 use vestibule_web::views::Moment;
 use vestibule_web::{Language, Words};
@@ -29,7 +30,7 @@ impl Composer {
             AccountNotice::TicketLinks(language, tickets) => {
                 let mut links = self.load_ticket_links(tickets).await?;
                 links.retain(|link| link.email != ERASED_ADDRESS);
-                let Some(to) = links.first().map(|link| link.email.clone()) else { return Ok(None) };
+                let Some(to) = links.first().map(|link| canonical_email(&link.email)) else { return Ok(None) };
                 // Staff may have given an order another address since the search.
                 links.retain(|link| is_same_email(&link.email, &to));
                 self.list_ticket_links("tickets", language_of(*language), &links, &to).await.map(Some)

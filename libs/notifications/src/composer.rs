@@ -15,7 +15,7 @@ use std::sync::Arc;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     BoughtView, Contact, Event, EventRecord, LanguageCode, OrderId, OrderState, OrganisationId, RelayJob, RequestId,
-    TicketId, Timestamp,
+    TicketId, Timestamp, canonical_email,
 };
 use vestibule_web::Language;
 
@@ -161,8 +161,8 @@ impl Composer {
         );
         let email = contact
             .email
-            .clone()
-            .map(|to| Email::compose(booking, &EmailReason::Turn { claim_by }, None, to))
+            .as_deref()
+            .map(|to| Email::compose(booking, &EmailReason::Turn { claim_by }, None, canonical_email(to)))
             .transpose()?;
         Ok(Some(TurnNotification { contact, letter: email, title: words.word("email-turn-head"), text, link }))
     }

@@ -9,7 +9,7 @@ use crate::links::{order_number, received_pass_path};
 use crate::notice::Notice;
 use vestibule_engine::{
     Addressee, BoughtView, ERASED_ADDRESS, Event, News, OrderId, OrderLines, PassHolder, PassTransfer,
-    PassTransferState,
+    PassTransferState, canonical_email,
 };
 use vestibule_web::Language;
 
@@ -130,7 +130,7 @@ impl Composer {
             }
             _ => return Ok(None),
         };
-        let mut email = Email::compose(booking, &EmailReason::Notice(notice), None, to.clone())?;
+        let mut email = Email::compose(booking, &EmailReason::Notice(notice), None, canonical_email(to))?;
         // Only a bounce from the buyer's address belongs in the order's history.
         if transfer.from == PassHolder::Buyer {
             email.order = Some((order, self.reader().keys().await?.1.tag(order)));

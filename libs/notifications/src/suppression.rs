@@ -9,7 +9,7 @@ use crate::email::{Email, EmailReason};
 use crate::error::ComposeError;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{AddressKey, Event, ExactAddress, News, ShowtimeId, StaffCommand, Suppression};
+use vestibule_engine::{AddressKey, Event, ExactAddress, News, ShowtimeId, StaffCommand, Suppression, canonical_email};
 
 /// Whether a recipient can opt out of the email about this event.
 fn is_optional(event: &Event) -> bool {
@@ -41,7 +41,8 @@ impl Composer {
             .is_some_and(|(_, it)| if news == News::Reminder { !it.wishes.reminders } else { !it.wishes.messages })
     }
 
-    /// Composes the email about an event, with an unsubscribe link if the recipient can opt out of it.
+    /// Composes the email about an event, with an unsubscribe link if the recipient can opt out of it. It goes to
+    /// the canonical form of the address, which an earlier release may have stored as typed.
     pub(crate) async fn compose_for(
         &self,
         event: &Event,
@@ -54,7 +55,7 @@ impl Composer {
             let token = self.reader().keys().await?.1.unsubscribe_token(booking.organisation.id, ExactAddress::of(&to));
             url = Some(self.url(&format!("/unsubscribe/{token}?lang={}", booking.language.code())));
         }
-        Email::compose_with_link(booking, reason, None, to, url)
+        Email::compose_with_link(booking, reason, None, canonical_email(&to), url)
     }
 
     /// Whether an email to this address has hard-bounced.

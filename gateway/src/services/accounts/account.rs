@@ -129,9 +129,9 @@ impl AccountService {
     /// Emails a confirmation link to the caller's new address. The response does not reveal whether the address is
     /// taken.
     pub(crate) async fn request_email_change(&self, caller: Caller, email: &str) -> Result<(), ServiceError> {
-        let (SignedIn { user, .. }, email) =
-            (self.sessions.require_recent_auth(caller).await?, validation::parse_email(email)?);
-        let email = self.ctx.cluster.account_spelling(&email).await?;
+        let SignedIn { user, .. } = self.sessions.require_recent_auth(caller).await?;
+        validation::parse_email(email)?;
+        let email = self.ctx.cluster.account_spelling(email).await?;
         let key = AddressKey::of_mail(&email);
         self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
         self.sessions.change_account(user, AccountChange::WantAddress(email)).await?;
@@ -164,7 +164,7 @@ impl AccountService {
         let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
         self.sessions.merge_guests(user, &account).await;
         let mut found = AddressTickets { is_complete: true, ..AddressTickets::default() };
-        let Some(current) = account.confirmed().map(ExactAddress::of) else { return Ok(found) };
+        let Some(current) = account.confirmed().map(ExactAddress::of_confirmed) else { return Ok(found) };
         let mut addresses = self.sessions.read_account_details(user).await?.former_addresses;
         addresses.retain(|(address, _)| *address != current);
         addresses.push((current, Timestamp(u64::MAX)));

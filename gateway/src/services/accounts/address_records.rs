@@ -33,7 +33,7 @@ impl AccountService {
     pub(crate) async fn list_own_records(&self, caller: Caller) -> Result<PersonalRecords, ServiceError> {
         let account = self.sessions.get_own_account(caller).await?.account;
         let Some(email) = account.confirmed() else { return Ok(PersonalRecords::default()) };
-        self.load_records(self.ctx.all_groups().await?.collect(), ExactAddress::of(email)).await
+        self.load_records(self.ctx.all_groups().await?.collect(), ExactAddress::of_confirmed(email)).await
     }
 
     /// The records of an email address in the showtimes of the caller's organisation. Fails if a group is unavailable.

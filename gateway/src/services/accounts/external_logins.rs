@@ -121,7 +121,7 @@ impl SsoService {
             self.sessions.evict_cached_sessions(user, &account);
             return Ok((None, next));
         }
-        let email = email.and_then(|email| validation::parse_email(&email).ok());
+        let email = email.filter(|email| validation::parse_email(email).is_ok());
         let issued = match self.sessions.find_address_owner(key).await? {
             Some((user, _)) => {
                 self.require_provider_membership(provider, user).await?;
@@ -148,6 +148,7 @@ impl SsoService {
             return Ok((Some(issued), next));
         }
         if let Some(email) = email {
+            let email = self.ctx.cluster.account_spelling(&email).await?;
             if let Ok(claimed_at) = self.sessions.claim_address(AddressKey::of_mail(&email), issued.user).await {
                 self.sessions.change_account(issued.user, AccountChange::TakeAddress(email, claimed_at, None)).await?;
             }
@@ -165,14 +166,15 @@ impl SsoService {
     /// Sends a confirmation link to an address that the provider has not verified. If another account has the address,
     /// only its owner is told, so that a sign-in does not reveal who is registered. An error is the reason for the log.
     async fn confirm_reported_email(&self, issued: &IssuedSession, email: Option<String>) -> Result<(), &'static str> {
-        let email = email.and_then(|email| validation::parse_email(&email).ok());
+        let email = email.filter(|email| validation::parse_email(email).is_ok());
         // An address that the user has entered takes precedence, and a link is sent only once.
         if issued.account.new_email.is_some() {
             return Ok(());
         }
         let email = email.ok_or("the provider sent no valid address")?;
-        let key = AddressKey::of_mail(&email);
         let send = async {
+            let email = self.ctx.cluster.account_spelling(&email).await?;
+            let key = AddressKey::of_mail(&email);
             self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
             self.sessions.change_account(issued.user, AccountChange::WantAddress(email)).await?;
             self.sessions.find_address_owner(key).await?;

@@ -129,7 +129,7 @@ impl AccountService {
     async fn erase_account(&self, user: UserId) -> Result<u64, ServiceError> {
         let account = self.sessions.read_account(user).await?;
         if let Some(email) = account.as_ref().and_then(|account| account.confirmed()) {
-            self.end_waitlist_entries(ExactAddress::of(email)).await?;
+            self.end_waitlist_entries(ExactAddress::of_confirmed(email)).await?;
         }
         if let Some(account) = &account {
             self.sessions.change_account(user, AccountChange::Close).await?;

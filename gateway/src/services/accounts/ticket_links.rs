@@ -36,7 +36,7 @@ impl AccountService {
     /// Emails an address the links of its orders and of the tickets sent to it. Returns whether all groups were
     /// searched. The response does not reveal whether there are any tickets.
     pub(crate) async fn email_ticket_links(&self, email: &str, language: Language) -> Result<bool, ServiceError> {
-        let (address, language) = (ExactAddress::of(&validation::parse_email(email)?), language_code(language));
+        let (address, language) = (ExactAddress::of(&validation::parse_stored_email(email)?), language_code(language));
         let key = quota_key("ticket search", address);
         self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
         // An empty list only counts against the quota, so that a request beyond it costs no search.

@@ -83,8 +83,9 @@ impl SessionService {
         name: &str,
         sign_in: &SignInContext,
     ) -> Result<IssuedSession, ServiceError> {
-        let (email, name) = (validation::parse_email(email)?, validation::parse_buyer_name(name)?);
-        let email = self.ctx.cluster.account_spelling(&email).await?;
+        validation::parse_email(email)?;
+        let name = validation::parse_buyer_name(name)?;
+        let email = self.ctx.cluster.account_spelling(email).await?;
         self.check_password_policy(password, &[&email, &name])?;
         self.notifications.require_email_relay(self.address_home_group(AddressKey::of_mail(&email)).await?).await?;
         let hash = self.hash_password(password).await?;
@@ -154,7 +155,7 @@ impl SessionService {
 
     /// Emails a magic link or password reset link if an account has this address.
     pub(crate) async fn request_email_link(&self, email: &str, purpose: Purpose) -> Result<(), ServiceError> {
-        validation::parse_email(email)?;
+        validation::parse_stored_email(email)?;
         let _permit = self.link_requests.try_acquire().map_err(|_| password::Busy)?;
         let key = AddressKey::of_mail(&self.ctx.cluster.account_spelling(email).await?);
         self.notifications.require_email_relay(self.address_home_group(key).await?).await?;
