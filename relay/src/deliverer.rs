@@ -37,6 +37,17 @@ pub trait Deliverer: Send + Sync + 'static {
         false
     }
 
+    /// Called when a message's own failure moves it to the dead-letter queue, and when its first retry there fails.
+    fn note_parked<'a>(
+        &'a self,
+        _group: GroupId,
+        _lane: Lane,
+        _message: &'a OutboxMessage,
+        _why: &'a str,
+    ) -> BoxFuture<'a, ()> {
+        Box::pin(async {})
+    }
+
     /// Called for each message that has failed for good, if [`skips_abandoned`](Self::skips_abandoned) is set.
     fn note_abandoned<'a>(
         &'a self,

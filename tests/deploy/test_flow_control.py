@@ -52,3 +52,11 @@ class FlowControl(ProcessTest):
         self.sale.call(path, {"email": "ann@work.example"}, method="PATCH")
         self.sale.call(f"{path}/resend")
         wait_for("the tickets", lambda: any(to == "ann@work.example" for _, to, _ in self.server.accepted))
+
+    def test_rejection_that_is_retried_shows_on_the_order_once_parked(self):
+        self.open_sale()
+        self.server.judge = lambda *_: "550 5.7.26 This mail is not accepted"
+        self.sale.start_relay(f"park_after_seconds = 1\n{self.server.settings()}")
+        path = f"/orders/{self.sale.buy('ann@example.org')}"
+        [bounce] = wait_for("the failure", lambda: self.sale.call(f"{path}/bounces", method="GET")["items"])
+        self.assertEqual(bounce["reason"], "550 5.7.26 This mail is not accepted")

@@ -100,11 +100,16 @@ impl Unsent {
         // Only a reply to the recipient or to the message begins with its code.
         let code = why.split(' ').next().and_then(|code| code.parse::<u16>().ok());
         let status = why.split(' ').nth(1).unwrap_or_default();
-        let is_about_mailbox =
-            status.starts_with("4.2.") || status.starts_with("4.1.") && !matches!(status, "4.1.7" | "4.1.8");
+        let is_about_mailbox = status.starts_with("4.2.")
+            || status == "5.2.1"
+            || status.starts_with("4.1.") && !matches!(status, "4.1.7" | "4.1.8");
+        let reply = Reply { code: 0, text: why };
+        let is_about_rate = reply.mentions(RATE_KEYWORDS);
         match code {
             Some(_) if is_about_mailbox => FailureScope::Message,
-            _ if (Reply { code: 0, text: why }).mentions(RATE_KEYWORDS) => FailureScope::Rate,
+            Some(450..=452) if reply.names_recipient() => FailureScope::Message,
+            Some(550..) if is_about_rate && reply.names_recipient() => FailureScope::Message,
+            _ if is_about_rate => FailureScope::Rate,
             None | Some(421 | 454 | 530 | 535) => FailureScope::Server,
             Some(450) if !status.starts_with("4.") => FailureScope::Message,
             Some(_) => FailureScope::Unknown,
@@ -146,6 +151,12 @@ struct Reply<'a> {
 }
 
 impl Reply<'_> {
+    fn names_recipient(&self) -> bool {
+        let has_address = self.text.split_whitespace().take(3).any(|word| word.contains('@'));
+        self.mentions(&["recipient address", "this recipient"])
+            || has_address && !self.mentions(&["sender", "sending", "client host"])
+    }
+
     fn blames_recipient(&self) -> bool {
         match self.status() {
             _ if self.code < 500 => false,
@@ -154,6 +165,8 @@ impl Reply<'_> {
             // These two are about the sender's address.
             Some((1, 7 | 8)) => false,
             Some((1 | 2, _)) => !self.mentions(SENDER_KEYWORDS),
+            // Microsoft 365 answers this for an address that does not exist.
+            Some((4, 1)) => self.mentions(&["recipient address rejected"]),
             None | Some((0 | 5, 0)) => {
                 matches!(self.code, 501 | 550 | 551 | 553 | 556)
                     && !self.mentions(SENDER_KEYWORDS)
@@ -211,6 +224,11 @@ mod tests {
             ("450 4.2.1 The user is receiving too many messages", FailureScope::Message),
             ("450 4.1.2 <a@b.example>: Domain not found", FailureScope::Message),
             ("450 <throttle@b.example> is busy", FailureScope::Message),
+            ("450 4.7.1 <a@b.example>: Recipient address rejected: too many messages", FailureScope::Message),
+            ("451 4.7.1 Too many messages for this recipient", FailureScope::Message),
+            ("550 5.2.1 The user is receiving too many messages", FailureScope::Message),
+            ("450 4.7.1 <t@venue.example>: Sender address rejected: too many messages", FailureScope::Rate),
+            ("554 5.7.1 <a@b.example>: Relay access denied", FailureScope::Unknown),
             ("452 4.3.1 No room", FailureScope::Unknown),
         ] {
             assert_eq!(Unsent::later(why).scope(), scope, "{why}");
@@ -224,6 +242,8 @@ mod tests {
             ("552 5.2.2 Mailbox full", true),
             ("550 <author@relay.example> no such user", true),
             ("550 5.5.0 Requested action not taken: mailbox unavailable", true),
+            ("550 5.4.1 Recipient address rejected: Access denied", true),
+            ("550 5.4.1 Relay access denied", false),
             ("450 4.1.1 Try again", false),
             ("550 relay not permitted", false),
             ("554 5.7.1 <a@b.example>: Relay access denied", false),

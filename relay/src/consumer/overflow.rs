@@ -21,7 +21,7 @@ const UNKNOWN_FOR: Duration = Duration::from_secs(60);
 
 pub(super) struct Overflow {
     started_at: Instant,
-    delivered_at: BTreeMap<u64, Instant>,
+    healthy_until: BTreeMap<u64, Instant>,
     /// For each receiver that lags, the last event whose messages were buffered.
     lagging: BTreeMap<u64, Sequence>,
     /// The receiver of the last reread, so that receivers take turns.
@@ -38,18 +38,18 @@ pub(super) struct Reread {
 
 impl Overflow {
     pub(super) fn new(now: Instant) -> Self {
-        Self { started_at: now, delivered_at: BTreeMap::new(), lagging: BTreeMap::new(), last_reread: 0 }
+        Self { started_at: now, healthy_until: BTreeMap::new(), lagging: BTreeMap::new(), last_reread: 0 }
     }
 
-    pub(super) fn note_delivery(&mut self, receiver: u64, now: Instant) {
-        if self.delivered_at.insert(receiver, now).is_none() {
-            self.delivered_at.retain(|_, at| now - *at < HEALTHY_FOR);
+    /// Records a delivery that happened `age` ago.
+    pub(super) fn note_delivery(&mut self, receiver: u64, age: Duration, now: Instant) {
+        if self.healthy_until.insert(receiver, now + HEALTHY_FOR.saturating_sub(age)).is_none() {
+            self.healthy_until.retain(|_, until| now < *until);
         }
     }
 
     pub(super) fn is_healthy(&self, receiver: u64, now: Instant) -> bool {
-        now - self.started_at < UNKNOWN_FOR
-            || self.delivered_at.get(&receiver).is_some_and(|at| now - *at < HEALTHY_FOR)
+        now - self.started_at < UNKNOWN_FOR || self.healthy_until.get(&receiver).is_some_and(|until| now < *until)
     }
 
     /// Stops buffering a receiver's messages after the event `read`.
@@ -98,4 +98,20 @@ pub(super) async fn reread(target: GroupSink, receiver: u64, after: Sequence, la
     };
     _ = timeout(REREAD_TIMEOUT, read).await;
     found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn delivery_under_an_earlier_lease_counts_for_the_rest_of_its_hour() {
+        let (start, minute) = (Instant::now(), Duration::from_secs(60));
+        let mut overflow = Overflow::new(start);
+        overflow.note_delivery(1, 50 * minute, start);
+        overflow.note_delivery(2, 70 * minute, start);
+        let health_after = |minutes: u32| [1, 2, 3].map(|it| overflow.is_healthy(it, start + minutes * minute));
+        assert_eq!(health_after(9), [true, false, false]);
+        assert_eq!(health_after(10), [false; 3]);
+    }
 }

@@ -13,7 +13,7 @@ use crate::context::{LEASE_DURATION, RETRY_DELAY};
 use crate::deliverer::Failure;
 use crate::flow::Paused;
 use parking_lot::Mutex;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -217,7 +217,7 @@ impl SinkWorker {
             return self.defer(lane, &paused);
         }
         if !delivered.is_empty() {
-            self.overflow.note_delivery(lane.receiver, now);
+            self.overflow.note_delivery(lane.receiver, Duration::ZERO, now);
         }
         if let Some(failures) = parked {
             if delivered.is_empty() && failure.is_none() {
@@ -225,6 +225,9 @@ impl SinkWorker {
             }
             // After partial progress, retry immediately instead of backing off.
             let retry = failure.filter(|_| delivered.is_empty()).map(|it| self.schedule_retry(lane, &it, failures + 1));
+            if let Some(retry) = retry.as_ref().filter(|_| failures == 0) {
+                self.note_parked(lane, failed.as_ref(), retry);
+            }
             if let Some(id) = retry.as_ref().and_then(|retry| self.set_aside(lane, failed, retry)) {
                 self.backlog.set_failed_retry(lane, false);
                 return self.removals.push(LaneProgress { lane, delivered: vec![id], setback: None });
@@ -258,6 +261,7 @@ impl SinkWorker {
             }
             Some(failure) => self.schedule_retry(lane, failure, 0),
         };
+        self.note_parked(lane, failed.as_ref(), &retry);
         if self.set_aside(lane, failed, &retry).is_some() {
             self.backlog.remove_completed(lane, 1);
             return self.backlog.finish_job(lane, Some(now));
@@ -294,6 +298,15 @@ impl SinkWorker {
         }
         let next_at = self.target.context.clock.now() + Millis((*until - now).as_millis() as u64);
         self.park_lane(lane, DeliveryFailure { next_at: Some(next_at), why: redact_response(why) });
+    }
+
+    /// Tells the deliverer about a failed message that will be retried from the dead-letter queue.
+    fn note_parked(&mut self, lane: Lane, failed: Option<&OutboxMessage>, retry: &DeliveryFailure) {
+        let Some(message) = failed.filter(|_| retry.next_at.is_some()).cloned() else { return };
+        let (target, why) = (self.target.clone(), retry.why.clone());
+        while self.background_tasks.try_join_next().is_some() {}
+        self.background_tasks
+            .spawn(async move { target.deliverer.note_parked(target.group, lane, &message, &why).await });
     }
 
     /// Copies a message that has failed for good to a lane of abandoned messages, if the deliverer skips those. Returns
@@ -377,10 +390,28 @@ impl SinkWorker {
             let Outcome::Parked { parked } = self.submit(ShardCommand::ParkDeliveries(request)).await? else {
                 return Err(CallError::Bug("unexpected outcome from ParkDeliveries".to_owned()));
             };
+            let refused = counts.iter().zip(&parked).filter(|(_, has_room)| !**has_room);
+            let receivers = refused.map(|((lane, _), _)| lane.receiver).collect();
+            self.read_delivery_logs(receivers).await?;
             counts
                 .into_iter()
                 .zip(parked)
                 .for_each(|((lane, count), has_room)| self.handle_park_result(lane, count, has_room));
+        }
+        Ok(())
+    }
+
+    /// Looks for deliveries under earlier leases before these receivers are taken for unhealthy.
+    async fn read_delivery_logs(&mut self, receivers: BTreeSet<u64>) -> Result<(), CallError> {
+        let GroupSink { context, deliverer, group, .. } = &self.target;
+        for receiver in receivers {
+            if deliverer.manner().is_shared && !self.overflow.is_healthy(receiver, Instant::now()) {
+                let log = context.cluster.tries(*group, deliverer.sink(), receiver).await?;
+                if let Some(at) = log.iter().filter(|it| it.is_delivered).map(|it| it.at.0).max() {
+                    let age = Duration::from_millis(context.clock.now().0.saturating_sub(at));
+                    self.overflow.note_delivery(receiver, age, Instant::now());
+                }
+            }
         }
         Ok(())
     }

@@ -14,7 +14,7 @@ use vestibule_engine::{
     ERASED_ADDRESS, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, OutboxMessage,
     RelayJob, ShardCommand,
 };
-use vestibule_mail::{Mail, OutgoingMail, Part, Smtp, Unsent, is_hard_bounce};
+use vestibule_mail::{FailureScope, Mail, OutgoingMail, Part, Smtp, Unsent, is_hard_bounce};
 use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, sinks};
 
 const RESENT_PER_HOUR: usize = 300;
@@ -302,6 +302,22 @@ impl Deliverer for MailDeliverer {
 
     fn skips_abandoned(&self) -> bool {
         true
+    }
+
+    /// Shows a 5xx reply on the order although the email is still retried, unless the reply concerns all emails.
+    fn note_parked<'a>(
+        &'a self,
+        group: GroupId,
+        lane: Lane,
+        message: &'a OutboxMessage,
+        why: &'a str,
+    ) -> BoxFuture<'a, ()> {
+        let concerns_all = matches!(Unsent::Later(why.to_owned()).scope(), FailureScope::Server | FailureScope::Rate);
+        if why.starts_with('5') && !concerns_all {
+            self.note_abandoned(group, lane, message, why)
+        } else {
+            Box::pin(async {})
+        }
     }
 
     /// Shows the failure on the order, if the email was for its buyer.

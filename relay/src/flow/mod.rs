@@ -71,8 +71,14 @@ struct State {
     rate: Rate,
     /// The number of permits for each priority.
     active: [usize; 4],
-    queue: BTreeMap<Position, (Priority, Arc<Notify>)>,
+    queue: BTreeMap<Position, Waiter>,
     arrivals: u64,
+}
+
+struct Waiter {
+    priority: Priority,
+    lane: Lane,
+    wake: Arc<Notify>,
 }
 
 /// The permission for one call to the destination.
@@ -93,14 +99,22 @@ enum Admission {
 }
 
 impl State {
-    /// The first waiting send whose priority has a free connection.
-    fn head(&self) -> Option<(&Position, &(Priority, Arc<Notify>))> {
-        self.queue.iter().find(|(_, (priority, _))| self.active[*priority as usize] < self.limits.per_priority)
+    /// The first waiting send whose priority has a free connection. In a doubtful outage, lanes that have not failed
+    /// come first.
+    fn head(&self) -> Option<(&Position, &Waiter)> {
+        let mut ready =
+            self.queue.iter().filter(|(_, it)| self.active[it.priority as usize] < self.limits.per_priority);
+        let first = ready.clone().next();
+        if self.breaker.is_doubtful() {
+            ready.find(|(_, it)| !self.breaker.has_failed(it.lane)).or(first)
+        } else {
+            first
+        }
     }
 
     fn wake_head(&self) {
-        if let Some((_, (_, wake))) = self.head() {
-            wake.notify_one();
+        if let Some((_, waiter)) = self.head() {
+            waiter.wake.notify_one();
         }
     }
 }
@@ -132,7 +146,7 @@ impl Destination {
     /// Waits for the permission to send `count` messages in one call. The future may be dropped at any time.
     pub(crate) async fn acquire(&self, lane: Lane, count: usize) -> Result<Permit, Paused> {
         let wake = Arc::new(Notify::new());
-        let queued = self.enqueue(Arc::clone(&wake));
+        let queued = self.enqueue(lane, Arc::clone(&wake));
         loop {
             match self.admit(queued.1, lane, count) {
                 Admission::Granted(permit) => return Ok(permit),
@@ -143,11 +157,11 @@ impl Destination {
         }
     }
 
-    fn enqueue(&self, wake: Arc<Notify>) -> Queued<'_> {
+    fn enqueue(&self, lane: Lane, wake: Arc<Notify>) -> Queued<'_> {
         let mut state = self.state.lock();
         state.arrivals += 1;
         let position = (Instant::now() + self.priority.overtaken_for(), state.arrivals);
-        state.queue.insert(position, (self.priority, wake));
+        state.queue.insert(position, Waiter { priority: self.priority, lane, wake });
         Queued(self, position)
     }
 
@@ -162,7 +176,7 @@ impl Destination {
             return Admission::Wait(None);
         }
         let Some(free_at) = state.rate.free_at(&state.limits, count, now) else { return Admission::Wait(None) };
-        let probe_at = state.breaker.probe_at();
+        let probe_at = state.breaker.probe_at(lane);
         let at = free_at.max(probe_at.unwrap_or(now));
         if at > now {
             return Admission::Wait(Some(at));
@@ -179,10 +193,12 @@ impl Destination {
         let (mut guard, now) = (self.state.lock(), Instant::now());
         let state = &mut *guard;
         state.rate.record(&state.limits, count, now);
+        // Only the first throttled call of a pause shows that the rate was too high. A lane that keeps failing may be
+        // throttled on its own.
+        let is_first_failure = state.breaker.probe_at(lane).is_none() && !state.breaker.has_failed(lane);
         match feedback {
-            Feedback::Responded => state.rate.speed_up(),
-            // Only the first throttled call of a pause shows that the rate was too high.
-            Feedback::Throttled { .. } if state.breaker.probe_at().is_none() => state.rate.slow_down(&state.limits),
+            Feedback::Responded => state.rate.count_success(),
+            Feedback::Throttled { .. } if is_first_failure => state.rate.slow_down(&state.limits, now),
             _ => {}
         }
         state.breaker.record(lane, feedback, now);

@@ -5,16 +5,21 @@
 
 use super::settings::Limits;
 use std::collections::VecDeque;
+use std::ops::Range;
 use std::time::Duration;
 use tokio::time::Instant;
 
 /// The range of the interval between messages after the destination has throttled one.
 const SLOWED_MIN: Duration = Duration::from_millis(20);
-const SLOWED_MAX: Duration = Duration::from_secs(2);
-/// Each success shortens that interval by this fraction. Throttling doubles it, so about one call in 350 is throttled.
-const RECOVERY_DIVISOR: u32 = 500;
-/// The interval is forgotten after this long without a call.
-const IDLE_RESET: Duration = Duration::from_secs(60);
+const SLOWED_MAX: Duration = Duration::from_secs(1);
+/// That interval takes this long to halve, which brings it back to the one that was throttled.
+const FIRST_HALVING: Duration = Duration::from_secs(30);
+/// The limit has evidently risen after that, so further halvings are faster.
+const LATER_HALVING: Duration = Duration::from_secs(5);
+/// An interval has worked if this many calls succeeded before the next throttling, and that came within this period:
+/// too late for a limit per second, and too early to be caused by the recovery. A longer interval would not help.
+const WORKED_CALLS_MIN: u32 = 10;
+const WORKED_FOR: Range<Duration> = Duration::from_secs(3)..Duration::from_secs(20);
 
 #[derive(Default)]
 pub(super) struct Rate {
@@ -24,11 +29,30 @@ pub(super) struct Rate {
     ended: VecDeque<Instant>,
     /// The number of recorded calls.
     calls: u64,
-    last_call_at: Option<Instant>,
     /// The earliest start of the next call.
     next_at: Option<Instant>,
-    /// The interval between messages that throttling has imposed, or zero.
-    slowed: Duration,
+    slowdown: Option<Slowdown>,
+}
+
+/// The interval between messages that the last throttling imposed.
+struct Slowdown {
+    since: Instant,
+    interval: Duration,
+    successes: u32,
+}
+
+impl Slowdown {
+    fn interval_at(&self, now: Instant) -> Duration {
+        let elapsed = now - self.since;
+        let halvings = elapsed.min(FIRST_HALVING).div_duration_f64(FIRST_HALVING)
+            + elapsed.saturating_sub(FIRST_HALVING).div_duration_f64(LATER_HALVING);
+        let interval = self.interval.mul_f64((-halvings).exp2());
+        if interval < SLOWED_MIN / 10 { Duration::ZERO } else { interval }
+    }
+
+    fn has_worked(&self, now: Instant) -> bool {
+        self.successes >= WORKED_CALLS_MIN && WORKED_FOR.contains(&(now - self.since))
+    }
 }
 
 /// The share of the rate that a permit holds.
@@ -52,10 +76,7 @@ impl Rate {
     }
 
     pub(super) fn reserve(&mut self, limits: &Limits, count: usize, now: Instant) -> Reservation {
-        if self.last_call_at.is_some_and(|at| now - at > IDLE_RESET) {
-            self.slowed = Duration::ZERO;
-        }
-        let next_at = now + limits.interval().max(self.slowed) * count as u32;
+        let next_at = now + self.interval(limits, now) * count as u32;
         self.next_at = Some(next_at);
         self.in_flight += count;
         Reservation { count, calls_before: self.calls, next_at }
@@ -71,20 +92,24 @@ impl Rate {
 
     pub(super) fn record(&mut self, limits: &Limits, count: usize, now: Instant) {
         self.calls += 1;
-        self.last_call_at = Some(now);
         self.ended.extend(std::iter::repeat_n(now, count));
         let len_max = limits.windows().map(|(limit, _)| limit).max().unwrap_or(0);
         self.ended.drain(..self.ended.len().saturating_sub(len_max));
     }
 
-    pub(super) fn slow_down(&mut self, limits: &Limits) {
-        self.slowed = (limits.interval().max(self.slowed) * 2).clamp(SLOWED_MIN, SLOWED_MAX);
+    pub(super) fn slow_down(&mut self, limits: &Limits, now: Instant) {
+        let factor = if self.slowdown.as_ref().is_some_and(|it| it.has_worked(now)) { 1 } else { 2 };
+        let interval = (self.interval(limits, now) * factor).clamp(SLOWED_MIN, SLOWED_MAX);
+        self.slowdown = Some(Slowdown { since: now, interval, successes: 0 });
     }
 
-    pub(super) fn speed_up(&mut self) {
-        self.slowed -= self.slowed / RECOVERY_DIVISOR;
-        if self.slowed < SLOWED_MIN / 10 {
-            self.slowed = Duration::ZERO;
+    pub(super) fn count_success(&mut self) {
+        if let Some(slowdown) = &mut self.slowdown {
+            slowdown.successes = slowdown.successes.saturating_add(1);
         }
+    }
+
+    fn interval(&self, limits: &Limits, now: Instant) -> Duration {
+        limits.interval().max(self.slowdown.as_ref().map_or(Duration::ZERO, |it| it.interval_at(now)))
     }
 }

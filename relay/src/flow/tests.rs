@@ -74,6 +74,79 @@ async fn rate_adapts_to_a_lower_limit_of_the_server() {
     assert!(took < 2_000 * SECOND / 7, "{took:?}");
 }
 
+/// How long a destination that accepts everything takes for `count` messages.
+async fn time_to_send(destination: &Destination, count: u64) -> Duration {
+    let start = Instant::now();
+    send_all(destination, count, async |_| Feedback::Responded).await;
+    start.elapsed()
+}
+
+#[tokio::test(start_paused = true)]
+async fn throttling_that_is_independent_of_the_rate_does_not_minimise_it() {
+    let (calls, start) = (Cell::new(0_u32), Instant::now());
+    let call = async |_| {
+        calls.set(calls.get() + 1);
+        if calls.get().is_multiple_of(15) { throttled(None) } else { Feedback::Responded }
+    };
+    send_all(&Destination::new(Limits::of_connections(16)), 1_000, call).await;
+    assert!(start.elapsed() < 1_000 * SECOND / 3, "{:?}", start.elapsed());
+}
+
+#[tokio::test(start_paused = true)]
+async fn lowest_rate_recovers_in_little_over_a_minute() {
+    let destination = Destination::new(Limits::of_connections(16));
+    for _ in 0..10 {
+        destination.record(lane(0), 1, &throttled(None));
+        sleep(SECOND).await;
+        destination.record(lane(0), 1, &Feedback::Responded);
+    }
+    assert!(time_to_send(&destination, 10).await > 5 * SECOND);
+    assert!(time_to_send(&destination, 5_000).await < 70 * SECOND);
+}
+
+#[tokio::test(start_paused = true)]
+async fn lane_that_is_throttled_repeatedly_slows_the_others_only_once() {
+    let destination = Destination::new(Limits::of_connections(16));
+    for _ in 0..10 {
+        destination.record(lane(1_000), 1, &throttled(None));
+        sleep(SECOND).await;
+        destination.record(lane(0), 1, &Feedback::Responded);
+    }
+    assert!(time_to_send(&destination, 50).await < 2 * SECOND);
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_lane_overtakes_failing_ones_and_ends_a_doubtful_outage() {
+    for arrival in [SECOND * 3 / 2, SECOND * 61 / 2] {
+        let (destination, start) = (Destination::new(Limits::of_connections(16)), Instant::now());
+        let failing = send_all(&destination, 5, async |_| {
+            sleep(SECOND / 100).await;
+            if start.elapsed() < 60 * SECOND { Feedback::Failed { why: String::new() } } else { Feedback::Responded }
+        });
+        let new = async {
+            sleep(arrival).await;
+            let _permit = destination.acquire(lane(9), 1).await.unwrap();
+            assert!(start.elapsed() < arrival + SECOND / 10, "{:?}", start.elapsed());
+            destination.record(lane(9), 1, &Feedback::Responded);
+            assert_eq!(destination.state.lock().breaker.probe_at(lane(0)), None);
+        };
+        tokio::join!(failing, new);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_lanes_probe_once_a_second_until_the_outage_is_certain() {
+    let (destination, failed) = (Destination::new(Limits::of_connections(16)), Feedback::Failed { why: String::new() });
+    (0..5).for_each(|key| destination.record(lane(key), 1, &failed));
+    let start = Instant::now();
+    for key in 5..20 {
+        let _permit = destination.acquire(lane(key), 1).await.unwrap();
+        assert_eq!(start.elapsed().as_secs(), key - 4);
+        destination.record(lane(key), 1, &failed);
+    }
+    assert!(destination.paused(lane(20)).is_some());
+}
+
 #[tokio::test(start_paused = true)]
 async fn unavailable_destination_gets_one_probe_at_a_time() {
     let (destination, calls, start) =
@@ -106,6 +179,7 @@ async fn one_failing_lane_does_not_pause_the_destination() {
 async fn retry_after_pauses_all_lanes_despite_a_late_success() {
     let (destination, start) = (Destination::new(Limits::of_connections(4)), Instant::now());
     destination.record(lane(0), 1, &throttled(Some(120 * SECOND)));
+    destination.record(lane(3), 1, &Feedback::Failed { why: String::new() });
     destination.record(lane(1), 1, &Feedback::Responded);
     assert_eq!(destination.acquire(lane(2), 1).await.err().map(|paused| paused.until), Some(start + 120 * SECOND));
 }

@@ -205,6 +205,16 @@ impl Deliverer for ClockBlockingDeliverer {
         self.0.skips_abandoned()
     }
 
+    fn note_parked<'a>(
+        &'a self,
+        group: GroupId,
+        lane: Lane,
+        message: &'a OutboxMessage,
+        why: &'a str,
+    ) -> BoxFuture<'a, ()> {
+        self.0.note_parked(group, lane, message, why)
+    }
+
     fn note_abandoned<'a>(
         &'a self,
         group: GroupId,
