@@ -220,7 +220,7 @@ async fn ticket_searches_are_limited_per_ip_address() {
     let world = fixture.world.another_gateway().with_rate_limit(30_000, &[]);
     let find = async |number: u32, peer: &str| {
         world
-            .post("/ticket-links")
+            .plain("POST", "/api/v1/ticket-links")
             .from(peer)
             .json(json!({"email": format!("{number}@example.org")}))
             .send()
