@@ -262,7 +262,7 @@ async fn replace_recent_records(fixture: &RelayFixture) {
                     event_age_min: Some(Millis(0)),
                     ..SetLimits::default()
                 };
-                let request = RequestId(u128::from(1_000 * round + number));
+                let request = RequestId(u128::MAX - u128::from(1_000 * round + number));
                 calls.shard(group, request, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
             }
         }
