@@ -92,7 +92,7 @@ async fn bounced_address_gets_the_ticket_links_that_it_asks_for() {
     let bounce = StaffCommand::SetSuppressed(Suppression::Bounced(ExactAddress::of(&tickets.to)), true);
     fixture.world.calls().staff(RequestId(1), bounce).await.unwrap();
 
-    assert_eq!(fixture.world.post("/ticket-links").json(json!({"email": tickets.to})).send().await.status, 202);
+    assert_eq!(fixture.world.api("", "POST /ticket-links", json!({"email": tickets.to})).await.status, 202);
     let [links] = fixture.expect_emails().await;
     assert_eq!(links.to, tickets.to);
 }
