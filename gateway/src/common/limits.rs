@@ -63,6 +63,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ("token keys", "a cluster can have at most {max} token keys: retire one"),
     ("transactions of the order", "an order can have at most {max} transactions: settle the rest outside the order"),
     ("unmatched payments", "a cluster can list at most {max} unmatched payments: compare the rest by hand"),
+    ("unsubscribed addresses", "a cluster can record at most {max} unsubscriptions: contact the organiser"),
     ("users", "a cluster can have at most {max} users: use another cluster"),
     ("venues", "a cluster can have at most {max} venues: use an existing one"),
     ("versions of the seat map", "a venue's seat map can have at most {max} versions: create a new venue"),

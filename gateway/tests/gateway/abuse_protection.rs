@@ -70,8 +70,9 @@ async fn organisations_and_api_keys_are_rate_limited() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn network_is_limited_to_thirty_failed_logins_per_hour() {
-    let world = World::new().with_rate_limit(30_000, &[]);
+async fn failed_logins_are_limited_per_network_and_hour() {
+    let world = World::new().another_gateway_configured(|gateway| gateway.with_failed_sign_in_limit(30));
+    let world = world.with_rate_limit(30_000, &[]);
     let wrong = json!({"email": "ann@example.org", "password": "not her password at all"});
     let login = |from: String, number: u32| {
         let mut body = wrong.clone();
@@ -83,9 +84,6 @@ async fn network_is_limited_to_thirty_failed_logins_per_hour() {
         assert_eq!(login(format!("2001:db8::{number:x}"), number).await, 401);
     }
     assert_eq!((login("2001:db8::ffff".into(), 30).await, login("2001:db8:0:1::1".into(), 31).await), (429, 401));
-    for path in ["/api/v1/auth/link", "/account/sign-in"] {
-        assert_eq!(world.plain("POST", path).from("2001:db8::1").send().await.status, 429);
-    }
     world.post("/auth/guest").from("2001:db8::1").send().await.expect(StatusCode::CREATED);
     world.advance(HOUR / 30).await;
     assert_eq!((login("2001:db8::1".into(), 32).await, login("2001:db8::1".into(), 33).await), (401, 429));

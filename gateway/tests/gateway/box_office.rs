@@ -129,11 +129,11 @@ async fn pagination_lists_each_order_once() {
 async fn box_office_refunds_seat_changes_email_and_shares_link() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
-    let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "\"<b>ann\"@example.org").await;
+    let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "ann&lt@example.org").await;
     let mut office = signed_in(&world, "Theatre Royal").await;
     office.open("/organiser/orders?q=ann").await;
     assert!(office.page.contains("Stalls A 1, 2"), "{}", office.page.html);
-    assert!(!office.page.contains("<b>ann"));
+    assert!(office.page.html.contains("ann&amp;lt@") && !office.page.html.contains("ann&lt@"));
     let path = format!("/organiser/orders/{id}");
     assert_eq!(office.open(&path).await.status, 200);
 

@@ -535,7 +535,7 @@ async fn seats_and_email_addresses_are_validated() {
         world.post("/orders").token(&ann).key(key).json(body).send().await
     };
     for (key, email) in
-        ["a@b@c", "ann", "@example.org", "ann@", "ann@example..org", "ann lee@example.org", " ", "an\u{200b}n@b.org"]
+        ["a@b@c", "ann", "@example.org", "ann@", "ann@example..org", "ann lee@example.org", " ", "an\u{202e}n@b.org"]
             .iter()
             .enumerate()
     {
