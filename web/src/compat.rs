@@ -190,6 +190,7 @@ pub struct OfficeDetails {
 fn page_details(old: Details) -> PageDetails {
     PageDetails {
         about: old.about,
+        brand: Default::default(),
         ticket: old.ticket,
         queue: old.line,
         waitlist: Default::default(),
@@ -354,6 +355,7 @@ mod tests {
     fn released_details_render_the_same_html() {
         for samples::Sample { name, view, frame, mut details } in samples::all(Language::English) {
             // The released struct has no fields for these.
+            details.brand = Default::default();
             details.waitlist = Default::default();
             details.suspended_keys.clear();
             (details.room, details.rooms, details.room_exit) = Default::default();

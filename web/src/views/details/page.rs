@@ -16,6 +16,8 @@ use serde::Serialize;
 pub struct PageDetails {
     /// Event and seller information.
     pub about: About,
+    /// The seller's name, logo and colour.
+    pub brand: Brand,
     /// For the ticket pages.
     pub ticket: TicketDetails,
     /// For the queue page and the queue banner.
@@ -58,6 +60,18 @@ pub struct PageDetails {
     pub session: SessionDetails,
     /// The state that forms use to detect concurrent edits.
     pub form: FormState,
+}
+
+/// The branding of the page's seller, or of the site's only seller.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Brand {
+    /// The seller's name.
+    pub name: Option<String>,
+    /// The path of the logo, a square image that is shown beside the name.
+    pub logo: Option<String>,
+    /// The path of the style sheet that sets the brand colour.
+    pub sheet: Option<String>,
 }
 
 /// The buyer's seat selection session.
