@@ -25,11 +25,20 @@ pub(crate) fn grouped(value: i64, separator: char) -> String {
 /// Formats an amount given in minor units. Zero decimals are omitted: `€95` and `€95.50` in English, `95 €` and `95,50
 /// €` in German.
 pub(crate) fn money(amount: i64, currency: &str, language: Language) -> String {
+    format_money(amount, currency, language, false)
+}
+
+/// Formats an amount with all the decimals of its currency, so that a column of amounts aligns: `€95.00`.
+pub(crate) fn money_column(amount: i64, currency: &str, language: Language) -> String {
+    format_money(amount, currency, language, true)
+}
+
+fn format_money(amount: i64, currency: &str, language: Language, with_zero_decimals: bool) -> String {
     let unit = 10_u64.pow(minor_digits(currency));
     let (whole, part) = (amount.unsigned_abs() / unit, amount.unsigned_abs() % unit);
     let (separator, point) = if language == Language::German { ('.', ',') } else { (',', '.') };
     let mut number = grouped(whole.try_into().unwrap_or(i64::MAX), separator);
-    if part > 0 {
+    if part > 0 || (with_zero_decimals && unit > 1) {
         number = format!("{number}{point}{part:0width$}", width = minor_digits(currency) as usize);
     }
     let sign = if amount < 0 { "−" } else { "" };
@@ -81,6 +90,13 @@ mod tests {
         assert_eq!(in_both_languages(123_456_789, "CHF"), "CHF_1,234,567.89 | 1.234.567,89_CHF");
         assert_eq!(in_both_languages(-9_500, "EUR"), "−€95 | −95_€");
         assert_eq!(in_both_languages(i64::MIN, "USD"), "−$92,233,720,368,547,758.08 | −92.233.720.368.547.758,08_$");
+    }
+
+    #[test]
+    fn money_columns_have_all_decimals() {
+        assert_eq!(money_column(9_500, "EUR", Language::English), "€95.00");
+        assert_eq!(money_column(-9_550, "EUR", Language::German), "−95,50\u{a0}€");
+        assert_eq!(money_column(9_500, "JPY", Language::English), "¥9,500");
     }
 
     #[test]

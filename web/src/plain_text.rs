@@ -45,6 +45,21 @@ impl Words {
         formats::money(money.amount, &money.currency, self.0)
     }
 
+    /// Formats an amount with all its decimals, for a column: `€95.00`.
+    pub fn money_column(self, money: &Money) -> String {
+        formats::money_column(money.amount, &money.currency, self.0)
+    }
+
+    /// Formats a date and time with its zone, for a deadline: `Sat 13 March 2027, 05:43 CET`.
+    pub fn zoned_date(self, at: &Moment) -> String {
+        self.with_texts(|texts| Some(Local::new(at).zoned_date(texts))).unwrap_or_default()
+    }
+
+    /// Formats a time of day with its zone, for a deadline: `05:43 CET`.
+    pub fn zoned_clock(self, at: &Moment) -> String {
+        self.with_texts(|texts| Some(Local::new(at).zoned_clock(texts))).unwrap_or_default()
+    }
+
     /// Formats a date and time: `Sat 13 March 2027, 19:30`.
     pub fn date(self, at: &Moment) -> String {
         self.with_texts(|texts| Some(Local::new(at).date(texts))).unwrap_or_default()

@@ -308,6 +308,12 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
         let amount = value.get_attr("amount")?.as_i64().ok_or_else(|| template_error("money without an amount"))?;
         Ok(formats::money(amount, value.get_attr("currency")?.as_str().unwrap_or_default(), words.language))
     });
+    // `money_column(price)` keeps zero decimals, for tables and totals: `€95.00`.
+    let words = with(texts);
+    pages.add_function("money_column", move |value: Value| -> Result<String, Error> {
+        let amount = value.get_attr("amount")?.as_i64().ok_or_else(|| template_error("money without an amount"))?;
+        Ok(formats::money_column(amount, value.get_attr("currency")?.as_str().unwrap_or_default(), words.language))
+    });
 
     pages.add_filter("code", |text: &str| Value::from_safe_string(render_inline_code(text)));
 
@@ -326,6 +332,13 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     pages.add_function("clock", move |at: Value| moment(&at).map(|at| at.clock(&words)));
     let words = with(texts);
     pages.add_function("seconds", move |at: Value| moment(&at).map(|at| at.seconds(&words)));
+    // For deadlines, and for readers who may be elsewhere: `05:43 CET`, `Sat 13 March 2027, 05:43 CET` and `CET`.
+    let words = with(texts);
+    pages.add_function("zoned_clock", move |at: Value| moment(&at).map(|at| at.zoned_clock(&words)));
+    let words = with(texts);
+    pages.add_function("zoned_date", move |at: Value| moment(&at).map(|at| at.zoned_date(&words)));
+    let words = with(texts);
+    pages.add_function("zone_name", move |at: Value| moment(&at).map(|at| at.zone_name(&words)));
     // Omits the date for times that are today.
     let words = with(texts);
     pages.add_function("when", move |at: Value, seconds: Option<u64>| -> Result<String, Error> {
@@ -377,7 +390,7 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
 }
 
 /// Renders a countdown for scripts to update. `then` is the URL to load at 0, after a random jitter of up to `spread`
-/// seconds.
+/// seconds. `units=true` writes `1 min 38 s` in place of `1:38`.
 fn countdown(seconds: u64, args: Kwargs) -> Result<Value, Error> {
     let class = args.get::<Option<&str>>("class")?.unwrap_or("num");
     let mut html = format!(r#"<strong class="{class}" data-left="{seconds}""#);
@@ -387,8 +400,12 @@ fn countdown(seconds: u64, args: Kwargs) -> Result<Value, Error> {
     if let Some(spread) = args.get::<Option<u32>>("spread")? {
         let _ = write!(html, r#" data-spread="{spread}""#);
     }
+    let _ = if args.get::<Option<bool>>("units")? == Some(true) {
+        write!(html, " data-units>{}</strong>", times::format_countdown_with_units(seconds))
+    } else {
+        write!(html, ">{}</strong>", times::format_countdown(seconds))
+    };
     args.assert_all_used()?;
-    let _ = write!(html, ">{}</strong>", times::format_countdown(seconds));
     Ok(Value::from_safe_string(html))
 }
 

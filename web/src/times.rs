@@ -1,6 +1,6 @@
 //! Locale-aware formatting of times, dates and durations.
 
-use crate::{texts::Texts, views::Moment};
+use crate::{Language, texts::Texts, views::Moment};
 use fluent_bundle::FluentArgs;
 use jiff::{Timestamp, ZonedDateTime, tz::TimeZone};
 
@@ -24,15 +24,15 @@ impl Local {
         self.at.strftime("%Y-%m-%dT%H:%M%:z").to_string()
     }
 
-    /// Formats the time of day: `19:30`.
+    /// Formats the time of day: `05:43`.
     pub(crate) fn clock(&self, texts: &Texts) -> String {
-        let time = format!("{}:{:02}", self.at.hour(), self.at.minute());
+        let time = format!("{:02}:{:02}", self.at.hour(), self.at.minute());
         format_message(texts, if self.has_zone { "clock" } else { "clock-utc" }, [("time", time)])
     }
 
     /// Formats the time of day with seconds: `19:30:05`.
     pub(crate) fn seconds(&self, texts: &Texts) -> String {
-        let time = format!("{}:{:02}:{:02}", self.at.hour(), self.at.minute(), self.at.second());
+        let time = format!("{:02}:{:02}:{:02}", self.at.hour(), self.at.minute(), self.at.second());
         format_message(texts, if self.has_zone { "clock" } else { "clock-utc" }, [("time", time)])
     }
 
@@ -57,6 +57,32 @@ impl Local {
             ("clock", self.clock(texts)),
         ];
         format_message(texts, "date", parts)
+    }
+
+    /// The name of the time zone at this time: `CET`, `MEZ` in German, or `UTC+04` for a zone without an abbreviation.
+    pub(crate) fn zone_name(&self, texts: &Texts) -> String {
+        let name = self.at.strftime("%Z").to_string();
+        match (name.as_str(), texts.language == Language::German) {
+            ("CET", true) => "MEZ".to_owned(),
+            ("CEST", true) => "MESZ".to_owned(),
+            _ if name.starts_with(['+', '-']) => format!("UTC{name}"),
+            _ => name,
+        }
+    }
+
+    /// Formats the time of day with its zone: `05:43 CET`.
+    pub(crate) fn zoned_clock(&self, texts: &Texts) -> String {
+        self.with_zone(self.clock(texts), texts)
+    }
+
+    /// Formats the date and time with its zone: `Sat 13 March 2027, 05:43 CET`.
+    pub(crate) fn zoned_date(&self, texts: &Texts) -> String {
+        self.with_zone(self.date(texts), texts)
+    }
+
+    fn with_zone(&self, time: String, texts: &Texts) -> String {
+        // A time without a known zone is labelled as UTC already.
+        if self.has_zone { format!("{time} {}", self.zone_name(texts)) } else { time }
     }
 
     /// Whether subtracting `seconds_before` from this time gives the same local date.
@@ -104,6 +130,14 @@ pub(crate) fn format_countdown(seconds: u64) -> String {
     if hours > 0 { format!("{hours}:{minutes:02}:{seconds:02}") } else { format!("{minutes}:{seconds:02}") }
 }
 
+/// A countdown with its units, for sentences in which `1:38` could be read as hours: `1 min 38 s`.
+pub(crate) fn format_countdown_with_units(seconds: u64) -> String {
+    match (seconds / 60, seconds % 60) {
+        (0, seconds) => format!("{seconds}\u{a0}s"),
+        (minutes, seconds) => format!("{minutes}\u{a0}min {seconds:02}\u{a0}s"),
+    }
+}
+
 /// Formats a message with variables. This cannot fail, because a test checks that every language has these messages.
 fn format_message<const N: usize>(texts: &Texts, id: &str, parts: [(&'static str, String); N]) -> String {
     texts.format_with(id, &parts.into_iter().collect()).unwrap_or_default()
@@ -112,7 +146,6 @@ fn format_message<const N: usize>(texts: &Texts, id: &str, parts: [(&'static str
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Language;
 
     /// 13 March 2027, 19:30 in Dublin, which is UTC that day.
     const SATURDAY: i64 = 1_804_966_200_000;
@@ -133,7 +166,7 @@ mod tests {
         assert_eq!(dublin.date(&german), "Sa, 13. März 2027, 19:30 Uhr");
         assert_eq!(dublin.day(&german), "Samstag, 13. März");
         assert_eq!(dublin.iso(), "2027-03-13T19:30+00:00");
-        assert_eq!(at(SATURDAY, "Asia/Tokyo").date(&english), "Sun 14 March 2027, 4:30");
+        assert_eq!(at(SATURDAY, "Asia/Tokyo").date(&english), "Sun 14 March 2027, 04:30");
         assert_eq!(at(SATURDAY, "Asia/Tokyo").iso(), "2027-03-14T04:30+09:00");
     }
 
@@ -145,6 +178,22 @@ mod tests {
             assert_eq!(local.clock(&english), "19:30 UTC");
             assert_eq!(local.clock(&german), "19:30 Uhr UTC");
         }
+    }
+
+    #[test]
+    fn zoned_times_name_their_zone_once() {
+        let [english, german] = texts();
+        assert_eq!(at(SATURDAY, "Europe/Berlin").zoned_clock(&english), "20:30 CET");
+        assert_eq!(at(SATURDAY, "Europe/Berlin").zoned_clock(&german), "20:30 Uhr MEZ");
+        assert_eq!(at(SATURDAY, "Asia/Tokyo").zoned_date(&english), "Sun 14 March 2027, 04:30 JST");
+        assert_eq!(at(SATURDAY, "Asia/Dubai").zoned_clock(&english), "23:30 UTC+04");
+        assert_eq!(at(SATURDAY, "Europe/Atlantis").zoned_clock(&english), "19:30 UTC");
+    }
+
+    #[test]
+    fn countdown_can_name_its_units() {
+        let say = |seconds| format_countdown_with_units(seconds).replace('\u{a0}', " ");
+        assert_eq!([8, 60, 98].map(say), ["8 s", "1 min 00 s", "1 min 38 s"]);
     }
 
     #[test]

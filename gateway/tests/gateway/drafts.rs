@@ -240,7 +240,7 @@ async fn planner_publishes_sale_with_generated_venue() {
     let six = [("seats", "6"), ("minutes", "5"), ("rate", "40"), ("inside", "60"), ("claim", "2")];
     ann.submit(&limits, &six).await.expect(200, "planner");
     for sentence in [
-        "Fri 27 November 2026, 9:30",
+        "Fri 27 November 2026, 09:30",
         "Fri 27 November 2026, 10:00",
         "up to 6 seats and has 5 minutes to pay",
         "€72.50",

@@ -110,7 +110,7 @@ async fn pages_show_age_of_stale_status() {
     world.advance(Duration::from_secs(60)).await;
     let answer = look().await;
     assert_eq!(answer.status, StatusCode::OK);
-    assert!(says(&answer, "Last updated at 8:59"), "{}", String::from_utf8_lossy(&answer.body));
+    assert!(says(&answer, "Last updated at 08:59"), "{}", String::from_utf8_lossy(&answer.body));
 }
 
 #[tokio::test(start_paused = true)]

@@ -769,7 +769,7 @@ async fn times_use_venue_time_zone() {
     let mut ann = Browser::new(&world);
     // 18:30 in London is 3:30 the next morning in Tokyo.
     for page in ["/", &path] {
-        assert!(ann.open(page).await.contains("Fri 25 December 2026, 3:30"), "{}", ann.page.html);
+        assert!(ann.open(page).await.contains("Fri 25 December 2026, 03:30"), "{}", ann.page.html);
     }
     assert!(!ann.page.contains("UTC"), "{}", ann.page.html);
 }

@@ -36,7 +36,7 @@ class Timer {
     if (!this.element.isConnected) return void timers.delete(this.element);
     const exact = Math.max(0, (this.end - performance.now()) / 1000);
     const left = Math.round(exact);
-    this.element.textContent = formatDuration(left);
+    this.element.textContent = "units" in this.element.dataset ? formatWithUnits(left) : formatDuration(left);
     const passed = (/** @type {number} */ mark) => left <= mark && this.shown > mark && left > mark - 10;
     // Hidden timers are ignored: the timer of a hold is hidden while there is none.
     if (this.element.offsetParent) {
@@ -88,7 +88,7 @@ function addLocalTime(time) {
   const [at, alike] = [new Date(written), new Date(written.slice(0, 16))];
   if (Number.isNaN(at.getTime()) || at.getTime() === alike.getTime()) return;
   const day = at.getDate() === alike.getDate() ? "" : `${at.toLocaleDateString(document.documentElement.lang, { weekday: "short" })} `;
-  time.append(" ", words.replace("{time}", `${day}${at.getHours()}:${String(at.getMinutes()).padStart(2, "0")}`));
+  time.append(" ", words.replace("{time}", `${day}${two(at.getHours())}:${two(at.getMinutes())}`));
 }
 
 /** Sets the remaining time of the hold. @param {number} seconds */
@@ -126,7 +126,16 @@ function isOfSession(element) {
 
 /** @param {number} seconds */
 function formatDuration(seconds) {
-  const two = (/** @type {number} */ value) => String(value).padStart(2, "0");
   const [h, m, s] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
   return h ? `${h}:${two(m)}:${two(s)}` : `${m}:${two(s)}`;
+}
+
+/** "1 min 38 s", as the server writes it. @param {number} seconds */
+function formatWithUnits(seconds) {
+  return seconds < 60 ? `${seconds}\u00a0s` : `${Math.floor(seconds / 60)}\u00a0min ${two(seconds % 60)}\u00a0s`;
+}
+
+/** @param {number} value */
+function two(value) {
+  return String(value).padStart(2, "0");
 }

@@ -47,5 +47,5 @@ await test("the local time is appended once, and only if it differs", () => {
   stage.innerHTML = [0, 1, -10].map(ahead).join("|");
   startTimers(stage);
   startTimers(stage);
-  equal(stage.textContent, "then|then (9:00 yours)|then (Mon 9:00 yours)");
+  equal(stage.textContent, "then|then (09:00 yours)|then (Mon 09:00 yours)");
 });
