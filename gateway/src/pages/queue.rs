@@ -115,6 +115,10 @@ pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
     details.kept = may_reopen(context) && ticket.is_some_and(has_place);
     details.is_busy = status.state != QueueState::Open || is_full(status);
     details.has_beacon = status.sale.beacon.is_some();
+    details.hold_seconds = status.sale.hold_ttl.0 / 1_000;
+    details.is_only_date = context.cached_event.as_ref().is_some_and(|event| {
+        !event.on_offer().any(|other| other.showtime != context.showtime.id() && other.starts_at > context.now)
+    });
     details.delay = ticket.and_then(|ticket| estimate_wait(ticket, status)?.delay);
     details
 }
@@ -205,7 +209,8 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
                 session_seconds: secs(sale.admission.session_ttl),
                 max_seats: sale.seats_per_hold_max,
             };
-            (stand, Some(clamped(claim_left + 1, u32::MAX)))
+            // The sale may end or sell out before the turn does.
+            (stand, Some(clamped(claim_left + 1, IDLE_REFRESH_SECS)))
         }
         (TicketState::Waiting, Some(place)) if status.state == QueueState::Paused => {
             (QueueViewState::Paused { place }, Some(renew_after))

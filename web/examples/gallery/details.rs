@@ -22,6 +22,7 @@ pub(super) fn add_variant<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for sample in samples.iter_mut() {
         sample.details.queue.draw = sample.name == "queue-not-yet";
+        sample.details.queue.hold_seconds = 600;
         if matches!(&sample.view, View::Seats(seats) if seats.session_left.is_some()) {
             (sample.details.session.ticket, sample.details.session.extension_seconds) =
                 (Some("ticket_13".to_owned()), 600);

@@ -26,6 +26,10 @@ pub struct QueuePageDetails {
     pub is_busy: bool,
     /// The reason why the queue is moving slowly, if any.
     pub delay: Option<Delay>,
+    /// How long chosen tickets are held, in seconds. If 0, the page does not show a duration.
+    pub hold_seconds: u64,
+    /// Whether the event has no other date to come, so that the page does not link to other dates.
+    pub is_only_date: bool,
     /// The visitor's status in other queues. `None` on pages that are not for buyers.
     pub turns: Option<Vec<Turn>>,
 }
