@@ -349,6 +349,7 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
     if let Some(seller) = &mut about.seller {
         (seller.name, seller.email, seller.returns) = (other(), Some(other()), Some(other()));
     }
+    details.pay.email_form.rejected.iter_mut().for_each(|email| *email = other());
     details.ticket.wrong_code.iter_mut().for_each(|(code, _)| *code = other());
     for row in &mut details.ticket.passes.rows {
         row.sent_to.iter_mut().chain(row.inside.iter_mut().map(|it| &mut it.0)).for_each(|text| *text = other());

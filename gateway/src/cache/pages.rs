@@ -94,5 +94,8 @@ fn is_cacheable(view: &View, details: &PageDetails) -> bool {
         View::Line(line) => line.ticket.is_none() && line.link.is_none() && details.waitlist.position.is_none(),
         _ => false,
     };
-    is_public && details.pay.bought.is_none() && details.queue.turns.as_ref().is_none_or(Vec::is_empty)
+    is_public
+        && details.pay.bought.is_none()
+        && details.pay.unpaid.is_none()
+        && details.queue.turns.as_ref().is_none_or(Vec::is_empty)
 }

@@ -13,7 +13,8 @@
 //! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), `waitlist_access` (invitations
 //!   on other pages, and the authorisation of forms by a link).
 //! - Between a room's site and its queue: `room_entry`, and `queue_it` for Queue-it's connectors.
-//! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_payment`, `short_link`.
+//! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_email`, `order_payment`,
+//!   `short_link`.
 //! - After buying: `pass_transfer`, `received_pass` and `returns`, which share `pass_page` and `pass_rows`.
 //! - Accounts, teams and entry gates: `identity`. Staff: `organiser`. Operators: `cluster`, `deliveries`.
 //! - Other: `scanner` (check-in), `mailbox` (demo), `email_frame`, `api_docs`.
@@ -37,6 +38,7 @@ mod hold_forms;
 mod html;
 mod identity;
 mod mailbox;
+mod order_email;
 mod order_payment;
 mod orders;
 mod organiser;
@@ -109,6 +111,7 @@ table! {
     GET "/orders/{order}" Owner => orders::show_order;
     POST "/orders/{order}/pay" Owner => payment_forms::pay;
     POST "/orders/{order}/cancel" Owner => payment_forms::cancel;
+    POST "/orders/{order}/email" Owner => order_email::correct;
     POST "/orders/{order}/link" Owner => short_link::renew;
     GET "/orders/{order}/send" Owner => pass_transfer::show_form;
     POST "/orders/{order}/send" Owner => pass_transfer::send;

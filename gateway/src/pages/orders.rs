@@ -41,6 +41,8 @@ pub(super) enum OrderAccess {
     BeforeRedirect,
     /// As the buyer, after the payment failed to start for this reason.
     PaymentNotStarted(Notice),
+    /// As the buyer, after a correction of the email address was rejected.
+    EmailRejected,
     ByLink {
         code: String,
         passes: OrderPasses,
@@ -60,6 +62,7 @@ pub(super) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Que
     let ticket = &mut visit.details.ticket;
     (ticket.gift, ticket.renewed) = (query.text("gift").is_some(), query.text("renewed").is_some());
     ticket.passes.done = confirmation(&query);
+    visit.details.pay.email_form.is_saved = query.text("corrected").is_some();
     let opened = match (query.text("go"), query.text("provider")) {
         (Some(_), _) => OrderAccess::BeforeRedirect,
         (_, Some("down")) => OrderAccess::PaymentNotStarted(Notice::ProviderDown),
@@ -138,6 +141,17 @@ pub(super) fn order_page<'a>(
         let mut back = list_refunds(order);
         // The short link shows an unpaid order without the forms that pay or cancel it.
         visit.details.ticket.by_link = matches!(opened, OrderAccess::ByLink { .. });
+        let is_buyer = !visit.details.ticket.by_link && visit.caller.is_some_and(|caller| caller.user == order.user);
+        if is_buyer && order.state == State::PendingPayment && !is_cancelled {
+            visit.track_queue(order.showtime, true);
+            visit.details.pay.email_form.is_offered =
+                !is_leaving && app.checkout.can_correct_email(order).await.unwrap_or(false);
+        }
+        let status = match (refused, &opened) {
+            (Some((_, problem)), _) => problem.status(),
+            (None, OrderAccess::EmailRejected) => StatusCode::UNPROCESSABLE_ENTITY,
+            (None, _) => StatusCode::OK,
+        };
         let state = match order.state {
             // The order is about to be refunded.
             State::Completed if is_cancelled => {
@@ -189,7 +203,6 @@ pub(super) fn order_page<'a>(
             email: order.email.clone(),
             name: name.clone(),
         };
-        let status = refused.map_or(StatusCode::OK, |(_, problem)| problem.status());
         // Reload until the pass codes are available, or until a concurrent payment has finished.
         let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
             || notice == Some(Notice::PaymentInProgress);

@@ -19,7 +19,7 @@ use vestibule_web::views::PaidElsewhere;
 pub(super) async fn handle_return(
     Id(id): Id<OrderId>,
     Path((_, payment)): Path<(String, String)>,
-    visit: Visit,
+    mut visit: Visit,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let payment = payment.parse().ok();
@@ -44,6 +44,7 @@ pub(super) async fn handle_return(
         let separator = if url.contains('?') { '&' } else { '?' };
         return visit.redirect(&format!("{url}{separator}orderId={id}&status={state}"), None, None);
     }
+    visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
     let view = View::PaidElsewhere(PaidElsewhere { number: order_number(id), state });
     visit.render(StatusCode::OK, &view, FrameSettings::default()).await
 }

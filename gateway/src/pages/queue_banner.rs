@@ -1,26 +1,41 @@
-//! The queue status banner shown on every buyer page.
+//! The banner on every buyer page that shows the visitor's queues and unpaid orders.
 //!
 //! A cookie lists the visitor's queues, so visitors who are in none cause no work. The banner uses the same cache as
 //! the queue page.
 
 use super::position::{is_in_queue, queue_position};
 use super::showtime_context::{self, load_event};
-use super::view_models::{secs_until, show};
+use super::view_models::{moment, money, secs_until, show};
 use crate::http::problem::Problem;
 use crate::http::session::Session;
 use crate::services::{AppState, BuyerState};
 use futures::future::join_all;
 use std::time::Duration;
-use vestibule_engine::{GroupId, QueueState, ShowtimeId, TicketId, TicketState};
-use vestibule_web::views::Turn;
+use vestibule_engine::{
+    GroupId, OrderState, OrderView, QueueState, ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
+};
+use vestibule_web::views::{Show, Turn, UnpaidOrder};
 
 /// Timeout for reading a queue's status for the banner.
 const TIMEOUT: Duration = Duration::from_millis(500);
 
-/// Whether the visitor is still waiting, choosing seats or checking out.
+/// Whether the visitor is still waiting, choosing seats, checking out or paying.
 pub(super) fn is_in_progress(standing: &BuyerState) -> bool {
-    let has_turn = standing.ticket.as_ref().is_some_and(|it| is_in_queue(it) || it.state == TicketState::Shopping);
-    has_turn || standing.holds.iter().any(|hold| hold.order.is_none())
+    standing.ticket.as_ref().is_some_and(has_turn) || !standing.holds.is_empty()
+}
+
+fn has_turn(ticket: &TicketView) -> bool {
+    is_in_queue(ticket) || ticket.state == TicketState::Shopping
+}
+
+/// The visitor's unpaid order with the earliest deadline.
+pub(super) fn next_unpaid_order(standing: &BuyerState) -> Option<&OrderView> {
+    standing.orders.iter().filter(|order| order.state == OrderState::PendingPayment).min_by_key(|order| order.pay_by)
+}
+
+pub(super) fn unpaid_order_view(order: &OrderView, show: &Show, now: Timestamp) -> UnpaidOrder {
+    let pay_by = moment(order.pay_by, show.starts_at.zone.as_deref());
+    UnpaidOrder::new(format!("/orders/{}", order.order), money(order.total), pay_by, secs_until(order.pay_by, now))
 }
 
 /// Loads the visitor's status in each showtime; `None` where there is nothing to show. `seen` is the visitor's last
@@ -57,13 +72,17 @@ async fn load_queue_status(
     let standing = app.queue.get_buyer_state(caller, &showtime, &status, index_min).await?;
     let show = show(&showtime, load_event(app, &showtime).await.as_deref());
     let left = |until: Option<_>| until.map_or(0, |until| secs_until(until, app.ctx.clock.now()));
-    if let Some(hold) = standing.holds.last() {
-        // An order has its own page and deadline.
-        return Ok(hold.order.is_none().then(|| Turn::Inside { show, holds: true, left: left(Some(hold.expires_at)) }));
+    if let Some(hold) = standing.holds.iter().rfind(|hold| hold.order.is_none()) {
+        return Ok(Some(Turn::Inside { show, holds: true, left: left(Some(hold.expires_at)) }));
     }
-    let Some(ticket) = standing.ticket.as_ref().filter(|_| status.view.state != QueueState::Closed) else {
-        return Ok(None);
-    };
+    let ticket = standing.ticket.as_ref().filter(|_| status.view.state != QueueState::Closed);
+    // A buyer who is waiting for a bank transfer may have joined the queue again, which is more urgent.
+    let has_new_turn = |order: &OrderView| ticket.is_some_and(|it| has_turn(it) && order.ticket != Some(it.number));
+    if let Some(order) = next_unpaid_order(&standing).filter(|order| !has_new_turn(order)) {
+        let order = unpaid_order_view(order, &show, app.ctx.clock.now());
+        return Ok(Some(Turn::Unpaid { show, order }));
+    }
+    let Some(ticket) = ticket else { return Ok(None) };
     Ok(match (ticket.state, queue_position(ticket, &status.view)) {
         (TicketState::Waiting, Some(place)) => {
             let (paused, full) =

@@ -217,6 +217,10 @@ fn render_page<'a>(
         if held.is_none() {
             visit.add_waitlist_invitation(id, &context.status.view, matches!(view, View::Seats(_))).await;
         }
+        if !matches!(view, View::Checkout(_)) {
+            visit.details.pay.unpaid = queue_banner::next_unpaid_order(&context.standing)
+                .map(|order| queue_banner::unpaid_order_view(order, &context.show, context.now));
+        }
         visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
         visit.details.seats = seats::details(&app, &context, &view, query).await?;
         let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());

@@ -332,7 +332,10 @@ impl Visit {
         for (id, turn) in others.into_iter().zip(&turns) {
             self.track_queue(id, !matches!(turn, None | Some(Turn::Missed { .. })));
         }
-        self.details.queue.turns = Some(turns.into_iter().flatten().collect());
+        // An order's own page needs no reminder of it.
+        let is_this_page =
+            |turn: &Turn| matches!(turn, Turn::Unpaid { order, .. } if self.path.starts_with(&order.href));
+        self.details.queue.turns = Some(turns.into_iter().flatten().filter(|turn| !is_this_page(turn)).collect());
         if self.have_queues_changed {
             self.cookies.push(session::queues_cookie(&self.queues, &self.app.ctx.site())?);
         }

@@ -172,6 +172,80 @@ async fn with_transfers() -> (Shop, Fake) {
 }
 
 #[tokio::test(start_paused = true)]
+async fn unpaid_order_is_linked_from_other_pages_until_it_ends() {
+    for way in ["page", "transfer"] {
+        let (shop, _fake) = with_transfers().await;
+        let (mut ann, order) = ordered(&shop, "A-1", way).await;
+        let path = format!("/orders/{order}");
+        assert!(!ann.page.contains("data-turn="), "{}", ann.page.html);
+        let event = ann.open("/").await.link("/events/event_");
+        for page in ["/", &event] {
+            assert_text(ann.open(page).await, "data-turn=\"unpaid\"");
+            assert_eq!(ann.page.link("/orders/"), path);
+        }
+        assert!(!Browser::new(&shop.world).open("/").await.contains("data-turn="));
+        if way == "transfer" {
+            assert_text(ann.open(&format!("/showtimes/{}", shop.showtime)).await.expect(200, "seats"), "data-unpaid");
+            assert_eq!(ann.page.link("/orders/"), path);
+        }
+        ann.open(&path).await;
+        ann.submit(&format!("{path}/cancel"), &[]).await;
+        assert!(!ann.open("/").await.contains("data-turn=") && !ann.cookies.contains_key("__Host-queues"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyer_corrects_the_email_of_an_unpaid_order() {
+    let (shop, _fake) = with_transfers().await;
+    let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;
+    let (action, read) = (format!("/orders/{order}/email"), format!("/orders/{order}"));
+    let link = format!("/t/{}", text(&shop.read(&format!("{read}/short-link")).await["code"]));
+    assert_eq!(ann.submit(&action, &[("email", "ann.example.org")]).await.status, 422);
+    assert_text(&ann.page, "value=\"ann.example.org\"");
+    let body = ann.fill(&action, &[("email", "bob@example.org")]);
+    let (mut bob, _) = ordered(&shop, "A-2", "transfer").await;
+    assert_eq!(bob.send("POST", &action, body).await.status, 404);
+    assert_eq!(shop.read(&read).await["email"], "ann@example.org");
+
+    let too_late = ann.fill(&action, &[("email", "ann4@example.org")]);
+    for email in ["ann1@example.org", "ann2@example.org", "ann3@example.org"] {
+        assert_text(ann.submit(&action, &[("email", email)]).await, "We’ve changed your email");
+        assert_eq!(shop.read(&read).await["email"], email);
+    }
+    assert_eq!(Browser::new(&shop.world).open(&link).await.status, 410, "the old address may have this link");
+    assert!(!ann.page.contains("name=\"email\""), "{}", ann.page.html);
+    assert_eq!(ann.send("POST", &action, too_late).await.status, 422);
+    assert_eq!(shop.read(&read).await["email"], "ann3@example.org");
+}
+
+#[tokio::test(start_paused = true)]
+async fn email_correction_cannot_evade_the_limit_per_address() {
+    let (shop, _fake) = with_transfers().await;
+    let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;
+    let sale = format!("/showtimes/{}/sale", shop.showtime);
+    shop.staff("PATCH", &sale, json!({"limitByAddress": true})).await.expect(StatusCode::OK);
+    let page = ann.submit(&format!("/orders/{order}/email"), &[("email", "bob@example.org")]).await;
+    assert!(page.status == 422 && !page.contains("name=\"email\""), "{}", page.html);
+    assert_eq!(shop.read(&format!("/orders/{order}")).await["email"], "ann@example.org");
+}
+
+#[tokio::test(start_paused = true)]
+async fn paid_order_is_confirmed_and_its_ticket_names_the_event() {
+    let (shop, fake) = Shop::at(Service::Stripe).await;
+    let (mut ann, _) = ordered(&shop, "A-1", "page").await;
+    assert!(fake.pay(&fake.last_payment()));
+    let html = &return_from_provider(&mut ann, &fake).await.expect(200, "paid").html;
+    let (first_screen, rest) = html.split_once("<article class=\"ticket").unwrap();
+    for text in ["Order confirmed", "passes.pdf", "calendar.ics"] {
+        assert!(first_screen.contains(text), "no {text:?} in {first_screen}");
+    }
+    let (ticket, rest) = rest.split_once("</article>").unwrap();
+    let title = first_screen.split_once("</title>").unwrap().0.rsplit(", ").next().unwrap();
+    assert!(ticket.contains(title) && ticket.contains("ticket-number") && !ticket.contains("print-only"), "{ticket}");
+    assert!(rest.contains("Can’t go?") && rest.contains("non-refundable"), "{rest}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn staff_confirm_transfer_once_and_refund_manually() {
     let (shop, _) = with_transfers().await;
     let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;

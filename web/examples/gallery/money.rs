@@ -94,7 +94,13 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         let sample = copy_sample(samples, &to_pay, what);
         (sample.details.pay.awaited, sample.details.ticket.number) = (Some(awaited), order().1);
         sample.frame.renew_after = (what == "pending").then_some(10);
+        sample.details.pay.email_form.is_offered = what != "leaving";
     }
+    let email = &mut copy_sample(samples, &to_pay, "email-saved").details.pay.email_form;
+    (email.is_offered, email.is_saved) = (true, true);
+    let email = &mut copy_sample(samples, &to_pay, "email-wrong").details.pay.email_form;
+    (email.is_offered, email.rejected) = (true, Some("ann.example.org".to_owned()));
+    copy_sample(samples, &to_pay, "email-refused").details.pay.email_form.is_refused = true;
     let expired = find_order_sample(samples, |state| *state == OrderState::Expired);
     copy_sample(samples, &expired, "may-arrive").details.pay.may_arrive = true;
     let refunding = find_order_sample(samples, |state| matches!(state, OrderState::Refunded(back) if !back.done));
@@ -111,6 +117,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     for state in ["paid", "pending", "unpaid"] {
         let view = View::PaidElsewhere(PaidElsewhere { number: order().1, state });
         page(samples, "checkout", &format!("elsewhere-{state}"), "/paid/order_1/pay_1", view);
+        copy_sample(samples, &format!("elsewhere-{state}"), "mailed").details.channels.mail = true;
     }
 }
 

@@ -1,9 +1,9 @@
 //! Samples of the visitor's status banner, slow queues and checkout messages.
 
-use super::{Sample, show};
+use super::{DAY, OPENING, Sample, euros, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::Retake::{Free, Outside, Taken};
-use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn};
+use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn, UnpaidOrder};
 
 /// Adds a copy of the sample `base`, named `{base}-{suffix}`.
 pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut Sample {
@@ -15,7 +15,11 @@ pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let place = Place { place: 842, ahead: 377, called: 464, number: None };
     let called = Turn::Called { show: show(), ticket: "ticket_13".to_owned(), left: 100 };
+    let unpaid =
+        |left| UnpaidOrder::new("/orders/order_8F3K22".to_owned(), euros(190), moment(OPENING + 7 * DAY), left);
     for (suffix, turn) in [
+        ("unpaid", Turn::Unpaid { show: show(), order: unpaid(540) }),
+        ("transfer", Turn::Unpaid { show: show(), order: unpaid(604_800) }),
         ("before", Turn::Before { show: show() }),
         ("waiting", Turn::Waiting { show: show(), place, paused: false, full: false }),
         ("full", Turn::Waiting { show: show(), place, paused: false, full: true }),
@@ -28,6 +32,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     ] {
         copy_sample(samples, "home", &format!("turn-{suffix}")).details.queue.turns = Some(vec![turn]);
     }
+    copy_sample(samples, "seats-first", "unpaid").details.pay.unpaid = Some(unpaid(604_800));
     copy_sample(samples, "seats", "turn").details.queue.turns = Some(vec![called]);
 
     copy_sample(samples, "queue-waiting", "slow").details.queue.delay = Some(Delay::Slow { room: 3 });

@@ -2,6 +2,7 @@
 
 pub(super) mod holds;
 pub(super) mod order_documents;
+mod order_email;
 pub(super) mod orders;
 pub(super) mod pass_keys;
 mod place_order;

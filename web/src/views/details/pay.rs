@@ -1,6 +1,6 @@
 //! Optional data for the payment pages.
 
-use crate::views::{Awaited, PaymentOptions};
+use crate::views::{Awaited, Moment, Money, PaymentOptions};
 use serde::Serialize;
 
 /// Optional data for the payment pages.
@@ -29,6 +29,53 @@ pub struct PayDetails {
     pub unbought: Option<&'static str>,
     /// The refund status, if it needs explaining: `pending`, `failed` or `by_hand`.
     pub repayment: Option<&'static str>,
+    /// The visitor's unpaid order for this showtime, on the queue and seat pages.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unpaid: Option<UnpaidOrder>,
+    /// The form that corrects the email address of an unpaid order.
+    #[serde(skip_serializing_if = "OrderEmailForm::is_unused")]
+    pub email_form: OrderEmailForm,
+}
+
+/// An order that is awaiting payment, as other pages mention it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct UnpaidOrder {
+    /// The URL of the order's page.
+    pub href: String,
+    /// The price of the whole order.
+    pub total: Money,
+    /// The payment deadline.
+    pub pay_by: Moment,
+    /// The seconds left to pay.
+    pub left: u64,
+}
+
+impl UnpaidOrder {
+    /// An order whose page is at `href`.
+    pub const fn new(href: String, total: Money, pay_by: Moment, left: u64) -> Self {
+        Self { href, total, pay_by, left }
+    }
+}
+
+/// The state of the form that corrects an order's email address.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct OrderEmailForm {
+    /// Whether the visitor may use the form.
+    pub is_offered: bool,
+    /// Whether the address was changed just now.
+    pub is_saved: bool,
+    /// The submitted text, if it is not an email address.
+    pub rejected: Option<String>,
+    /// Whether the form was refused because only the box office can change the address.
+    pub is_refused: bool,
+}
+
+impl OrderEmailForm {
+    fn is_unused(&self) -> bool {
+        *self == Self::default()
+    }
 }
 
 /// Why seats are no longer held.

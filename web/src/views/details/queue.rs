@@ -97,6 +97,13 @@ pub enum Turn {
         /// The id of its showtime.
         showtime: String,
     },
+    /// The visitor has an order that is awaiting payment.
+    Unpaid {
+        /// The showtime.
+        show: Show,
+        /// The order.
+        order: super::UnpaidOrder,
+    },
 }
 
 /// The first minute of a FIFO queue. Buyers who join in this period get random positions, and later buyers follow in

@@ -1,0 +1,54 @@
+//! Lets a buyer correct the email address of an unpaid order.
+
+use super::service::CheckoutService;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation;
+use crate::services::context::orders::extract_order;
+use crate::services::context::write_result::IntoWriteResult;
+use crate::tokens::Caller;
+use vestibule_engine::{OrderChanged, OrderId, OrderState, OrderView, ReaddressOrder, ShardCommand};
+
+/// How often an order's address may change before only the box office can change it. This keeps a buyer from pushing
+/// older entries out of the order's history.
+const CORRECTIONS_MAX: usize = 3;
+
+impl CheckoutService {
+    /// Whether the buyer may correct the order's email address.
+    ///
+    /// `ReaddressOrder` does not check the limit of tickets per address, so only staff may use it in a sale with one.
+    pub(crate) async fn can_correct_email(&self, order: &OrderView) -> Result<bool, ServiceError> {
+        if order.state != OrderState::PendingPayment || self.ctx.cluster.counts_addresses(order.showtime).await? {
+            return Ok(false);
+        }
+        let notes = self.ctx.cluster.order_notes(order.order).await?;
+        let corrections = notes.iter().filter(|note| matches!(note.change, OrderChanged::Readdressed { .. }));
+        Ok(corrections.count() < CORRECTIONS_MAX)
+    }
+
+    /// Changes the email address of the caller's unpaid order, and returns the log index of the change.
+    ///
+    /// The ticket link is replaced too, because an email may have taken it to the wrong address.
+    pub(crate) async fn correct_email(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        email: &str,
+        key: &IdempotencyKey,
+    ) -> Result<u64, ServiceError> {
+        let order = self.ctx.get_own_order(caller, id).await?.order;
+        let email = validation::parse_email(email)?;
+        let is_new = email != order.email;
+        if is_new && !self.can_correct_email(&order).await? {
+            return Err(out_of_bounds("order", "only the box office can change this order's email address"));
+        }
+        let command = ShardCommand::ReaddressOrder(ReaddressOrder { order: id, email });
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
+        let written = applied.into_write_result(None, extract_order)?;
+        // An earlier attempt may have changed the address and then failed.
+        if is_new || written.replayed {
+            return Ok(self.renew_ticket_link(caller, id, &key.step("link")).await?.index);
+        }
+        Ok(written.index)
+    }
+}
