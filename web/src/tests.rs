@@ -344,6 +344,7 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
     let other = || text.to_owned();
     let about = &mut details.about;
     about.changes.values_mut().for_each(|change| change.reason = other());
+    about.cards.values_mut().for_each(|card| (card.performers, card.venue) = (vec![other()], Some(other())));
     about.pictures.values_mut().for_each(|picture| picture.text = other());
     about.way.address.iter_mut().chain(&mut about.way.access).for_each(|text| *text = other());
     if let Some(seller) = &mut about.seller {

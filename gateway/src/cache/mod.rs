@@ -34,4 +34,4 @@ pub(crate) use read_your_writes::SeatWrite;
 pub(crate) use seats::RenderedSeats;
 pub(crate) use showtime::{Showtime, Status};
 pub(crate) use showtime_cache::ShowtimeCache;
-pub(crate) use summaries::SummaryCache;
+pub(crate) use summaries::{Summary, SummaryCache};

@@ -1,5 +1,5 @@
-//! Caches showtime summaries for event listings: prices, and whether the showtime is sold out or cancelled. This avoids
-//! loading the layout, which can take megabytes.
+//! Caches showtime summaries for event listings: prices, and whether the showtime is upcoming, sold out or cancelled.
+//! This avoids loading the layout, which can take megabytes.
 
 use super::showtime::initial_terms;
 use crate::common::single_flight::SingleFlight;
@@ -10,14 +10,21 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::{ShowtimeId, ShowtimeRecord, ShowtimeTerms};
+use vestibule_engine::{QueueState, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeTerms};
 
 const CAPACITY: NonZeroUsize = NonZeroUsize::new(4_096).expect("the constant is not zero");
 const AGE_MAX: Duration = Duration::from_secs(10);
 /// A group that is slow must not hold up the list of all shows.
 const WAIT_MAX: Duration = Duration::from_millis(300);
 
-type Entries = Mutex<LruCache<ShowtimeId, (Arc<ShowtimeTerms>, Instant)>>;
+type Entries = Mutex<LruCache<ShowtimeId, (Arc<Summary>, Instant)>>;
+
+/// What a listing shows of a showtime.
+pub(crate) struct Summary {
+    pub(crate) terms: ShowtimeTerms,
+    /// Whether the sale is known not to have opened yet.
+    pub(crate) is_upcoming: bool,
+}
 
 pub(crate) struct SummaryCache {
     entries: Arc<Entries>,
@@ -33,7 +40,7 @@ impl Default for SummaryCache {
 impl SummaryCache {
     /// Returns a summary up to ten seconds old. If the group is unresponsive, falls back to the last cached value, then
     /// to the initial terms.
-    pub(crate) async fn get(&self, cluster: &ClusterCalls, record: &ShowtimeRecord) -> Arc<ShowtimeTerms> {
+    pub(crate) async fn get(&self, cluster: &ClusterCalls, record: &ShowtimeRecord) -> Arc<Summary> {
         let id = record.showtime;
         let before = match self.entries.lock().get(&id) {
             Some((known, read_at)) if read_at.elapsed() < AGE_MAX => return Arc::clone(known),
@@ -41,15 +48,22 @@ impl SummaryCache {
         };
         let (cluster, known) = (cluster.clone(), Arc::clone(&self.entries));
         let read = || async move {
-            if let Some(found) = cluster.showtime_terms(id, Consistency::AppliedMin(0)).await? {
-                known.lock().put(id, (found.into(), Instant::now()));
+            if let Some(terms) = cluster.showtime_terms(id, Consistency::AppliedMin(0)).await? {
+                let query = ShardQuery::Showtime(id);
+                let is_upcoming = matches!(
+                    cluster.ask_shard(id.group(), &query, Consistency::AppliedMin(0)).await,
+                    Ok((ShardAnswer::Showtime(Some(view)), _))
+                        if matches!(view.state, QueueState::Scheduled | QueueState::Prequeue)
+                );
+                known.lock().put(id, (Arc::new(Summary { terms: *terms, is_upcoming }), Instant::now()));
             }
             Ok(())
         };
         // A successful fetch stores its result in the cache.
         let _ = tokio::time::timeout(WAIT_MAX, self.reading.join(id, read)).await;
         let mut known = self.entries.lock();
-        let fallback = || (before.unwrap_or_else(|| Arc::new(initial_terms(record))), Instant::now());
+        let initial = || Arc::new(Summary { terms: initial_terms(record), is_upcoming: false });
+        let fallback = || (before.unwrap_or_else(initial), Instant::now());
         let entry = known.get_or_insert_mut(id, fallback);
         entry.1 = Instant::now();
         Arc::clone(&entry.0)

@@ -4,7 +4,7 @@ use super::about::{event_facts, seller, venue_directions};
 use super::showtime_context::{available_count, is_sold_out, stale_notice};
 use super::view_models::{moment, money, show};
 use super::visit::{FrameSettings, Visit};
-use crate::cache::{CachedEvent, DateOptions, EventsFound, Status};
+use crate::cache::{CachedEvent, DateOptions, Status};
 use crate::common::time_zones;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -12,10 +12,12 @@ use crate::services::AppState;
 use axum::response::Response;
 use futures::future::join_all;
 use http::StatusCode;
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
 use vestibule_api::time::{day_begins, day_ends};
 use vestibule_engine::{EventFilter, EventId, QueueState, ShowtimeRecord, Timestamp};
-use vestibule_web::View;
-use vestibule_web::views::{Card, EventPage, Filters, Home, Money, ShowtimeRow, ShowtimeState};
+use vestibule_web::views::{Card, CardDetails, EventPage, Filters, Home, KINDS, Money, ShowtimeRow, ShowtimeState};
+use vestibule_web::{Language, View, word};
 
 /// The number of events on a page.
 const PAGE_LEN: u32 = 24;
@@ -49,11 +51,11 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
     };
     let now = app.ctx.clock.now();
     let calendar = DateOptions::new([Some(&filters.from), Some(&filters.to)], Some(now));
-    let EventsFound { events, next, .. } = app.ctx.list_events_by_calendar(filter, calendar).await?;
-    let cached_events = join_all(events.iter().map(|event| app.ctx.cached_event(event.event))).await;
+    let (events, next) = search(&app, filter, calendar).await?;
+    let cached_events = join_all(events.iter().map(|&event| app.ctx.cached_event(event))).await;
     let cached_events: Vec<_> = cached_events.into_iter().flatten().collect();
     let mut cards = Vec::with_capacity(cached_events.len());
-    for (card, offer) in
+    for (card, details, offer) in
         join_all(cached_events.iter().map(|cached_event| card(&app, cached_event, now, calendar))).await
     {
         match offer {
@@ -61,6 +63,7 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
             EventAvailability::Canceled => visit.details.about.canceled.push(card.event.clone()),
             EventAvailability::Other => {}
         }
+        visit.details.about.cards.insert(card.event.clone(), details);
         cards.push(card);
     }
     cached_events.iter().for_each(|cached_event| visit.add_picture(cached_event));
@@ -73,6 +76,47 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
     let view =
         Home { filters, cities, categories, events: cards, next: next.map(|next| next_page_url(&visit.path, next)) };
     visit.render(StatusCode::OK, &View::Home(view), FrameSettings::default()).await
+}
+
+/// Returns a page of events and the cursor of the next page. The text search does not cover categories, so a text that
+/// names one lists that category, and its first page also has the first matches of the text in other categories.
+async fn search(
+    app: &AppState,
+    filter: EventFilter,
+    calendar: DateOptions,
+) -> Result<(Vec<EventId>, Option<EventId>), Problem> {
+    let found = app.ctx.list_events_by_calendar(filter.clone(), calendar).await?;
+    let text = filter.text.as_deref().filter(|_| filter.category.is_none());
+    let Some(category) = text.and_then(|text| named_category(app, text)) else {
+        return Ok((found.events.iter().map(|entry| entry.event).collect(), found.next));
+    };
+    let is_first_page = filter.after.is_none();
+    let others = found.events.iter().filter(|entry| entry.details.category.trim().to_lowercase() != category);
+    let mut events: Vec<EventId> = others.filter(|_| is_first_page).map(|entry| entry.event).collect();
+    let filter = EventFilter { text: None, category: Some(category), ..filter };
+    let listed = app.ctx.list_events_by_calendar(filter, calendar).await?;
+    events.extend(listed.events.iter().map(|entry| entry.event));
+    Ok((events, listed.next))
+}
+
+/// The category that a search text names, in any offered language and in the singular or plural.
+fn named_category(app: &AppState, text: &str) -> Option<String> {
+    /// Pairs of a category and a word of its label, except short ones such as "and".
+    static LABELS: LazyLock<BTreeSet<(String, String)>> = LazyLock::new(|| {
+        let mut labels = BTreeSet::new();
+        for (kind, language) in KINDS.into_iter().flat_map(|kind| Language::OFFERED.map(|language| (kind, language))) {
+            let label = word(&format!("kind-{kind}"), language).unwrap_or_default().to_lowercase();
+            labels
+                .extend(label.split(' ').filter(|part| part.len() > 3).map(|part| (kind.to_owned(), part.to_owned())));
+        }
+        labels
+    });
+    let text = text.to_lowercase();
+    let names = [text.as_str(), text.strip_suffix(['s', 'e', 'n']).unwrap_or(&text)];
+    let [_, categories] = app.catalogue.event_facets();
+    categories.into_iter().find(|category| {
+        names.iter().any(|&name| name == category.as_str() || LABELS.contains(&(category.clone(), name.to_owned())))
+    })
 }
 
 /// Pagination: the URL of the next page of the same search.
@@ -99,7 +143,7 @@ async fn card(
     cached_event: &CachedEvent,
     now: Timestamp,
     DateOptions { days: [first, _], .. }: DateOptions,
-) -> (Card, EventAvailability) {
+) -> (Card, CardDetails, EventAvailability) {
     let day = |showtime: &ShowtimeRecord| {
         time_zones::day(showtime.starts_at, &time_zones::named(cached_event.zone(showtime.venue)))
     };
@@ -109,17 +153,23 @@ async fn card(
     let later: Vec<&ShowtimeRecord> = cached_event.on_offer().filter(is_later).collect();
     let summaries =
         join_all(later.iter().take(SUMMARIES_MAX).map(|showtime| app.catalogue.showtime_summary(showtime))).await;
-    let is_on = |at: &usize| summaries.get(*at).is_none_or(|summary| summary.cancellation.is_none());
+    let is_on = |at: &usize| summaries.get(*at).is_none_or(|summary| summary.terms.cancellation.is_none());
     let on: Vec<usize> = (0..later.len()).filter(is_on).collect();
-    let offer = match on.iter().all(|&at| summaries.get(at).is_some_and(|summary| summary.is_sold_out)) {
+    let offer = match on.iter().all(|&at| summaries.get(at).is_some_and(|summary| summary.terms.is_sold_out)) {
         _ if later.is_empty() => EventAvailability::Other,
         _ if on.is_empty() => EventAvailability::Canceled,
         true => EventAvailability::SoldOut,
         false => EventAvailability::Other,
     };
-    let selling = summaries.iter().filter(|summary| summary.cancellation.is_none() && !summary.is_sold_out);
-    let prices = selling.filter_map(|summary| price_range(&summary.prices)).map(|(lowest, _)| lowest);
-    let later: Vec<&ShowtimeRecord> = on.into_iter().map(|at| later[at]).collect();
+    let selling = summaries.iter().filter(|summary| summary.terms.cancellation.is_none() && !summary.terms.is_sold_out);
+    let prices = selling.filter_map(|summary| price_range(&summary.terms.prices)).map(|(lowest, _)| lowest);
+    let mut card_details = CardDetails::default();
+    let mut known = on.iter().filter_map(|&at| summaries.get(at)).peekable();
+    card_details.is_upcoming = known.peek().is_some() && known.all(|summary| summary.is_upcoming);
+    let later: Vec<&ShowtimeRecord> = on.iter().map(|&at| later[at]).collect();
+    let venue = later.first().and_then(|next| cached_event.venues().find(|venue| venue.venue == next.venue));
+    card_details.venue = venue.map(|venue| venue.name.clone());
+    card_details.performers.clone_from(&details.performers);
     let card = Card {
         event: cached_event.event.event.to_string(),
         title: details.title.clone(),
@@ -129,7 +179,7 @@ async fn card(
         more: u32::try_from(later.len().saturating_sub(1)).unwrap_or(u32::MAX),
         price_from: prices.min_by_key(|money| money.amount),
     };
-    (card, offer)
+    (card, card_details, offer)
 }
 
 /// The lowest and the highest price.

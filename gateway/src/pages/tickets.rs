@@ -114,6 +114,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
     }
     cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
     visit.details.ticket.passes.received = cards.into_iter().map(|(_, card)| card).collect();
+    cached_events.iter().for_each(|cached_event| visit.add_picture(cached_event));
     visit.add_common_seller(&cached_events);
     // An incomplete list must not replace the device's offline copy.
     if !is_complete || status != StatusCode::OK {

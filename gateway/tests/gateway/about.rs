@@ -193,3 +193,37 @@ async fn sold_out_showtime_is_labelled_and_links_onward() {
     let event = visitor.page.link("/events/");
     assert!(visitor.open(&event).await.contains("See what else is on"));
 }
+
+#[tokio::test(start_paused = true)]
+async fn cards_name_performers_and_venue_and_announce_upcoming_sales() {
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(json!({"method": "fifo", "opensAt": "2026-11-27T09:00:00Z"})).await;
+    let (event, token) = (event_of(&world, &showtime).await, world.organizer().await);
+    let patch = world.call("PATCH", &format!("/events/{event}")).token(&token);
+    patch.json(json!({"performers": ["The Harbour Players"]})).send().await.expect(StatusCode::OK);
+    let mut visitor = Browser::new(&world);
+    let home = visitor.open("/").await;
+    for text in ["The Harbour Players", "<bdi>Theatre Royal</bdi>", "On sale soon"] {
+        assert!(home.contains(text), "{text}: {}", home.html);
+    }
+
+    world.post(&format!("/showtimes/{showtime}/queue/open")).token(&token).send().await.expect(StatusCode::OK);
+    world.advance(CACHE_EXPIRY).await;
+    assert!(!visitor.open("/").await.contains("On sale soon"), "the sale was opened early");
+}
+
+#[tokio::test(start_paused = true)]
+async fn searching_for_a_category_finds_its_events() {
+    let world = World::new().with_public_url(ORIGIN);
+    let token = world.organizer().await;
+    for (title, category) in [("Low Tide", "concert"), ("The Last Concert", "theatre"), ("Macbeth", "theatre")] {
+        let event = event_of(&world, &open_sale(&world).await).await;
+        let patch = world.call("PATCH", &format!("/events/{event}")).token(&token);
+        patch.json(json!({"title": title, "category": category})).send().await.expect(StatusCode::OK);
+    }
+    let mut visitor = Browser::new(&world);
+    for (text, wanted) in [("concert", [true, true, false]), ("Konzerte", [true, false, false])] {
+        let page = visitor.open(&format!("/?q={text}")).await;
+        assert_eq!(["Low Tide", "The Last Concert", "Macbeth"].map(|title| page.contains(title)), wanted, "{text}");
+    }
+}

@@ -40,6 +40,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let about = &mut add_variant(samples, "home", "pictures").about;
     fill_about(about);
     (about.sold_out, about.canceled) = (vec!["event_2".to_owned()], vec!["event_4".to_owned()]);
+    let card = about.cards.entry("event_1".to_owned()).or_default();
+    (card.performers, card.venue) = (vec!["The Harbour Players".to_owned()], Some("Main stage".to_owned()));
+    card.is_upcoming = true;
     let about = &mut add_variant(samples, "event", "told").about;
     fill_about(about);
     about.changes.extend([canceled("showtime_0"), moved("showtime_1")]);

@@ -1,12 +1,12 @@
 //! The public catalogue of events and showtimes.
 
 use super::service::CatalogueService;
-use crate::cache::read_event;
+use crate::cache::{Summary, read_event};
 use crate::common::error::ServiceError;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt};
 use std::sync::Arc;
-use vestibule_engine::{EventEntry, EventId, ShowtimeRecord, ShowtimeTerms};
+use vestibule_engine::{EventEntry, EventId, ShowtimeRecord};
 
 /// How many events are queried concurrently.
 const CONCURRENCY: usize = 16;
@@ -17,8 +17,8 @@ impl CatalogueService {
         self.ctx.catalogue.facets()
     }
 
-    /// A showtime's prices and its sold-out or cancelled status, for event listings.
-    pub(crate) async fn showtime_summary(&self, record: &ShowtimeRecord) -> Arc<ShowtimeTerms> {
+    /// A showtime's prices and its upcoming, sold-out or cancelled status, for event listings.
+    pub(crate) async fn showtime_summary(&self, record: &ShowtimeRecord) -> Arc<Summary> {
         self.ctx.summaries.get(&self.ctx.cluster, record).await
     }
 

@@ -36,12 +36,26 @@ pub struct About {
     pub sold_out: Vec<String>,
     /// The ids of events whose upcoming showtimes are all cancelled.
     pub canceled: Vec<String>,
+    /// The cards of the event list, by event id.
+    pub cards: BTreeMap<String, CardDetails>,
     /// Practical information about the page's event.
     pub facts: Facts,
     /// The venue's location and accessibility, if the event has only one venue.
     pub way: VenueAccess,
     /// The page's absolute URL, for link previews.
     pub url: Option<String>,
+}
+
+/// Optional data about an event in a list.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct CardDetails {
+    /// The performers.
+    pub performers: Vec<String>,
+    /// The venue of its next showtime.
+    pub venue: Option<String>,
+    /// Whether none of its sales has opened yet.
+    pub is_upcoming: bool,
 }
 
 /// The seller's public profile.
