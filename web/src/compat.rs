@@ -236,7 +236,7 @@ fn page_details(old: Details) -> PageDetails {
                 rejected_area: old.wrong_area,
                 has_area_conflict: old.is_area_theirs,
             },
-            order_list: OrderListDetails { selection: old.office.ticks },
+            order_list: OrderListDetails { selection: old.office.ticks, summary: Default::default() },
             order: OrderDetails {
                 corrections: Default::default(),
                 audit_entries: old.deeds,
@@ -246,6 +246,7 @@ fn page_details(old: Details) -> PageDetails {
                 is_refunded_before: old.office.is_refunded_before,
                 finances: old.office.books,
                 payer_ibans: Vec::new(),
+                payee: Vec::new(),
             },
             guest_list: GuestListDetails {
                 marks: old.office.guests,
@@ -363,6 +364,7 @@ mod tests {
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();
             details.organiser.order.corrections = Default::default();
+            (details.organiser.order.payee, details.organiser.order_list.summary) = Default::default();
             (details.organiser.terms.returns, details.organiser.guest_list.sent) = Default::default();
             let old = released_details(details.clone());
             assert_eq!(page_details(old.clone()), details, "{name}");

@@ -4,6 +4,7 @@ mod about;
 pub(crate) mod email;
 pub(crate) mod queue_banner;
 mod seats;
+mod timeline;
 
 use crate::{
     Frame, Language, View, assets_url, formats, phrases, qr,
@@ -158,7 +159,11 @@ fn context(view: &View, frame: &Frame, details: &PageDetails) -> Value {
         renew,
         again => (!frame.still).then_some(path),
         quantity => quantity(held),
-        list => if let View::Seats(seats) = view { seats::context(seats, path) } else { Value::UNDEFINED },
+        list => match view {
+            View::Seats(seats) => seats::context(seats, path),
+            View::HouseOrder(order) => Value::from(Serde(&timeline::entries(order, &details.organiser.order))),
+            _ => Value::UNDEFINED,
+        },
     }
 }
 

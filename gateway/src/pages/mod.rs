@@ -209,6 +209,7 @@ table! {
     GET "/organiser/orders/{order}" Organisation(Orders) => organiser::order::show_one;
     POST "/organiser/orders/{order}/refund" Organisation(Money, "refund") => organiser::order::refund;
     POST "/organiser/orders/{order}/address" Organisation(Orders, "readdress") => organiser::order::change_buyer;
+    POST "/organiser/orders/{order}/deadline" Organisation(Orders, "deadline") => organiser::finance::booking::extend_deadline;
     POST "/organiser/orders/{order}/link" Organisation(Orders, "link") => organiser::order::link;
     POST "/organiser/orders/{order}/transfer" Organisation(Money, "transfer") => organiser::finance::booking::confirm_transfer;
     POST "/organiser/orders/{order}/sync" Organisation(Money, "sync") => organiser::finance::corrections::sync_order;

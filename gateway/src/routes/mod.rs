@@ -41,6 +41,7 @@ mod waitlist;
 mod webhooks;
 
 pub(crate) use queue::cached_status_response;
+pub(crate) use reports::{export_response, parse_format, slug};
 
 use crate::common::shared_body::TaggedBody;
 use crate::http::problem::Problem;

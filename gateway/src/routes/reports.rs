@@ -231,7 +231,7 @@ fn guest_list_response(guests: &ShowtimeGuestList, mut page: Page) -> Result<Res
 }
 
 /// Parses the requested export format, such as `?format=csv`. `None` means JSON.
-pub(super) fn parse_format(query: &Query) -> Result<Option<ExportFormat>, Problem> {
+pub(crate) fn parse_format(query: &Query) -> Result<Option<ExportFormat>, Problem> {
     match query.text("format") {
         None | Some("json") => Ok(None),
         Some("csv") => Ok(Some(ExportFormat::Csv)),
@@ -252,14 +252,14 @@ async fn export_file_name(app: &AppState, export: &str, language: Language, show
 }
 
 /// Reduces text to lower-case ASCII letters, digits and dashes, which are safe in headers and file names.
-pub(super) fn slug(text: &str) -> String {
+pub(crate) fn slug(text: &str) -> String {
     let text = plain(text);
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-")
 }
 
 /// Renders an export. This can take a second, so it uses a different pool from token signing, which buyers wait for.
-pub(super) async fn export_response(
+pub(crate) async fn export_response(
     app: &AppState,
     table: impl FnOnce() -> Table + Send + 'static,
     kind: ExportFormat,

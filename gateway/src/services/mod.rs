@@ -40,6 +40,7 @@ pub(crate) use back_office::ledger::{
     Ledger, LedgerSelection, PayoutMatch, PayoutReconciliation, ledger_line_kind, ledger_line_method,
     ledger_line_reference,
 };
+pub(crate) use back_office::order_list::{OrderList, OrderListFilter, OrderSort};
 pub(crate) use back_office::revenue_report::{RevenueReport, RevenueTotals};
 pub(crate) use back_office::sales_report::{ShowtimeGuestList, quantity, wheelchair_spaces};
 pub(crate) use back_office::totals::Amounts;

@@ -42,6 +42,7 @@ mod ledger;
 mod live;
 mod openapi;
 mod operators;
+mod order_management;
 mod organiser_access;
 mod organisers;
 mod outages;

@@ -204,9 +204,13 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
 
     let values = [("booked", "1"), ("arrived", "90.00"), ("returned", "72.00")];
     for (state, done) in
-        OPEN_ITEM_KINDS.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy", "busy", "own"])
+        OPEN_ITEM_KINDS.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy", "deadline", "own"])
     {
-        let wrong: &[_] = if state == "asked" { &[("arrived", "amount"), ("returned", "more")] } else { &[] };
+        let wrong: &[_] = match state {
+            "asked" => &[("arrived", "amount"), ("returned", "more"), ("refundAmount", "refundable")],
+            "part" => &[("payBy", "deadline")],
+            _ => &[],
+        };
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
         let sample = copy_sample(samples, "office-order", state);
@@ -219,6 +223,8 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         });
         if let (View::HouseOrder(order), "part") = (&mut sample.view, state) {
             (order.standing, order.left) = (OrderStatusView::ToPay, None);
+            sample.details.organiser.order.payee =
+                vec![("accountHolder", "City Theatre".to_owned()), ("iban", "DE89 3704 0044 0532 0130 00".to_owned())];
         }
     }
     for done in ["sync", "reverse", "paid_back"] {

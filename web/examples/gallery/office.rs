@@ -72,6 +72,16 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     (guests.organiser.guest_list.blocks, guests.areas) =
         (vec![held("City Bank", Some("City Bank")), held("", None)], vec![area.clone()]);
 
+    let summary = &mut add_variant(samples, "office-orders", "counted").order_list.summary;
+    for (row, method) in ["stripe", "card", "transfer", "sandbox", "card"].into_iter().enumerate() {
+        summary.methods.insert(format!("order_8F3K2{row}"), method.to_owned());
+    }
+    summary.numbers.extend((0..7).map(|row| (format!("order_8F3K2{row}"), format!("1-004{row}"))));
+    (summary.count, summary.zone, summary.path) = (312, "Europe/Vienna".to_owned(), "/organiser/orders".to_owned());
+    let summary = &mut add_variant(samples, "office-orders-counted", "cut").order_list.summary;
+    (summary.count, summary.is_cut, summary.sort) = (10_000, true, "highest".to_owned());
+    add_variant(samples, "office-orders-none", "range").order_list.summary.is_range_invalid = true;
+
     let ticked = vec!["order_1".to_owned(), "order_2".to_owned()];
     let ticks =
         OrderSelection { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..OrderSelection::default() };

@@ -23,6 +23,31 @@ export-sales-kind-payment = Zahlung ohne Karten
 export-sales-kind-refund = Erstattung
 export-sales-kind-refund-pending = Erstattung läuft
 
+## Orders
+
+export-orders-file = Bestellungen
+export-orders-number = Bestellnummer
+export-orders-day = Datum
+export-orders-time = Uhrzeit
+export-orders-status = Status
+export-orders-name = Name
+export-orders-email = E-Mail
+export-orders-event = Veranstaltung
+export-orders-performance = Termin
+export-orders-seats = Plätze
+export-orders-total = Summe
+export-orders-received = Eingegangen
+export-orders-refunded = Erstattet
+export-orders-currency = Währung
+export-orders-id = Bestell-ID
+export-orders-status-awaiting-payment = Zahlung ausstehend
+export-orders-status-paid = Bezahlt
+export-orders-status-partially-refunded = Teilweise erstattet
+export-orders-status-refund-pending = Erstattung ausstehend
+export-orders-status-refunded = Erstattet
+export-orders-status-cancelled = Storniert
+export-orders-status-expired = Abgelaufen
+
 ## Guest list
 
 export-guests-file = Gästeliste

@@ -23,6 +23,31 @@ export-sales-kind-payment = Payment without tickets
 export-sales-kind-refund = Refund
 export-sales-kind-refund-pending = Refund pending
 
+## Orders
+
+export-orders-file = Orders
+export-orders-number = Order number
+export-orders-day = Date
+export-orders-time = Time
+export-orders-status = Status
+export-orders-name = Name
+export-orders-email = Email
+export-orders-event = Event
+export-orders-performance = Performance
+export-orders-seats = Seats
+export-orders-total = Total
+export-orders-received = Received
+export-orders-refunded = Refunded
+export-orders-currency = Currency
+export-orders-id = Order id
+export-orders-status-awaiting-payment = Awaiting payment
+export-orders-status-paid = Paid
+export-orders-status-partially-refunded = Partially refunded
+export-orders-status-refund-pending = Refund pending
+export-orders-status-refunded = Refunded
+export-orders-status-cancelled = Cancelled
+export-orders-status-expired = Expired
+
 ## Guest list
 
 export-guests-file = Guest list

@@ -1,9 +1,9 @@
 //! The back office page of one order: history, refunds, changing the email address, and the ticket link.
 
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
-use super::edited_fields::RejectedForm;
-use super::order_transactions::{corrections_view, payer_accounts, transactions_view};
-use super::orders::order_status_view;
+use super::edited_fields::{FieldErrors, RejectedForm};
+use super::order_transactions::{corrections_view, order_status_view, payee_fields, payer_accounts, transactions_view};
+use super::planner::prices::parse_amount;
 use super::refund_confirmation::{refund_row, render_refund_confirmation};
 use crate::http::extract::{Id, Query};
 use crate::http::links::{place_link, short_link};
@@ -31,9 +31,10 @@ use vestibule_web::views::{
     SavedField, TicketLink,
 };
 
-/// Maximum number of audit log entries on an order's page, and the timeout for loading them.
+/// Maximum number of audit log entries on an order's page.
 const AUDIT_ENTRIES_MAX: u32 = 50;
-const AUDIT_ENTRIES_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(1);
+/// The timeout for each read from the directory, which the page can do without.
+const DIRECTORY_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(1);
 
 pub(super) fn path_of(id: OrderId) -> String {
     format!("/organiser/orders/{id}")
@@ -73,26 +74,38 @@ pub(crate) async fn show_one(
     visit.details.ticket.renewed = query.text("renewed").is_some();
     visit.details.organiser.order.is_resent = query.text("resent").is_some();
     let written = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|written| written.as_str() == did));
-    let booked = query.text("booked").filter(|what| ["transfer", "own", "cancel", "sync", "reverse"].contains(what));
+    let booked =
+        query.text("booked").filter(|what| ["transfer", "own", "cancel", "sync", "reverse", "deadline"].contains(what));
     render_order(id, caller, visit, Extras { done: written, booked, ..Extras::default() }).await
 }
 
-/// `POST /organiser/orders/{order}/refund`: refunds the selected seats and places, or everything. The first request
-/// only shows what would be refunded, and asks for confirmation.
+/// `POST /organiser/orders/{order}/refund`: refunds the selected seats and places, an amount, or everything. The first
+/// request only shows what would be refunded, and asks for confirmation.
 pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let keeps_places = !form.text("keep").is_empty();
+    let (is_amount, is_confirmed) = (form.text("part") == "amount", !form.text("sure").is_empty());
+    let keeps_places = is_amount || !form.text("keep").is_empty();
     let (mut index, mut refused) = (0, None);
-    let parts = parse_refund_parts(&form);
+    let left = refundable_amount(&with_retry(|| app.ctx.get_organisation_order(caller, id)).await?.0.order);
+    // Amounts and standing places have no ids, so only the remaining amount reveals a concurrent refund.
+    if (is_amount || !is_confirmed) && form.parsed::<i64>("left").is_some_and(|seen| left.amount < seen) {
+        return render_order(id, caller, visit, Extras { is_outdated: true, ..Extras::default() }).await;
+    }
+    let parts = if is_amount {
+        match parse_refund_amount(form.text("refundAmount"), left) {
+            Ok(amount) => vec![RefundSelection::Amount(amount)],
+            Err(why) => {
+                let sent = RejectedForm { form: &form, errors: FieldErrors::from([("refundAmount".to_owned(), why)]) };
+                return render_order(id, caller, visit, Extras::of_booking(sent, None, None)).await;
+            }
+        }
+    } else {
+        parse_refund_parts(&form)
+    };
     if parts.is_empty() {
         refused = Some(Problem::new(Code::NothingChosen, "no seats were selected"));
     }
-    if refused.is_none() && form.text("sure").is_empty() {
-        // Standing places have no ids, so only the remaining amount reveals a concurrent refund.
-        let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
-        if form.parsed::<i64>("left").is_some_and(|seen| refundable_amount(&here.order).amount < seen) {
-            return render_order(id, caller, visit, Extras { is_outdated: true, ..Extras::default() }).await;
-        }
+    if refused.is_none() && !is_confirmed {
         let plan = || app.payments.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
         return match with_retry(plan).await {
             Ok(plan) => {
@@ -119,6 +132,15 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
     match refused {
         None => redirect_to_order(visit, id, OrderDone::Refund, index),
         refused => render_order(id, caller, visit, Extras { refused, ..Extras::default() }).await,
+    }
+}
+
+/// Parses an amount of at most `left`. The error is the suffix of a `form-error-` Fluent key.
+fn parse_refund_amount(text: &str, left: Money) -> Result<Money, &'static str> {
+    match parse_amount(text, &left.currency.to_string()) {
+        Ok(amount) if amount > left.amount => Err("refundable"),
+        Ok(amount) if amount > 0 => Ok(Money { amount, ..left }),
+        _ => Err("amount"),
     }
 }
 
@@ -230,7 +252,10 @@ pub(super) fn render_order(
         let OrderWithShowtime { order, name, showtime } = here;
         let cached_event = load_event(&app, &showtime).await;
         let show = show(&showtime, cached_event.as_deref());
-        let zone = show.starts_at.zone.clone();
+        // Times match the ledger and the audit log. Without the directory, the venue's time zone is used.
+        let zone = app.ctx.organisation_time_zone(showtime.info.organisation);
+        let zone = tokio::time::timeout(DIRECTORY_TIMEOUT, zone).await.ok().and_then(Result::ok).flatten();
+        let zone = zone.or_else(|| show.starts_at.zone.clone());
         let at = |at: Timestamp| moment(at, zone.as_deref());
         let returned = format_places(&refunded, &showtime.layout);
         // A reversed entry did not fail. The list of transactions shows it.
@@ -242,6 +267,7 @@ pub(super) fn render_order(
         let is_unbooked = extras.rejected_booking.is_some();
         visit.details.organiser.order.corrections = corrections_view(&found);
         visit.details.organiser.order.payer_ibans = payer_accounts(&found);
+        visit.details.organiser.order.payee = payee_fields(&found);
         visit.details.organiser.order.finances =
             Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
         if let Some(place) = app.back_office.buyer_queue_position(&order).await {
@@ -283,7 +309,7 @@ pub(super) fn render_order(
             Some(id.to_string()),
             AUDIT_ENTRIES_MAX,
         );
-        if let Ok(Ok(audit_entries)) = tokio::time::timeout(AUDIT_ENTRIES_TIMEOUT, audit_entries).await {
+        if let Ok(Ok(audit_entries)) = tokio::time::timeout(DIRECTORY_TIMEOUT, audit_entries).await {
             visit.details.organiser.order.audit_entries = audit_entries
                 .into_iter()
                 .rev()

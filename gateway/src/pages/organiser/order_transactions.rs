@@ -6,15 +6,31 @@ use crate::pages::view_models::{moment, money, order_number};
 use crate::services::{NextRefundStatus, OrderPaymentStatus, is_staff_entry, payer_ibans};
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    BY_TRANSFER, ForeignMoney, Money, OrderId, OrderState, Transaction, TransactionKind, TransactionState,
+    BY_TRANSFER, ForeignMoney, Money, OrderId, OrderState, OrderView, Transaction, TransactionKind, TransactionState,
 };
 use vestibule_payments::bank::reference;
 use vestibule_web::minor_digits;
-use vestibule_web::views::{MoneyRow, OrderCorrections, OrderFinances};
+use vestibule_web::views::{MoneyRow, OrderCorrections, OrderFinances, OrderStatusView};
 
 /// The id and the number of an order.
 pub(super) fn order_id_and_number(order: OrderId) -> (String, String) {
     (order.to_string(), order_number(order))
+}
+
+/// The state of an order, as the box office shows it.
+pub(super) fn order_status_view(order: &OrderView) -> OrderStatusView {
+    match order.state {
+        OrderState::PendingPayment => OrderStatusView::ToPay,
+        // Refunding an overpayment does not make the order partially refunded.
+        OrderState::Completed if crate::services::refundable_amount(order).amount < order.total.amount => {
+            OrderStatusView::PartBack
+        }
+        OrderState::Completed => OrderStatusView::Paid,
+        OrderState::Canceled => OrderStatusView::Canceled,
+        OrderState::Expired => OrderStatusView::Expired,
+        OrderState::RefundDue => OrderStatusView::Refunding,
+        OrderState::Refunded => OrderStatusView::Refunded,
+    }
 }
 
 /// A fingerprint of the amounts booked so far. Forms submit it, so that two users cannot book the same payment twice.
@@ -36,6 +52,17 @@ pub(super) fn outstanding_refund(found: &OrderPaymentStatus) -> Option<Money> {
 /// The IBANs that the order's transfers came from, formatted for reading.
 pub(super) fn payer_accounts(found: &OrderPaymentStatus) -> Vec<String> {
     payer_ibans(&found.view.dealings).iter().map(|iban| reference::in_blocks(iban)).collect()
+}
+
+/// The account that an unpaid order's transfer goes to, as pairs of a field name and its value.
+pub(super) fn payee_fields(found: &OrderPaymentStatus) -> Vec<(&'static str, String)> {
+    let Some(payee) = found.transfer.as_ref().and_then(|transfer| transfer.payee.as_ref()) else { return Vec::new() };
+    let fields = [
+        ("accountHolder", payee.holder.clone()),
+        ("iban", reference::in_blocks(&payee.iban)),
+        ("bic", payee.bic.clone()),
+    ];
+    fields.into_iter().filter(|(_, value)| !value.is_empty()).collect()
 }
 
 pub(super) fn transactions_view(

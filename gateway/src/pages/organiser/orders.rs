@@ -1,5 +1,7 @@
 //! Order search for the box office, and bulk refunds.
 
+use super::order_export::export_orders;
+use super::order_transactions::{order_id_and_number, order_status_view};
 use super::refund_confirmation::{empty_row, refund_row, render_refund_confirmation};
 use crate::cache::CachedEvent;
 use crate::http::extract::Query;
@@ -8,30 +10,77 @@ use crate::pages::form::Form;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
-use crate::services::{AppState, OrderSearch, OrderWithShowtime, RefundSelection, format_places};
+use crate::routes::parse_format;
+use crate::services::{AppState, OrderListFilter, OrderSort, OrderWithShowtime, RefundSelection, format_places};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use http::StatusCode;
+use jiff::civil::Date;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::words::order_state;
-use vestibule_engine::{OrderId, OrderState, OrderView};
+use vestibule_engine::OrderId;
 use vestibule_web::View;
 use vestibule_web::views::{FoundOrder, FoundOrders, OrderSelection, OrderStatusView, Outcome, Search};
 
 /// The number of orders on a page.
-const PAGE_LEN: u32 = 50;
+const PAGE_LEN: usize = 50;
+/// Maximum number of orders that the list counts and sorts.
+const LISTED_MAX: usize = 10_000;
 /// Maximum number of orders in one bulk refund.
 const TICKED_MAX: usize = 500;
 /// How many refunds run at the same time.
 const CONCURRENCY: usize = 4;
 
+/// The fields of the filter form, as they were typed.
+struct Filters {
+    search: Search,
+    from: String,
+    to: String,
+    sort: String,
+}
+
+impl Filters {
+    fn read(typed: impl Fn(&str) -> String) -> Self {
+        let search = Search { q: typed("q"), showtime: typed("showtime"), state: typed("state") };
+        Self { search, from: typed("from"), to: typed("to"), sort: typed("sort") }
+    }
+
+    /// A date that cannot be read gives an empty range of days.
+    fn parse(&self) -> OrderListFilter {
+        let day = |text: &str, open: Date| if text.is_empty() { Some(open) } else { text.parse().ok() };
+        let (from, to) = day(&self.from, Date::MIN).zip(day(&self.to, Date::MAX)).unwrap_or((Date::MAX, Date::MIN));
+        OrderListFilter {
+            text: self.search.q.clone(),
+            showtime: self.search.showtime.parse().ok(),
+            state: order_state(&self.search.state),
+            days: from..=to,
+            sort: match self.sort.as_str() {
+                "oldest" => OrderSort::Oldest,
+                "highest" => OrderSort::HighestTotal,
+                "lowest" => OrderSort::LowestTotal,
+                _ => OrderSort::Newest,
+            },
+        }
+    }
+
+    /// The URL of the page that starts after `cursor`.
+    fn path(&self, cursor: &str) -> String {
+        let Self { search: Search { q, showtime, state }, from, to, sort } = self;
+        let pairs = [("q", q), ("showtime", showtime), ("state", state), ("from", from), ("to", to), ("sort", sort)];
+        let pairs = pairs.into_iter().map(|(name, value)| (name, value.as_str())).chain([("cursor", cursor)]);
+        let pairs = pairs.filter(|(_, value)| !value.is_empty());
+        let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
+        if query.is_empty() { "/organiser/orders".to_owned() } else { format!("/organiser/orders?{query}") }
+    }
+}
+
 /// The pagination cursor, selection and refund results to show with the search results.
 #[derive(Default)]
 struct Extras {
-    cursor: Option<String>,
+    cursor: String,
     /// The orders selected on this page and earlier ones.
     ticked: Vec<OrderId>,
     /// Whether to also select all orders on this page.
@@ -40,12 +89,14 @@ struct Extras {
     refused: Option<Problem>,
 }
 
-/// `GET /organiser/orders`
+/// `GET /organiser/orders`: the page, or with `format` a file of all matching orders.
 pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
     let typed = |name: &str| query.text(name).unwrap_or_default().to_owned();
-    let search = Search { q: typed("q"), showtime: typed("showtime"), state: typed("state") };
-    let cursor = query.text("cursor").map(str::to_owned);
-    render_page(caller, visit, search, Extras { cursor, ..Extras::default() }).await
+    let (filters, cursor) = (Filters::read(typed), typed("cursor"));
+    match parse_format(&query)? {
+        Some(format) => export_orders(caller, &visit.app, &filters.parse(), format, visit.language).await,
+        None => render_page(caller, visit, filters, Extras { cursor, ..Extras::default() }).await,
+    }
 }
 
 /// `POST /organiser/orders/refunds`: asks for confirmation, then refunds each order separately and reports each result.
@@ -53,7 +104,7 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
 pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let typed = |name: &str| form.text(name).to_owned();
-    let search = Search { q: typed("q"), showtime: typed("showtime"), state: typed("state") };
+    let filters = Filters::read(typed);
     let reason = typed("reason");
     let mut orders: Vec<OrderId> = form.all("order").iter().filter_map(|id| id.parse().ok()).collect();
     let mut seen = BTreeSet::new();
@@ -64,17 +115,17 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
         )));
     }
     if form.has("more") || form.has("tick") {
-        let cursor = Some(typed(if form.has("more") { "more" } else { "cursor" })).filter(|cursor| !cursor.is_empty());
+        let cursor = typed(if form.has("more") { "more" } else { "cursor" });
         let (ticked, ticks_all) =
             (if form.text("tick") == "none" { Vec::new() } else { orders }, form.text("tick") == "all");
-        visit.path = list_path(&search, cursor.as_deref());
-        return render_page(caller, visit, search, Extras { cursor, ticked, ticks_all, ..Extras::default() }).await;
+        visit.path = filters.path(&cursor);
+        return render_page(caller, visit, filters, Extras { cursor, ticked, ticks_all, ..Extras::default() }).await;
     }
     let (app, form, reason) = (&app, &form, &reason);
     if orders.is_empty() {
         visit.path = "/organiser/orders".to_owned();
         let refused = Problem::new(Code::NothingChosen, "no orders were selected");
-        return render_page(caller, visit, search, Extras { refused: Some(refused), ..Extras::default() }).await;
+        return render_page(caller, visit, filters, Extras { refused: Some(refused), ..Extras::default() }).await;
     }
     if form.text("sure").is_empty() {
         let rows = stream::iter(orders).map(async |id| {
@@ -86,7 +137,7 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
             }
         });
         let rows = rows.buffered(CONCURRENCY).try_collect().await?;
-        return render_refund_confirmation(caller, visit, form, rows, list_path(&search, None)).await;
+        return render_refund_confirmation(caller, visit, form, rows, filters.path("")).await;
     }
     let outcomes = stream::iter(orders).map(async |id| {
         let key = form.key.step(&id.to_string());
@@ -96,35 +147,21 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     });
     let outcomes = outcomes.buffered(CONCURRENCY).collect().await;
     visit.path = "/organiser/orders".to_owned();
-    render_page(caller, visit, search, Extras { outcomes, ..Extras::default() }).await
-}
-
-/// The URL of this search.
-fn list_path(search: &Search, cursor: Option<&str>) -> String {
-    let pairs = [("q", &*search.q), ("showtime", &search.showtime), ("state", &search.state)];
-    let pairs = pairs.into_iter().chain(cursor.map(|cursor| ("cursor", cursor))).filter(|(_, value)| !value.is_empty());
-    let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
-    if query.is_empty() { "/organiser/orders".to_owned() } else { format!("/organiser/orders?{query}") }
+    render_page(caller, visit, filters, Extras { outcomes, ..Extras::default() }).await
 }
 
 async fn render_page(
     caller: Caller,
     mut visit: Visit,
-    search: Search,
+    filters: Filters,
     Extras { cursor, ticked, ticks_all, outcomes, refused }: Extras,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
-    let wanted = OrderSearch {
-        showtime: search.showtime.parse().ok(),
-        text: search.q.clone(),
-        key: vestibule_engine::OrderKey::default(),
-        state: order_state(&search.state),
-        limit: PAGE_LEN,
-        cursor: cursor.clone(),
-    };
+    let wanted = filters.parse();
     let coming = with_retry(|| app.back_office.list_upcoming_showtimes(organisation)).await?;
-    let found = with_retry(|| app.back_office.search_orders(caller, &wanted)).await?;
+    let found = with_retry(|| app.back_office.list_orders(caller, &wanted, LISTED_MAX)).await?;
+    let (orders, next) = found.page(&cursor, PAGE_LEN);
     let mut shows = Vec::with_capacity(coming.len());
     for (id, cached_event) in &coming {
         shows.extend(app.ctx.cache.showtime(*id).await.map(|showtime| show(&showtime, Some(cached_event))).ok());
@@ -135,10 +172,20 @@ async fn render_page(
     {
         shows.push(show(&showtime, load_event(&app, &showtime).await.as_deref()));
     }
-    let mut rows = Vec::with_capacity(found.orders.len());
-    for here in &found.orders {
-        rows.push(row(&app, here).await);
+    let mut rows = Vec::with_capacity(orders.len());
+    for here in orders {
+        rows.push(row(&app, here, &found.zone).await);
     }
+    let ids: Vec<OrderId> = orders.iter().map(|here| here.order.order).collect();
+    let methods = app.back_office.list_payment_methods(ids.clone()).await;
+    let summary = &mut visit.details.organiser.order_list.summary;
+    summary.methods = methods.into_iter().map(|(id, method)| (id.to_string(), method)).collect();
+    let refunded = outcomes.iter().filter_map(|outcome| outcome.order.parse::<OrderId>().ok());
+    summary.numbers = ids.into_iter().chain(refunded).map(order_id_and_number).collect();
+    (summary.count, summary.is_cut) = (found.orders.len() as u64, !found.is_complete);
+    (summary.from, summary.to, summary.sort) = (filters.from.clone(), filters.to.clone(), filters.sort.clone());
+    (summary.zone, summary.path) = (found.zone.clone(), filters.path(""));
+    summary.is_range_invalid = wanted.days.is_empty();
     let mut ticked: Vec<String> = ticked.iter().map(ToString::to_string).collect();
     let mut elsewhere = ticked.clone();
     elsewhere.retain(|id| rows.iter().all(|row| row.order != *id));
@@ -147,15 +194,16 @@ async fn render_page(
         ticked = elsewhere.iter().chain(paid.map(|row| &row.order)).cloned().collect();
     }
     visit.details.organiser.order_list.selection = OrderSelection {
-        is_full: elsewhere.len() + rows.len() + PAGE_LEN as usize > TICKED_MAX,
+        is_full: elsewhere.len() + rows.len() + PAGE_LEN > TICKED_MAX,
         ticked,
         elsewhere,
-        cursor: cursor.unwrap_or_default(),
-        next: found.next.clone().unwrap_or_default(),
+        cursor,
+        next: next.clone().unwrap_or_default(),
     };
-    let next = found.next.map(|cursor| list_path(&search, Some(&cursor)));
-    let view = View::FoundOrders(FoundOrders { search, shows, rows, next, outcomes });
-    let status = refused.as_ref().map_or(StatusCode::OK, Problem::status);
+    let next = next.map(|cursor| filters.path(&cursor));
+    let view = View::FoundOrders(FoundOrders { search: filters.search, shows, rows, next, outcomes });
+    let status = if wanted.days.is_empty() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
+    let status = refused.as_ref().map_or(status, Problem::status);
     let notice = refused.as_ref().and_then(error_notice);
     visit
         .render(
@@ -170,7 +218,7 @@ async fn render_page(
         .await
 }
 
-async fn row(app: &AppState, here: &OrderWithShowtime) -> FoundOrder {
+async fn row(app: &AppState, here: &OrderWithShowtime, zone: &str) -> FoundOrder {
     let OrderWithShowtime { order, name, showtime } = here;
     let cached_event: Option<Arc<CachedEvent>> = load_event(app, showtime).await;
     let show = show(showtime, cached_event.as_deref());
@@ -180,24 +228,8 @@ async fn row(app: &AppState, here: &OrderWithShowtime) -> FoundOrder {
         name: name.clone(),
         places: format_places(&order.places, &showtime.layout),
         standing: order_status_view(order),
-        placed_at: moment(order.placed_at, show.starts_at.zone.as_deref()),
+        placed_at: moment(order.placed_at, Some(zone)),
         total: money(order.total),
         show,
-    }
-}
-
-/// The state of an order, as the box office shows it.
-pub(super) fn order_status_view(order: &OrderView) -> OrderStatusView {
-    match order.state {
-        OrderState::PendingPayment => OrderStatusView::ToPay,
-        // Refunding an overpayment does not make the order partially refunded.
-        OrderState::Completed if crate::services::refundable_amount(order).amount < order.total.amount => {
-            OrderStatusView::PartBack
-        }
-        OrderState::Completed => OrderStatusView::Paid,
-        OrderState::Canceled => OrderStatusView::Canceled,
-        OrderState::Expired => OrderStatusView::Expired,
-        OrderState::RefundDue => OrderStatusView::Refunding,
-        OrderState::Refunded => OrderStatusView::Refunded,
     }
 }

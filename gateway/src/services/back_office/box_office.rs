@@ -17,6 +17,7 @@ use vestibule_engine::{
     BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderKey, OrderNote, OrderState, OrderView, OrganisationId,
     ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
 };
+use vestibule_payments::bank::reference;
 
 /// The maximum page size.
 pub(super) const LIMIT_MAX: u32 = 1_000;
@@ -33,12 +34,15 @@ const SHOWTIMES_MAX: usize = 200;
 const MATCHING_SEATS_MAX: usize = 20;
 /// The maximum length in bytes of a search that is parsed as a seat name. It is parsed once per showtime.
 const SEAT_LEN_MAX: usize = 200;
+/// A shorter search text is not tried as a ticket link code.
+const LINK_CODE_LEN_MIN: usize = 16;
 
 /// The criteria of an order search.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct OrderSearch {
     pub(crate) showtime: Option<ShowtimeId>,
-    /// Part of a name or email address, a seat, an order id, a user id or an external reference.
+    /// Part of a name or email address, a seat, a user id, an external reference, or an order's id, number, payment
+    /// reference or ticket link code.
     pub(crate) text: String,
     pub(crate) key: OrderKey,
     pub(crate) state: Option<OrderState>,
@@ -78,7 +82,7 @@ impl BackOfficeService {
             Ok(user) if search.key.user.is_none() => ("", OrderKey { user: Some(user), ..search.key.clone() }),
             _ => (text, search.key.clone()),
         };
-        if let Some(id) = parse_order_id(text).filter(|_| key == OrderKey::default()) {
+        if let Some(id) = self.identify_order(text).await.filter(|_| key == OrderKey::default()) {
             let found = self.search_orders_by_id(caller, id, search).await?;
             // If the text looks like an order id but no such order is found, it may be part of an address.
             if !found.orders.is_empty() {
@@ -114,6 +118,16 @@ impl BackOfficeService {
         let orders = stream::iter(orders).map(|bought| self.ctx.with_showtime(Box::new(bought.order), bought.name));
         let orders = orders.buffered(CONCURRENCY);
         Ok(OrderSearchResults { orders: orders.try_collect().await?, next })
+    }
+
+    /// The order that a text identifies by its id, number, payment reference or ticket link code.
+    async fn identify_order(&self, text: &str) -> Option<OrderId> {
+        let named = parse_order_id(text).or_else(|| reference::orders_in(text).first().copied());
+        if named.is_some() || text.len() < LINK_CODE_LEN_MIN || text.contains('@') {
+            return named;
+        }
+        let code = text.rsplit('/').next()?;
+        self.ctx.link_key().await.ok()?.read(code).map(|(id, _)| id)
     }
 
     /// The order with this id, if it matches the search.
@@ -171,7 +185,10 @@ impl BackOfficeService {
         };
         let in_showtime = async |id: ShowtimeId| {
             let showtime = self.ctx.cache.showtime(id).await.ok()?;
-            let seats = seat_notation::find(text, &showtime.layout);
+            let mut seats = seat_notation::find(text, &showtime.layout);
+            if let Some(spaced) = separate_seat_number(text).filter(|_| seats.is_empty()) {
+                seats = seat_notation::find(&spaced, &showtime.layout);
+            }
             Some(seats).filter(|seats| seats.len() <= MATCHING_SEATS_MAX).map(|seats| (id, seats))
         };
         let mut meant = Vec::new();
@@ -264,6 +281,12 @@ impl BackOfficeService {
         let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
         Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.starts_at() })
     }
+}
+
+/// Turns `A15` into `A 15`.
+fn separate_seat_number(text: &str) -> Option<String> {
+    let row = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    (row.len() < text.len() && row.ends_with(char::is_alphabetic)).then(|| format!("{row} {}", &text[row.len()..]))
 }
 
 /// Parses an order id, with or without its prefix, or an order number as printed on tickets: `1-0042`.

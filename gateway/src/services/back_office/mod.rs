@@ -7,6 +7,7 @@ pub(super) mod last_names;
 pub(super) mod ledger;
 mod order_changes;
 mod order_entries;
+pub(super) mod order_list;
 pub(super) mod revenue_report;
 pub(super) mod sales_report;
 mod service;

@@ -16,8 +16,8 @@ use vestibule_api::time::time_text;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     AwaitTransfer, AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState,
-    OrganisationId, PaymentHistory, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RequestId, ShardCommand,
-    ShowtimeId, Timestamp, TransferTerms,
+    OrganisationId, PaymentHistory, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RequestId,
+    SetTransferDeadline, ShardCommand, ShowtimeId, Timestamp, TransferTerms,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
@@ -134,6 +134,27 @@ impl BankTransferService {
             written => written,
         };
         Ok(written?.map(|order| OrderWithShowtime { order, ..loaded }))
+    }
+
+    /// Extends the deadline of an order that awaits a transfer to the end of `day` at the venue, but not beyond the start
+    /// of the showtime. The buyer gets an email with the payment instructions.
+    pub(crate) async fn extend_transfer_deadline(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        day: Date,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let (OrderWithShowtime { order, showtime, .. }, _) = self.ctx.get_organisation_order(caller, id).await?;
+        let cached_event = self.ctx.cached_event(showtime.info.event).await?;
+        let (zone, starts_at) = (time_zones::named(cached_event.zone(showtime.info.venue)), showtime.starts_at());
+        let pay_by = time_zones::instant(day.at(23, 59, 0, 0), &zone)
+            .map(|end| end.min(starts_at))
+            .filter(|pay_by| *pay_by >= order.pay_by && day <= time_zones::day(starts_at, &zone))
+            .ok_or_else(|| out_of_bounds("day", "must be between the current deadline and the day of the showtime"))?;
+        let command = ShardCommand::SetTransferDeadline(SetTransferDeadline { order: id, pay_by });
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
+        applied.into_write_result(None, |_| Ok(()))
     }
 
     /// Whether the order's buyer chose bank transfer. `false` if the order cannot be read.

@@ -101,6 +101,34 @@ pub struct BlockedSeatsDetails {
 pub struct OrderListDetails {
     /// The selected orders.
     pub selection: OrderSelection,
+    /// The count, and the filters and columns that the view lacks.
+    pub summary: OrderListSummary,
+}
+
+/// The size of an order list, with its further filters and columns.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct OrderListSummary {
+    /// The number of orders on all pages.
+    pub count: u64,
+    /// Whether older orders may match, but are neither counted nor listed.
+    pub is_cut: bool,
+    /// The first day, as typed.
+    pub from: String,
+    /// The last day, as typed.
+    pub to: String,
+    /// Whether a day cannot be read, or the first is after the last.
+    pub is_range_invalid: bool,
+    /// `oldest`, `highest` or `lowest`. Any other value means the newest first.
+    pub sort: String,
+    /// The organisation's time zone.
+    pub zone: String,
+    /// The URL of the list's first page.
+    pub path: String,
+    /// Order numbers by order id.
+    pub numbers: BTreeMap<String, String>,
+    /// Payment methods by order id.
+    pub methods: BTreeMap<String, String>,
 }
 
 /// Optional data for the organiser's view of one order.
@@ -121,6 +149,8 @@ pub struct OrderDetails {
     pub finances: Option<OrderFinances>,
     /// The IBANs that the order's transfers came from.
     pub payer_ibans: Vec<String>,
+    /// While the order awaits a transfer: the account's `accountHolder`, `iban` and `bic`, with their values.
+    pub payee: Vec<(&'static str, String)>,
     /// The order's further debts, and the actions that correct its transactions.
     pub corrections: OrderCorrections,
 }

@@ -68,4 +68,6 @@ pub struct StatementRowNote {
     pub orders: Vec<(String, String)>,
     /// The proposed amount for the row's order, while staff confirm it.
     pub share: String,
+    /// An order number that the text of an unmatched line contains.
+    pub suggestion: String,
 }

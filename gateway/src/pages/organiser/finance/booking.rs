@@ -1,4 +1,5 @@
-//! Manual bookings on an order: staff record an incoming bank transfer or a manual refund, or cancel the order.
+//! Manual bookings on an order: staff record an incoming bank transfer or a manual refund, extend the payment
+//! deadline, or cancel the order.
 
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
@@ -62,6 +63,24 @@ pub(crate) async fn cancel(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
             render_order(id, caller, visit, Extras::of_booking(sent, None, Some(problem))).await
         }
     }
+}
+
+/// `POST /organiser/orders/{order}/deadline`
+pub(crate) async fn extend_deadline(
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let (app, mut refused) = (visit.app.clone(), None);
+    if let Some(day) = form.parsed::<jiff::civil::Date>("payBy") {
+        match with_retry(|| app.bank_transfers.extend_transfer_deadline(caller, id, day, &form.key)).await {
+            Ok(written) => return redirect_to_order(visit, id, "deadline", &written),
+            Err(problem) => refused = Some(problem).filter(|problem| field_of(problem) != "day"),
+        }
+    }
+    let errors = refused.is_none().then(|| ("payBy".to_owned(), "deadline")).into_iter().collect();
+    render_order(id, caller, visit, Extras::of_booking(RejectedForm { form: &form, errors }, None, refused)).await
 }
 
 async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: BookingKind) -> Result<Response, Problem> {

@@ -5,8 +5,7 @@ use crate::common::error::no_such_order;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::order_transactions::order_id_and_number;
-use crate::pages::organiser::orders::order_status_view;
+use crate::pages::organiser::order_transactions::{order_id_and_number, order_status_view};
 use crate::pages::organiser::planner::prices::{format_amount, parse_amount};
 use crate::pages::view_models::{moment, money};
 use crate::pages::visit::{Visit, with_retry};
@@ -64,6 +63,12 @@ pub(super) fn entry_id(order: OrderId, payment: PaymentId) -> String {
     format!("{order}:{payment}")
 }
 
+/// The first word of a text that has the form of an order number. It has no check digits, so it is only a suggestion.
+fn order_number_in(text: &str) -> Option<&str> {
+    let mut words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '-');
+    words.find(|word| parse_order_id(word).is_some_and(|order| order_id_and_number(order).1 == *word))
+}
+
 impl Line {
     pub(super) fn new(id: &str, entry: &Entry, review: Option<ReviewReason>) -> Self {
         let cut = |text: &str, max| text.chars().take(max).collect::<String>();
@@ -104,8 +109,12 @@ impl Results {
             self.page.more += 1;
             return None;
         }
+        let mut note = StatementRowNote::default();
+        if row.result == "unknown" {
+            note.suggestion = order_number_in(&row.text).unwrap_or_default().to_owned();
+        }
         self.page.rows.push(row);
-        self.notes.push(StatementRowNote::default());
+        self.notes.push(note);
         self.notes.last_mut()
     }
 

@@ -1,0 +1,94 @@
+//! The order list as a CSV or XLSX file.
+
+use super::order_transactions::order_status_view;
+use crate::common::error::ServiceError;
+use crate::common::spreadsheet::{Cell, ExportFormat, Table, export_text, headers};
+use crate::common::time_zones;
+use crate::common::validation::order_number;
+use crate::http::problem::Problem;
+use crate::pages::showtime_context::load_event;
+use crate::pages::view_models::show;
+use crate::pages::visit::with_retry;
+use crate::routes::{export_response, slug};
+use crate::services::{AppState, OrderList, OrderListFilter, OrderWithShowtime, format_places};
+use crate::tokens::Caller;
+use axum::response::Response;
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use vestibule_engine::ShowtimeId;
+use vestibule_web::Language;
+use vestibule_web::views::OrderStatusView;
+
+/// Maximum number of orders in a file.
+const ORDERS_MAX: usize = 100_000;
+const COLUMNS: &str = "number day time status name email event performance seats total received refunded currency id";
+
+/// Exports every matching order. Fails if there are too many, because an incomplete file would mislead.
+pub(super) async fn export_orders(
+    caller: Caller,
+    app: &AppState,
+    filter: &OrderListFilter,
+    format: ExportFormat,
+    language: Language,
+) -> Result<Response, Problem> {
+    if filter.days.is_empty() {
+        return Err(Problem::malformed("from and to: expected dates such as 2027-01-31, with the earlier one first"));
+    }
+    let list = with_retry(|| app.back_office.list_orders(caller, filter, ORDERS_MAX)).await?;
+    if !list.is_complete {
+        return Err(ServiceError::TooManyOrders.into());
+    }
+    let mut performances = BTreeMap::new();
+    for OrderWithShowtime { order, showtime, .. } in &list.orders {
+        if let Entry::Vacant(entry) = performances.entry(order.showtime) {
+            let shown = show(showtime, load_event(app, showtime).await.as_deref());
+            let starts = time_zones::local(showtime.starts_at(), &time_zones::named(shown.starts_at.zone.as_deref()));
+            entry.insert([shown.title, starts.unwrap_or_default().strftime("%Y-%m-%d %H:%M").to_string()]);
+        }
+    }
+    let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(Some(&list.zone)));
+    let name = slug(&format!("{} {today}", export_text("orders", "file", language)));
+    export_response(app, move || table(&list, &performances, language), format, &name).await
+}
+
+/// `performances` has each showtime's title and local start time.
+fn table(list: &OrderList, performances: &BTreeMap<ShowtimeId, [String; 2]>, language: Language) -> Table {
+    let (zone, mut words) = (time_zones::named(Some(&list.zone)), BTreeMap::new());
+    let mut rows = Vec::with_capacity(list.orders.len());
+    for OrderWithShowtime { order, name, showtime } in &list.orders {
+        let placed = time_zones::local(order.placed_at, &zone).unwrap_or_default();
+        let status = status_key(order_status_view(order));
+        let [title, starts] = performances.get(&order.showtime).cloned().unwrap_or_default();
+        rows.push(vec![
+            Cell::Text(order_number(order.order)),
+            Cell::Day(placed.date()),
+            Cell::Text(placed.strftime("%H:%M:%S").to_string()),
+            Cell::Text(words.entry(status).or_insert_with(|| export_text("orders", status, language)).clone()),
+            Cell::Text(name.clone().unwrap_or_default()),
+            Cell::Text(order.email.clone()),
+            Cell::Text(title),
+            Cell::Text(starts),
+            Cell::Text(format_places(&order.places, &showtime.layout).join("; ")),
+            Cell::Money(order.total),
+            Cell::Money(order.captured),
+            Cell::Money(order.refunded),
+            Cell::Text(order.total.currency.to_string()),
+            Cell::Text(order.order.to_string()),
+        ]);
+    }
+    let mut heads = headers("orders", COLUMNS, language);
+    heads[2] += &format!(" ({})", list.zone);
+    Table { heads, rows, language }
+}
+
+const fn status_key(status: OrderStatusView) -> &'static str {
+    match status {
+        OrderStatusView::ToPay => "status-awaiting-payment",
+        OrderStatusView::Paid => "status-paid",
+        OrderStatusView::PartBack => "status-partially-refunded",
+        OrderStatusView::Refunding => "status-refund-pending",
+        OrderStatusView::Refunded => "status-refunded",
+        OrderStatusView::Canceled => "status-cancelled",
+        OrderStatusView::Expired => "status-expired",
+    }
+}

@@ -1,0 +1,64 @@
+//! Merges an order's history, notes and audit log entries into one timeline.
+
+use crate::views::{AuditEntryRow, Moment, OrderDetails, OrderHistoryEvent, OrderNoteView, OrganiserOrder};
+use serde::Serialize;
+
+/// How far apart a change and its audit log entry may be, since different groups record them.
+const MATCH_MILLIS_MAX: u64 = 10_000;
+
+/// A fact or a note with the audit log entry of the action that caused it, or an audit log entry alone.
+#[derive(Default, Serialize)]
+pub(super) struct TimelineEntry<'a> {
+    fact: Option<&'a OrderHistoryEvent>,
+    note: Option<&'a OrderNoteView>,
+    audit: Option<&'a AuditEntryRow>,
+    at: Option<&'a Moment>,
+}
+
+impl TimelineEntry<'_> {
+    /// The audit log action that causes this change.
+    fn action(&self) -> Option<&'static str> {
+        match (self.fact, self.note.map(|note| note.what.as_str())) {
+            (Some(OrderHistoryEvent::Paid { .. }), _) => Some("transfer"),
+            (Some(OrderHistoryEvent::WentBack { .. }), _) => Some("own-refund"),
+            (Some(OrderHistoryEvent::Canceled), _) => Some("cancel-order"),
+            (_, Some("refunded")) => Some("refund"),
+            (_, Some("readdressed" | "renamed" | "named")) => Some("readdress"),
+            (_, Some("resent")) => Some("resend"),
+            _ => None,
+        }
+    }
+}
+
+/// The timeline of an order, oldest first.
+pub(super) fn entries<'a>(order: &'a OrganiserOrder, details: &'a OrderDetails) -> Vec<TimelineEntry<'a>> {
+    let mut timeline = Vec::new();
+    for (entry, position) in order.history.iter().zip(1_u64..) {
+        timeline.push(TimelineEntry { fact: Some(&entry.what), at: entry.at.as_ref(), ..TimelineEntry::default() });
+        for note in details.notes.iter().filter(|note| note.after == position) {
+            timeline.push(TimelineEntry { note: Some(note), at: Some(&note.at), ..TimelineEntry::default() });
+        }
+    }
+
+    let mut audits: Vec<(&AuditEntryRow, bool)> = details.audit_entries.iter().map(|audit| (audit, false)).collect();
+    for entry in &mut timeline {
+        let (action, at) = (entry.action(), entry.at);
+        let distance = |audit: &AuditEntryRow| at.map_or(0, |at| at.millis.abs_diff(audit.at.millis));
+        // One action can cause several changes, so an entry may match more than once.
+        let nearest = audits
+            .iter_mut()
+            .filter(|it| action == Some(it.0.action.as_str()) && distance(it.0) <= MATCH_MILLIS_MAX)
+            .min_by_key(|it| (distance(it.0), it.1));
+        if let Some(nearest) = nearest {
+            nearest.1 = true;
+            let audit = nearest.0;
+            (entry.audit, entry.at) = (Some(audit), at.or(Some(&audit.at)));
+        }
+    }
+    for (audit, _) in audits.into_iter().filter(|(_, is_matched)| !is_matched) {
+        let earlier = timeline.iter().rposition(|entry| entry.at.is_some_and(|at| at.millis <= audit.at.millis));
+        let entry = TimelineEntry { audit: Some(audit), at: Some(&audit.at), ..TimelineEntry::default() };
+        timeline.insert(earlier.map_or(timeline.len(), |position| position + 1), entry);
+    }
+    timeline
+}
