@@ -254,6 +254,7 @@ fn page_details(old: Details) -> PageDetails {
                 blocks: old.office.held,
                 replaced_showtimes: old.earlier,
             },
+            audit_log: Default::default(),
             check_in: Default::default(),
             report: ReportDetails { revenue: old.books, ..ReportDetails::default() },
             finance: Default::default(),
@@ -360,7 +361,7 @@ mod tests {
             details.waitlist = Default::default();
             details.suspended_keys.clear();
             (details.room, details.rooms, details.room_exit) = Default::default();
-            details.organiser.check_in = Default::default();
+            (details.organiser.check_in, details.organiser.audit_log) = Default::default();
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();
             details.organiser.order.corrections = Default::default();

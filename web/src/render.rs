@@ -177,6 +177,7 @@ fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
         View::HouseOrder(_) => Serde(&details.order).into(),
         View::Statement(_) => Serde(&details.statement).into(),
         View::GuestList(_) => Serde(&details.guest_list).into(),
+        View::People(page) if matches!(page.topic, crate::views::Topic::Log { .. }) => Serde(&details.audit_log).into(),
         View::SalesReport(_) => Serde(&details.report).into(),
         View::Money(_) => Serde(&details.finance).into(),
         View::Evenings(_) if details.check_in.arrivals.is_some() => Serde(&details.check_in.arrivals).into(),

@@ -2,9 +2,9 @@
 //! can omit it.
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_cluster::{Applied, CallError, ProposeError};
-use vestibule_engine::{OrderId, Outcome};
+use vestibule_engine::{Currency, OrderId, Outcome};
 
 #[derive(Debug, Default)]
 pub(crate) struct Effects {
@@ -14,6 +14,10 @@ pub(crate) struct Effects {
     pub(crate) has_unknown_outcome: bool,
     /// The orders that the commands changed.
     pub(crate) orders: BTreeSet<OrderId>,
+    /// The encoded audit notes.
+    pub(super) notes: Vec<String>,
+    /// The totals that become audit notes, by field and currency.
+    pub(super) amounts: BTreeMap<(&'static str, Currency), i64>,
 }
 
 tokio::task_local!(static EFFECTS: RefCell<Effects>);
@@ -21,6 +25,11 @@ tokio::task_local!(static EFFECTS: RefCell<Effects>);
 /// Runs `work` and returns its result with the effects of its commands.
 pub(crate) async fn track<T>(work: impl Future<Output = T>) -> (T, Effects) {
     EFFECTS.scope(RefCell::default(), async { (work.await, EFFECTS.with(RefCell::take)) }).await
+}
+
+/// Changes the effects, if they are being tracked.
+pub(super) fn update(change: impl FnOnce(&mut Effects)) {
+    let _ = EFFECTS.try_with(|effects| change(&mut effects.borrow_mut()));
 }
 
 /// Records a command's result, if effects are being tracked.

@@ -1,5 +1,6 @@
 //! Utilities shared by all layers of the gateway. Nothing here depends on a service.
 
+pub(crate) mod audit_notes;
 pub(crate) mod blocking;
 pub(crate) mod clock;
 pub(crate) mod config;

@@ -204,7 +204,8 @@ pub(super) async fn guests(
     let guests = app.back_office.get_guest_list(caller, id).await?;
     if let Some(kind) = kind {
         let name = export_file_name(&app, "guests", language, &guests.showtime).await;
-        return export_response(&app, move || guests.table(language), kind, &name).await;
+        let (_, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
+        return export_response(&app, move || guests.table(blocks, language), kind, &name).await;
     }
     app.ctx.file_pool.run(move || guest_list_response(&guests, Page::of(&query))).await?
 }

@@ -2,6 +2,7 @@
 
 use super::pagination::Page;
 use super::sessions::ACCESS_TOKEN_TTL_SECS;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody, Query};
@@ -261,7 +262,9 @@ pub(super) async fn list_audit_log(State(app): State<Arc<AppState>>, caller: Cal
         .list_audit_entries(organisation, query.parsed("cursor")?, query.text("subject").map(str::to_owned), limit)
         .await?;
     let next_cursor = entries.last().filter(|_| entries.len() == limit as usize).map(|(number, _)| number.to_string());
-    let body = |(_, AuditEntry { at, by, action, subjects, detail, is_done, .. })| {
+    let body = |(_, AuditEntry { at, by, action, mut subjects, mut detail, is_done, .. }): (u64, AuditEntry)| {
+        detail.extend(subjects.iter().filter_map(|subject| audit_notes::text_of(subject)).map(str::to_owned));
+        subjects.retain(|subject| audit_notes::text_of(subject).is_none());
         let (actor_type, actor_id, actor_name) = match by {
             Actor::Person(user, name) => ("member", Some(user.to_string()), Some(name)),
             Actor::Key(id, name) => ("key", Some(KeyId(organisation, id).to_string()), Some(name)),

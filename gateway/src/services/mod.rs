@@ -42,7 +42,7 @@ pub(crate) use back_office::ledger::{
 };
 pub(crate) use back_office::order_list::{OrderList, OrderListFilter, OrderSort};
 pub(crate) use back_office::revenue_report::{RevenueReport, RevenueTotals};
-pub(crate) use back_office::sales_report::{ShowtimeGuestList, quantity, wheelchair_spaces};
+pub(crate) use back_office::sales_report::{ShowtimeGuestList, named_blocks, quantity, wheelchair_spaces};
 pub(crate) use back_office::totals::Amounts;
 pub(crate) use bank_transfers::bank_statements::{MatchedStatement, StatementFile};
 pub(crate) use bank_transfers::line_bookings::{SHARES_MAX, split_id};

@@ -56,6 +56,8 @@ async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() 
         &page.html,
         &["<b>Müller</b>", "Stalls B 1", "<b>Müller &amp; Söhne</b>", "Not yet booked", "Stalls B 2"],
     );
+    let file = office.open(&format!("/api/v1/showtimes/{showtime}/guests?format=csv")).await;
+    assert_in_order(&file.html, &["\"Eva Müller\"", "\"Müller & Söhne\",\"\",\"Stalls B 2"]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -4,8 +4,8 @@ use super::details::{add_variant, copy_sample};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AccountView, AuditEntryRow, CurrentMember, EntryRequirements, Forms, IdentityPage, KeyRow, Listed, NewPasskey,
-    OrderState, OrganisationRow, SignIn, Topic,
+    AccountView, AuditChange, AuditEntryRow, CurrentMember, EntryRequirements, Forms, IdentityPage, KeyRow, Listed,
+    NewPasskey, OrderState, OrganisationRow, SignIn, Topic,
 };
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
@@ -17,7 +17,28 @@ const ERROR_KEYS: &str = "short long common credentials password code passkey of
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key confirm-key retention close reopen venue event \
     draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller mail webhook entry erase \
-    room room-secret room-run room-delete reset-factors something-new";
+    room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
+    queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
+    webhook-secret webhook-delete webhook-test webhook-resend something-new";
+/// Each change as `action|field|before|after|label`.
+const CHANGES: [&str; 16] = [
+    "prices|price|€48|€52.50|Stalls",
+    "prices|price|€30|€32|",
+    "move|starts|Fri 12 March 2027, 19:30|Fri 19 March 2027, 19:30|",
+    "sale|opens||Mon 4 January 2027, 10:00|",
+    "sale|closes|Fri 12 March 2027, 18:00||",
+    "sale|hold|600|480|",
+    "sale|per-order|8|6|",
+    "sale|per-buyer|8|6|",
+    "queue|rate|600|300|",
+    "queue|active|500|250|",
+    "refund|refund||€48|",
+    "refund|manual-refund||€12|",
+    "transfer|payment||€96|",
+    "bank|holder|Abbey Theatre|Abbey Theatre Ltd|",
+    "bank|iban|DE89…3000|IE29…5678|",
+    "something-new|something-new|1|2|",
+];
 const SCOPES: [&str; 13] = [
     "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid",
     "scan",
@@ -69,6 +90,17 @@ fn audit_entry(action: &str) -> AuditEntryRow {
         more: u64::from(is_refund),
         is_done: action != "bank",
     }
+}
+
+fn audit_changes(action: &str) -> Vec<AuditChange> {
+    let changes = CHANGES.iter().filter_map(|line| line.strip_prefix(action)?.strip_prefix('|')).map(|line| {
+        let (mut change, mut parts) = (AuditChange::default(), line.split('|').map(str::to_owned));
+        for field in [&mut change.field, &mut change.before, &mut change.after, &mut change.label] {
+            *field = parts.next().unwrap_or_default();
+        }
+        change
+    });
+    changes.collect()
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -159,6 +191,10 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     let unlimited = AuditEntryRow { detail: vec!["0".to_owned()], ..audit_entry("retention") };
     let audit_entries = ACTIONS.split(' ').map(audit_entry).chain([unlimited]).collect();
     add(samples, "log", Topic::Log { deeds: audit_entries, older: Some("/organiser/log?before=7".to_owned()) }, &[]);
+    let log = &mut samples.last_mut().expect("a sample was just added").details.organiser.audit_log;
+    log.changes = ACTIONS.split(' ').map(audit_changes).collect();
+    (log.time_zone, log.url) = ("Europe/Dublin".to_owned(), "/organiser/log?".to_owned());
+    add(samples, "log-no-match", Topic::Log { deeds: Vec::new(), older: None }, &[("user", "Tom")]);
     add(samples, "log-none", Topic::Log { deeds: Vec::new(), older: None }, &[]);
     add(samples, "privacy", Topic::Privacy { asks: false }, &[("months", "24")]);
     add(samples, "privacy-asks", Topic::Privacy { asks: true }, &[ANN]);

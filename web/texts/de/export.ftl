@@ -48,6 +48,18 @@ export-orders-status-refunded = Erstattet
 export-orders-status-cancelled = Storniert
 export-orders-status-expired = Abgelaufen
 
+## Audit log
+
+export-audit-day = Tag
+export-audit-time = Uhrzeit
+export-audit-zone = Zeitzone
+export-audit-user = Benutzer
+export-audit-action = Aktion
+export-audit-description = Beschreibung
+export-audit-subjects = Betrifft
+export-audit-changes = Änderungen
+export-audit-remark = Hinweis
+
 ## Guest list
 
 export-guests-file = Gästeliste

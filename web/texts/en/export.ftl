@@ -48,6 +48,18 @@ export-orders-status-refunded = Refunded
 export-orders-status-cancelled = Cancelled
 export-orders-status-expired = Expired
 
+## Audit log
+
+export-audit-day = Day
+export-audit-time = Time
+export-audit-zone = Time zone
+export-audit-user = User
+export-audit-action = Action
+export-audit-description = Description
+export-audit-subjects = Applies to
+export-audit-changes = Changes
+export-audit-remark = Remark
+
 ## Guest list
 
 export-guests-file = Guest list

@@ -1,23 +1,52 @@
-//! The audit log page of an organisation.
+//! The audit log page of an organisation, with its filter and export.
 
 use super::shared::PageResult;
+use crate::common::audit_notes::{self, Note};
+use crate::common::spreadsheet::{Cell, Table, headers};
+use crate::common::time_zones;
 use crate::http::extract::Query;
+use crate::http::problem::Problem;
 use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{moment, order_number};
+use crate::pages::view_models::{moment, money, order_number};
 use crate::pages::visit::{Visit, with_retry};
+use crate::routes::{export_response, parse_format};
 use crate::services::AppState;
 use crate::tokens::Caller;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{Actor, AuditEntry, OrderId, OrganisationId, ShowtimeId};
-use vestibule_web::views::{AuditEntryRow, Forms, Topic};
+use vestibule_engine::{Actor, AuditEntry, OrderId, OrganisationId, ShowtimeId, Timestamp, plain};
+use vestibule_web::views::{AuditChange, AuditEntryRow, Forms, Topic};
+use vestibule_web::{Language, Words};
 
 const PAGE_LEN: usize = 50;
-/// Maximum number of subjects listed for an entry.
+/// The engine's limit on the entries in one answer.
+const QUERY_LEN: u32 = 200;
+/// The maximum number of queries for one page. If they do not fill it, the page links to the older entries.
+const PAGE_QUERIES_MAX: usize = 25;
+/// Enough queries for the longest log that the engine keeps.
+const EXPORT_QUERIES_MAX: usize = 1_001;
+/// Maximum number of subjects listed for an entry on the page.
 const SUBJECTS_MAX: usize = 5;
 /// Timeout for looking up names, since a group may be down. After it, the remaining showtimes are shown by id.
 const NAME_LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
+/// The query parameters of the filter.
+const FILTER_FIELDS: [&str; 4] = ["category", "user", "from", "to"];
+/// The actions of each category. All others are in `settings`.
+const CATEGORIES: [(&str, &str); 3] = [
+    (
+        "orders",
+        "refund transfer reversal sync cancel-order readdress link resend statement statement-undo resolve-payment",
+    ),
+    (
+        "events",
+        "event draft publish move prices cancel-show sale queue message block unblock code area entry room room-secret \
+         room-run room-delete",
+    ),
+    ("team", "invite withdraw join role remove leave sign-out reset-factors add-key confirm-key remove-key"),
+];
 
 /// Builds an entry's row, without its subjects and with its time in `zone`.
 pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow {
@@ -26,35 +55,169 @@ pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow 
         Actor::Key(_, name) => ("key", name),
         Actor::Operator => ("operator", String::new()),
     };
-    let AuditEntry { at, action, detail, is_done, .. } = audit_entry;
+    let AuditEntry { at, action, subjects, detail, is_done, .. } = audit_entry;
+    let exact = subjects.iter().filter_map(|it| Note::parse(it)).rfind(|note| note.field == audit_notes::ACTION);
+    let action = exact.map_or(action, |note| note.after.to_owned());
     AuditEntryRow { at: moment(at, zone), actor, name, action, detail, subjects: Vec::new(), more: 0, is_done }
 }
 
-/// `GET /organiser/log`
-pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResult {
-    let (app, organisation, before) = (visit.app.clone(), caller.organiser()?.organisation()?, query.parsed("before")?);
-    let mut found =
-        with_retry(|| app.organisations.list_audit_entries(organisation, before, None, PAGE_LEN as u32 + 1)).await?;
-    let older = (found.len() > PAGE_LEN).then(|| format!("/organiser/log?before={}", found[PAGE_LEN - 1].0));
-    found.truncate(PAGE_LEN);
-    let until = Instant::now() + NAME_LOOKUP_TIMEOUT;
-    let (mut audit_entries, mut known) = (Vec::new(), BTreeMap::new());
-    for (_, mut audit_entry) in found {
-        let (ids, mut subjects) = (std::mem::take(&mut audit_entry.subjects), Vec::new());
-        for id in ids.iter().take(SUBJECTS_MAX) {
+/// The amounts and changed values of an entry, formatted for the reader.
+fn changes(audit_entry: &AuditEntry, words: Words, zone: &str) -> Vec<AuditChange> {
+    let value = |field: &str, text: &str| {
+        let formatted = match field {
+            "price" | "refund" | "manual-refund" | "payment" => {
+                audit_notes::parse_money(text).map(|amount| words.money(&money(amount)))
+            }
+            "starts" | "opens" | "closes" => text.parse().ok().map(|at| words.date(&moment(Timestamp(at), Some(zone)))),
+            _ => None,
+        };
+        formatted.unwrap_or_else(|| text.to_owned())
+    };
+    let notes = audit_entry.subjects.iter().filter_map(|subject| Note::parse(subject));
+    let changes = notes.filter(|note| note.field != audit_notes::ACTION).map(|note| {
+        let mut change = AuditChange::default();
+        (change.field, change.label) = (note.field.to_owned(), note.label.to_owned());
+        (change.before, change.after) = (value(note.field, note.before), value(note.field, note.after));
+        change
+    });
+    changes.collect()
+}
+
+struct Filter {
+    category: Option<String>,
+    /// A part of the actor's name, without case and accents.
+    user: Option<String>,
+    from: Option<Date>,
+    to: Option<Date>,
+    zone: TimeZone,
+}
+
+impl Filter {
+    fn is_too_old(&self, entry: &AuditEntry) -> bool {
+        self.from.is_some_and(|from| time_zones::day(entry.at, &self.zone) < from)
+    }
+
+    fn matches(&self, entry: &AuditEntry) -> bool {
+        let category = CATEGORIES.iter().find(|(_, actions)| actions.split(' ').any(|action| action == entry.action));
+        let name = match &entry.by {
+            Actor::Person(_, name) | Actor::Key(_, name) => name.as_str(),
+            Actor::Operator => "",
+        };
+        self.category.as_deref().is_none_or(|wanted| wanted == category.map_or("settings", |(name, _)| *name))
+            && self.user.as_deref().is_none_or(|user| plain(name).contains(user))
+            && self.to.is_none_or(|to| time_zones::day(entry.at, &self.zone) <= to)
+    }
+}
+
+/// Finds up to `len_max` matching entries, newest first. Also returns the number below which the search continues.
+async fn search(
+    app: &AppState,
+    organisation: OrganisationId,
+    filter: &Filter,
+    mut before: Option<u64>,
+    (len_max, queries_max): (usize, usize),
+) -> Result<(Vec<AuditEntry>, Option<u64>), Problem> {
+    let mut found = Vec::new();
+    for _ in 0..queries_max {
+        let entries =
+            with_retry(move || app.organisations.list_audit_entries(organisation, before, None, QUERY_LEN)).await?;
+        let is_last = entries.len() < QUERY_LEN as usize;
+        for (number, entry) in entries {
+            if filter.is_too_old(&entry) {
+                return Ok((found, None));
+            }
+            if filter.matches(&entry) {
+                if found.len() == len_max {
+                    return Ok((found, before));
+                }
+                found.push(entry);
+            }
+            before = Some(number);
+        }
+        if is_last {
+            return Ok((found, None));
+        }
+    }
+    Ok((found, before))
+}
+
+/// `GET /organiser/log`, or with `format` all matching entries as a file.
+pub(crate) async fn show(caller: Caller, mut visit: Visit, query: Query) -> PageResult {
+    let (app, organisation, format) = (visit.app.clone(), caller.organiser()?.organisation()?, parse_format(&query)?);
+    let zone = with_retry(|| app.ctx.organisation_time_zone(organisation)).await?.unwrap_or_else(|| "UTC".to_owned());
+    let filter = Filter {
+        category: query.text("category").map(str::to_owned),
+        user: query.text("user").map(|user| plain(user.trim())),
+        from: query.day("from")?,
+        to: query.day("to")?,
+        zone: time_zones::named(Some(&zone)),
+    };
+    let (limits, subjects_max) = match format {
+        Some(_) => ((usize::MAX, EXPORT_QUERIES_MAX), usize::MAX),
+        None => ((PAGE_LEN, PAGE_QUERIES_MAX), SUBJECTS_MAX),
+    };
+    let (found, next) = search(&app, organisation, &filter, query.parsed("before")?, limits).await?;
+
+    let (language, until) = (visit.language, Instant::now() + NAME_LOOKUP_TIMEOUT);
+    let (words, mut rows, mut known) = (Words::of(language), Vec::new(), BTreeMap::new());
+    for audit_entry in found {
+        let ids: Vec<String> = audit_entry.subjects.iter().filter(|id| Note::parse(id).is_none()).cloned().collect();
+        let mut subjects = Vec::new();
+        for id in ids.iter().take(subjects_max) {
             if !known.contains_key(id) {
-                let named = tokio::time::timeout_at(until, resolve_subject(&app, caller, organisation, id)).await;
+                let named =
+                    tokio::time::timeout_at(until, resolve_subject(&app, caller, organisation, words, id)).await;
                 known.insert(id.clone(), named.unwrap_or_else(|_| (id.clone(), None)));
             }
             subjects.extend(known.get(id).cloned());
         }
-        audit_entries.push(AuditEntryRow {
-            subjects,
-            more: ids.len().saturating_sub(SUBJECTS_MAX) as u64,
-            ..row(audit_entry, None)
-        });
+        let (changes, more) = (changes(&audit_entry, words, &zone), ids.len().saturating_sub(subjects_max) as u64);
+        rows.push((AuditEntryRow { subjects, more, ..row(audit_entry, Some(&zone)) }, changes));
     }
-    visit.render_identity_page(Topic::Log { deeds: audit_entries, older }, Forms::default()).await
+    if let Some(format) = format {
+        return export_response(&app, move || table(rows, &zone, language), format, "audit-log").await;
+    }
+
+    let fields: Vec<_> = FILTER_FIELDS.into_iter().filter_map(|name| Some((name, query.text(name)?))).collect();
+    let mut forms = Forms::default();
+    forms.values.extend(fields.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())));
+    let encoded = form_urlencoded::Serializer::new(String::new()).extend_pairs(&fields).finish();
+    let url = if encoded.is_empty() { "/organiser/log?".to_owned() } else { format!("/organiser/log?{encoded}&") };
+    let older = next.map(|before| format!("{url}before={before}"));
+    let (deeds, changes) = rows.into_iter().unzip();
+    let details = &mut visit.details.organiser.audit_log;
+    (details.changes, details.time_zone, details.url) = (changes, zone, url);
+    visit.render_identity_page(Topic::Log { deeds, older }, forms).await
+}
+
+/// Builds the export. Programs should read the action's identifier, because its description may be reworded.
+fn table(entries: Vec<(AuditEntryRow, Vec<AuditChange>)>, zone: &str, language: Language) -> Table {
+    let (words, time_zone) = (Words::of(language), time_zones::named(Some(zone)));
+    let rows = entries.into_iter().map(|(row, changes)| {
+        let at = Timestamp(u64::try_from(row.at.millis).unwrap_or_default());
+        let at = time_zones::local(at, &time_zone).unwrap_or_default();
+        let what = row.detail.first().map_or("", String::as_str);
+        let role = row.detail.get(1).map(|role| words.word(&format!("role-{role}"))).unwrap_or_default();
+        let suffix = if row.action == "retention" && what == "0" { "-off" } else { "" };
+        let description = words.say(&format!("audit-{}{suffix}", row.action), &[("what", what), ("role", &role)]);
+        let changes = changes.into_iter().map(|AuditChange { field, label, before, after, .. }| {
+            let name = if label.is_empty() { words.word(&format!("audit-field-{field}")) } else { label };
+            if before.is_empty() { format!("{name}: {after}") } else { format!("{name}: {before} → {after}") }
+        });
+        vec![
+            Cell::Day(at.date()),
+            Cell::Text(format!("{:02}:{:02}:{:02}", at.hour(), at.minute(), at.second())),
+            Cell::Text(zone.to_owned()),
+            Cell::Text(if row.actor == "operator" { words.word("audit-by-operator") } else { row.name }),
+            Cell::Text(row.action),
+            Cell::Text(description),
+            Cell::Text(row.subjects.into_iter().map(|(name, _)| name).collect::<Vec<_>>().join("; ")),
+            Cell::Text(changes.collect::<Vec<_>>().join("; ")),
+            Cell::Text(if row.is_done { String::new() } else { words.word("audit-unknown") }),
+        ]
+    });
+    let heads = headers("audit", "day time zone user action description subjects changes remark", language);
+    Table { heads, rows: rows.collect(), language }
 }
 
 /// Resolves a subject's id to its display name and the path of its page.
@@ -62,6 +225,7 @@ async fn resolve_subject(
     app: &AppState,
     caller: Caller,
     organisation: OrganisationId,
+    words: Words,
     id: &str,
 ) -> (String, Option<String>) {
     if let Ok(order) = id.parse::<OrderId>() {
@@ -72,8 +236,12 @@ async fn resolve_subject(
         && showtime.info.organisation == organisation
         && let Some(cached_event) = load_event(app, &showtime).await
     {
+        let date = words.date(&moment(showtime.starts_at(), cached_event.zone(showtime.info.venue)));
         // Every role that can read the audit log can also see the report.
-        return (cached_event.event.details.title.clone(), Some(format!("/organiser/showtimes/{id}/report")));
+        return (
+            format!("{}, {date}", cached_event.event.details.title),
+            Some(format!("/organiser/showtimes/{id}/report")),
+        );
     }
     if let Ok(user) = id.parse::<vestibule_engine::UserId>()
         && let Ok(mut team) = app.organisations.get_team(caller).await

@@ -8,15 +8,14 @@ use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{
-    RevenueReport, RevenueTotals, ShowtimeGuestList, format_places, format_seats, last_name, quantity,
+    RevenueReport, RevenueTotals, ShowtimeGuestList, format_places, format_seats, last_name, named_blocks, quantity,
     wheelchair_spaces,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use std::collections::BTreeMap;
-use vestibule_cluster::succession::SOLD_BEFORE;
-use vestibule_engine::{BlockView, PLAN_BLOCK_REASON, ShowtimeId, Timestamp};
+use vestibule_engine::{BlockView, ShowtimeId, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{
     Guest, GuestList, GuestMarks, HeldSeats, Moment, ReportDetails, RevenueRow, RevenueTables, SalesReport, SoldBy,
@@ -145,11 +144,8 @@ fn guest_highlights(guests: &ShowtimeGuestList) -> Vec<GuestMarks> {
     marks.collect()
 }
 
-/// Seats that organisers have blocked for named guests, sorted by name. These seats have no order.
-fn reserved_seats(mut blocks: Vec<BlockView>, guests: &ShowtimeGuestList) -> Vec<HeldSeats> {
-    blocks.retain(|block| ![PLAN_BLOCK_REASON, SOLD_BEFORE].contains(&block.reason.as_str()));
-    blocks.sort_by_cached_key(|block| vestibule_engine::plain(&block.reason));
-    let held = blocks.into_iter().map(|block| HeldSeats {
+fn reserved_seats(blocks: Vec<BlockView>, guests: &ShowtimeGuestList) -> Vec<HeldSeats> {
+    let held = named_blocks(blocks).into_iter().map(|block| HeldSeats {
         places: format_seats(&block.seats, &guests.showtime.layout),
         quantity: block.seats.len() as u64,
         name: block.reason,

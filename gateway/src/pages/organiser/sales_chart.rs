@@ -65,7 +65,8 @@ pub(super) async fn build_sales_chart(
     let end = sale.closes_at.unwrap_or(showtime.starts_at()).0.min(now.0 + DAY);
     let is_in_time = |at: &Timestamp| at.0 < end;
     let full_at = full_at.filter(is_in_time).map(|at| moment(at, zone));
-    let mut course = SalesChart::draw(&moment(Timestamp(from), zone), step, &sold, figures.seats, full_at);
+    let for_sale = figures.seats.saturating_sub(figures.blocked);
+    let mut course = SalesChart::draw(&moment(Timestamp(from), zone), step, &sold, for_sale, full_at);
     if let (Some(course), Some(calls), Some(line)) = (&mut course, calls, &figures.line) {
         let millis = |millis| i64::try_from(millis).unwrap_or(i64::MAX);
         course.draw_let_in(millis(calls.since.0), millis(calls.step.0), &calls.counts, line.rate_max);
@@ -87,12 +88,19 @@ async fn sold_between(app: &AppState, showtime: &Showtime, from: u64, until: u64
     Ok((sold, step))
 }
 
-/// Milliseconds until the sale sells out at its recent rate.
+/// Milliseconds until the sale sells out at its recent rate. `None` if the buyers in its queue are too few to buy the
+/// remaining seats at the average order size.
 fn millis_until_sold_out(sold: &[u64], step: u32, figures: &SaleStatsView) -> Option<u64> {
     let (last, before) = (*sold.last()?, *sold.get(sold.len().checked_sub(RATE_WINDOW_POINTS + 1)?)?);
     let left = figures.seats.saturating_sub(figures.sold + figures.blocked);
     if figures.state != SaleState::Selling || left == 0 || last <= before {
         return None;
+    }
+    if let Some(line) = &figures.line {
+        let buyers = line.waiting.saturating_add(line.inside);
+        if buyers.saturating_mul(figures.sold) < left.saturating_mul(figures.orders) {
+            return None;
+        }
     }
     let span = u128::from(step) * RATE_WINDOW_POINTS as u128;
     u64::try_from(u128::from(left) * span / u128::from(last - before)).ok()
@@ -101,7 +109,7 @@ fn millis_until_sold_out(sold: &[u64], step: u32, figures: &SaleStatsView) -> Op
 #[cfg(test)]
 mod tests {
     use super::*;
-    use vestibule_web::views::Money;
+    use vestibule_web::views::{Money, QueueStatsView};
 
     #[test]
     fn recent_rate_predicts_sell_out_time() {
@@ -122,5 +130,13 @@ mod tests {
         assert_eq!(millis_until_sold_out(&sold, 60_000, &figures(SaleState::Paused, 480)), None);
         assert_eq!(millis_until_sold_out(&sold, 60_000, &figures(SaleState::Selling, 960)), None);
         assert_eq!(millis_until_sold_out(&[7; 49], 60_000, &figures(SaleState::Selling, 7)), None);
+
+        // With two seats in an order, the remaining 480 need 240 buyers.
+        let forecast = |waiting| {
+            let line = Some(QueueStatsView { waiting, left: 0, rate_max: 60, inside: 10, inside_max: 10 });
+            let queued = SaleStatsView { line, orders: 240, ..figures(SaleState::Selling, 480) };
+            millis_until_sold_out(&sold, 60_000, &queued)
+        };
+        assert_eq!([0, 229, 230].map(forecast), [None, None, Some(48 * 60_000)]);
     }
 }

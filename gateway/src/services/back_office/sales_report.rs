@@ -16,9 +16,10 @@ use jiff::{Span, Timestamp as Instant};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
+use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{
-    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, PassHolder, Places, SEAT_WHEELCHAIR, SalesView,
-    ShardAnswer, ShardQuery, ShowtimeId, Timestamp, plain,
+    BlockView, BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, PLAN_BLOCK_REASON, PassHolder, Places,
+    SEAT_WHEELCHAIR, SalesView, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, plain,
 };
 use vestibule_web::Language;
 
@@ -234,8 +235,8 @@ fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>,
 }
 
 impl ShowtimeGuestList {
-    /// Builds an export table with one row per order.
-    pub(crate) fn table(&self, language: Language) -> Table {
+    /// Builds an export table with one row per order, followed by one for each block that names a guest.
+    pub(crate) fn table(&self, blocks: Vec<BlockView>, language: Language) -> Table {
         let wheelchairs = wheelchair_spaces(&self.showtime.layout);
         let rows = self.list.iter().map(|guest| {
             let places = format_places(&guest.places, &self.showtime.layout);
@@ -254,13 +255,36 @@ impl ShowtimeGuestList {
                 Cell::Text(format_places(&guest.sent, &self.showtime.layout).join("; ")),
             ]
         });
+        let blocks = named_blocks(blocks).into_iter().map(|block| {
+            let places = Places { seats: block.seats.into_iter().collect(), areas: Vec::new() };
+            let empty = || Cell::Text(String::new());
+            vec![
+                Cell::Text(block.reason),
+                empty(),
+                Cell::Text(format_places(&places, &self.showtime.layout).join("; ")),
+                Cell::Number(quantity(&places).into()),
+                empty(),
+                empty(),
+                Cell::Number(wheelchairs(&places).into()),
+                empty(),
+                Cell::Number(0),
+                empty(),
+            ]
+        });
         let heads = headers(
             "guests",
             "name email seats people order last-name wheelchair-spaces order-number sent sent-seats",
             language,
         );
-        Table { heads, rows: rows.collect(), language }
+        Table { heads, rows: rows.chain(blocks).collect(), language }
     }
+}
+
+/// The seats that organisers have blocked for named guests, sorted by name. These seats have no order.
+pub(crate) fn named_blocks(mut blocks: Vec<BlockView>) -> Vec<BlockView> {
+    blocks.retain(|block| ![PLAN_BLOCK_REASON, SOLD_BEFORE].contains(&block.reason.as_str()));
+    blocks.sort_by_cached_key(|block| plain(&block.reason));
+    blocks
 }
 
 /// Returns a function that counts the wheelchair spaces in a selection from this layout.

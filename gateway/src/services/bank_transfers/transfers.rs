@@ -1,6 +1,7 @@
 //! Payments without a provider: bank transfers and manual refunds.
 
 use super::service::BankTransferService;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::time_zones;
@@ -216,6 +217,7 @@ impl BankTransferService {
         (transaction, line): (ManualTransaction, Option<&str>),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        audit_notes::amount("payment", transaction.amount);
         check_line("note", &transaction.note)?;
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let organisation = loaded.showtime.info.organisation;
@@ -237,6 +239,7 @@ impl BankTransferService {
         (transaction, way): (ManualTransaction, &str),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        audit_notes::amount("manual-refund", transaction.amount);
         check_line("reference", &transaction.note)?;
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let at = self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?;

@@ -5,6 +5,7 @@ use super::events::OwnEvent;
 use super::service::CatalogueService;
 use super::venues::time_zone;
 use crate::cache::{CachedPicture, PictureName};
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{self, check_line, check_lines, check_name};
@@ -194,8 +195,24 @@ impl CatalogueService {
             if caller.session().is_ok() {
                 self.sessions.require_recent_auth(caller).await?;
             }
+            self.note_bank_changes(organisation, &texts).await?;
         }
         self.update_profile(organiser.user, key, ProfileOf::Organisation(organisation), texts).await
+    }
+
+    async fn note_bank_changes(&self, organisation: OrganisationId, texts: &Profile) -> Result<(), ServiceError> {
+        let of = vec![ProfileOf::Organisation(organisation)];
+        let stored = self.ctx.cluster.profiles(of, vestibule_cluster::Consistency::Linearizable).await?;
+        let stored = stored.into_values().next().unwrap_or_default();
+        let before = |name: &str| stored.get(name).cloned().unwrap_or_default();
+        audit_notes::action("bank");
+        if let Some(holder) = texts.get("accountHolder") {
+            audit_notes::change("holder", &before("accountHolder"), holder);
+        }
+        if let Some(iban) = texts.get("iban") {
+            audit_notes::iban(&before("iban"), iban);
+        }
+        Ok(())
     }
 
     /// Updates a venue. An unconditional change takes up to three commands, which work at any cluster level. A retry

@@ -2,6 +2,7 @@
 //! tickets.
 
 use super::service::NotificationService;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{self, check_lines, check_name};
@@ -88,6 +89,7 @@ impl NotificationService {
         key: &IdempotencyKey,
         template: Option<&EmailTemplate>,
     ) -> Result<WriteResult<()>, ServiceError> {
+        audit_notes::action("mail-template");
         let own = template.filter(|template| **template != EmailTemplate::usual(kind, language));
         self.update_organisation_setting(
             caller,
@@ -163,6 +165,7 @@ impl NotificationService {
         key: &IdempotencyKey,
         to: &str,
     ) -> Result<WriteResult<()>, ServiceError> {
+        audit_notes::action("mail-test");
         let job = RelayJob::TrialMail {
             kind: kind.name().to_owned(),
             language: to_language_code(language),
@@ -184,6 +187,7 @@ impl NotificationService {
         key: &IdempotencyKey,
         template: &EmailTemplate,
     ) -> Result<WriteResult<()>, ServiceError> {
+        audit_notes::action("message-attendees");
         self.ctx.get_own_showtime(caller, id).await?;
         self.require_email_relay(id.group()).await?;
         let write = async |showtime: ShowtimeId, key: &IdempotencyKey| {

@@ -1,6 +1,7 @@
 //! Outgoing webhooks: an organisation's endpoints and their delivery logs.
 
 use super::service::NotificationService;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -89,6 +90,7 @@ impl NotificationService {
         url: &str,
         events: Vec<String>,
     ) -> Result<WriteResult<Endpoint>, ServiceError> {
+        audit_notes::action("webhook-add");
         let (url, events) = (self.validate_webhook_url(url)?, validate_event_types(events)?);
         let (organisation, id) = (
             self.get_notification_settings(caller).await?,
@@ -208,6 +210,7 @@ impl NotificationService {
         key: &IdempotencyKey,
         ends_now: bool,
     ) -> Result<WriteResult<Endpoint>, ServiceError> {
+        audit_notes::action("webhook-secret");
         let (made_by, secret) =
             (request_marker(key.request_id(&*self.ctx.ids, caller.user)), Endpoint::draw_secret(&*self.ctx.ids));
         let renew = |endpoint: &mut Endpoint| {
@@ -221,6 +224,7 @@ impl NotificationService {
 
     /// Deletes an endpoint and drops its pending deliveries.
     pub(crate) async fn delete_webhook_endpoint(&self, caller: Caller, name: &str) -> Result<(), ServiceError> {
+        audit_notes::action("webhook-delete");
         let endpoint = self.get_webhook_endpoint(caller, name).await?;
         // Drop the deliveries first, so that a partly failed call can be retried. Messages dead-lettered in between are
         // discarded when they become due.
@@ -292,6 +296,7 @@ impl NotificationService {
         name: &str,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<Option<WebhookLogEntry>>, ServiceError> {
+        audit_notes::action("webhook-test");
         let endpoint = self.get_webhook_endpoint(caller, name).await?;
         let group = self.ctx.organisation_home_group(caller.organiser()?.organisation()?).await?;
         if !self.fetch_relay_capabilities(group).await?.webhooks {
@@ -320,6 +325,7 @@ impl NotificationService {
         delivery: &str,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
+        audit_notes::action("webhook-resend");
         let (endpoint, missing) =
             (self.get_webhook_endpoint(caller, name).await?, || ServiceError::from(Refusal::NoSuchDelivery));
         let numbers: Option<Vec<u64>> = delivery.split('-').map(|number| number.parse().ok()).collect();

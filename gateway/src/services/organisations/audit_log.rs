@@ -1,6 +1,7 @@
 //! The audit log. Each entry is written before its action is attempted, so a crash cannot leave an action unlogged.
 
 use super::service::OrganisationService;
+use crate::common::audit_notes;
 use crate::common::effects::Effects;
 use crate::common::error::ServiceError;
 use crate::services::sessions::account_store::extract_number;
@@ -54,15 +55,16 @@ impl OrganisationService {
     /// Records an action's outcome. If the outcome is unknown or this write fails, the entry stays marked as unknown.
     pub(crate) async fn complete_audit_entry(&self, organisation: OrganisationId, number: u64, effects: Effects) {
         if !effects.has_unknown_outcome {
-            let orders = effects
-                .has_changed
-                .then(|| effects.orders.iter().take(SUBJECTS_MAX).map(ToString::to_string).collect());
+            let subjects = effects.has_changed.then(|| {
+                let orders = effects.orders.iter().map(ToString::to_string);
+                audit_notes::subjects(&effects).into_iter().chain(orders).take(SUBJECTS_MAX).collect()
+            });
             let _ = self
                 .sessions
                 .send_staff_command(StaffCommand::Team(
                     organisation,
                     Actor::Operator,
-                    TeamChange::Conclude(number, orders),
+                    TeamChange::Conclude(number, subjects),
                 ))
                 .await;
         }

@@ -2,6 +2,7 @@
 
 use super::access::{PassAccess, refused};
 use super::service::PassService;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
@@ -105,11 +106,13 @@ impl PassService {
         (pass_ids, reason): (&[String], String),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
-        let OrderWithShowtime { showtime, name, .. } = self.ctx.get_organisation_order(caller, id).await?.0;
+        let OrderWithShowtime { showtime, name, order: before } = self.ctx.get_organisation_order(caller, id).await?.0;
         let command =
             ShardCommand::RefundPasses(RefundPasses { order: id, spots: parse_pass_ids(id, pass_ids)?, reason });
         let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
-        Ok(self.start_refund(applied)?.map(|order| OrderWithShowtime { order, name, showtime }))
+        let written = self.start_refund(applied)?;
+        audit_notes::refund(&before, &written.value);
+        Ok(written.map(|order| OrderWithShowtime { order, name, showtime }))
     }
 
     fn start_refund(&self, applied: Applied) -> Result<WriteResult<Box<OrderView>>, ServiceError> {

@@ -2,6 +2,7 @@
 
 use super::service::PaymentService;
 use crate::cache::Layout;
+use crate::common::audit_notes;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
@@ -93,7 +94,7 @@ impl PaymentService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let organiser = caller.organiser()?;
-        let OrderWithShowtime { showtime, name, .. } = self.ctx.get_organisation_order(caller, id).await?.0;
+        let OrderWithShowtime { showtime, name, order: before } = self.ctx.get_organisation_order(caller, id).await?.0;
         // Prefers the older command, which works while the cluster is being upgraded.
         let command = match part.into_order_part(&showtime.layout)? {
             OrderPart::Whole if !keeps_places => {
@@ -110,6 +111,7 @@ impl PaymentService {
             return Err(refund_error(refusal.clone(), &showtime.layout, applied.replayed));
         }
         let written = applied.into_write_result(Some(&showtime.layout), extract_order)?;
+        audit_notes::refund(&before, &written.value);
         self.expedite_refund(&written.value);
         Ok(written.map(|order| OrderWithShowtime { order, name, showtime }))
     }

@@ -11,6 +11,7 @@ use super::provisioning::{SchedulingOptions, prices_in_layout_order};
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
 use crate::cache::Layout;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::catalogue::events::check_event_details;
@@ -192,6 +193,7 @@ impl SalesService {
         key: &IdempotencyKey,
         id: ShowtimeId,
     ) -> Result<WriteResult<()>, ServiceError> {
+        audit_notes::action("draft-delete");
         let organiser = caller.organiser()?;
         let request = key.step("drop").request_id(&*self.ctx.ids, organiser.user);
         self.get_unpublished_draft(caller, id).await?;
@@ -256,6 +258,9 @@ impl SalesService {
         let how = SchedulingOptions { accessible, overlaps: named, original, is_hot: outline.crowd.is_hot() };
         let applied = self.schedule_showtimes(request, Planned::Draft(publish), &layout, how).await?;
         self.evict_stale_layout(venue, &applied.result);
+        if applied.result.is_ok() {
+            audit_notes::action("publish");
+        }
         if applied.result == Err(Refusal::NoSuchShowtime) {
             // A concurrent request has published the draft.
             return self.finish_provisioning(organiser, id).await;

@@ -2,6 +2,7 @@
 
 use super::service::SalesService;
 use crate::cache::Status;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds, unexpected};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_lines;
@@ -33,6 +34,21 @@ pub(crate) enum QueueControl {
     },
 }
 
+impl QueueControl {
+    const fn audit_name(&self) -> &'static str {
+        match self {
+            Self::Open => "queue-open",
+            Self::Pause => "queue-pause",
+            Self::Resume => "queue-resume",
+            Self::Close => "queue-close",
+            Self::Wait => "queue-wait",
+            Self::Message(Some(_)) => "queue-message",
+            Self::Message(None) => "queue-message-off",
+            Self::Beacon { .. } => "queue-beacon",
+        }
+    }
+}
+
 impl SalesService {
     /// Applies an action to a queue and returns the new status. A sale that is reopened after its closing time closes
     /// when the show starts.
@@ -43,6 +59,7 @@ impl SalesService {
         key: &IdempotencyKey,
         action: QueueControl,
     ) -> Result<WriteResult<Status>, ServiceError> {
+        audit_notes::action(action.audit_name());
         let command = self.queue_control_command(id, action).await?;
         let (organiser, showtime) = self.ctx.get_own_queue(caller, id).await?;
         if matches!(command, ShardCommand::OpenQueue(_) | ShardCommand::AwaitOpening(_)) {
@@ -138,6 +155,16 @@ impl SalesService {
     }
 }
 
+fn note_sale_changes(before: &Sale, after: &Sale) {
+    audit_notes::time("opens", before.opens_at, after.opens_at);
+    audit_notes::time("closes", before.closes_at, after.closes_at);
+    audit_notes::change("rate", before.admission.rate_per_minute, after.admission.rate_per_minute);
+    audit_notes::change("active", before.admission.active_max, after.admission.active_max);
+    audit_notes::change("hold", before.hold_ttl.0 / 1_000, after.hold_ttl.0 / 1_000);
+    audit_notes::change("per-order", before.seats_per_hold_max, after.seats_per_hold_max);
+    audit_notes::change("per-buyer", before.seats_per_buyer_max, after.seats_per_buyer_max);
+}
+
 /// Sends `command`, which applies `patch` to a sale.
 pub(super) async fn send_sale_patch(
     sales: &SalesService,
@@ -156,11 +183,15 @@ pub(super) async fn send_sale_patch(
         return Err(out_of_bounds("closesAt", reason));
     }
     let opens_at = patch.opens_at;
+    let before = showtime.status().await.ok();
     let applied = sales.ctx.cluster.shard(id.group(), key.request_id(&*sales.ctx.ids, organiser.user), command).await?;
     let (replayed, index) = (applied.replayed, applied.position.index);
     showtime.record_change(index);
     match applied.outcome()? {
         Outcome::SaleUpdated { sale } => {
+            if let Some(before) = &before {
+                note_sale_changes(&before.view.sale, &sale);
+            }
             if let Some(opens_at) = opens_at {
                 sales
                     .update_group_reservation(

@@ -3,6 +3,7 @@
 use super::precondition::{Precondition, explain_mismatch};
 use super::service::SalesService;
 use crate::cache::{CachedEvent, Showtime};
+use crate::common::audit_notes;
 use crate::common::effects;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
@@ -135,6 +136,12 @@ impl SalesService {
         if let Some(category) = given.into_keys().next() {
             return Err(ServiceError::UnknownCategory { category });
         }
+        showtime.read_terms(Consistency::Linearizable).await?;
+        for ((band, before), after) in
+            showtime.layout.map.categories.iter().zip(showtime.terms().prices.iter()).zip(&prices)
+        {
+            audit_notes::price(&band.name, *before, after.unwrap_or(*before));
+        }
         let command = match precondition {
             None => ShardCommand::SetPrices(SetPrices { showtime: id, prices }),
             Some(precondition) => {
@@ -175,6 +182,7 @@ impl SalesService {
         let status = showtime.status_now().await?;
         showtime.read_schedule(Consistency::Linearizable).await?;
         let is_new = showtime.starts_at() != starts_at;
+        audit_notes::time("starts", Some(showtime.starts_at()), Some(starts_at));
         // A retry finds the showtime at its new start, and the directory replays the first result.
         if is_new && precondition.is_some_and(|precondition| !precondition.is_met()) {
             return Err(ServiceError::ShowtimeChanged);

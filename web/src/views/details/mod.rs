@@ -1,6 +1,7 @@
 //! Optional page data that supplements the views.
 
 mod about;
+mod audit_log;
 mod check_in;
 mod cluster;
 mod organiser;
@@ -16,6 +17,7 @@ mod statement;
 mod waitlist;
 
 pub use about::*;
+pub use audit_log::*;
 pub use check_in::*;
 pub use cluster::*;
 pub use organiser::*;

@@ -24,6 +24,8 @@ pub struct OrganiserDetails {
     pub order: OrderDetails,
     /// For the bank statement page.
     pub statement: StatementDetails,
+    /// For the audit log.
+    pub audit_log: super::AuditLogDetails,
     /// For the guest list.
     pub guest_list: GuestListDetails,
     /// For the check-in page and the scanner.
