@@ -202,6 +202,6 @@ async fn organisation_name_is_consistent_across_pages() {
 
 /// The first name in the header of a page.
 fn name(html: &str) -> String {
-    let top = html.split("<header class=\"masthead many\">").nth(1).unwrap_or_default();
-    top.split("</a>").next().unwrap_or_default().rsplit('>').next().unwrap_or_default().to_owned()
+    let top = html.split("class=\"office-name\"").nth(1).unwrap_or_default();
+    top.split("</bdi>").next().unwrap_or_default().rsplit('>').next().unwrap_or_default().to_owned()
 }

@@ -27,7 +27,6 @@ form-error-own-email = Geben Sie eine Adresse wie name@example.com ein.
 
 ## Organisers: email
 
-notifications = Versand
 notifications-mail = E-Mail
 notifications-webhooks = Webhooks
 mails-head = E-Mails an Ihre Gäste

@@ -6,6 +6,28 @@ sign-in-lead = Mit diesem Link melden Sie sich auf diesem Gerät an. Er gilt nur
 sign-in-over = Dieser Link ist abgelaufen oder wurde schon benutzt
 sign-in-how = Einen Anmeldelink bekommen Sie von Ihrer Administration. Dieser Befehl erstellt ihn:
 
+## Navigation
+
+org-menu = Verwaltung
+org-menu-orders = Bestellungen
+org-menu-money = Finanzen
+org-menu-figures = Analysen
+org-menu-settings = Einstellungen
+org-switch-date = Termin wechseln:
+org-part-orders = Bestellungen
+org-part-attendees = Besucher
+org-part-reports = Berichte
+org-part-settings = Einstellungen
+settings-organisation = Organisation
+settings-branding = Branding
+settings-venues = Veranstaltungsorte
+settings-team = Team
+settings-mail = E-Mails
+settings-keys = API-Schlüssel
+settings-webhooks = Webhooks
+settings-log = Audit-Log
+settings-privacy = Datenschutz
+
 ## Die Vorstellungen eines Veranstalters
 
 org-showtimes = Vorstellungen

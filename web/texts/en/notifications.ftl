@@ -27,7 +27,6 @@ form-error-own-email = Enter an address like name@example.com.
 
 ## Organisers: email
 
-notifications = Sending
 notifications-mail = Email
 notifications-webhooks = Webhooks
 mails-head = Emails to buyers

@@ -6,6 +6,28 @@ sign-in-lead = This link signs you in on this device. It works only once.
 sign-in-over = This link has expired or was already used
 sign-in-how = Ask your administrator for a sign-in link. This command creates one:
 
+## Navigation
+
+org-menu = Back office
+org-menu-orders = Orders
+org-menu-money = Finance
+org-menu-figures = Analytics
+org-menu-settings = Settings
+org-switch-date = Switch performance:
+org-part-orders = Orders
+org-part-attendees = Attendees
+org-part-reports = Reports
+org-part-settings = Settings
+settings-organisation = Organisation
+settings-branding = Branding
+settings-venues = Venues
+settings-team = Team
+settings-mail = Emails
+settings-keys = API keys
+settings-webhooks = Webhooks
+settings-log = Audit log
+settings-privacy = Privacy
+
 ## The shows of an organiser
 
 org-showtimes = Shows
