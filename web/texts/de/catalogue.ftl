@@ -1,12 +1,13 @@
 ## Der Spielplan
 
-home-head = Spielplan
-home-q = Titel, Künstler oder Ort
-home-filters = Ort, Datum, Sparte
+home-head = Veranstaltungen
+home-q = Titel, Künstler oder Ort suchen
+home-filters = Filter
+home-apply = Filter anwenden
 home-city = Ort
 home-any-city = Alle Orte
-home-category = Sparte
-home-any-category = Alle Sparten
+home-category = Kategorie
+home-any-category = Alle Kategorien
 home-from = Von
 home-to = Bis
 home-search = Suchen
@@ -15,30 +16,35 @@ home-more = { $count ->
    *[other] und { $count } weitere Termine
 }
 home-no-date = Termine folgen
-home-next = Mehr anzeigen
-home-nothing = Nichts gefunden
-home-nothing-filters = Versuchen Sie es mit weniger Wörtern, einem anderen Tag oder einem anderen Ort.
-home-all = Alles anzeigen
+home-next = Mehr Veranstaltungen anzeigen
+home-nothing = Keine Veranstaltungen gefunden
+home-nothing-filters = Versuchen Sie es mit einem anderen Suchbegriff, Datum oder Ort.
+home-all = Filter zurücksetzen
 home-nothing-yet = Noch ist nichts im Verkauf. Bitte schauen Sie später wieder vorbei.
 
 ## Ein Stück
 
-event-choose = Wählen Sie einen Termin
-event-no-dates = Es gibt noch keine Termine.
-event-when = Wann
-event-tickets = Zu den Karten
-event-where = Wo
-event-category = Sparte
-sale-soon = Der Verkauf hat noch nicht begonnen.
+event-choose = Termin wählen
+event-no-dates = Die Termine werden noch bekannt gegeben.
+event-when = Karten
+event-about = Über die Veranstaltung
+event-tickets = Karten kaufen
+event-where = Veranstaltungsort
+event-category = Kategorie
+sale-soon = Bald im Verkauf
 sale-soon-at = Der Verkauf beginnt am { $day } um { $clock }.
 sale-open = Im Verkauf
-sale-paused = Im Verkauf. Die Warteschlange pausiert gerade.
+sale-paused = Warteschlange pausiert
 sale-sold_out = Ausverkauft
-sale-closed = Der Verkauf ist beendet.
+sale-closed = Verkauf beendet
+event-left = { $count ->
+    [one] Nur noch { $count } Karte
+   *[other] Nur noch { $count } Karten
+}
 sale-canceled = Abgesagt
-event-tickets-row = Karten
-event-sold-out = Zurückgegebene Karten kommen hier wieder in den Verkauf. Es lohnt sich, später noch einmal nachzusehen.
-event-others = Zum Spielplan
+event-tickets-row = Karten kaufen
+event-sold-out = Möglicherweise werden noch Karten frei. Schauen Sie später wieder vorbei.
+event-others = Weitere Veranstaltungen ansehen
 fact-length = Dauer
 fact-interval = Pause
 fact-interval-of = { $count ->
@@ -57,10 +63,10 @@ fact-age-from = { $count ->
     [one] Ab { $count } Jahr
    *[other] Ab { $count } Jahren
 }
-directions-map = Auf dem Stadtplan ansehen
+directions-map = Stadtplan öffnen
 directions-access = Barrierefreiheit
 seller-ask = Fragen?
-seller-is = Die Karten verkauft { $name }.
+seller-is = Wenden Sie sich an den Veranstalter, { $name }.
 seller-terms = AGB
 seller-imprint = Impressum
 seller-privacy = Datenschutz
@@ -68,18 +74,18 @@ seller-accessibility = Barrierefreiheit
 
 ## Ein Termin, der abgesagt oder verlegt ist
 
-canceled-head = Die Vorstellung am { $day } fällt aus
-canceled-money = Wenn Sie Karten gekauft haben, bekommen Sie Ihr Geld zurück. Sie müssen nichts tun.
+canceled-head = Die Veranstaltung am { $day } wurde abgesagt
+canceled-money = Gekaufte Karten werden erstattet. Sie müssen nichts weiter tun.
 change-reason = Grund: { $reason }
-moved-head = Diese Vorstellung ist verlegt auf { $when }
-moved-from = Geplant war { $when }. Die Karten gelten für den neuen Termin. Wenn Sie Karten haben und nicht kommen können, bitten Sie den Veranstalter um Erstattung.
-moved-short = Verlegt vom { $when }.
-moved-just-now = Diese Vorstellung wurde gerade auf { $when } verlegt.
+moved-head = Diese Veranstaltung wurde auf { $when } verschoben
+moved-from = Ursprünglicher Termin: { $when }. Die Karten bleiben gültig. Wenn Sie nicht kommen können, wenden Sie sich für eine Erstattung an den Veranstalter.
+moved-short = Ursprünglicher Termin: { $when }.
+moved-just-now = Diese Veranstaltung wurde gerade auf { $when } verschoben.
 moved-just-now-next = Es wurde nichts abgebucht. Wenn Ihnen der neue Termin passt, bestellen Sie bitte noch einmal.
 
 ## Sparten
 
-kind-none = Keine Angabe
+kind-none = Keine Kategorie
 kind-concert = Konzert
 kind-theatre = Schauspiel
 kind-musical = Musical

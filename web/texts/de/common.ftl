@@ -9,11 +9,11 @@ tickets-by = Karten von { $organisation }
 aside = Gut zu wissen
 comma = ,{" "}
 try-now = Jetzt versuchen
-try-again = Noch einmal versuchen
+try-again = Erneut versuchen
 all = Alle
-total = Summe
+total = Gesamt
 price = Preis
-price-group = Preisgruppe
+price-group = Preiskategorie
 left = Frei
 price-from = ab { $price }
 price-range = { $low } bis { $high }
@@ -38,9 +38,9 @@ places = { $quantity ->
    *[other] { $quantity } Karten, { $area }
 }
 choose-seats = Plätze wählen
-other-showtimes = Andere Termine
-other-showtimes-see = Andere Termine ansehen
-home-see = Zum Spielplan
+other-showtimes = Weitere Termine
+other-showtimes-see = Weitere Termine ansehen
+home-see = Veranstaltungen ansehen
 
 ## Zeiten
 
@@ -93,20 +93,20 @@ say-left-30 = Noch 30 Sekunden
 
 ## Wie ein Formular ausging
 
-notice-canceled = Die Bestellung ist storniert.
-notice-not_open = Das geht gerade nicht: Der Verkauf ist nicht geöffnet.
-notice-not_open-next = Es hat sich nichts geändert.
+notice-canceled = Wir haben die Bestellung storniert.
+notice-not_open = Zurzeit sind keine Karten im Verkauf.
+notice-not_open-next = Es wurde nichts geändert.
 notice-order_over = Diese Bestellung lässt sich nicht mehr ändern.
-notice-order_over-next = Sie ist schon bezahlt, storniert oder abgelaufen. Den aktuellen Stand sehen Sie unten.
+notice-order_over-next = Sie ist bereits bezahlt, storniert oder abgelaufen. Den Status sehen Sie unten.
 notice-busy = Gerade ist der Andrang sehr groß.
-notice-busy-next = Es hat sich nichts geändert. Bitte versuchen Sie es gleich noch einmal.
-notice-unknown = Wir haben nicht rechtzeitig eine Antwort bekommen.
-notice-unknown-next = Bitte versuchen Sie es noch einmal. Es wird nichts doppelt ausgeführt.
+notice-busy-next = Bitte versuchen Sie es gleich noch einmal.
+notice-unknown = Das hat länger gedauert als erwartet.
+notice-unknown-next = Sie können es bedenkenlos noch einmal versuchen.
 notice-as_of = Stand: { $when }.
-notice-as_of-next = Der Verkauf dieser Vorstellung antwortet gerade nicht. Niemand verliert seine Wartenummer, und diese Seite versucht es von selbst wieder.
-notice-incomplete = Hier fehlen vielleicht einige Ihrer Karten.
-notice-incomplete-next = Sie sind nicht verloren: Ein Teil der Kasse antwortet gerade nicht. Bitte öffnen Sie diese Seite in einigen Minuten noch einmal.
+notice-as_of-next = Wir stellen die Verbindung wieder her. Sie behalten Ihren Platz, und diese Seite aktualisiert sich automatisch.
+notice-incomplete = Wir konnten nicht alle Ihre Karten laden.
+notice-incomplete-next = Sie bleiben gültig. Bitte versuchen Sie es in einigen Minuten noch einmal.
 notice-other = Das hat nicht geklappt.
-notice-other-next = Es hat sich nichts geändert. Bitte versuchen Sie es noch einmal.
-notice-short_of_memory = Für Neues ist gerade kein Platz.
-notice-short_of_memory-next = Es hat sich nichts geändert, und was im Verkauf ist, wird weiter verkauft. Den Servern fehlt Arbeitsspeicher: Bitte sagen Sie es denen, die sie betreiben.
+notice-other-next = Es wurde nichts geändert. Bitte versuchen Sie es noch einmal.
+notice-short_of_memory = Wir können das gerade nicht speichern.
+notice-short_of_memory-next = Das System ist ausgelastet; laufende Verkäufe sind nicht betroffen. Bitte versuchen Sie es später noch einmal.

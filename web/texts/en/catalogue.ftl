@@ -1,12 +1,13 @@
 ## Event list
 
 home-head = What’s on
-home-q = Show, artist or venue
-home-filters = Place, date, type
-home-city = Place
-home-any-city = Anywhere
-home-category = Type
-home-any-category = All types
+home-q = Search by event, artist or venue
+home-filters = Filters
+home-apply = Apply filters
+home-city = Location
+home-any-city = All locations
+home-category = Category
+home-any-category = All categories
 home-from = From
 home-to = To
 home-search = Search
@@ -15,29 +16,34 @@ home-more = { $count ->
    *[other] and { $count } more dates
 }
 home-no-date = Dates to be announced
-home-next = Show more
-home-nothing = Nothing found
-home-nothing-filters = Try fewer words, or a different date or place.
-home-all = Show everything
-home-nothing-yet = Nothing is on sale yet. Please come back later.
+home-next = Show more events
+home-nothing = No events found
+home-nothing-filters = Try a different search, date or location.
+home-all = Clear filters
+home-nothing-yet = Nothing is on sale yet. Check back soon.
 
 ## One event
 
 event-choose = Choose a date
-event-no-dates = There are no dates yet.
-event-when = When
+event-no-dates = Dates will be announced soon.
+event-when = Tickets
+event-about = About this event
 event-tickets = Get tickets
-event-where = Where
-event-category = Type
-sale-soon = Tickets are not on sale yet.
+event-where = Venue
+event-category = Category
+sale-soon = On sale soon
 sale-soon-at = Tickets go on sale on { $day } at { $clock }.
 sale-open = On sale
-sale-paused = On sale. The queue is paused.
+sale-paused = Queue paused
 sale-sold_out = Sold out
-sale-closed = The sale has ended.
+sale-closed = Sales ended
+event-left = { $count ->
+    [one] Only { $count } ticket left
+   *[other] Only { $count } tickets left
+}
 sale-canceled = Cancelled
-event-tickets-row = Tickets
-event-sold-out = Returned tickets go back on sale here, so it is worth checking again.
+event-tickets-row = Get tickets
+event-sold-out = More tickets may be released, so check back later.
 event-others = See what else is on
 fact-length = Running time
 fact-interval = Interval
@@ -56,29 +62,29 @@ fact-age-from = { $count ->
     [0] All ages
    *[other] { $count } and over
 }
-directions-map = Show on a map
-directions-access = Access
+directions-map = View map
+directions-access = Accessibility
 seller-ask = Questions?
-seller-is = Tickets are sold by { $name }.
+seller-is = Contact the organiser, { $name }.
 seller-terms = Terms
-seller-imprint = Legal notice
+seller-imprint = Company details
 seller-privacy = Privacy
 seller-accessibility = Accessibility
 
 ## A date that is cancelled or moved
 
-canceled-head = The show on { $day } is cancelled
-canceled-money = If you bought tickets, you get your money back. You do not need to do anything.
+canceled-head = The event on { $day } has been cancelled
+canceled-money = If you bought tickets, we’ll refund you. You don’t need to do anything.
 change-reason = Reason: { $reason }
-moved-head = This show has moved to { $when }
-moved-from = It was planned for { $when }. Tickets stay valid for the new date. If you have tickets and can’t come, ask the seller for a refund.
-moved-short = Moved from { $when }.
-moved-just-now = This show has just been moved to { $when }.
-moved-just-now-next = You haven’t been charged. If the new date suits you, order again.
+moved-head = This event has been rescheduled to { $when }
+moved-from = Originally scheduled for { $when }. Tickets remain valid for the new date. If you can’t make it, contact the organiser for a refund.
+moved-short = Rescheduled from { $when }.
+moved-just-now = This event has just been rescheduled to { $when }.
+moved-just-now-next = You haven’t been charged. If the new date suits you, place your order again.
 
 ## Types
 
-kind-none = Not chosen
+kind-none = No category
 kind-concert = Concert
 kind-theatre = Theatre
 kind-musical = Musical

@@ -3,7 +3,7 @@
 ## Every page
 
 product-name = Vestibule
-skip = Skip to the content
+skip = Skip to content
 my-tickets = My tickets
 tickets-by = Tickets by { $organisation }
 aside = Good to know
@@ -40,7 +40,7 @@ places = { $quantity ->
 choose-seats = Choose seats
 other-showtimes = Other dates
 other-showtimes-see = See other dates
-home-see = See what’s on
+home-see = Browse events
 
 ## Times
 
@@ -93,20 +93,20 @@ say-left-30 = 30 seconds left
 
 ## Form results
 
-notice-canceled = The order is cancelled.
-notice-not_open = That is not possible right now because the sale is not open.
-notice-not_open-next = Nothing was changed.
+notice-canceled = We’ve cancelled the order.
+notice-not_open = Tickets aren’t on sale right now.
+notice-not_open-next = No changes were made.
 notice-order_over = This order can no longer be changed.
-notice-order_over-next = It has already been paid or cancelled, or has expired. Its current state is below.
-notice-busy = We are very busy right now.
-notice-busy-next = Nothing was changed. Please press the button again in a moment.
-notice-unknown = We did not get an answer in time.
-notice-unknown-next = Please press the button again. Nothing will happen twice.
+notice-order_over-next = It has already been paid, been cancelled or expired. You can see its status below.
+notice-busy = We’re very busy right now.
+notice-busy-next = Please try again in a moment.
+notice-unknown = That took longer than expected.
+notice-unknown-next = It’s safe to try again.
 notice-as_of = Last updated at { $when }.
-notice-as_of-next = We cannot reach this sale right now. Nobody loses their place, and this page keeps trying.
-notice-incomplete = Some of your tickets may be missing here.
-notice-incomplete-next = They are not lost: we cannot reach part of the box office right now. Please try again in a few minutes.
-notice-other = That did not work.
-notice-other-next = Nothing was changed. Please try again.
-notice-short_of_memory = There is no room for anything new right now.
-notice-short_of_memory-next = Nothing was changed, and current sales carry on. The servers are short of memory: please tell the site operator.
+notice-as_of-next = We’re reconnecting. You won’t lose your place, and this page will update automatically.
+notice-incomplete = We couldn’t load all your tickets.
+notice-incomplete-next = They’re still valid. Please try again in a few minutes.
+notice-other = Something went wrong.
+notice-other-next = No changes were made. Please try again.
+notice-short_of_memory = We can’t save this right now.
+notice-short_of_memory-next = The system is at capacity, but current sales aren’t affected. Please try again later.
