@@ -90,7 +90,7 @@ impl Composer {
             return Ok(None);
         }
         let (words, link) = (booking.words(), link_for_sms(&link, language));
-        let deadline = words.date(&booking.local_time(hold.expires_at));
+        let deadline = words.zoned_date(&booking.local_time(hold.expires_at));
         let title: String = booking.show.title.chars().take(SHORT_TITLE_LEN).collect();
         let text = words.say("email-offer-short", &[("show", &title), ("when", &deadline), ("link", &link)]);
         let view = email_view(&booking, &hold, &seating, &deadline);

@@ -206,6 +206,11 @@ async function acquireStreamSlot() {
   return undefined;
 }
 
+/** Whether a queue's status has no available tickets. @param {any} status */
+export function hasNoTickets(status) {
+  return status?.availability?.length > 0 && status.availability.every((/** @type {any} */ { available }) => !available);
+}
+
 /** The public status of a queue, as it changes, in the format of `GET /showtimes/{id}/queue`. */
 export class QueueFeed extends Feed {
   /**

@@ -47,7 +47,7 @@ function refreshInterval({ dataset: { turn, of = "", at } }) {
   if (turn === "unknown") return backoffDelay(failures, RETRY);
   if (turn === "waiting") return Number(at) > (status?.cursor ?? 0) ? REFRESH_SECONDS : REFRESH_WHEN_DUE;
   if (turn === "before") return status?.state === "open" ? status.refreshIntervalSeconds : REFRESH_SECONDS;
-  return Infinity;
+  return turn === "called" ? REFRESH_SECONDS : Infinity; // the sale may end before the turn does
 }
 
 async function refresh() {

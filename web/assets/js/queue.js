@@ -9,11 +9,13 @@ import { all, one } from "./dom.js";
 import { notify, showSwitches } from "./notify.js";
 import { startTimers } from "./timers.js";
 import { backoffDelay, jitterWindow } from "./backoff.js";
+import { hasNoTickets } from "./live.js";
 import { replaceLiveParts, replacePage, fetchPage } from "./refresh.js";
 import { SharedFeed } from "./shared-feed.js";
 import { number } from "./texts.js";
 
 const REFRESH_WITH_FEED = 60; // seconds; the estimated wait is a text, and changes slowly
+const NEAR_POSITIONS = 10;
 const REFRESH_WHEN_DUE = 2; // seconds until the next try if the feed says that it is our turn, but the page does not yet
 
 /** @type {SharedFeed | undefined} */
@@ -52,7 +54,9 @@ function refreshInterval(now) {
   if (isDue(now)) return REFRESH_WHEN_DUE;
   // A buyer who missed a call is called next, but has no queue position to compare with the feed's cursor.
   const isNext = now.stand === "waiting" && !now.place;
-  return feed?.flows && !isNext ? Math.max(REFRESH_WITH_FEED, now.renew) : now.renew;
+  // The feed does not report when the last held tickets are sold, which the first in the queue should see promptly.
+  const maySellOut = hasNoTickets(lastStatus) && now.stand === "waiting" && now.place - lastStatus.cursor <= NEAR_POSITIONS;
+  return feed?.flows && !isNext && !maySellOut ? Math.max(REFRESH_WITH_FEED, now.renew) : now.renew;
 }
 
 async function refresh() {
@@ -106,24 +110,22 @@ function follow(status) {
   const before = lastStatus;
   lastStatus = status;
   const ahead = Math.max(0, place - status.cursor - 1);
-  for (const element of all("[data-called]")) {
-    if (element instanceof HTMLProgressElement) element.value = status.cursor;
-    else element.textContent = number(status.cursor);
-  }
+  if (place) for (const bar of all("progress[data-progress]")) bar.setAttribute("value", String(place - ahead));
   if (place) for (const element of all("[data-ahead]")) element.textContent = number(ahead);
   for (const { category, available } of status.availability ?? []) {
     for (const element of all("[data-available]")) {
       if (element.dataset.available === category) element.textContent = number(available);
     }
   }
-  const isFull = status.availability?.length > 0 && status.availability.every((/** @type {any} */ { available }) => !available);
+  const isFull = hasNoTickets(status);
   for (const element of all("[data-full]")) element.hidden = !isFull;
   for (const element of all("[data-free]")) element.hidden = isFull;
   if (isDue(now)) {
     // Refresh immediately when the turn comes. If the page lags behind the feed, the regular interval applies.
     if (!before || place > before.cursor) scheduleRefresh(0);
   } else if (!before) {
-    return;
+    // The sale may have ended between the page and the feed's first status.
+    if (status.state === "closed" && now.stand !== "closed") scheduleRefresh(Math.random() * jitterWindow(status));
   } else if (before.state === "scheduled" && status.state === "prequeue" && showJoining()) {
     return;
   } else if (status.prequeueAt !== before.prequeueAt || status.opensAt !== before.opensAt) {
@@ -134,8 +136,9 @@ function follow(status) {
   } else if (place && !status.rateAchieved !== !before.rateAchieved) {
     scheduleRefresh(1 + Math.random() * status.refreshIntervalSeconds); // the queue stalled or resumed
   } else if (place && pluralForm(ahead) !== pluralForm(place - before.cursor - 1)) {
-    scheduleRefresh(ahead < 3 ? 0 : now.renew); // "1 person is", no longer "2 people are"
+    scheduleRefresh(ahead < 3 ? 0 : now.renew); // "1 person", no longer "2 people"
   }
+  if (isFull && now.renew) scheduleRefresh(refreshInterval(now));
 }
 
 const plurals = new Intl.PluralRules(document.documentElement.lang || "en");

@@ -37,6 +37,8 @@ class Timer {
     const exact = Math.max(0, (this.end - performance.now()) / 1000);
     const left = Math.round(exact);
     this.element.textContent = "units" in this.element.dataset ? formatWithUnits(left) : formatDuration(left);
+    const box = /** @type {HTMLElement | null} */ (this.element.closest("[data-shown-from]"));
+    if (box && left <= Number(box.dataset.shownFrom)) box.classList.remove("distant");
     const passed = (/** @type {number} */ mark) => left <= mark && this.shown > mark && left > mark - 10;
     // Hidden timers are ignored: the timer of a hold is hidden while there is none.
     if (this.element.offsetParent) {

@@ -26,6 +26,13 @@ await test("a timer counts down and announces the last minute", async () => {
   equal(stage.textContent, "1:01:40");
 });
 
+await test("the time to choose appears once it is no longer than a hold", async () => {
+  stage.innerHTML = '<p class="distant" data-shown-from="120"><b data-left="121" data-units></b></p>';
+  startTimers(stage);
+  equal([stage.textContent, stage.firstElementChild?.className], ["2\u00a0min 01\u00a0s", "distant"]);
+  await until(() => stage.firstElementChild?.className === "");
+});
+
 await test("a refresh replaces live parts and preserves open elements", () => {
   stage.innerHTML = '<p data-live="a">old</p><details open><p data-live="b">same</p></details>';
   const details = stage.querySelector("details");

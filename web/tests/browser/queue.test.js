@@ -5,7 +5,7 @@ import { MockEventSource, respondWith, calls, captureDelays } from "./server.js"
 const page = (stand, ahead, message = "") => `<!doctype html><title>${stand}</title><body>
   <main data-showtime="s" data-stand="${stand}" data-place="100" data-renew="1">
   <h1 data-live="head">${stand === "waiting" ? `<b data-ahead>${ahead}</b> ${ahead === 1 ? "person" : "people"}` : stand}</h1>
-  <p data-live="message">${message}</p><b data-called>${100 - ahead}</b><b data-available="Stalls">9</b>
+  <p data-live="message">${message}</p><progress data-progress max="100"></progress><b data-available="Stalls">9</b>
   <p data-free>Soon</p><p data-full hidden>Nothing is free</p><details><summary>More</summary></details></main>
   <template id="lost"><p>No connection: <b data-left></b> <button data-retry>Now</button></p></template></body>`;
 /** @param {number} cursor @param {object} [more] */
@@ -23,7 +23,8 @@ const [stream] = MockEventSource.all;
 await test("numbers update from the feed without a request", () => {
   equal(stream.url, "/api/v1/showtimes/s/queue/live");
   stream.emit(status(60, { availability: [{ category: "Stalls", available: 3 }] }));
-  equal(["[data-ahead]", "[data-called]", "[data-available=Stalls]"].map(text), ["39", "60", "3"]);
+  equal(["[data-ahead]", "[data-available=Stalls]"].map(text), ["39", "3"]);
+  equal(document.querySelector("progress")?.value, 61);
   equal(calls.length, 0);
 });
 
@@ -94,6 +95,19 @@ await test("the page is replaced when the buyer is called", async () => {
   stream.emit(status(100, { message: "Bye" }));
   await until(() => text("h1") === "called");
   equal([document.activeElement?.tagName, document.title], ["H1", "called"]);
+});
+
+await test("the called page updates when the sale ends", async () => {
+  respondWith(() => ({ body: page("closed", 0) }));
+  stream.emit(status(100, { state: "closed", message: "Bye" }));
+  await until(() => text("h1") === "closed");
+});
+
+await test("the page of standing tickets reloads when the sale ends, sells out or gets tickets back", async () => {
+  const { isOutdated } = await import("../../assets/js/standing.js");
+  const left = (/** @type {number} */ available, state = "open") => ({ state, availability: [{ category: "Floor", available }] });
+  const changes = [[left(5), left(4)], [left(5), left(0)], [left(0), left(1)], [left(5), left(5, "closed")]];
+  equal(changes.map(([first, status]) => isOutdated(first, status)), [false, true, true, true]);
 });
 
 await test("the join button appears without a request when joining opens", async () => {

@@ -3,17 +3,17 @@
 queue-outside-head = Der Verkauf läuft
 queue-opens-today = Der Verkauf beginnt um { $clock }
 queue-opens-later = Der Verkauf beginnt am { $day } um { $clock }
-queue-opens-in = Das ist in { $time }.
+queue-opens-in = Noch { $time }.
 time-in = Ortszeit { $city }
 time-yours = (bei Ihnen { $time } Uhr)
 queue-waiting-now = { $count ->
     [one] { $count } Person ist in der Warteschlange.
    *[other] { $count } Personen sind in der Warteschlange.
 }
-queue-no-hurry = Unter allen, die sich bis dahin anstellen, wird die Reihenfolge ausgelost. Sie müssen sich also nicht beeilen.
-queue-lots = Unter allen, die sich bis { $clock } anstellen, wird die Reihenfolge ausgelost. Sie müssen sich also nicht beeilen. Wer später kommt, reiht sich dahinter ein.
-queue-full = Im Moment sind alle Plätze vergeben, es können aber wieder welche frei werden.
-queue-join = In die Warteschlange
+queue-no-hurry = Keine Eile: Unter allen, die sich bis dahin anstellen, wird die Reihenfolge ausgelost.
+queue-lots = Keine Eile: Unter allen, die sich bis { $clock } anstellen, wird die Reihenfolge ausgelost. Wer später kommt, reiht sich dahinter ein.
+queue-full = Im Moment sind keine Karten verfügbar. Es können aber wieder welche frei werden.
+queue-join = Jetzt anstellen
 
 queue-not_yet-head = Die Warteschlange ist noch nicht geöffnet
 queue-joins-at = Anstellen können Sie sich ab { $when }.
@@ -21,35 +21,33 @@ queue-joins-unknown = Der Veranstalter hat noch keinen Termin genannt. Bitte sch
 queue-sale-at = Der Verkauf beginnt am { $when }.
 
 queue-before-head = Der Verkauf beginnt bald
-queue-here = Sie sind dabei und müssen nichts weiter tun.
-queue-number = Ihre Nummer
+queue-number = Ihre Wartenummer
 queue-in-draw = Sie nehmen an der Auslosung teil
 queue-late-head = Sie sind in der Warteschlange
-queue-lot = Zum Verkaufsstart wird die Reihenfolge unter allen Wartenden ausgelost. Früher da zu sein oder die Seite neu zu laden bringt keinen Vorteil.
-queue-lots-mine = In { $time } wird die Reihenfolge unter allen Wartenden ausgelost. Die Seite neu zu laden bringt keinen Vorteil.
-queue-late = Die Auslosung war schon geschlossen, als Sie kamen. Sie sind deshalb nach allen Teilnehmenden an der Reihe. Die Seite neu zu laden bringt keinen Vorteil.
-queue-order = Aufgerufen wird in der Reihenfolge der Nummern. Die Seite neu zu laden bringt keinen Vorteil.
+queue-lot = Zum Verkaufsstart wird Ihre Position ausgelost. Sie müssen die Seite nicht neu laden.
+queue-lots-mine = In { $time } wird Ihre Position ausgelost. Sie müssen die Seite nicht neu laden.
+queue-late = Die Auslosung ist bereits geschlossen. Sie sind deshalb nach allen Teilnehmenden an der Reihe.
+queue-order = Es geht der Reihe nach. Sie müssen die Seite nicht neu laden.
 sound-opens = Ton abspielen, wenn der Verkauf beginnt
 queue-next = So geht es weiter
 queue-next-open = Der Verkauf beginnt
-queue-next-draw = Die Wartenummern werden ausgelost. Sie sehen Ihre Nummer und die Wartezeit.
-queue-next-order = Die Ersten werden aufgerufen. Sie sehen Ihre Wartezeit.
+queue-next-draw = Sie sehen Ihre Position und die voraussichtliche Wartezeit.
+queue-next-order = Die Ersten kommen an die Reihe, und Sie sehen Ihre voraussichtliche Wartezeit.
 queue-next-turn = Sie sind an der Reihe
-queue-next-turn-text = Sie haben { $claim }, um zu starten, und dann { $session }, um { $max ->
-    [one] { $max } Platz
-   *[other] bis zu { $max } Plätze
-} zu wählen.
-queue-next-seats = Plätze gewählt
-queue-next-seats-text = Sie bleiben reserviert, während Sie bezahlen.
+queue-next-turn-text = Sie haben { $claim } Zeit, um zu starten, und können { $max ->
+    [one] { $max } Karte
+   *[other] bis zu { $max } Karten
+} wählen.
+queue-next-seats = Kasse
 queue-here-now = Es warten gerade
 queue-for-seats = { $count ->
-    [one] auf { $count } Platz.
-   *[other] auf { $count } Plätze.
+    [one] auf { $count } Karte.
+   *[other] auf { $count } Karten.
 }
-queue-not-all = Nicht alle werden eine Karte bekommen. Das sagen wir Ihnen lieber gleich.
+queue-not-all = Die Nachfrage ist groß, deshalb können wir keine Karten garantieren.
 queue-cheat = Ist die Auslosung fair?
-queue-cheat-text = Die Reihenfolge hängt von einer öffentlichen Zufallszahl ab, die vorher niemand kennt, auch nicht der Veranstalter. Danach lässt sich jede Wartenummer nachprüfen.
-queue-cheat-trust = Andere Wartende können sie nicht beeinflussen, und das Ergebnis lässt sich nachprüfen. Sie verwendet aber keine öffentliche Zufallszahl: Dem Betreiber des Verkaufs müssen Sie also vertrauen.
+queue-cheat-text = Die Positionen werden zufällig vergeben. Niemand kennt sie vorher, auch nicht der Veranstalter.
+queue-cheat-trust = Die Positionen werden zufällig vergeben, und das Ergebnis lässt sich nachprüfen.
 queue-draw-see = So wird ausgelost
 
 queue-waiting-title = { $ahead ->
@@ -58,12 +56,12 @@ queue-waiting-title = { $ahead ->
 }
 queue-waiting-head = { $ahead ->
     [0] Gleich sind Sie an der Reihe
-    [one] <span class="number" data-ahead>{ $ahead }</span> Person ist vor Ihnen
-   *[other] <span class="number" data-ahead>{ $ahead }</span> Personen sind vor Ihnen
+    [one] <span class="number" data-ahead>{ $ahead }</span> Person vor Ihnen
+   *[other] <span class="number" data-ahead>{ $ahead }</span> Personen vor Ihnen
 }
-queue-eta = Ihre Wartezeit beträgt etwa <strong>{ $wait }</strong>.
-queue-eta-soon = Ihre Wartezeit beträgt <strong>weniger als eine Minute</strong>.
-queue-eta-unknown = Die Warteschlange steht gerade still. Sobald es weitergeht, sehen Sie hier die Wartezeit.
+queue-eta = Voraussichtliche Wartezeit: <strong>{ $wait }</strong>
+queue-eta-soon = Voraussichtliche Wartezeit: <strong>unter einer Minute</strong>
+queue-eta-unknown = Sobald es vorangeht, sehen Sie hier Ihre Wartezeit.
 queue-slow = { $room ->
     [one] Es geht langsam voran, weil immer nur eine Person Plätze wählen kann.
    *[other] Es geht langsam voran, weil nur { $room } Personen gleichzeitig Plätze wählen können.
@@ -71,37 +69,36 @@ queue-slow = { $room ->
 queue-still = Die Warteschlange <strong>steht gerade still</strong>.
 queue-still-why = Es geht weiter, sobald jemand mit der Platzwahl fertig ist.
 queue-still-eta = Rechnen Sie mit { $wait }.
-queue-stands = Die Warteschlange steht still, weil im Moment alle Plätze vergeben sind. Werden welche frei, gehen sie an die Ersten in der Warteschlange.
-queue-called = Jetzt an der Reihe: Nummer <b class="num" data-called>{ $place }</b>
-queue-progress = Aufgerufene Nummern bis zu Ihrer, der { $place }
-queue-place = Ihre Wartenummer
-queue-kept = Sie bleibt gültig, auch wenn Sie die Seite schließen. Aufrufen können wir Sie aber nur, solange eine unserer Seiten geöffnet ist. Dann haben Sie { $claim }, um zu starten.
+queue-on-hold = Die Warteschlange pausiert
+queue-stands = Im Moment sind keine Karten verfügbar. Werden welche frei, bieten wir sie den Ersten in der Warteschlange an.
+queue-progress = Fortschritt in der Warteschlange
+queue-place = Ihre Position
+queue-kept = Ihre Position bleibt erhalten, auch wenn Sie die Seite schließen. Sobald Sie an der Reihe sind, haben Sie { $claim } Zeit, um zu starten.
 sound-turn = Ton abspielen, wenn ich dran bin
-notify-turn = Benachrichtigen, wenn ich dran bin
+notify-turn = Mitteilung anzeigen, wenn ich dran bin
 notify-blocked = Ihr Browser erlaubt dieser Seite keine Benachrichtigungen. Das können Sie in seinen Einstellungen ändern.
-queue-drawn = Ihre Wartenummer wurde ausgelost. Sie hatten das Los Nr. { $number }.
+queue-drawn = Ihre Position wurde ausgelost.
 
-queue-paused-head = Die Warteschlange ist angehalten
+queue-paused-head = Die Warteschlange ist pausiert
 queue-paused-lead = { $ahead ->
-    [0] Im Moment wird niemand aufgerufen, alle Wartenummern bleiben gültig. Sie sind als Nächstes an der Reihe.
-    [one] Im Moment wird niemand aufgerufen, alle Wartenummern bleiben gültig. Vor Ihnen ist noch { $ahead } Person.
-   *[other] Im Moment wird niemand aufgerufen, alle Wartenummern bleiben gültig. Vor Ihnen sind noch { $ahead } Personen.
+    [0] Sie sind als Nächstes an der Reihe.
+    [one] Vor Ihnen ist noch <strong>{ $ahead } Person</strong>.
+   *[other] Vor Ihnen sind noch <strong>{ $ahead } Personen</strong>.
 }
-queue-stopped = Angehalten bei Nummer <b class="num" data-called>{ $place }</b>
-queue-paused-kept = Sie bleibt gültig. Sobald es weitergeht, sehen Sie hier die Wartezeit.
+queue-paused-kept = Ihre Position bleibt erhalten. Sobald es weitergeht, sehen Sie hier Ihre Wartezeit.
 
 queue-called-head = Sie sind an der Reihe
-queue-come-in = Bitte starten Sie innerhalb von { $time }
+queue-come-in = Zeit zum Starten: { $time }
 queue-inside = { $max ->
-    [one] Danach haben Sie { $session }, um { $max } Platz zu wählen.
-   *[other] Danach haben Sie { $session }, um bis zu { $max } Plätze zu wählen.
+    [one] Sie können { $max } Karte wählen.
+   *[other] Sie können bis zu { $max } Karten wählen.
 }
-queue-if-not = Starten Sie nicht rechtzeitig, ist die nächste Person an der Reihe. Ihre Wartenummer bleibt gültig: Stellen Sie sich wieder an, dann werden Sie als Nächstes aufgerufen.
+queue-if-not = Falls Sie die Zeit verpassen, stellen Sie sich einfach wieder an. Sie sind dann als Nächstes an der Reihe.
 
-queue-missed-head = Sie haben Ihren Aufruf verpasst
-queue-missed-lead = Sie haben nicht rechtzeitig gestartet, deshalb war die nächste Person an der Reihe. Es wurde nichts abgebucht.
-queue-missed-kept = Ihre Wartenummer bleibt gültig. Stellen Sie sich wieder an, dann werden Sie als Nächstes aufgerufen.
-queue-over-head = Ihre Zeit für die Platzwahl ist abgelaufen
+queue-missed-head = Sie haben den Start verpasst
+queue-missed-lead = Sie haben nicht rechtzeitig gestartet, deshalb war die nächste Person an der Reihe.
+queue-missed-kept = Ihre Position bleibt erhalten. Stellen Sie sich wieder an, dann sind Sie als Nächstes an der Reihe.
+queue-over-head = Ihre Zeit ist abgelaufen
 queue-over-lead = Es wurde nichts abgebucht.
 queue-rejoin = Sie können sich am Ende der Warteschlange wieder anstellen.
 queue-rejoin-empty = Gerade wartet niemand, Sie können also neu beginnen.
@@ -110,77 +107,75 @@ queue-start-again = Neu beginnen
 
 queue-closed-head = Der Verkauf ist beendet
 queue-closed-at = Der Online-Verkauf endete am { $when }.
-queue-closed-lead = Hier können keine Plätze mehr gebucht werden.
-queue-closed-kept = Ihre Wartenummer bleibt gültig. Geht der Verkauf weiter, sehen Sie es hier.
-queue-replaced = Der Veranstalter hat diesen Verkauf durch einen neuen ersetzt. Hier gekaufte Karten bleiben gültig.
-queue-replaced-see = Zum neuen Verkauf
+queue-closed-lead = Online sind keine Karten mehr erhältlich.
+queue-closed-kept = Falls der Verkauf weitergeht, behalten Sie Ihre Position in der Warteschlange.
+queue-replaced = Karten für diesen Termin gibt es jetzt auf einer neuen Seite. Bereits gekaufte Karten bleiben gültig.
+queue-replaced-see = Karten kaufen
 queue-have-tickets = Sie haben schon Karten?
-queue-open-tickets = Meine Karten öffnen
+queue-open-tickets = Meine Karten ansehen
 
 queue-sold_out-head = Ausverkauft
-queue-sold_out-lead = Leider sind alle Plätze verkauft.
+queue-sold_out-lead = Leider sind alle Karten für diesen Termin verkauft.
 queue-sold_out-ahead = { $ahead ->
-    [one] Es tut uns leid: Als der letzte Platz verkauft wurde, war noch { $ahead } Person vor Ihnen.
-   *[other] Es tut uns leid: Als der letzte Platz verkauft wurde, waren noch { $ahead } Personen vor Ihnen.
+    [one] Leider wurde die letzte Karte verkauft, als noch { $ahead } Person vor Ihnen war.
+   *[other] Leider wurde die letzte Karte verkauft, als noch { $ahead } Personen vor Ihnen waren.
 }
-queue-come-back = Manchmal werden Plätze wieder frei, wenn eine Zahlung scheitert oder Karten erstattet werden. Das sehen Sie dann hier.
-queue-returns = Manchmal werden Plätze wieder frei, wenn eine Zahlung scheitert oder Karten erstattet werden. Sie gehen an die Ersten in der Warteschlange.
+queue-come-back = Es können wieder Karten frei werden. Schauen Sie gern später noch einmal vorbei.
+queue-returns = Es können wieder Karten frei werden. Wir bieten sie den Ersten in der Warteschlange an.
 
-queue-lost-head = Ihre Wartenummer bleibt gültig
+queue-lost-head = Ihre Position bleibt erhalten
 queue-lost-ahead = { $ahead ->
     [one] <span class="number">{ $ahead }</span> Person war um { $when } vor Ihnen
    *[other] <span class="number">{ $ahead }</span> Personen waren um { $when } vor Ihnen
 }
-queue-lost-called = Um { $when }: Nummer <b class="num">{ $place }</b>
-queue-lost-link = Sie können Ihre Wartenummer auch auf einem anderen Gerät öffnen:
-lost-server = Die Warteschlange ist gerade nicht erreichbar. Ihre Wartenummer bleibt gültig.
+lost-server = Die Warteschlange ist gerade nicht erreichbar. Ihre Position bleibt erhalten.
 lost-server-kept = Diese Seite versucht es automatisch erneut.
-lost-here = Diese Seite hat keine Verbindung. Ihre Wartenummer bleibt gültig.
-lost-kept = Sie ist bei uns gespeichert, nicht auf diesem Gerät.
+lost-here = Sie sind offline.
+lost-kept = Ihre Position bleibt erhalten.
 lost-again = Nächster Versuch in <span class="num" data-left></span>.
 
 ## Daneben
 
 queue-message = Nachricht des Veranstalters
-queue-left = Freie Plätze
-queue-link = Auf einem anderen Gerät öffnen
-queue-link-scan = Scannen Sie diesen Code mit dem anderen Gerät, oder schicken Sie sich den Link. Beide zeigen dann dieselbe Wartenummer.
-queue-link-picture = QR-Code, der Ihre Wartenummer öffnet
-queue-link-open = Link zu meiner Wartenummer
-queue-link-secret = Wer diesen Link hat, kann Ihre Wartenummer nutzen. Geben Sie ihn nicht weiter.
+queue-left = Verfügbare Karten
+queue-link = Auf einem anderen Gerät fortfahren
+queue-link-scan = Scannen Sie diesen Code mit Ihrem anderen Gerät, oder schicken Sie sich den Link.
+queue-link-picture = QR-Code für Ihre Position in der Warteschlange
+queue-link-open = Ihr persönlicher Link zur Warteschlange
+queue-link-secret = Geben Sie den Link nicht weiter: Wer ihn hat, kann Ihre Position übernehmen.
 queue-leave = Warteschlange verlassen
-queue-leave-lost = Ihre Wartenummer verfällt, und Sie bekommen sie nicht zurück.
-queue-leave-button = Meine Wartenummer abgeben
-renews = Diese Seite aktualisiert sich automatisch, damit Sie sehen, wie es vorangeht.
+queue-leave-lost = Sie verlieren Ihre Position. Das lässt sich nicht rückgängig machen.
+queue-leave-button = Position aufgeben
+renews = Diese Seite aktualisiert sich automatisch.
 renews-stop = Ausschalten
-still = Diese Seite aktualisiert sich nicht automatisch. Laden Sie sie neu, um zu sehen, wie es vorangeht.
-still-end = Wieder einschalten
+still = Diese Seite aktualisiert sich nicht automatisch.
+still-end = Einschalten
 
 ## Wo man steht, auf allen anderen Seiten
 
-turn-all = Ihre Plätze in der Warteschlange
+turn-all = Ihre Warteschlangen
 turn-before = Sie sind in der Warteschlange. Der Verkauf hat noch nicht begonnen.
 turn-waiting = { $ahead ->
-    [0] Wartenummer <b class="num">{ $place }</b>: Gleich sind Sie an der Reihe.
-   *[other] Wartenummer <b class="num">{ $place }</b>, noch <b class="num" data-before>{ $ahead }</b> vor Ihnen.
+    [0] Gleich sind Sie an der Reihe.
+   *[other] Sie sind in der Warteschlange, noch <b class="num" data-before>{ $ahead }</b> vor Ihnen.
 }
-turn-paused = Die Warteschlange ist angehalten.
-turn-full = Im Moment sind alle Plätze vergeben.
+turn-paused = Die Warteschlange ist pausiert.
+turn-full = Im Moment sind keine Karten verfügbar.
 turn-called = Sie sind dran: { $time }
-turn-start = Starten
+turn-start = Jetzt starten
 turn-notify = { $title }: Bitte starten Sie die Platzwahl innerhalb von { $time }.
 turn-inside = Für die Platzwahl bleiben Ihnen noch { $time }.
-turn-holds = Ihre Plätze sind noch { $time } reserviert.
+turn-holds = Ihre Karten sind noch { $time } reserviert.
 turn-missed = Ihre Zeit ist abgelaufen. Sie können sich wieder anstellen.
 turn-see = Ansehen
 turn-continue = Weiter
 
 ## Eine Wartenummer, die von einem anderen Gerät kommt
 
-place-head = Ihre Wartenummer
-place-text = Wenn Sie sie hier öffnen, zeigen beide Geräte dieselbe Wartenummer. Sie können auf beiden weitermachen.
-place-button = Hier öffnen
-place-ends = Der Link gilt bis { $when }.
+place-head = Auf diesem Gerät fortfahren
+place-text = Ihre Position in der Warteschlange gilt dann auf beiden Geräten.
+place-button = Hier fortfahren
+place-ends = Er gilt bis { $when }.
 
 ## Form results
 
@@ -189,13 +184,13 @@ notice-not_called_yet = { $ahead ->
     [one] Sie sind noch nicht an der Reihe: { $ahead } Person ist vor Ihnen.
    *[other] Sie sind noch nicht an der Reihe: { $ahead } Personen sind vor Ihnen.
 }
-notice-not_called_yet-next = Ihre Wartenummer bleibt gültig.
+notice-not_called_yet-next = Ihre Position bleibt erhalten.
 notice-not_admitted = Ihre Zeit ist abgelaufen.
 notice-not_admitted-next = Es wurde nichts abgebucht. Sie können sich neu anstellen.
 notice-line_full = Die Warteschlange ist voll.
 notice-line_full-next = Bitte versuchen Sie es in ein paar Minuten noch einmal.
-notice-awaits_randomness = Die Warteschlange wartet auf die öffentliche Zufallszahl für ihre Auslosung.
-notice-awaits_randomness-next = Sie öffnet automatisch, sobald die Zahl veröffentlicht ist.
+notice-awaits_randomness = Die Auslosung wartet auf ihre öffentliche Zufallszahl.
+notice-awaits_randomness-next = Die Warteschlange öffnet automatisch, sobald die Zahl veröffentlicht ist.
 notice-draw_announced = Die Auslosung ist für einen späteren Zeitpunkt angekündigt.
 notice-draw_announced-next = Wer sich darauf verlässt, käme zu spät. Um früher auszulosen, ändern Sie den Verkaufsstart: Dann sehen alle, dass er verlegt wurde.
 wait-minutes = { $from } bis { $to } Minuten

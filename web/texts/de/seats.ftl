@@ -3,37 +3,37 @@
 skip-map = Saalplan überspringen und aus der Liste wählen
 seats-one-price = Nach Preis filtern
 seats-map = Saalplan. Sie können auch aus der folgenden Liste wählen.
-list = Liste
+list = Platzliste
 zoom-in = Vergrößern
 zoom-out = Verkleinern
 legend = Legende
-legend-free = frei
-legend-yours = Ihre Auswahl
-legend-held = in einem anderen Warenkorb
-legend-sold = verkauft
+legend-free = Frei
+legend-yours = Ausgewählt
+legend-held = Reserviert
+legend-sold = Verkauft
 
-best-head = Beste Plätze nebeneinander
-best-quantity = Anzahl der Plätze
+best-head = Bestplatzbuchung
+best-quantity = Anzahl der Karten
 best-find = Plätze suchen
 best-other = Andere suchen
-best-beside = Einen Platz daneben hinzufügen
-best-wishes = Bereich und Preis wählen
+best-beside = Nachbarplatz hinzufügen
+best-wishes = Nach Bereich oder Preis filtern
 best-section = Bereich
 best-anywhere = Alle Bereiche
 best-category = Preis
 best-any-price = Alle Preise
 fewer = Einer weniger
 more = Einer mehr
-seat-need = Jemand von uns nutzt einen Rollstuhl
+seat-need = Rollstuhlplätze
 need-ask = Ist der Platz für eine Person im Rollstuhl oder ihre Begleitung?
 need-yes = Ja
 need-no = Nein
 
 all-taken = Zurzeit ausverkauft.
-all-taken-next = Die letzten Karten liegen in anderen Warenkörben. Was nicht bezahlt wird, ist danach hier wieder zu haben.
+all-taken-next = Die letzten Karten sind für andere reserviert. Was nicht bezahlt wird, ist danach hier wieder erhältlich.
 limit-reached = { $count ->
-    [one] Sie haben Ihre Karte für diese Vorstellung schon. Pro Person gibt es nur eine.
-   *[other] Sie haben Ihre { $count } Karten für diese Vorstellung schon. Mehr gibt es pro Person nicht.
+    [one] Sie haben bereits eine Karte für diesen Termin. Pro Person gibt es nur eine.
+   *[other] Sie haben bereits { $count } Karten für diesen Termin. Mehr gibt es pro Person nicht.
 }
 limit-see = Meine Karten ansehen
 limit-person = Pro Person gibt es höchstens { $limit } Karten. Sie haben schon { $bought } und können noch { $max } wählen.
@@ -48,8 +48,8 @@ offer-as_wished = { $count ->
     [one] Diesen Platz haben wir gefunden
    *[other] Diese Plätze haben wir gefunden
 }
-offer-next_best = Sie haben schon die beste Wahl
-offer-next_best-next = Das wäre die nächstbeste:
+offer-next_best = Sie haben schon die besten verfügbaren Plätze
+offer-next_best-next = Die nächstbeste Wahl:
 offer-split = Wir finden keine { $count } Plätze nebeneinander
 offer-split-next = So sitzen Sie am nächsten beieinander:
 offer-elsewhere = { $count ->
@@ -57,11 +57,11 @@ offer-elsewhere = { $count ->
    *[other] Wir finden keine { $count } passenden Plätze
 }
 offer-elsewhere-next = Stattdessen ist noch frei:
-offer-beyond_code = Für Ihren Code sind keine passenden Plätze mehr frei
+offer-beyond_code = Für Ihren Zugangscode sind keine passenden Plätze mehr frei
 offer-beyond_code-next = Stattdessen ist noch frei:
-offer-move_together = Direkt daneben können wir keinen Platz anbieten
+offer-move_together = Direkt daneben ist kein Platz verfügbar
 offer-move_together-next = Hier sitzen alle { $count } nebeneinander:
-offer-nearest = Direkt daneben können wir keinen Platz anbieten
+offer-nearest = Direkt daneben ist kein Platz verfügbar
 offer-nearest-next = Dieser liegt am nächsten:
 offer-too_few = { $left ->
     [0] Es sind keine passenden Plätze mehr frei
@@ -69,26 +69,26 @@ offer-too_few = { $left ->
    *[other] Es sind nur noch { $left } Plätze frei
 }
 offer-too_few-next = Gesucht haben Sie { $count }.
-offer-no_space = Für diese Vorstellung ist kein Rollstuhlplatz frei
+offer-no_space = Für diesen Termin ist kein Rollstuhlplatz frei
 offer-no_others = Wir finden keine anderen passenden Plätze
 offer-row = { $section }, Reihe{"\u00A0"}{ $row }:
-offer-swap = Tauschen
-offer-add = Dazunehmen
+offer-swap = Plätze tauschen
+offer-add = In den Warenkorb
 offer-accept = { $count ->
     [one] Platz hinzufügen
    *[other] Plätze hinzufügen
 }
-offer-keep = Meine behalten
+offer-keep = Meine Plätze behalten
 offer-decline = Nein, danke
 offer-safe = Ist jemand schneller, behalten Sie Ihre bisherigen Plätze.
 offer-kept = Ihre Plätze bleiben für Sie reserviert.
 
 ## Codes, Stehplätze und die Liste
 
-code-head = Haben Sie einen Code?
-code = Code
+code-head = Haben Sie einen Zugangscode?
+code = Zugangscode
 code-open = Code einlösen
-code-opened = Ihr Code gilt für das Kontingent „{ $channel }“.
+code-opened = Ihr Code hat das Kontingent „{ $channel }“ freigeschaltet.
 code-opened-next = { $count ->
     [0] Davon ist nichts mehr frei. Alle anderen Plätze können Sie wählen.
     [one] Ein Platz ist noch frei. Er ist mit ◆ markiert, und die Suche schlägt ihn zuerst vor.
@@ -96,16 +96,16 @@ code-opened-next = { $count ->
 }
 
 places-free = { $count ->
-    [0] nichts mehr frei
+    [0] Ausverkauft
    *[other] { $count } frei
 }
 area-quantity = Anzahl der Karten, { $area }
-area-take = Stehplätze hinzufügen
-area-unnumbered = freie Platzwahl
+area-take = In den Warenkorb
+area-unnumbered = Stehplätze
 price-each = je { $price }
 
-sections = Bereiche im Saal
-sections-other = Andere Bereiche im Saal
+sections = Bereiche
+sections-other = Andere Bereiche
 sections-before = Vorherige Bereiche
 sections-after = Weitere Bereiche
 section-free = { $free } frei
@@ -116,13 +116,13 @@ row-cut = Eine Reihe hat hier mehr Plätze, als diese Liste zeigen kann. „Plä
 rows-before = Vorherige Reihen
 rows-after = Weitere Reihen
 seat-word = Platz
-seats-add = Markierte Plätze hinzufügen
+seats-add = In den Warenkorb
 
 ## Der Warenkorb
 
 basket = Ihr Warenkorb
 in-basket = In Ihrem Warenkorb liegen Karten für { $total }.
-in-basket-see = Ansehen und bezahlen
+in-basket-see = Zum Warenkorb
 basket-count = { $count ->
     [0] Keine Karten
     [one] { $count } Karte
@@ -131,21 +131,20 @@ basket-count = { $count ->
 give-back = { $seat } entfernen
 release = Alle entfernen
 total-fees = Summe inkl. Gebühren
-held-for = Zeit zum Bezahlen
-held-then = Gewählte Karten reservieren wir { $span } lang, damit Sie bezahlen können.
-more-time = Mehr Zeit
+held-for = Reserviert für
+held-then = Wir reservieren Ihre Karten { $span } lang, während Sie bezahlen.
+more-time = Zeit verlängern
 more-time-ask = Brauchen Sie mehr Zeit?
-more-time-left = Ihre Plätze bleiben noch { $time } reserviert.
+more-time-left = Ihre Karten bleiben noch { $time } reserviert.
 more-time-yes = Um { $span } verlängern
 more-time-inside = Ihre Zeit zum Auswählen endet in { $time }.
-more-time-take = Um { $span } verlängern
+more-time-take = Auf { $span } verlängern
 more-time-no = Nein, ich bin gleich fertig
 session-left = Zeit zum Auswählen
-keep-chosen = Markierte Plätze reservieren
+keep-chosen = In den Warenkorb
 pay-for = { $count ->
-    [0] Bitte erst Plätze wählen
-    [one] { $count } Karte bezahlen
-   *[other] { $count } Karten bezahlen
+    [0] Bitte Karten wählen
+   *[other] Zur Kasse
 }
 
 ## Was Skripte sagen. Sie setzen ein, was in Klammern steht.
@@ -155,26 +154,26 @@ map-back = { $seat } wurde entfernt.
 map-released = Ihr Warenkorb ist leer.
 map-lost = Jemand war schneller: { $seats }. Ihre übrigen Plätze bleiben reserviert.
 map-orphan = So bliebe ein einzelner Platz frei: { $seats }. Nehmen Sie ihn dazu, oder wählen Sie einen anderen.
-map-need = { $seats } ist für Menschen im Rollstuhl und ihre Begleitung reserviert. Wenn das auf Sie zutrifft, schalten Sie bitte „Jemand von uns nutzt einen Rollstuhl“ ein.
+map-need = { $seats } ist für Menschen im Rollstuhl und ihre Begleitung reserviert. Um ihn zu wählen, schalten Sie „Rollstuhlplätze“ ein.
 map-limit = { $max ->
     [one] Sie können nur eine Karte wählen.
    *[other] Sie können bis zu { $max } Karten wählen.
 }
-map-changed = Ihr Warenkorb wurde in einem anderen Tab oder auf einem anderen Gerät geändert. Das ist der aktuelle Stand.
+map-changed = Ihr Warenkorb wurde in einem anderen Tab oder auf einem anderen Gerät geändert.
 map-paying = Diese Plätze werden gerade bezahlt und lassen sich deshalb nicht ändern.
 map-offline = Keine Verbindung. Was im Warenkorb liegt, bleibt reserviert. Bitte versuchen Sie es noch einmal.
 map-searching = Suche läuft …
 map-old = Keine Verbindung. Der Saalplan ist vielleicht nicht aktuell.
 map-loading-failed = Der Saalplan konnte nicht geladen werden. Bitte wählen Sie aus der Liste.
-map-is-mine = Ihre Auswahl
-map-is-held = in einem anderen Warenkorb
+map-is-mine = ausgewählt
+map-is-held = reserviert
 map-is-sold = verkauft
 map-is-blocked = nicht im Verkauf
 map-is-restricted = eingeschränkte Sicht
 map-is-wheelchair = Rollstuhlplatz
 map-is-companion = Begleitplatz
-map-is-opened = mit Ihrem Code
-map-take = Platz hinzufügen
+map-is-opened = mit Ihrem Code freigeschaltet
+map-take = In den Warenkorb
 map-give-back = Platz entfernen
 map-stage = Bühne
 
@@ -203,11 +202,11 @@ notice-area_full = { $available ->
    *[other] Dort sind nur noch { $available } Plätze frei.
 }
 notice-area_full-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie weniger Karten oder einen anderen Bereich.
-notice-nothing_chosen = Es war nichts ausgewählt.
+notice-nothing_chosen = Sie haben keine Karten ausgewählt.
 notice-nothing_chosen-next = Bitte treffen Sie eine Auswahl, und versuchen Sie es noch einmal.
 notice-need_not_stated = Dieser Platz ist für Menschen im Rollstuhl und ihre Begleitung reserviert.
-notice-need_not_stated-next = Wenn das auf Sie zutrifft, schalten Sie bitte „Jemand von uns nutzt einen Rollstuhl“ ein, und wählen Sie ihn noch einmal. Sonst wählen Sie bitte einen anderen Platz.
-notice-no_such_code = Dieser Code gilt hier nicht.
+notice-need_not_stated-next = Um ihn zu wählen, schalten Sie „Rollstuhlplätze“ ein. Sonst wählen Sie bitte einen anderen Platz.
+notice-no_such_code = Dieser Code gilt nicht für diese Veranstaltung.
 notice-no_such_code-next = Bitte prüfen Sie Ihre Eingabe. Vielleicht ist der Code auch abgelaufen.
 notice-staying = Sie haben jetzt mehr Zeit zum Auswählen.
 notice-no_more_choosing = Die Zeit zum Auswählen lässt sich nicht mehr verlängern.

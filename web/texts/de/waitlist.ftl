@@ -2,19 +2,19 @@
 
 waitlist = Warteliste
 waitlist-open = Warteliste geöffnet
-waitlist-invitation = Manchmal werden Karten wieder frei. Tragen Sie sich in die Warteliste ein, dann reservieren wir sie für Sie, sobald Sie an der Reihe sind.
-waitlist-before-queue = Zurückgegebene Karten werden zuerst der Warteliste angeboten, danach der Warteschlange.
+waitlist-invitation = Es können wieder Karten frei werden. Tragen Sie sich in die Warteliste ein, dann reservieren wir sie für Sie, sobald Sie an der Reihe sind.
+waitlist-before-queue = Frei werdende Karten bieten wir zuerst der Warteliste an.
 waitlist-see = Sie stehen auf Position { $position }. Eintrag ansehen
 waitlist-join = In die Warteliste eintragen
-waitlist-join-lead = Wenn passende Plätze frei werden, reservieren wir sie bis zu { $span } für Sie. Der Eintrag ist kostenlos und verpflichtet nicht zum Kauf.
+waitlist-join-lead = Wenn Karten frei werden, reservieren wir sie bis zu { $span } für Sie. Der Eintrag ist kostenlos und unverbindlich.
 waitlist-price = Eine Karte kostet derzeit { $amount }.
 waitlist-together = Nur Plätze nebeneinander
 waitlist-phone = Handynummer (optional)
-waitlist-privacy = Wir nutzen Ihre Angaben nur, um Ihnen ein Angebot zu senden, und löschen sie, wenn Ihr Eintrag endet.
+waitlist-privacy = Wir nutzen Ihre Angaben nur, um Ihnen Karten anzubieten, und löschen sie danach.
 waitlist-no-contact = Wir können Sie nicht benachrichtigen. Bitte sehen Sie regelmäßig auf dieser Seite nach, ob ein Angebot vorliegt.
-waitlist-accessible = Rollstuhlplätze werden nicht über die Warteliste vergeben. Bitte fragen Sie den Veranstalter.
-waitlist-seats-fit = Passende Plätze sind gerade frei. Sie brauchen die Warteliste nicht.
-waitlist-back = Zurück zur Vorstellung
+waitlist-accessible = Für Rollstuhlplätze wenden Sie sich bitte an den Veranstalter.
+waitlist-seats-fit = Gute Nachricht: Passende Karten sind gerade verfügbar.
+waitlist-back = Zurück zur Veranstaltung
 waitlist-waiting-head = Sie stehen auf der Warteliste
 waitlist-position = Ihre Position
 waitlist-request = { $count ->
@@ -23,27 +23,27 @@ waitlist-request = { $count ->
 }
 waitlist-request-any = jeder Preis
 waitlist-request-together = nebeneinander
-waitlist-notified = Wir schreiben an { $ways }, sobald wir Plätze für Sie haben. Sie können diese Seite schließen.
-waitlist-first-fit = Freie Plätze gehen an den ersten Eintrag, zu dem sie passen. Wer weniger Plätze oder einen anderen Preis wünscht, kann deshalb vor Ihnen ein Angebot erhalten. Ihr Eintrag endet mit dem Verkauf.
-waitlist-exists = Sie haben bereits einen Eintrag. Für andere Plätze verlassen Sie die Warteliste und tragen sich neu ein.
-waitlist-address-taken = Diese E-Mail-Adresse steht für diese Vorstellung schon auf der Warteliste. Wir schreiben Ihnen, sobald wir Plätze haben.
-waitlist-paused = Der Veranstalter hat die Warteliste pausiert. Sie behalten Ihre Position, aber derzeit gibt es keine Angebote.
+waitlist-notified = Wir benachrichtigen Sie unter { $ways }, sobald Karten frei werden. Sie können diese Seite schließen.
+waitlist-first-fit = Freie Karten gehen an die erste Person, zu deren Wunsch sie passen. Wer weniger Karten oder einen anderen Preis wünscht, kann deshalb vor Ihnen ein Angebot erhalten. Die Warteliste endet mit dem Verkauf.
+waitlist-exists = Sie stehen bereits auf der Warteliste. Um Ihren Wunsch zu ändern, verlassen Sie sie und tragen sich neu ein.
+waitlist-address-taken = Diese E-Mail-Adresse steht für diesen Termin schon auf der Warteliste. Sie erhalten eine E-Mail, sobald Karten frei werden.
+waitlist-paused = Der Veranstalter hat die Warteliste pausiert. Ihre Position bleibt erhalten.
 waitlist-change-contact = Kontaktdaten ändern
 waitlist-leave = Warteliste verlassen
 waitlist-leave-lead = Sie verlieren Ihre Position. Ein neuer Eintrag beginnt am Ende der Liste.
 waitlist-not_yet-head = Die Warteliste ist noch nicht geöffnet
-waitlist-not_yet-lead = Sie öffnet, sobald die Vorstellung ausverkauft ist. Bis dahin erhalten Sie Karten im regulären Verkauf.
+waitlist-not_yet-lead = Sie öffnet, sobald dieser Termin ausverkauft ist.
 waitlist-closed-head = Es gibt keine Warteliste
-waitlist-closed-lead = Diese Vorstellung hat keine Warteliste, oder der Verkauf ist beendet.
+waitlist-closed-lead = Für diesen Termin gibt es keine Warteliste, oder der Verkauf ist beendet.
 waitlist-left-head = Sie haben die Warteliste verlassen
-waitlist-left-lead = Wir haben Ihren Eintrag gelöscht und senden Ihnen keine Angebote mehr für diese Vorstellung.
-waitlist-offer_ended-head = Dieses Angebot ist beendet
+waitlist-left-lead = Wir haben Ihre Angaben gelöscht und senden Ihnen keine Angebote mehr für diesen Termin.
+waitlist-offer_ended-head = Dieses Angebot gilt nicht mehr
 waitlist-offer_ended-lead = Es ist abgelaufen, wurde abgelehnt oder bereits genutzt.
-waitlist-offer_ended-next = Wenn Sie die Karten gekauft haben, finden Sie sie in Ihrer Bestätigungs-E-Mail. Andernfalls können Sie sich auf der Seite der Vorstellung erneut eintragen.
+waitlist-offer_ended-next = Wenn Sie die Karten gekauft haben, finden Sie sie in Ihrer Bestätigungs-E-Mail. Andernfalls können Sie sich erneut in die Warteliste eintragen.
 waitlist-offer-head = Ihr Angebot von der Warteliste
-waitlist-offer-until = Diese Plätze sind bis { $when } für Sie reserviert. Danach gehen sie an die nächste Person. Das Angebot lässt sich weder ändern noch verlängern.
+waitlist-offer-until = Diese Karten sind bis { $when } für Sie reserviert. Danach gehen sie an die nächste Person. Das Angebot lässt sich weder ändern noch verlängern.
 waitlist-decline = Angebot ablehnen
-waitlist-decline-lead = Die Plätze gehen an die nächste Person, und Sie verlassen die Warteliste.
+waitlist-decline-lead = Die Karten gehen an die nächste Person, und Sie verlassen die Warteliste.
 waitlist-decline-button = Ja, ablehnen
 
 # The organiser's page
@@ -54,22 +54,22 @@ waitlist-org-not-open = Die Warteliste ist eingeschaltet, nimmt aber gerade kein
 waitlist-org-off = Die Warteliste ist ausgeschaltet.
 waitlist-org-no-mail = Käufer erhalten keine E-Mail zu ihren Angeboten.
 waitlist-org-waiting = Wartende
-waitlist-org-seats = Gewünschte Plätze
+waitlist-org-seats = Gewünschte Karten
 waitlist-org-offered = Offene Angebote
-waitlist-org-demand = Nachfrage nach Preisgruppe
+waitlist-org-demand = Nachfrage nach Preiskategorie
 waitlist-org-empty = Niemand wartet.
 waitlist-org-settings = Einstellungen
-waitlist-org-enabled = Warteliste verwenden
+waitlist-org-enabled = Warteliste einschalten
 waitlist-org-enabled-hint = Frei werdende Plätze werden für den ersten passenden Eintrag reserviert. Wenn Sie das ausschalten, behalten Einträge ihre Position, erhalten aber keine Angebote.
 waitlist-org-open-early = Schon vor dem Ausverkauf öffnen
 waitlist-org-open-early-hint = Käufer können sich dann eintragen, während andere in der Warteschlange stehen, und erhalten frei werdende Plätze vor ihnen.
 form-offer-seconds = Frist für ein Angebot
 form-offer-seconds-hint = Danach gehen die Plätze an die nächste Person. Offene Angebote behalten ihre Frist.
-form-done-waitlist = Die Einstellungen der Warteliste sind gespeichert.
+form-done-waitlist = Einstellungen der Warteliste gespeichert.
 
 # The erasure page
 
-privacy-records = Die Adresse wird auch aus diesen Einträgen entfernt. Ihre Wartelisteneinträge enden, und weitergegebene Karten bleiben gültig.
+privacy-records = Die E-Mail-Adresse wird auch aus diesen Einträgen entfernt. Zugehörige Wartelisteneinträge enden, und weitergegebene Karten bleiben gültig.
 privacy-record-entry = Wartelisteneintrag:
 privacy-record-transfer = Erhaltene Karte:
 
@@ -77,9 +77,9 @@ privacy-record-transfer = Erhaltene Karte:
 
 email-offer-subject = Karten sind für Sie reserviert: { $show }
 email-offer-head = Wir haben Karten für Sie
-email-offer-text = Sie stehen auf der Warteliste für diese Vorstellung, und passende Karten sind frei geworden.
-email-offer-by = Kaufen Sie sie für { $amount } bis { $when } (Ortszeit des Spielorts). Danach gehen sie an die nächste Person.
+email-offer-text = Sie stehen auf der Warteliste für diese Veranstaltung, und passende Karten sind frei geworden.
+email-offer-by = Kaufen Sie sie für { $amount } bis { $when }. Danach gehen sie an die nächste Person.
 email-offer-button = Zur Kasse
 email-offer-decline = Wenn Sie die Karten nicht mehr möchten, öffnen Sie bitte den Link und lehnen Sie das Angebot ab.
-email-offer-secret = Leiten Sie diese E-Mail nicht weiter: Der Link öffnet Ihr Angebot und Ihre weiteren Karten für diese Vorstellung. Wenn Sie sich nicht eingetragen haben, ignorieren Sie diese E-Mail.
+email-offer-secret = Leiten Sie diese E-Mail nicht weiter: Der Link öffnet Ihr Angebot und Ihre weiteren Karten für diese Veranstaltung. Wenn Sie sich nicht eingetragen haben, können Sie diese E-Mail ignorieren.
 email-offer-short = Karten für { $show } sind bis { $when } für Sie reserviert: { $link }

@@ -1,85 +1,85 @@
-# The waitlist: buyers' pages
+# The waiting list: buyers' pages
 
-waitlist = Waitlist
-waitlist-open = Waitlist open
-waitlist-invitation = Tickets sometimes become available again. Join the waitlist, and we’ll reserve them for you when it’s your turn.
-waitlist-before-queue = Returned tickets are offered to the waitlist before the queue.
-waitlist-see = You are number { $position }. See your entry
-waitlist-join = Join the waitlist
-waitlist-join-lead = When matching seats become available, we reserve them for you for up to { $span }. Joining is free, and you don’t have to buy.
+waitlist = Waiting list
+waitlist-open = Waiting list open
+waitlist-invitation = More tickets may be released. Join the waiting list and we’ll hold them for you when it’s your turn.
+waitlist-before-queue = Released tickets are offered to the waiting list first.
+waitlist-see = You’re number { $position }. View details
+waitlist-join = Join the waiting list
+waitlist-join-lead = If tickets become available, we’ll hold them for you for up to { $span }. It’s free to join, with no obligation to buy.
 waitlist-price = Each ticket currently costs { $amount }.
-waitlist-together = Only seats next to each other
+waitlist-together = Only seats together
 waitlist-phone = Mobile number (optional)
-waitlist-privacy = We use your details only to send you an offer, and delete them when your entry ends.
+waitlist-privacy = We’ll only use your details to offer you tickets, and will delete them afterwards.
 waitlist-no-contact = We can’t notify you, so please check this page regularly for an offer.
-waitlist-accessible = Wheelchair spaces are not offered through the waitlist: please ask the organiser.
-waitlist-seats-fit = Matching seats are available now, so you don’t need the waitlist.
-waitlist-back = Back to the show
-waitlist-waiting-head = You’re on the waitlist
+waitlist-accessible = For wheelchair spaces, please contact the organiser.
+waitlist-seats-fit = Good news: matching tickets are available now.
+waitlist-back = Back to the event
+waitlist-waiting-head = You’re on the waiting list
 waitlist-position = Your position
 waitlist-request = { $count ->
     [one] { $count } ticket
    *[other] { $count } tickets
 }
 waitlist-request-any = any price
-waitlist-request-together = next to each other
-waitlist-notified = We’ll write to { $ways } when we have seats for you. You can close this page.
-waitlist-first-fit = Seats go to the first entry that they fit. Someone behind you may get an offer sooner if they want fewer seats or another price. Your entry ends when the sale closes.
-waitlist-exists = You already have an entry. To ask for other seats, leave the waitlist and join again.
-waitlist-address-taken = This email address is already on the waitlist for this show. We’ll write to it when we have seats.
-waitlist-paused = The organiser has paused the waitlist. You keep your position, but no offers are made at the moment.
+waitlist-request-together = seats together
+waitlist-notified = We’ll notify you at { $ways } if tickets become available. You can close this page.
+waitlist-first-fit = Tickets are offered to the first person whose request they match, so someone who wants fewer tickets or another price may get an offer before you. The list closes when sales end.
+waitlist-exists = You’re already on the waiting list. To change your request, leave and join again.
+waitlist-address-taken = This email is already on the waiting list for this date. We’ll email you if tickets become available.
+waitlist-paused = The organiser has paused the waiting list. You won’t lose your position.
 waitlist-change-contact = Change contact details
-waitlist-leave = Leave the waitlist
-waitlist-leave-lead = You lose your position. If you join again, you start at the end.
-waitlist-not_yet-head = The waitlist isn’t open yet
-waitlist-not_yet-lead = It opens once the show has sold out. Until then, please buy your tickets in the normal sale.
-waitlist-closed-head = There is no waitlist
-waitlist-closed-lead = This show has no waitlist, or its sale has ended.
-waitlist-left-head = You have left the waitlist
-waitlist-left-lead = We have deleted your entry and won’t send you any more offers for this show.
-waitlist-offer_ended-head = This offer has ended
+waitlist-leave = Leave the waiting list
+waitlist-leave-lead = You’ll lose your position. If you join again, you’ll start at the back.
+waitlist-not_yet-head = The waiting list isn’t open yet
+waitlist-not_yet-lead = It will open once this date has sold out.
+waitlist-closed-head = There is no waiting list
+waitlist-closed-lead = This date has no waiting list, or sales have ended.
+waitlist-left-head = You’ve left the waiting list
+waitlist-left-lead = We’ve deleted your details and won’t send you any more offers for this date.
+waitlist-offer_ended-head = This offer is no longer available
 waitlist-offer_ended-lead = It has expired, was declined or has already been used.
-waitlist-offer_ended-next = If you bought the tickets, you’ll find them in your confirmation email. Otherwise you can join the waitlist again from the show’s page.
-waitlist-offer-head = Your offer from the waitlist
-waitlist-offer-until = These seats are reserved for you until { $when }. Then they go to the next person. The offer can’t be changed or extended.
-waitlist-decline = Decline the offer
-waitlist-decline-lead = The seats go to the next person, and you leave the waitlist.
+waitlist-offer_ended-next = If you bought the tickets, you’ll find them in your confirmation email. Otherwise, you can join the waiting list again.
+waitlist-offer-head = Your waiting list offer
+waitlist-offer-until = We’ll hold these tickets for you until { $when }, then offer them to the next person. This offer can’t be changed or extended.
+waitlist-decline = Decline offer
+waitlist-decline-lead = We’ll offer the tickets to the next person and remove you from the waiting list.
 waitlist-decline-button = Yes, decline
 
 # The organiser's page
 
-org-part-waitlist = Waitlist
+org-part-waitlist = Waiting list
 waitlist-org-open = Buyers can join if no available seats match their request.
-waitlist-org-not-open = The waitlist is on, but buyers can’t join now: the sale isn’t open, or people are still waiting in the queue.
-waitlist-org-off = The waitlist is off.
-waitlist-org-no-mail = Buyers are not emailed about their offers.
+waitlist-org-not-open = The waiting list is on, but buyers can’t join yet: tickets aren’t on sale, or people are still in the queue.
+waitlist-org-off = The waiting list is off.
+waitlist-org-no-mail = Buyers won’t be emailed about their offers.
 waitlist-org-waiting = Waiting
-waitlist-org-seats = Seats wanted
+waitlist-org-seats = Tickets requested
 waitlist-org-offered = Open offers
 waitlist-org-demand = Demand by price band
 waitlist-org-empty = Nobody is waiting.
 waitlist-org-settings = Settings
-waitlist-org-enabled = Use a waitlist
-waitlist-org-enabled-hint = Seats that become available are reserved for the first entry that they fit. If you switch this off, entries keep their positions but get no offers.
-waitlist-org-open-early = Open before the show sells out
+waitlist-org-enabled = Turn on the waiting list
+waitlist-org-enabled-hint = Released seats are held for the first matching request. If you turn this off, buyers stay on the list but get no offers.
+waitlist-org-open-early = Open before the performance sells out
 waitlist-org-open-early-hint = Buyers can then join while others wait in the queue, and get released seats before them.
 form-offer-seconds = Time to accept an offer
-form-offer-seconds-hint = After this time, the seats go to the next person. Open offers keep their deadlines.
-form-done-waitlist = The waitlist settings are saved.
+form-offer-seconds-hint = After this time, the seats go to the next person. Changing it doesn’t affect open offers.
+form-done-waitlist = Waiting list settings saved.
 
 # The erasure page
 
-privacy-records = The address is also removed from these records. Its waitlist entries end, and transferred tickets stay valid.
-privacy-record-entry = Waitlist entry:
+privacy-records = The email will also be removed from these records. Its waiting list entries will end, and transferred tickets will stay valid.
+privacy-record-entry = Waiting list entry:
 privacy-record-transfer = Ticket received:
 
 # The offer's email, SMS and push notification
 
 email-offer-subject = Tickets are reserved for you: { $show }
 email-offer-head = We have tickets for you
-email-offer-text = You joined the waitlist for this show, and matching tickets have become available.
-email-offer-by = Buy them for { $amount } by { $when }, the venue’s time. Then they go to the next person.
+email-offer-text = You joined the waiting list for this event, and matching tickets are now available.
+email-offer-by = Buy them for { $amount } by { $when }. After that, we’ll offer them to the next person.
 email-offer-button = Go to checkout
 email-offer-decline = If you no longer want the tickets, please open the link and decline the offer.
-email-offer-secret = Don’t forward this email: the link gives access to your offer and your other tickets for this show. If you didn’t join this waitlist, ignore this email.
+email-offer-secret = Don’t forward this email: the link gives access to your offer and your other tickets for this event. If you didn’t join this waiting list, you can ignore this email.
 email-offer-short = Tickets for { $show } are reserved for you until { $when }: { $link }
