@@ -199,7 +199,7 @@ class Email(ProcessTest):
         with OPENER.open(link, b"List-Unsubscribe=One-Click", timeout=30) as response:
             self.assertEqual((response.status, response.url), (200, link))
         with OPENER.open(link, timeout=30) as response:
-            self.assertIn("You have unsubscribed", response.read().decode())
+            self.assertIn("You’ve unsubscribed", response.read().decode())
 
     def check_tickets(self, messages):
         ids = set()

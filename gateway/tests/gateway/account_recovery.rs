@@ -109,10 +109,10 @@ async fn closing_an_account_emails_the_links_of_paid_and_unpaid_orders() {
     browser.open("/account/sign-in").await;
     browser.submit("/account/sign-in", &[("email", ANN), ("password", PASSWORD)]).await;
     let page = browser.send("POST", "/account", "key=1&do=close".to_owned()).await;
-    assert_contains_all(&page.html, &["These orders are not paid yet", "Order "]);
+    assert_contains_all(&page.html, &["These orders haven’t been paid yet", "Order "]);
     assert_eq!(world.result(&ann.token, "GET /account").await, "200");
 
-    assert!(browser.submit("/account", &[]).await.contains("We are emailing you their links"));
+    assert!(browser.submit("/account", &[]).await.contains("We’ll email you the links"));
     let [email] = fixture.expect_emails().await;
     assert_eq!((email.to.as_str(), email.subject.as_str()), (ANN, "Your account at tickets.example is closed"));
     assert_eq!(email.text.matches("Not paid yet").count(), 1, "{}", email.text);

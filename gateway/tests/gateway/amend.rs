@@ -212,7 +212,7 @@ async fn tickets_stay_valid_after_rescheduling() {
     // After a mistyped date is corrected, buyers still see the original date and the reason for the change.
     office.submit(&format!("{page}/move"), &[("starts", "2027-03-13T20:00")]).await;
     let typed = [("name", "Bob Hale"), ("email", "bob@example.org"), ("card", "tok_ok")];
-    assert!(bob.submit(&order, &typed).await.contains("just been moved to Sat 13 March"), "{}", bob.page.html);
+    assert!(bob.submit(&order, &typed).await.contains("just been rescheduled to Sat 13 March"), "{}", bob.page.html);
     bob.submit(&order, &typed).await.expect(200, "paid");
     assert!(office.page.contains("The show has moved"), "{}", office.page.html);
     world.advance(CACHE_EXPIRY).await;

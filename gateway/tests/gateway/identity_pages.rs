@@ -43,7 +43,7 @@ async fn registered<'a>(fixture: &'a RelayFixture, email: &str) -> Browser<'a> {
     browser.open("/account/register").await;
     send(&mut browser, &[("name", "Ann Byrne"), ("email", email), ("password", PASSWORD)], "Check your email").await;
     browser.open(&emailed_link(fixture).await).await;
-    send(&mut browser, &[], "Your email address is confirmed").await;
+    send(&mut browser, &[], "Your email has been verified").await;
     browser
 }
 
@@ -51,7 +51,7 @@ async fn registered<'a>(fixture: &'a RelayFixture, email: &str) -> Browser<'a> {
 async fn set_up_app(fixture: &RelayFixture, browser: &mut Browser<'_>) -> String {
     browser.open(&browser.page.link("/account/authenticator")).await;
     let secret = between(&browser.page, "name=\"secret\" value=\"", "\"");
-    send(browser, &[("secret", &secret), ("code", "12")], "This code is wrong").await;
+    send(browser, &[("secret", &secret), ("code", "12")], "This code is incorrect").await;
     let now = totp::at(&totp::read_secret(&secret).unwrap(), fixture.world.clock.now().0 / 30_000);
     send(browser, &[("secret", &secret), ("code", &now)], "Save your recovery codes").await;
     // The account's owner is notified by email.
@@ -80,15 +80,15 @@ async fn a_buyer_registers_confirms_elsewhere_and_finds_the_order_of_a_guest() {
     assert_page_contains(&mut laptop, "/account", "Forgot your password?").await;
     laptop.open("/account/register").await;
     let typed = |password| [("name", "Ann"), ("email", "ann@example.org"), ("password", password)];
-    send(&mut laptop, &typed("short"), "too short").await;
+    send(&mut laptop, &typed("short"), "Use at least 15 characters").await;
     send(&mut laptop, &typed(PASSWORD), "Check your email").await;
-    assert_page_contains(&mut laptop, "/account", "Please confirm your email address").await;
+    assert_page_contains(&mut laptop, "/account", "Please verify your email").await;
     assert_page_contains(&mut laptop, "/tickets", "No tickets yet").await;
 
     let link = emailed_link(&fixture).await;
-    assert_page_contains(&mut phone, &link, "Enter the password").await;
-    send(&mut phone, &[("password", PASSWORD.trim())], "This password is wrong").await;
-    send(&mut phone, &[("password", PASSWORD)], "Your email address is confirmed").await;
+    assert_page_contains(&mut phone, &link, "Enter your password").await;
+    send(&mut phone, &[("password", PASSWORD.trim())], "Incorrect password").await;
+    send(&mut phone, &[("password", PASSWORD)], "Your email has been verified").await;
     assert_eq!(phone.open(&link).await.status, 410);
     assert_page_contains(&mut laptop, "/tickets", "Hamlet").await;
     laptop.open(&laptop.page.link("/t/")).await.expect(200, "paid");
@@ -97,8 +97,8 @@ async fn a_buyer_registers_confirms_elsewhere_and_finds_the_order_of_a_guest() {
     send(&mut phone, &[("do", "wishes"), ("name", "Annie"), ("language", "de")], "value=\"Annie\"").await;
     send(&mut phone, &[("do", "end-others")], "Signed out.").await;
     assert_page_contains(&mut laptop, "/account", "Forgot your password?").await;
-    send(&mut phone, &[("do", "close")], "Your account is closed").await;
-    send(&mut laptop, &typed(PASSWORD), "or the password is wrong").await;
+    send(&mut phone, &[("do", "close")], "Your account has been deleted").await;
+    send(&mut laptop, &typed(PASSWORD), "Incorrect email or password").await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -117,7 +117,7 @@ async fn emailed_links_sign_in_reset_password_and_change_address() {
     other.open("/account/reset").await;
     send(&mut other, &[("email", "ann@example.org")], "Check your email").await;
     other.open(&emailed_link(&fixture).await).await;
-    send(&mut other, &[("password", "a new and longer secret")], "Your new password is saved").await;
+    send(&mut other, &[("password", "a new and longer secret")], "Your password has been changed").await;
     assert_page_contains(&mut first, "/account", "Forgot your password?").await;
     fixture.settle().await;
 
@@ -125,10 +125,10 @@ async fn emailed_links_sign_in_reset_password_and_change_address() {
     fixture.world.advance(11 * MINUTE).await;
     other.open("/account").await;
     let wish = [("do", "email"), ("email", "new@example.org")];
-    send(&mut other, &wish, "enter your password once more").await;
-    send(&mut other, &[("password", "a new and longer secret")], "make your change now").await;
+    send(&mut other, &wish, "Enter your password to continue").await;
+    send(&mut other, &[("password", "a new and longer secret")], "now make your change").await;
     other.open("/account").await;
-    send(&mut other, &wish, "Your address changes to").await;
+    send(&mut other, &wish, "We’ve sent a link to").await;
     let newest = || fixture.mailbox.all().into_iter().find(|(_, mail)| mail.to == "new@example.org");
     fixture.until("the link arrives", async || newest().is_some()).await;
     other.open(link_in(&newest().unwrap().1.text)).await;
@@ -144,7 +144,7 @@ async fn second_factor_is_required_and_redirects_stay_local() {
     other.open("/account/sign-in?next=//example.org").await;
     send(&mut other, &[("email", "ann@example.org"), ("password", PASSWORD)], "from your authenticator app").await;
     assert_page_contains(&mut other.at(&fixture.world), "/account", "Forgot your password?").await;
-    send(&mut other, &[("code", "000000")], "This code is wrong").await;
+    send(&mut other, &[("code", "000000")], "This code is incorrect").await;
     send(&mut other, &[("code", &recovery)], "9 left").await;
     assert_eq!(other.path, "/account");
 }
@@ -169,7 +169,7 @@ async fn an_admin_invites_two_colleagues_and_one_leaves() {
     );
     eve.open("/account").await;
     let organisation = between(&eve.page, "name=\"id\" value=\"", "\"");
-    send(&mut eve, &[("do", "leave"), ("id", &organisation)], "You have left the team").await;
+    send(&mut eve, &[("do", "leave"), ("id", &organisation)], "You’ve left the team").await;
     assert_page_contains(&mut eve, "/account/work", "You are not in a team").await;
 
     ann.open(TEAM).await;
@@ -227,12 +227,12 @@ async fn gate_requires_code_and_proof_of_work_or_account() {
     let code = between(&organisation.page, "dir=\"ltr\">", "\n");
     send(&mut organisation, &[("do", "gate"), ("admits", "invited"), ("work", "1")], "0 of 2 used").await;
 
-    for (is_first, says) in [(true, "data-showtime"), (false, "Somebody has already entered")] {
+    for (is_first, says) in [(true, "data-showtime"), (false, "already been used for this event")] {
         let mut buyer = Browser::new(&fixture.world);
         assert_page_contains(&mut buyer, &show, "you need an invitation code").await;
         assert_page_contains(&mut buyer, &format!("{entry}?invitation={code}"), &format!("value=\"{code}\"")).await;
         if !is_first {
-            send(&mut buyer, &[("invitation", &code)], "The check did not succeed").await;
+            send(&mut buyer, &[("invitation", &code)], "Verification failed").await;
         }
         let challenge: Value = serde_json::from_str(&between(&buyer.page, "data-work=\"", "\"")).unwrap();
         send(&mut buyer, &[("invitation", &code), ("altcha", &proof_of_work::solve(&challenge).unwrap())], says).await;
@@ -318,7 +318,9 @@ async fn registration_returns_to_sale_and_mailbox_enters_once() {
     let fixture = RelayFixture::open().await;
     let (world, sale) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
     world.ok(&world.organizer().await, &format!("PATCH {sale}/entry"), json!({"admits": "confirmed"})).await;
-    for (seat, says) in [("Stalls-A-1", "value=\"ann@example.org\""), ("Stalls-A-2", "has already entered")] {
+    for (seat, says) in
+        [("Stalls-A-1", "value=\"ann@example.org\""), ("Stalls-A-2", "already been used for this event")]
+    {
         let mut ann = Browser::new(world);
         ann.open(&format!("/account/register?next={sale}/entry")).await;
         send(&mut ann, &[("name", "Ann"), ("email", "ann@example.org"), ("password", PASSWORD)], "Check your email")

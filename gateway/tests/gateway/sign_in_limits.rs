@@ -43,7 +43,7 @@ async fn magic_link_works_beyond_the_limit_on_failed_sign_ins() {
         call.body(format!("key=1&email={ANN}&{fields}")).send().await
     };
     let refused = submit("password=plums+ripen+in+october").await;
-    assert!(refused.status == 429 && String::from_utf8_lossy(&refused.body).contains("Email me a link"));
+    assert!(refused.status == 429 && String::from_utf8_lossy(&refused.body).contains("Email me a sign-in link"));
     assert_eq!(submit("do=link").await.status, 200);
     let token = fixture.link(ANN, "/account/link").await;
     assert_eq!(post_from_campus(&world, "/auth/link", json!({"token": token})).await, 200);

@@ -78,22 +78,22 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     let back = issuer.sign_in(&start_login(&mut ann, "club").await, "ann").await;
     let back = back.strip_prefix(SITE).unwrap();
     start_login(&mut stranger, "club").await;
-    assert_contains_all(&stranger.open(back).await.html, &["You were not signed in"]);
+    assert_contains_all(&stranger.open(back).await.html, &["We couldn’t sign you in"]);
     assert_contains_all(
         &ann.at(&world).open(&back.replace("iss=http", "iss=https")).await.html,
-        &["You were not signed in"],
+        &["We couldn’t sign you in"],
     );
     let mut there = ann.at(&other);
     there.open(back).await;
     let first = account(&mut there).await;
     assert_eq!((&first["email"], &first["emailConfirmed"]), (&json!("ann@example.org"), &json!(true)), "{first}");
-    assert_contains_all(&ann.open(back).await.html, &["You were not signed in"]);
+    assert_contains_all(&ann.open(back).await.html, &["We couldn’t sign you in"]);
 
     // Accounts are identified by issuer and subject, never by email address.
     assert_eq!(account(&mut log_in_at_issuer(&world, &issuer, "club", "ann").await).await["userId"], first["userId"]);
     assert_contains_all(
         &log_in_at_issuer(&world, &issuer, "club", "ann-2").await.page.html,
-        &["There is already an account"],
+        &["This account already exists"],
     );
     let unverified = account(&mut log_in_at_issuer(&world, &issuer, "club", "unverified").await).await;
     assert!(unverified["userId"].is_string() && unverified["email"].is_null(), "{unverified}");
@@ -153,7 +153,7 @@ async fn github_login_reads_identity_from_api() {
     let mut browser = Browser::new(&world);
     let asked = parameters(&start_login(&mut browser, "hub").await);
     let back = |code: &str| format!("/account/with/hub/back?state={}&code={code}", asked["state"]);
-    assert_contains_all(&browser.at(&world).open(&back("wrong")).await.html, &["You were not signed in"]);
+    assert_contains_all(&browser.at(&world).open(&back("wrong")).await.html, &["We couldn’t sign you in"]);
     browser.open(&back(&asked["code_challenge"])).await;
     let account = account(&mut browser).await;
     assert_eq!([&account["email"], &account["name"]], ["ann@example.org", "ann"], "{account}");

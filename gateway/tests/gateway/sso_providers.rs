@@ -251,7 +251,7 @@ async fn provider_cannot_take_an_address_that_a_release_stored_as_typed() {
     tokio::time::resume();
     let issuer = FakeIssuer::start().await;
     let (world, verified) = (issuer.gateway(&fixture.world, SECRET), json!({"email": stored, "email_verified": true}));
-    assert!(issuer.log_in(&world, verified.clone()).await.page.contains("There is already an account"));
+    assert!(issuer.log_in(&world, verified.clone()).await.page.contains("This account already exists"));
 
     // An account that exists without an address does not get this one later either.
     issuer.log_in(&world, json!({})).await;

@@ -53,7 +53,7 @@ async fn page_asks_first_and_can_subscribe_again() {
     for _link_scanner in 0..2 {
         assert_contains_all(&browser.open(&path).await.html, &["Stop getting reminders", ORGANISATION]);
     }
-    assert_contains_all(&browser.submit(&path, &[]).await.html, &["You have unsubscribed"]);
+    assert_contains_all(&browser.submit(&path, &[]).await.html, &["You’ve unsubscribed"]);
     announce(&fixture).await;
     let [] = fixture.expect_emails().await;
 
