@@ -204,6 +204,7 @@ fn page_details(old: Details) -> PageDetails {
         cluster: old.cluster,
         channels: old.relayed,
         member: old.colleague,
+        performance: None,
         entry_requirements: old.asks,
         only_accessible: old.only_accessible,
         areas: old.areas,
@@ -276,7 +277,10 @@ fn page_details(old: Details) -> PageDetails {
                 other_plans: old.other_plans,
                 overlap_answers: old.answers,
                 inherits_blocks: old.copy_keeps,
+                ..PlannerDetails::default()
             },
+            change: Default::default(),
+            settings: None,
         },
     }
 }
@@ -360,6 +364,8 @@ mod tests {
             details.brand = Default::default();
             details.waitlist = Default::default();
             details.suspended_keys.clear();
+            (details.performance, details.organiser.change, details.organiser.settings) = Default::default();
+            (details.organiser.planner.labels, details.organiser.planner.has_bank_account) = Default::default();
             (details.room, details.rooms, details.room_exit) = Default::default();
             (details.organiser.check_in, details.organiser.audit_log) = Default::default();
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();

@@ -89,7 +89,9 @@ fn template(view: &View, details: &PageDetails) -> &'static str {
         View::Evenings(_) if details.organiser.statistics.comparison.is_some() => "organiser/comparison.html",
         View::Evenings(_) if details.organiser.check_in.arrivals.is_some() => "organiser/check-in.html",
         View::Evenings(_) if details.organiser.check_in.scanner.is_some() => "scanner.html",
-        View::Evenings(_) => "organiser/showtimes.html",
+        View::Evenings(_) => {
+            details.organiser.settings.as_ref().map_or("organiser/showtimes.html", |page| page.template())
+        }
         View::Console(_) => "organiser/console.html",
         View::FoundOrders(_) => "organiser/orders.html",
         View::HouseOrder(_) => "organiser/order.html",
@@ -182,7 +184,9 @@ fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
         View::Money(_) => Serde(&details.finance).into(),
         View::Evenings(_) if details.check_in.arrivals.is_some() => Serde(&details.check_in.arrivals).into(),
         View::Evenings(_) if details.check_in.scanner.is_some() => Serde(&details.check_in.scanner).into(),
+        View::Evenings(_) if details.settings.is_some() => Serde(&details.settings).into(),
         View::Evenings(_) => Serde(&details.statistics).into(),
+        View::ChangeShow(_) => Serde(&details.change).into(),
         View::Planner(_) => Serde(&details.planner).into(),
         _ => Value::UNDEFINED,
     }

@@ -16,7 +16,8 @@
 //! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_email`, `order_payment`,
 //!   `short_link`.
 //! - After buying: `pass_transfer`, `received_pass` and `returns`, which share `pass_page` and `pass_rows`.
-//! - Accounts, teams and entry gates: `identity`. Staff: `organiser`. Operators: `cluster`, `deliveries`.
+//! - Accounts, teams and entry gates: `identity`. Staff: `organiser`, `performance_nav`. Operators: `cluster`,
+//!   `deliveries`.
 //! - Other: `scanner` (check-in), `mailbox` (demo), `email_frame`, `api_docs`.
 
 mod about;
@@ -47,6 +48,7 @@ mod pass_rows;
 mod pass_transfer;
 mod payment_forms;
 mod payment_return;
+mod performance_nav;
 mod position;
 pub(crate) mod problem;
 mod queue;
@@ -177,6 +179,13 @@ table! {
     POST "/organiser/showtimes/{showtime}/about/show" Organisation(Sales, "event") => organiser::about::save_show;
     POST "/organiser/showtimes/{showtime}/about/venue" Organisation(Sales, "venue") => organiser::about::save_venue;
     POST "/organiser/showtimes/{showtime}/about/seller" Organisation(Sales, "seller") => organiser::about::save_seller;
+    GET "/organiser/settings" Organisation(Money) => organiser::settings::show_page;
+    POST "/organiser/settings/seller" Organisation(Sales, "seller") => organiser::settings::save_seller;
+    GET "/organiser/settings/venues" Organisation(Sales) => organiser::venues::list;
+    GET "/organiser/settings/venues/new" Organisation(Sales) => organiser::venues::show_new;
+    POST "/organiser/settings/venues/new" Organisation(Sales, "venue") => organiser::venues::create;
+    GET "/organiser/settings/venues/{venue}" Organisation(Sales) => organiser::venues::show_one;
+    POST "/organiser/settings/venues/{venue}" Organisation(Sales, "venue") => organiser::venues::save;
     GET "/organiser/rooms" Organisation(Sales) => organiser::rooms::list;
     POST "/organiser/rooms" Organisation(Sales, "room") => organiser::rooms::create;
     GET "/organiser/rooms/{room}" Organisation(Sales) => organiser::rooms::show_one;
@@ -218,7 +227,7 @@ table! {
     POST "/organiser/orders/{order}/cancel" Organisation(Money, "cancel-order") => organiser::finance::booking::cancel;
     GET "/organiser/money" Organisation(Money) => organiser::finance::ledger::show_ledger;
     POST "/organiser/money/bank" Organisation(Money, "bank") => organiser::finance::ledger::save_bank;
-    POST "/organiser/money/settings" Organisation(Money, "seller") => organiser::finance::ledger::save_settings;
+    POST "/organiser/money/settings" Organisation(Money, "seller") => organiser::settings::save_accounting;
     POST "/organiser/money/statement" Organisation(Money, "statement") => organiser::finance::statement::load;
     POST "/organiser/money/lines" Organisation(Money, "statement") => organiser::finance::statement_lines::assign;
     POST "/organiser/money/undo" Organisation(Money, "statement-undo") => organiser::finance::statement_lines::undo;

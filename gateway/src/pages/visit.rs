@@ -1,6 +1,7 @@
 //! The context of a page request: the visitor, their language, and the cookies to set on the response.
 
 use super::html::html;
+use super::performance_nav::load_performance_nav;
 use super::problem::error_view;
 use super::queue_banner::load_queue_statuses;
 use super::saved_buyer::SavedBuyer;
@@ -272,6 +273,9 @@ impl Visit {
             }
             if let Some(caller) = self.staff_caller.filter(|caller| caller.session().is_ok()) {
                 self.details.member = Some(staff_member_view(&self.app, caller).await);
+            }
+            if let Some(caller) = self.staff_caller {
+                self.details.performance = Box::pin(load_performance_nav(&self.app, caller, &self.path)).await;
             }
             let mut frame = Frame::new(self.language, self.path, key);
             frame.house = settings.heading;

@@ -86,22 +86,32 @@ async fn profiles_reach_buyers_as_escaped_text() {
     let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
     ann.open(&page).await;
     bob.open(&page).await;
-    let send = async |who: &mut Browser<'_>, form: &str, typed: &[(&str, &str)]| {
-        let body = who.fill(&format!("{page}/{form}#{form}"), typed);
-        who.send("POST", &format!("{page}/{form}"), body).await.status
+    let send = async |who: &mut Browser<'_>, action: &str, typed: &[(&str, &str)]| {
+        let body = who.fill(action, typed);
+        who.send("POST", action.split('#').next().unwrap(), body).await.status
     };
+    let (show_form, seller_form) = (format!("{page}/show#show"), "/organiser/settings/seller#seller");
     let facts = [("lengthMinutes", "165"), ("intervalMinutes", "0"), ("doorsMinutes", "45"), ("ageMin", "12")];
     let show = [("title", "Hamlet"), ("category", "theatre"), ("description", "A \"prince\" <hesitates>.")];
-    assert_eq!(send(&mut ann, "show", &[&show[..], &facts].concat()).await, 200);
+    assert_eq!(send(&mut ann, &show_form, &[&show[..], &facts].concat()).await, 200);
     // Bob's page is stale. Fields that he did not edit keep Ann's values.
-    assert_eq!(send(&mut bob, "show", &[("title", "Hamlet, again"), ("ageMin", ""), ("description", "")]).await, 200);
+    assert_eq!(
+        send(&mut bob, &show_form, &[("title", "Hamlet, again"), ("ageMin", ""), ("description", "")]).await,
+        200
+    );
     let venue = [("name", "The Studio"), ("address", "1 Market Street"), ("timeZone", "Europe/Vienna")];
-    assert_eq!(send(&mut ann, "venue", &venue).await, 200);
-    assert_eq!(send(&mut ann, "seller", &[("phone", "020 7946 0000"), ("termsUrl", "javascript:alert(1)")]).await, 422);
+    let venue_page = ann.page.link("/organiser/settings/venues/");
+    ann.open(&venue_page).await;
+    assert_eq!(send(&mut ann, &venue_page, &venue).await, 200);
+    ann.open("/organiser/settings").await;
+    assert_eq!(
+        send(&mut ann, seller_form, &[("phone", "020 7946 0000"), ("termsUrl", "javascript:alert(1)")]).await,
+        422
+    );
     assert!(ann.page.contains("starting with https") && ann.page.contains("value=\"020 7946 0000\""));
     let seller =
         [("phone", "020 7946 0000"), ("termsUrl", "https://theatre.example/terms"), ("returns", "Until a day before.")];
-    assert_eq!(send(&mut ann, "seller", &seller).await, 200);
+    assert_eq!(send(&mut ann, seller_form, &seller).await, 200);
 
     world.advance(CACHE_EXPIRY).await;
     let mut visitor = Browser::new(&other);

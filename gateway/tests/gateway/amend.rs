@@ -209,8 +209,9 @@ async fn tickets_stay_valid_after_rescheduling() {
     office.open(&page).await;
     assert!(office.submit(&format!("{page}/move"), &[("starts", "2020-01-01T10:00")]).await.contains("in the future"));
     office.submit(&format!("{page}/move"), &[("starts", "2027-03-12T20:00"), ("why", "The singer is ill")]).await;
+    office.submit(&format!("{page}/move"), &[("sure", "1")]).await;
     // After a mistyped date is corrected, buyers still see the original date and the reason for the change.
-    office.submit(&format!("{page}/move"), &[("starts", "2027-03-13T20:00")]).await;
+    office.submit(&format!("{page}/move"), &[("starts", "2027-03-13T20:00"), ("sure", "1")]).await;
     let typed = [("name", "Bob Hale"), ("email", "bob@example.org"), ("card", "tok_ok")];
     assert!(bob.submit(&order, &typed).await.contains("just been rescheduled to Sat 13 March"), "{}", bob.page.html);
     bob.submit(&order, &typed).await.expect(200, "paid");

@@ -134,9 +134,9 @@ async fn ledger_uses_the_time_zone_of_the_organisation() {
 
     let world = shop.world.another_gateway().with_public_url(ORIGIN);
     let mut staff = signed_in(&world, ORGANISATION).await;
-    assert!(staff.open("/organiser/money").await.contains("<option selected>USD</option>"));
+    assert!(staff.open("/organiser/settings").await.contains("<option selected>USD</option>"));
     let form = "/organiser/money/settings#accounting";
     assert_eq!(staff.submit(form, &[("timeZone", "Mars")]).await.status, 422);
-    assert!(staff.submit(form, &[("timeZone", "Europe/London")]).await.contains("The settings are saved"));
+    assert!(staff.submit(form, &[("timeZone", "Europe/London")]).await.contains("notice done"));
     assert_eq!(shop.read("/ledger").await["timeZone"], "Europe/London");
 }

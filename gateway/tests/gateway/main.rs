@@ -70,6 +70,7 @@ mod rooms;
 mod sandbox;
 mod seat_selection;
 mod serve;
+mod settings;
 mod shop_limits;
 mod shop_orders;
 mod sign_in_limits;

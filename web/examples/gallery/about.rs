@@ -126,23 +126,16 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
     }
 
     let describe = |wrong: &[_], done| {
-        let values = [
-            ("title", "The Tempest"),
-            ("category", "Theatre"),
-            ("name", "Theatre Royal"),
-            ("timeZone", "Europe/Dublin"),
-        ];
+        let values = [("title", "The Tempest"), ("category", "Theatre"), ("venueId", "venue_1")];
         View::DescribeShow(DescribeShow {
             show: show(),
             forms: forms(&values, wrong, done),
             zones: vec!["Europe/Dublin".to_owned()],
         })
     };
-    for done in ["show", "venue", "seller"] {
-        let sample = copy_sample(samples, "event-bare", &format!("office-about-{done}"));
-        sample.view = describe(&[], Some(done));
-        fill_about(&mut sample.details.about);
-    }
+    let sample = copy_sample(samples, "event-bare", "office-about-show");
+    sample.view = describe(&[], Some("show"));
+    fill_about(&mut sample.details.about);
     for why in ["no-picture", "large", "small", "quota"] {
         let wrong = [
             ("picture", why),

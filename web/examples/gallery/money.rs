@@ -196,9 +196,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
     let sample = copy_sample(samples, "money-books", "settings");
     let finance = &mut sample.details.organiser.finance;
     finance.outstanding = vec![Outstanding::new(euros(432), euros(72))];
-    (finance.time_zones, finance.currencies) = (vec!["Europe/Vienna".to_owned()], vec!["EUR", "GBP"]);
     if let View::Money(view) = &mut sample.view {
-        view.forms = forms(&[("currency", "GBP")], &[("timeZone", "choice")], Some("accounting"));
         view.ledger.iter_mut().flat_map(|ledger| ledger.rows.first_mut()).for_each(|row| row.kind = "reversal");
     }
 

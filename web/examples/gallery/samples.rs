@@ -34,6 +34,8 @@ mod room_exit;
 mod rooms;
 #[path = "seat_selection.rs"]
 mod seat_selection;
+#[path = "settings.rs"]
+mod settings;
 #[path = "waitlist.rs"]
 mod waitlist;
 
@@ -175,6 +177,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     room_exit::add_all(&mut samples);
     waitlist::add_all(&mut samples);
     rooms::add_all(&mut samples);
+    settings::add_all(&mut samples);
     samples
 }
 

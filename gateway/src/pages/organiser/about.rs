@@ -1,18 +1,16 @@
-//! Forms for the public profiles of an event, its venue and its seller. Field names and validation match the API.
+//! The form for an event's public details. Field names and validation match the API.
 
 use super::change::field_of;
-use super::edited_fields::{FieldErrors, RejectedForm, edited_value, form_state};
-use super::planner::local_time::ZONES;
+use super::edited_fields::{RejectedForm, edited_value, form_state};
+use super::profile_form::parse_profile_form;
+use super::{settings, venues};
 use crate::common::error::ServiceError;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::show;
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
-use crate::services::{
-    AppState, EVENT_PROFILE_FIELDS, EventChange, ProfileFieldKind, SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS,
-    VenueChange,
-};
+use crate::services::{AppState, EVENT_PROFILE_FIELDS, EventChange};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
@@ -35,35 +33,6 @@ pub(crate) async fn show_page(
     render_page(id, caller, visit, query.text("done"), None, None).await
 }
 
-/// Parses the edited fields of a profile. Also returns an error for each invalid field and each empty `needed` field.
-pub(super) fn parse_profile_form(
-    form: &Form,
-    kinds: &[(&str, ProfileFieldKind)],
-    needed: &[&str],
-) -> (Profile, FieldErrors) {
-    let empty = needed.iter().filter(|name| form.text(name).is_empty());
-    let (mut texts, mut wrong) =
-        (Profile::new(), empty.map(|&name| (name.to_owned(), "needed")).collect::<FieldErrors>());
-    for &(name, kind) in kinds {
-        let why = match kind {
-            ProfileFieldKind::Number(_) => "number",
-            ProfileFieldKind::Line | ProfileFieldKind::Lines | ProfileFieldKind::Holder => "text",
-            ProfileFieldKind::Iban => "iban",
-            ProfileFieldKind::Bic => "bic",
-            ProfileFieldKind::Email => "email",
-            ProfileFieldKind::Phone => "phone",
-            ProfileFieldKind::Link => "link",
-            ProfileFieldKind::TimeZone | ProfileFieldKind::Currency => "choice",
-        };
-        match edited_value(form, name).map(|text| kind.validate(name, &text)) {
-            Some(Ok(text)) => texts.extend([(name.to_owned(), text)]),
-            Some(Err(_)) => wrong.extend([(name.to_owned(), why)]),
-            None => {}
-        }
-    }
-    (texts, wrong)
-}
-
 /// `POST /organiser/showtimes/{id}/about/show`
 pub(crate) async fn save_show(
     Id(id): Id<ShowtimeId>,
@@ -80,7 +49,7 @@ pub(crate) async fn save_show(
         let stored = with_retry(|| store_show(&app, caller, showtime.info.event, &form, &texts, &file)).await;
         saved = stored.map(|unfit| wrong.extend(unfit.map(|why| ("picture".to_owned(), why))));
     }
-    redirect_or_render(id, caller, visit, "show", RejectedForm { form: &form, errors: wrong }, saved).await
+    redirect_or_render(id, caller, visit, RejectedForm { form: &form, errors: wrong }, saved).await
 }
 
 /// Saves the edited fields. If the image is rejected, the other fields are still saved and the reason is returned.
@@ -120,58 +89,38 @@ async fn store_show(
     }
 }
 
-/// `POST /organiser/showtimes/{id}/about/venue`
+/// `POST /organiser/showtimes/{id}/about/venue`: the released URL of the form for the showtime's venue.
 pub(crate) async fn save_venue(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
-    let (texts, wrong) = parse_profile_form(&form, VENUE_PROFILE_FIELDS, &["name"]);
-    let [name, city, time_zone] = ["name", "city", "timeZone"].map(|name| edited_value(&form, name));
-    let change = VenueChange { name, city, time_zone, texts, expected_digest: None };
-    let mut saved = Ok(());
-    if wrong.is_empty() {
-        saved = with_retry(|| app.catalogue.update_venue(caller, showtime.info.venue, &form.key, change.clone()))
-            .await
-            .map(drop);
-    }
-    redirect_or_render(id, caller, visit, "venue", RejectedForm { form: &form, errors: wrong }, saved).await
+    let (_, showtime) = with_retry(|| visit.app.ctx.get_own_showtime(caller, id)).await?;
+    venues::save(Id(showtime.info.venue), caller, visit, form).await
 }
 
-/// `POST /organiser/showtimes/{id}/about/seller`
+/// `POST /organiser/showtimes/{id}/about/seller`: the released URL of the form for the organisation's profile.
 pub(crate) async fn save_seller(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
-    let (texts, wrong) = parse_profile_form(&form, SELLER_PROFILE_FIELDS, &[]);
-    let mut saved = Ok(());
-    if wrong.is_empty() {
-        saved =
-            with_retry(|| app.catalogue.update_seller_profile(caller, showtime.info.organisation, &form.key, &texts))
-                .await
-                .map(drop);
-    }
-    redirect_or_render(id, caller, visit, "seller", RejectedForm { form: &form, errors: wrong }, saved).await
+    with_retry(|| visit.app.ctx.get_own_showtime(caller, id)).await?;
+    settings::save_seller(caller, visit, form).await
 }
 
 async fn redirect_or_render(
     id: ShowtimeId,
     caller: Caller,
     visit: Visit,
-    what: &str,
     mut sent: RejectedForm<'_>,
     saved: Result<(), Problem>,
 ) -> Result<Response, Problem> {
     let problem = match saved {
         Ok(()) if sent.errors.is_empty() => {
-            return visit.redirect(&format!("/organiser/showtimes/{id}/about?done={what}#{what}"), None, None);
+            return visit.redirect(&format!("/organiser/showtimes/{id}/about?done=show#show"), None, None);
         }
         Err(problem) if sent.form.has(field_of(&problem)) => {
             sent.errors.insert(field_of(&problem).to_owned(), "text");
@@ -194,29 +143,18 @@ async fn render_page(
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     visit.path = format!("/organiser/showtimes/{id}/about");
     visit.add_picture(&cached_event);
-    let (info, details, venue) = (&showtime.info, &cached_event.event.details, showtime.schedule().venue.clone());
+    let (event, details) = (ProfileOf::Event(showtime.info.event), &cached_event.event.details);
     let mut saved: BTreeMap<String, String> = [
         ("title", details.title.clone()),
         ("description", details.description.clone()),
         ("category", details.category.clone()),
         ("performers", details.performers.join("\n")),
-        ("name", venue.name),
-        ("city", venue.city),
-        ("timeZone", cached_event.zone(info.venue).unwrap_or_default().to_owned()),
+        ("venueId", showtime.info.venue.to_string()),
     ]
     .map(|(name, text)| (name.to_owned(), text))
     .into();
-    let profiles = [
-        (ProfileOf::Event(info.event), EVENT_PROFILE_FIELDS),
-        (ProfileOf::Venue(info.venue), VENUE_PROFILE_FIELDS),
-        (ProfileOf::Organisation(info.organisation), SELLER_PROFILE_FIELDS),
-    ];
-    for (of, kinds) in profiles {
-        saved.extend(
-            kinds
-                .iter()
-                .map(|&(name, _)| (name.to_owned(), cached_event.text(of, name).unwrap_or_default().to_owned())),
-        );
+    for &(name, _) in EVENT_PROFILE_FIELDS {
+        saved.insert(name.to_owned(), cached_event.text(event, name).unwrap_or_default().to_owned());
     }
     let status = match (&problem, &refused) {
         (Some(problem), _) => problem.status(),
@@ -226,7 +164,7 @@ async fn render_page(
     let view = DescribeShow {
         show: show(&showtime, Some(&cached_event)),
         forms: form_state(saved, refused, written),
-        zones: ZONES.clone(),
+        zones: Vec::new(),
     };
     let (heading, notice) = (Some(cached_event.seller.clone()), problem.as_ref().and_then(error_notice));
     visit.render(status, &View::DescribeShow(view), FrameSettings { heading, refresh_secs: None, notice }).await

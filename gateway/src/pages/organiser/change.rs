@@ -17,7 +17,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_engine::{Money, QueueState, ShowtimeId};
-use vestibule_web::views::{ChangeShow, Repayment};
+use vestibule_web::views::{ChangeDetails, ChangeShow, Repayment};
 use vestibule_web::{View, minor_digits};
 
 /// How often the page reloads while refunds are under way.
@@ -36,11 +36,11 @@ pub(crate) async fn show_page(
     render_page(id, caller, visit, query.text("done").filter(|written| *written != CONFIRM_CANCEL), None, None).await
 }
 
-/// `POST /organiser/showtimes/{id}/change/move`
+/// `POST /organiser/showtimes/{id}/change/move`: without `sure`, only asks for confirmation.
 pub(crate) async fn reschedule(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -51,6 +51,13 @@ pub(crate) async fn reschedule(
         Some(Err(_)) => return render_field_error(id, caller, visit, &form, "starts", "time").await,
         None => return render_field_error(id, caller, visit, &form, "starts", "same").await,
     };
+    if starts_at <= app.ctx.clock.now() {
+        return render_field_error(id, caller, visit, &form, "starts", "passed").await;
+    }
+    if !form.has("sure") {
+        visit.details.organiser.change.new_start = Some(moment(starts_at, cached_event.zone(showtime.info.venue)));
+        return ask_for_confirmation(id, caller, visit, &form).await;
+    }
     let start = RescheduleRequest {
         starts_at,
         reason: form.text("why").to_owned(),
@@ -71,11 +78,11 @@ pub(crate) async fn reschedule(
     }
 }
 
-/// `POST /organiser/showtimes/{id}/change/prices`
+/// `POST /organiser/showtimes/{id}/change/prices`: without `sure`, a large change only asks for confirmation.
 pub(crate) async fn reprice(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -92,8 +99,35 @@ pub(crate) async fn reprice(
     if !wrong.is_empty() {
         return render_page(id, caller, visit, None, Some(RejectedForm { form: &form, errors: wrong }), None).await;
     }
+    let changes: Vec<(String, Money, Money)> = (showtime.layout.map.categories.iter().zip(&before.prices))
+        .filter_map(|(category, &old)| Some((category.name.clone(), old, *prices.get(&category.name)?)))
+        .collect();
+    if !form.has("sure") && changes.iter().any(|&(_, old, new)| is_large_change(old, new)) {
+        visit.details.organiser.change.new_prices =
+            changes.into_iter().map(|(name, old, new)| (name, money(old), money(new))).collect();
+        return ask_for_confirmation(id, caller, visit, &form).await;
+    }
     let changed = with_retry(|| app.sales.update_prices(caller, id, &form.key, prices.clone(), None)).await;
     redirect_or_render(id, caller, visit, &form, "prices", changed).await
+}
+
+/// Whether a price changes by more than a quarter, which may well be a typing mistake.
+fn is_large_change(old: Money, new: Money) -> bool {
+    old.amount.abs_diff(new.amount) > old.amount.unsigned_abs() / 4
+}
+
+/// Shows the change in the visit's details with its consequences. With `edit`, returns to the form and its values.
+async fn ask_for_confirmation(
+    id: ShowtimeId,
+    caller: Caller,
+    mut visit: Visit,
+    form: &Form,
+) -> Result<Response, Problem> {
+    visit.details.organiser.change.fields = form.to_resend();
+    if form.has("edit") {
+        visit.details.organiser.change = ChangeDetails::default();
+    }
+    render_page(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), None).await
 }
 
 /// `POST /organiser/showtimes/{id}/change/cancel`: without `sure`, only asks for confirmation.

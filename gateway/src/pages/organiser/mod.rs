@@ -9,7 +9,8 @@
 //! - Reporting: `report` (sales and guest list), `demand` and `finance` (ledger and manual bookings).
 //! - `arrivals` shows check-ins by door and pairs scanners.
 //! - `rooms` and `room_form` manage waiting rooms for outside sites, whose queues also use `console`.
-//! - `notifications` manages emails and webhooks.
+//! - Settings: `settings` (the organisation), `venues` and `notifications` (emails and webhooks). `profile_form`
+//!   parses the profile forms.
 //! - `edit_conflicts` and `edited_fields` handle concurrent edits.
 
 pub(super) mod about;
@@ -28,6 +29,7 @@ mod order_export;
 mod order_transactions;
 pub(super) mod orders;
 pub(super) mod planner;
+mod profile_form;
 mod refund_confirmation;
 pub(super) mod report;
 mod return_terms;
@@ -36,9 +38,11 @@ pub(super) mod rooms;
 mod sales_chart;
 mod seat_plan;
 pub(super) mod seats;
+pub(super) mod settings;
 pub(super) mod showtimes;
 pub(super) mod sign_in;
 mod stats;
 pub(super) mod terms;
 mod transfer_terms;
+pub(super) mod venues;
 pub(super) mod waitlist;

@@ -23,9 +23,11 @@ use http::StatusCode;
 use serde_json::{Map, Value, json};
 use vestibule_api::bodies::sale::SaleInput;
 use vestibule_api::time::Time;
-use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, Sale, SalePatch, ShowtimeId, Timestamp};
+use vestibule_engine::{
+    Method, Millis, QueueState, SEATS_PER_HOLD_MAX, Sale, SalePatch, ShowtimeId, Timestamp, TransferTerms,
+};
 use vestibule_web::View;
-use vestibule_web::views::{DedicatedGroupView, Fixed, PlannerFieldError, SaleTerms, SavedField};
+use vestibule_web::views::{DedicatedGroupView, Fixed, Moment, PlannerFieldError, SaleTerms, SavedField};
 
 const MINUTE: u64 = 60_000;
 /// Maximum time for choosing seats, in minutes: one day.
@@ -234,7 +236,7 @@ fn dedicated_group_view(group: DedicatedGroupStatus, zone: Option<&str>) -> Dedi
 pub(crate) async fn offer_transfers(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -244,13 +246,49 @@ pub(crate) async fn offer_transfers(
     let extras = match terms.transpose() {
         Ok(terms) => match with_retry(|| app.bank_transfers.offer_transfer(caller, id, &form.key, terms)).await {
             Ok(_) => {
-                return visit.redirect(&format!("/organiser/showtimes/{id}/sale?transfers=1#transfers"), None, None);
+                let failed = copy_transfer_terms(&app, caller, &form, (&showtime, &cached_event), terms).await;
+                if failed.is_empty() {
+                    return visit.redirect(
+                        &format!("/organiser/showtimes/{id}/sale?transfers=1#transfers"),
+                        None,
+                        None,
+                    );
+                }
+                visit.details.organiser.terms.failed_dates = failed;
+                Extras { is_offer_saved: true, ..Extras::default() }
             }
             Err(problem) => Extras { problem: Some(problem), ..Extras::default() },
         },
         Err(wrong) => Extras { offer: Some(RejectedForm { form: &form, errors: wrong }), ..Extras::default() },
     };
     render_page(id, caller, visit, false, extras).await
+}
+
+/// Copies the bank transfer terms to the event's other dates if the form requests it. Each final payment date keeps its
+/// distance from the start. Returns the dates that failed.
+async fn copy_transfer_terms(
+    app: &AppState,
+    caller: Caller,
+    form: &Form,
+    (showtime, cached_event): (&Showtime, &CachedEvent),
+    terms: Option<TransferTerms>,
+) -> Vec<Moment> {
+    let others = if form.has("all") { other_dates(app, showtime.id(), cached_event) } else { Vec::new() };
+    let mut failed = Vec::new();
+    for record in &cached_event.showtimes {
+        if !others.contains(&record.showtime) {
+            continue;
+        }
+        let terms = terms.map(|terms| {
+            let lead = showtime.starts_at().0.saturating_sub(terms.until.0);
+            TransferTerms { until: Timestamp(record.starts_at.0.saturating_sub(lead)), ..terms }
+        });
+        let key = form.key.step(&record.showtime.to_string());
+        if app.bank_transfers.offer_transfer(caller, record.showtime, &key, terms).await.is_err() {
+            failed.push(moment(record.starts_at, cached_event.zone(record.venue)));
+        }
+    }
+    failed
 }
 
 /// `POST /organiser/showtimes/{id}/sale/returns`: allows returns, or forbids them with `stop`.

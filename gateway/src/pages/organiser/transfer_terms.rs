@@ -2,6 +2,7 @@
 
 use super::edited_fields::{FieldErrors, RejectedForm, form_state};
 use super::planner::local_time::VenueTimeZone;
+use super::planner::transfers::default_terms;
 use crate::cache::Showtime;
 use crate::pages::form::Form;
 use std::collections::BTreeMap;
@@ -9,9 +10,6 @@ use vestibule_engine::{Millis, TRANSFER_DAYS_MAX, Timestamp, TransferTerms};
 use vestibule_web::views::Forms;
 
 const DAY: u64 = 24 * 60 * 60 * 1_000;
-/// The defaults: a week to pay, ending two days before the show so that unpaid seats can be resold.
-const DEFAULT_DAYS: u32 = 7;
-const DEFAULT_BEFORE_START: u64 = 2 * DAY;
 
 pub(super) fn parse_form(
     form: &Form,
@@ -33,10 +31,7 @@ pub(super) fn fields(
     refused: Option<RejectedForm<'_>>,
     is_done: bool,
 ) -> Forms {
-    let usual = TransferTerms {
-        days: DEFAULT_DAYS,
-        until: Timestamp(showtime.starts_at().0.saturating_sub(DEFAULT_BEFORE_START)),
-    };
+    let usual = default_terms(showtime.starts_at());
     let (TransferTerms { days, until }, offered) = (terms.unwrap_or(usual), if terms.is_some() { "yes" } else { "" });
     let mut forms = form_state(BTreeMap::new(), refused, is_done.then_some("transfers"));
     for (name, text) in [("days", days.to_string()), ("until", clock.format(until)), ("offered", offered.to_owned())] {

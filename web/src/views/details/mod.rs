@@ -13,6 +13,7 @@ mod queue;
 mod room_exit;
 mod rooms;
 mod seats;
+mod settings;
 mod statement;
 mod waitlist;
 
@@ -29,5 +30,6 @@ pub use queue::*;
 pub use room_exit::*;
 pub use rooms::*;
 pub use seats::*;
+pub use settings::*;
 pub use statement::*;
 pub use waitlist::*;

@@ -38,6 +38,22 @@ pub struct OrganiserDetails {
     pub statistics: StatisticsDetails,
     /// For the new sale wizard.
     pub planner: PlannerDetails,
+    /// For the page that reschedules or reprices a showtime.
+    pub change: ChangeDetails,
+    /// A settings page, which replaces the list of showtimes.
+    pub settings: Option<super::SettingsPage>,
+}
+
+/// A change of a showtime that awaits confirmation.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct ChangeDetails {
+    /// The new start.
+    pub new_start: Option<Moment>,
+    /// The name of each price band that changes, with its old and its new price.
+    pub new_prices: Vec<(String, Money, Money)>,
+    /// The submitted fields, which the confirmation sends again.
+    pub fields: Vec<(String, String)>,
 }
 
 /// Optional data for the live sale console.
@@ -201,10 +217,6 @@ pub struct ReportDetails {
 pub struct FinanceDetails {
     /// The sums of all debts, for each currency.
     pub outstanding: Vec<Outstanding>,
-    /// The time zones that the organisation can choose from.
-    pub time_zones: Vec<String>,
-    /// The currencies that the organisation can choose from.
-    pub currencies: Vec<&'static str>,
     /// Whether a restore has paused refunds.
     pub are_refunds_paused: bool,
     /// The payments that no order has a record of.
@@ -264,4 +276,8 @@ pub struct PlannerDetails {
     pub overlap_answers: BTreeMap<String, String>,
     /// For a copied showtime: whether it inherits the original's blocked seats.
     pub inherits_blocks: Option<bool>,
+    /// Venue step: the labels of the seating plan.
+    pub labels: super::PlanLabels,
+    /// Review step: whether the organisation has a bank account, so that it can offer bank transfers.
+    pub has_bank_account: bool,
 }

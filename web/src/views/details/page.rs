@@ -48,6 +48,9 @@ pub struct PageDetails {
     pub channels: EnabledChannels,
     /// The member viewing an organiser page. If `None`, the page offers all actions.
     pub member: Option<CurrentMember>,
+    /// The performance that an organiser page is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub performance: Option<super::PerformanceNav>,
     /// The entry requirements, shown on the queue and seat pages to a visitor who has not joined yet.
     pub entry_requirements: Option<EntryRequirements>,
     /// The ids of the page's showtimes that have only wheelchair spaces and companion seats left.

@@ -4,16 +4,15 @@ use crate::common::error::ServiceError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::about::parse_profile_form;
 use crate::pages::organiser::edited_fields::{RejectedForm, form_state};
 use crate::pages::organiser::order_transactions::order_id_and_number;
-use crate::pages::organiser::planner::local_time::ZONES;
+use crate::pages::organiser::profile_form::parse_profile_form;
 use crate::pages::organiser::stats::outstanding;
 use crate::pages::view_models::{moment, money};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{
-    ACCOUNTING_FIELDS, BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, debt_totals, ledger_line_kind,
-    ledger_line_method, ledger_line_reference,
+    BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, debt_totals, ledger_line_kind, ledger_line_method,
+    ledger_line_reference,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -67,18 +66,6 @@ pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Resul
     }
 }
 
-/// `POST /organiser/money/settings`
-pub(crate) async fn save_settings(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
-    let (texts, errors) = parse_profile_form(&form, ACCOUNTING_FIELDS, &[]);
-    if !errors.is_empty() {
-        let refused = Some(RejectedForm { form: &form, errors });
-        return render_ledger(caller, visit, Extras { refused, ..Extras::default() }).await;
-    }
-    with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await?;
-    visit.redirect(&format!("{PATH}?done=accounting#accounting"), None, None)
-}
-
 /// `POST /organiser/money/unmatched`
 pub(crate) async fn resolve_unmatched(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     with_retry(|| visit.app.back_office.resolve_unmatched_payment(caller, form.text("id"))).await?;
@@ -126,10 +113,8 @@ async fn render_ledger(
     let asked = |name| query.and_then(|query| query.text(name)).filter(|text| !text.is_empty());
     let profile =
         with_retry(|| app.bank_transfers.get_organisation_profile(organisation, Consistency::Linearizable)).await?;
-    let saved = BANK_ACCOUNT_FIELDS
-        .iter()
-        .chain(ACCOUNTING_FIELDS)
-        .map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
+    let saved =
+        BANK_ACCOUNT_FIELDS.iter().map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
     let mut forms = form_state(saved.collect(), refused, asked("done"));
     let [from, to] = ["from", "to"].map(|name| {
         forms.values.insert(name.to_owned(), asked(name).unwrap_or_default().to_owned());
@@ -173,8 +158,6 @@ async fn render_ledger(
         amount: money(payment.amount),
         reference: payment.reference,
     }));
-    finance.time_zones.clone_from(&ZONES);
-    finance.currencies = vestibule_api::money::currencies().collect();
     let is_right = forms.wrong.is_empty() && unreadable.is_none();
     let view = MoneyPage {
         forms,

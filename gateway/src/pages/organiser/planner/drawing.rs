@@ -6,10 +6,12 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use vestibule_engine::plan::PlanProblems;
 use vestibule_engine::{SEAT_BLOCKED, SeatMap};
-use vestibule_web::views::Drawing;
+use vestibule_web::views::{Drawing, PlanLabels};
 
 /// If a venue has more seats, only some of them are drawn.
 const SEATS_MAX: usize = 20_000;
+/// With more rows than this, their names would be too small to read.
+const ROW_LABELS_MAX: usize = 150;
 /// The distance between two seats in the drawing.
 const PITCH: f64 = 10.0;
 /// The largest width and height of a drawing.
@@ -23,15 +25,42 @@ struct Dot {
     is_marked: bool,
 }
 
-/// Draws a venue, marking the seats that are not for sale.
-pub(super) fn draw_seat_map(map: &SeatMap) -> Option<Drawing> {
+fn dots_of(map: &SeatMap) -> Vec<Dot> {
     let dots = map.seats().map(|seat| Dot {
         x: seat.x.into(),
         y: seat.y.into(),
         group: seat.category.0.into(),
         is_marked: seat.flags & SEAT_BLOCKED != 0,
     });
-    draw(dots.collect())
+    dots.collect()
+}
+
+/// Draws a venue, marking the seats that are not for sale.
+pub(in crate::pages::organiser) fn draw_seat_map(map: &SeatMap) -> Option<Drawing> {
+    draw(&dots_of(map))
+}
+
+/// Names the sections, rows and price bands in the drawing of a venue.
+pub(in crate::pages::organiser) fn label_seat_map(map: &SeatMap) -> PlanLabels {
+    let mut labels = PlanLabels::default();
+    let Some(projection) = Projection::of(&dots_of(map)) else { return labels };
+    labels.bands = map.categories.iter().map(|category| category.name.clone()).collect();
+    for section in &map.sections {
+        let seats = || section.rows.iter().flat_map(|row| &row.seats);
+        let sides = seats().map(|seat| seat.x).min().zip(seats().map(|seat| seat.x).max());
+        if let Some(((left, right), top)) = sides.zip(seats().map(|seat| seat.y).min()) {
+            let middle = f64::midpoint(left.into(), right.into());
+            labels.sections.push((section.name.clone(), projection.apply(middle, top.into())));
+        }
+        labels.rows.extend(section.rows.iter().filter_map(|row| {
+            let first = row.seats.iter().min_by_key(|seat| seat.x)?;
+            Some((row.name.clone(), projection.apply(first.x.into(), first.y.into())))
+        }));
+    }
+    if labels.rows.len() > ROW_LABELS_MAX {
+        labels.rows.clear();
+    }
+    labels
 }
 
 /// Draws as much of an invalid seating plan as possible, marking the seats with errors.
@@ -60,7 +89,7 @@ pub(super) fn draw_invalid_plan(plan: &str, problems: &PlanProblems) -> Option<D
             }
         }
     }
-    draw(dots)
+    draw(&dots)
 }
 
 fn list<'a>(of: &'a Value, name: &str) -> &'a [Value] {
@@ -75,27 +104,42 @@ fn pitch(dots: &[Dot]) -> f64 {
     steps.get(steps.len() / 2).copied().unwrap_or(1.0)
 }
 
-fn draw(dots: Vec<Dot>) -> Option<Drawing> {
-    let bounds = |side: fn(&Dot) -> f64| {
-        let sides = || dots.iter().map(side);
-        (sides().fold(f64::INFINITY, f64::min), sides().fold(f64::NEG_INFINITY, f64::max))
-    };
-    let ((left, right), (top, bottom)) = (bounds(|dot| dot.x), bounds(|dot| dot.y));
-    if dots.is_empty() || ![left, right, top, bottom].iter().all(|side| side.is_finite()) {
-        return None;
+/// Maps the coordinates of a seating plan to those of its drawing.
+struct Projection {
+    left: f64,
+    top: f64,
+    right: f64,
+    bottom: f64,
+    scale: f64,
+}
+
+impl Projection {
+    fn of(dots: &[Dot]) -> Option<Self> {
+        let bounds = |side: fn(&Dot) -> f64| {
+            let sides = || dots.iter().map(side);
+            (sides().fold(f64::INFINITY, f64::min), sides().fold(f64::NEG_INFINITY, f64::max))
+        };
+        let ((left, right), (top, bottom)) = (bounds(|dot| dot.x), bounds(|dot| dot.y));
+        if dots.is_empty() || ![left, right, top, bottom].iter().all(|side| side.is_finite()) {
+            return None;
+        }
+        let widest = (right - left).max(bottom - top).max(1e-9);
+        Some(Self { left, top, right, bottom, scale: (PITCH / pitch(dots)).min(SIDE_MAX / widest) })
     }
-    let widest = (right - left).max(bottom - top).max(1e-9);
-    let scale = (PITCH / pitch(&dots)).min(SIDE_MAX / widest);
-    // Rounded, to keep thousands of coordinates short.
-    let to = |at: f64, from: f64| ((at - from) * scale + PITCH / 2.0).round() as i64;
-    let mut drawing = Drawing {
-        width: to(right, left) + PITCH as i64 / 2,
-        height: to(bottom, top) + PITCH as i64 / 2,
-        ..Drawing::default()
-    };
+
+    /// The result is rounded, to keep thousands of coordinates short.
+    fn apply(&self, x: f64, y: f64) -> [i64; 2] {
+        [x - self.left, y - self.top].map(|offset| (offset * self.scale + PITCH / 2.0).round() as i64)
+    }
+}
+
+fn draw(dots: &[Dot]) -> Option<Drawing> {
+    let projection = Projection::of(dots)?;
+    let [width, height] = projection.apply(projection.right, projection.bottom).map(|side| side + PITCH as i64 / 2);
+    let mut drawing = Drawing { width, height, ..Drawing::default() };
     let step = dots.len().div_ceil(SEATS_MAX);
     for (at, dot) in dots.iter().enumerate() {
-        let (x, y) = (to(dot.x, left), to(dot.y, top));
+        let [x, y] = projection.apply(dot.x, dot.y);
         if dot.is_marked && drawing.marks.len() < 1_000 {
             drawing.marks.push([x, y]);
         }

@@ -11,7 +11,7 @@
 mod changes;
 mod context;
 mod currency;
-mod drawing;
+pub(super) mod drawing;
 pub(crate) mod handlers;
 mod limits;
 pub(super) mod local_time;
@@ -24,4 +24,5 @@ mod review;
 mod schedule;
 mod show;
 mod step;
-mod venue;
+pub(super) mod transfers;
+pub(super) mod venue;

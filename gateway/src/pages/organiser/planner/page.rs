@@ -2,7 +2,7 @@
 
 use super::context::PlannerContext;
 use super::step::Step;
-use super::{changes, limits, overlaps, prices, review, schedule, show, venue};
+use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, venue};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::FieldErrors;
@@ -24,11 +24,16 @@ impl PlannerContext {
         problem: Option<Problem>,
     ) -> Result<Response, Problem> {
         if let PlanStep::House(step) = &mut step_view {
-            step.venues = venue::choices(&self).await;
+            step.venues = venue::choices(&self.app, &self.venues).await;
+            if let Some(layout) = self.layout.as_ref().filter(|_| step.taken.is_some()) {
+                visit.details.organiser.planner.labels = drawing::label_seat_map(&layout.map);
+            }
         }
         if let PlanStep::Review(_) = step_view {
             visit.details.organiser.planner.has_draw = self.outline.sale.lots_until().is_some();
             visit.details.organiser.planner.opens_late = self.outline.sale.opens_at.is_some_and(|at| at <= self.now);
+            let seller = self.app.catalogue.get_seller_profile(self.caller).await;
+            visit.details.organiser.planner.has_bank_account = seller.is_ok_and(|seller| seller.contains_key("iban"));
             overlaps::add_overlaps(&self, &mut visit.details.organiser.planner).await;
         }
         visit.details.organiser.planner.wants_dedicated_group = self.outline.crowd.is_hot();

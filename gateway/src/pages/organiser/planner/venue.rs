@@ -3,10 +3,12 @@
 use super::context::PlannerContext;
 use super::local_time::{VenueTimeZone, ZONES};
 use super::{currency, drawing, questions};
+use crate::cache::Layout;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{FieldErrors, parse_number_field, submitted_or_saved};
 use crate::services::{AppState, NewVenue, VenueFile, parse_venue_file};
+use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::future::join_all;
 use std::collections::BTreeMap;
@@ -33,57 +35,78 @@ pub(super) async fn apply_form(
     context: &mut PlannerContext,
     form: &Form,
     file: Bytes,
-    (seen, details): (&mut VenueStep, &mut PlannerDetails),
+    page: (&mut VenueStep, &mut PlannerDetails),
 ) -> Result<FieldErrors, Problem> {
+    let (mut wrong, before) = (FieldErrors::new(), context.clock());
+    let known = context.venues.iter().map(|known| known.venue).find(|venue| venue.to_string() == form.text("house"));
+    if let Some(venue) = known {
+        context.outline.notes.clear();
+        set_venue(context, venue, &before).await?;
+        return Ok(wrong);
+    }
+    let Some(parsed) = parse_new_venue(&context.app, form, file, page, &mut wrong).await? else { return Ok(wrong) };
+    let venue = find_or_create(&context.app, context.caller, form, &context.venues, parsed.details, parsed.map).await?;
+    context.venues = context.app.catalogue.list_own_venues(context.caller).await?;
+    context.outline.notes = parsed.notes.into_iter().map(|note| [note.place, note.message]).collect();
+    set_venue(context, venue, &before).await?;
+    set_prices(context, &parsed.prices);
+    Ok(wrong)
+}
+
+/// A new venue as a form describes it.
+pub(in crate::pages::organiser) struct ParsedVenue {
+    pub(in crate::pages::organiser) details: NewVenue,
+    pub(in crate::pages::organiser) map: SeatMap,
+    /// Warnings about its file.
+    pub(in crate::pages::organiser) notes: Vec<PlanNote>,
+    prices: Vec<CategoryPrice>,
+}
+
+/// Reads a new venue from a file or from seat counts. Returns `None` after recording errors in `wrong`, or questions
+/// about the file in `details`.
+pub(in crate::pages::organiser) async fn parse_new_venue(
+    app: &AppState,
+    form: &Form,
+    file: Bytes,
+    (seen, details): (&mut VenueStep, &mut PlannerDetails),
+    wrong: &mut FieldErrors,
+) -> Result<Option<ParsedVenue>, Problem> {
     details.standing_capacity = form.text("standing").to_owned();
-    let mut wrong = FieldErrors::new();
     let way = match form.text("house") {
         // Filling in one of the options selects it.
         "" if !file.is_empty() => "file",
         "" if !form.text("seats").is_empty() || !details.standing_capacity.is_empty() => "made",
         way => way,
     };
-    let before = context.clock();
+    let pool = &app.ctx.file_pool;
     let made = match way {
         "file" if form.has("carried") => {
             let (carried, answers) = (form.text("carried").to_owned(), questions::parse_answers(form));
-            context
-                .app
-                .ctx
-                .file_pool
-                .run(move || inspect_upload(&questions::decode_file(&carried)?, &answers))
-                .await??
+            pool.run(move || inspect_upload(&questions::decode_file(&carried)?, &answers)).await??
         }
         "file" if file.is_empty() => {
             wrong.insert("file".to_owned(), PlannerFieldError::Needed);
-            return Ok(wrong);
+            return Ok(None);
         }
-        "file" => context.app.ctx.file_pool.run(move || inspect_upload(&file, &Answers::new())).await??,
-        "made" => match (generate_standing_area(form, &mut wrong), generate_rows(form, &mut wrong)) {
+        "file" => pool.run(move || inspect_upload(&file, &Answers::new())).await??,
+        "made" => match (generate_standing_area(form, wrong), generate_rows(form, wrong)) {
             (area, Some(seats)) => {
                 let name = form.text(if form.text("name").is_empty() { "part" } else { "name" }).to_owned();
                 let plan = move || lay_out_with_areas(&name, &seats, area.as_slice());
-                context.app.ctx.file_pool.run(move || inspect_upload(plan().as_bytes(), &Answers::new())).await??
+                pool.run(move || inspect_upload(plan().as_bytes(), &Answers::new())).await??
             }
-            (_, None) => return Ok(wrong),
+            (_, None) => return Ok(None),
         },
-        venue => {
-            let venue = context.venues.iter().find(|known| known.venue.to_string() == venue).map(|known| known.venue);
-            match venue {
-                Some(venue) => {
-                    context.outline.notes.clear();
-                    set_venue(context, venue, &before).await?;
-                }
-                None => drop(wrong.insert("house".to_owned(), PlannerFieldError::Needed)),
-            }
-            return Ok(wrong);
+        _ => {
+            wrong.insert("house".to_owned(), PlannerFieldError::Needed);
+            return Ok(None);
         }
     };
     let FileContent { map, notes, drawing, prices, unanswered: open } = made;
     let Some(map) = map else {
         (seen.notes, seen.drawing) = (notes, drawing);
         wrong.insert("file".to_owned(), PlannerFieldError::File);
-        return Ok(wrong);
+        return Ok(None);
     };
     let name = Some(form.text("name")).filter(|name| !name.is_empty()).unwrap_or(&map.name).to_owned();
     let zone = Some(form.text("zone").to_owned()).filter(|zone| ZONES.contains(zone));
@@ -97,25 +120,13 @@ pub(super) async fn apply_form(
         wrong.entry("name".to_owned()).or_insert(PlannerFieldError::Text);
     }
     if !wrong.is_empty() {
-        return Ok(wrong);
+        return Ok(None);
     }
     if let Some((asked, file)) = open {
         (details.questions, details.encoded_file) = (asked.into_iter().map(questions::view).collect(), file);
-        return Ok(wrong);
+        return Ok(None);
     }
-    let venue = match find_identical_venue(context, &new, &map).await? {
-        Some(venue) => venue,
-        None => {
-            let key = form.key.step("venue");
-            let venue = context.app.catalogue.create_venue(context.caller, &key, new, Arc::new(map)).await?.value.0;
-            context.venues = context.app.catalogue.list_own_venues(context.caller).await?;
-            venue
-        }
-    };
-    context.outline.notes = notes.into_iter().map(|note| [note.place, note.message]).collect();
-    set_venue(context, venue, &before).await?;
-    set_prices(context, &prices);
-    Ok(wrong)
+    Ok(Some(ParsedVenue { details: new, map, notes, prices }))
 }
 
 /// The number of seats and places for sale in each venue. Only for the newest venues, since each must be loaded.
@@ -141,21 +152,23 @@ async fn set_venue(context: &mut PlannerContext, venue: VenueId, before: &VenueT
     Ok(())
 }
 
-/// Finds an identical venue with this name, so that uploading a file twice creates no duplicate.
-async fn find_identical_venue(
-    context: &PlannerContext,
-    new: &NewVenue,
-    map: &SeatMap,
-) -> Result<Option<VenueId>, Problem> {
-    let is_alike = |venue: &&VenueDetails| {
-        venue.name == new.name && (venue.city == new.city || new.city.is_empty()) && venue.time_zone == new.time_zone
-    };
-    for venue in context.venues.iter().filter(is_alike) {
-        if *context.app.ctx.cache.layout(venue.venue).await?.map == *map {
-            return Ok(Some(venue.venue));
+/// Creates the venue unless an identical one is `known`, so that uploading a file twice creates no duplicate.
+pub(in crate::pages::organiser) async fn find_or_create(
+    app: &AppState,
+    caller: Caller,
+    form: &Form,
+    known: &[VenueDetails],
+    new: NewVenue,
+    map: SeatMap,
+) -> Result<VenueId, Problem> {
+    for venue in known {
+        let is_in_city = venue.city == new.city || new.city.is_empty();
+        let is_alike = venue.name == new.name && is_in_city && venue.time_zone == new.time_zone;
+        if is_alike && *app.ctx.cache.layout(venue.venue).await?.map == map {
+            return Ok(venue.venue);
         }
     }
-    Ok(None)
+    Ok(app.catalogue.create_venue(caller, &form.key.step("venue"), new, Arc::new(map)).await?.value.0)
 }
 
 /// Replaces the draft's prices with those of a seat list, and records the changes. If the list names no currency, the
@@ -262,7 +275,11 @@ fn generate_rows(form: &Form, wrong: &mut FieldErrors) -> Option<Vec<ListedSeat>
 
 /// The details of the chosen venue.
 pub(super) fn selected_venue(context: &PlannerContext) -> Option<ChosenVenue> {
-    let layout = context.layout.as_ref()?;
+    context.layout.as_deref().map(summarise)
+}
+
+/// Counts a venue's seats by section and kind.
+pub(in crate::pages::organiser) fn summarise(layout: &Layout) -> ChosenVenue {
     let map = &layout.map;
     let with = |flag: u8| map.seats().filter(|seat| seat.flags & flag != 0).count() as u64;
     let sections = map.sections.iter().map(|section| VenuePart {
@@ -273,7 +290,7 @@ pub(super) fn selected_venue(context: &PlannerContext) -> Option<ChosenVenue> {
     let areas =
         map.areas.iter().map(|area| VenuePart { name: area.name.clone(), rows: None, seats: area.capacity.into() });
     let parts: Vec<VenuePart> = sections.chain(areas).collect();
-    Some(ChosenVenue {
+    ChosenVenue {
         name: layout.name.clone(),
         city: layout.city.clone(),
         seats: parts.iter().map(|part| part.seats).sum(),
@@ -281,7 +298,7 @@ pub(super) fn selected_venue(context: &PlannerContext) -> Option<ChosenVenue> {
         wheelchairs: with(SEAT_WHEELCHAIR),
         restricted: with(SEAT_RESTRICTED_VIEW),
         kept_back: with(SEAT_BLOCKED),
-    })
+    }
 }
 
 /// Seats and places by category, in the order of the layout.
@@ -293,21 +310,21 @@ pub(super) fn seats_by_category(map: &SeatMap) -> Vec<u64> {
 }
 
 /// The venues that can be chosen. Those with the same name are numbered.
-pub(super) async fn choices(context: &PlannerContext) -> Vec<VenueChoice> {
-    let seats = count_seats(&context.app, &context.venues).await;
+pub(in crate::pages::organiser) async fn choices(app: &AppState, venues: &[VenueDetails]) -> Vec<VenueChoice> {
+    let seats = count_seats(app, venues).await;
     let choice = |(at, venue): (usize, &VenueDetails)| {
         let is_namesake = |other: &&VenueDetails| other.name.to_lowercase() == venue.name.to_lowercase();
-        let namesakes = context.venues.iter().filter(is_namesake).count();
+        let namesakes = venues.iter().filter(is_namesake).count();
         VenueChoice {
             venue: venue.venue.to_string(),
             name: venue.name.clone(),
             city: venue.city.clone(),
             seats: seats.get(&venue.venue).copied(),
             // Venues are in the order in which they were made.
-            number: (namesakes > 1).then(|| context.venues[..=at].iter().filter(is_namesake).count() as u64),
+            number: (namesakes > 1).then(|| venues[..=at].iter().filter(is_namesake).count() as u64),
         }
     };
-    context.venues.iter().enumerate().map(choice).collect()
+    venues.iter().enumerate().map(choice).collect()
 }
 
 pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueStep) -> VenueStep {
@@ -325,16 +342,24 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
         notes: if is_refused { seen.notes } else { kept.collect() },
         drawing: seen.drawing.or_else(|| drawing::draw_seat_map(map?)),
         taken,
-        // Filled in later by `choices`, which must load each venue to count its seats.
-        venues: Vec::new(),
         way: submitted_or_saved(form, "house", || {
             context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()
         }),
+        // `choices` fills in the venues later, because it must load each one to count its seats.
+        ..new_venue_fields(form, context.outline.event.city.clone(), zone)
+    }
+}
+
+/// The form for a new venue, with the submitted values or with this city and time zone.
+pub(in crate::pages::organiser) fn new_venue_fields(form: Option<&Form>, city: String, zone: String) -> VenueStep {
+    VenueStep {
+        way: submitted_or_saved(form, "house", String::new),
         name: submitted_or_saved(form, "name", String::new),
-        city: submitted_or_saved(form, "place", || context.outline.event.city.clone()),
+        city: submitted_or_saved(form, "place", || city),
         zone: submitted_or_saved(form, "zone", || zone),
         zones: ZONES.clone(),
         seats: submitted_or_saved(form, "seats", String::new),
         rows: submitted_or_saved(form, "rows", String::new),
+        ..VenueStep::default()
     }
 }

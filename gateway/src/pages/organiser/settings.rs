@@ -1,0 +1,82 @@
+//! The organisation's settings: the contact details and policies that buyers see, its time zone and its currency.
+
+use super::edited_fields::{RejectedForm, form_state};
+use super::planner::local_time::ZONES;
+use super::profile_form::parse_profile_form;
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::services::{ACCOUNTING_FIELDS, ProfileFieldKind, SELLER_PROFILE_FIELDS};
+use crate::tokens::Caller;
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_web::View;
+use vestibule_web::views::{SettingsPage, ShowtimeListPage};
+
+const PATH: &str = "/organiser/settings";
+
+/// `GET /organiser/settings`
+pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
+    render_page(caller, visit, query.text("done"), None).await
+}
+
+/// `POST /organiser/settings/seller`
+pub(crate) async fn save_seller(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    save_profile(caller, visit, &form, "seller", SELLER_PROFILE_FIELDS).await
+}
+
+/// `POST /organiser/money/settings`
+pub(crate) async fn save_accounting(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    save_profile(caller, visit, &form, "accounting", ACCOUNTING_FIELDS).await
+}
+
+async fn save_profile(
+    caller: Caller,
+    visit: Visit,
+    form: &Form,
+    form_id: &str,
+    fields: &[(&str, ProfileFieldKind)],
+) -> Result<Response, Problem> {
+    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
+    let (texts, errors) = parse_profile_form(form, fields, &[]);
+    if !errors.is_empty() {
+        return render_page(caller, visit, None, Some(RejectedForm { form, errors })).await;
+    }
+    with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await?;
+    visit.redirect(&format!("{PATH}?done={form_id}#{form_id}"), None, None)
+}
+
+async fn render_page(
+    caller: Caller,
+    visit: Visit,
+    done: Option<&str>,
+    refused: Option<RejectedForm<'_>>,
+) -> Result<Response, Problem> {
+    let profile = with_retry(|| visit.app.catalogue.get_seller_profile(caller)).await?;
+    let saved = (SELLER_PROFILE_FIELDS.iter().chain(ACCOUNTING_FIELDS))
+        .map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()))
+        .collect();
+    let is_refused = refused.is_some();
+    let page = SettingsPage::Organisation {
+        forms: form_state(saved, refused, done),
+        time_zones: ZONES.clone(),
+        currencies: vestibule_api::money::currencies().collect(),
+    };
+    render_settings_page(caller, visit, PATH.to_owned(), is_refused, page).await
+}
+
+/// Renders the settings page that a GET of `path` shows.
+pub(super) async fn render_settings_page(
+    caller: Caller,
+    mut visit: Visit,
+    path: String,
+    is_refused: bool,
+    page: SettingsPage,
+) -> Result<Response, Problem> {
+    (visit.path, visit.details.organiser.settings) = (path, Some(page));
+    let heading = visit.app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
+    let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
+    let view = View::Evenings(ShowtimeListPage::default());
+    visit.render(status, &view, FrameSettings { heading, ..FrameSettings::default() }).await
+}

@@ -1,0 +1,114 @@
+//! The organisation's venues: listing, creating and editing them outside the event wizard.
+
+use super::change::field_of;
+use super::edited_fields::{RejectedForm, edited_value, form_state};
+use super::fields::FieldErrors;
+use super::planner::drawing::{draw_seat_map, label_seat_map};
+use super::planner::local_time::ZONES;
+use super::planner::venue::{choices, find_or_create, new_venue_fields, parse_new_venue, summarise};
+use super::profile_form::parse_profile_form;
+use super::settings::render_settings_page;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::visit::{Visit, with_retry};
+use crate::services::{VENUE_PROFILE_FIELDS, VenueChange};
+use crate::tokens::Caller;
+use axum::extract::Request;
+use axum::response::Response;
+use std::collections::BTreeMap;
+use vestibule_engine::VenueId;
+use vestibule_web::views::{PlannerDetails, SettingsPage, VenueStep};
+
+const PATH: &str = "/organiser/settings/venues";
+
+/// `GET /organiser/settings/venues`
+pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Problem> {
+    let venues = with_retry(|| visit.app.catalogue.list_own_venues(caller)).await?;
+    let page = SettingsPage::Venues { venues: choices(&visit.app, &venues).await };
+    render_settings_page(caller, visit, PATH.to_owned(), false, page).await
+}
+
+/// `GET /organiser/settings/venues/new`
+pub(crate) async fn show_new(caller: Caller, visit: Visit) -> Result<Response, Problem> {
+    let organisation = caller.organiser()?.organisation()?;
+    let zone = with_retry(|| visit.app.ctx.organisation_time_zone(organisation)).await?;
+    let now = Box::new(new_venue_fields(None, String::new(), zone.unwrap_or_default()));
+    let page = SettingsPage::NewVenue { now, wrong: FieldErrors::new(), upload: Box::default() };
+    render_settings_page(caller, visit, format!("{PATH}/new"), false, page).await
+}
+
+/// `POST /organiser/settings/venues/new`
+pub(crate) async fn create(caller: Caller, visit: Visit, request: Request) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (form, file) = Form::with_file(request, &app).await?;
+    let mut now = new_venue_fields(Some(&form), String::new(), String::new());
+    let (mut upload, mut wrong) = (PlannerDetails::default(), FieldErrors::new());
+    let Some(parsed) = parse_new_venue(&app, &form, file, (&mut now, &mut upload), &mut wrong).await? else {
+        let is_refused = !wrong.is_empty();
+        let page = SettingsPage::NewVenue { now: Box::new(now), wrong, upload: Box::new(upload) };
+        return render_settings_page(caller, visit, format!("{PATH}/new"), is_refused, page).await;
+    };
+    let known = with_retry(|| app.catalogue.list_own_venues(caller)).await?;
+    let venue = find_or_create(&app, caller, &form, &known, parsed.details, parsed.map).await?;
+    if parsed.notes.is_empty() {
+        return visit.redirect(&format!("{PATH}/{venue}?done=venue"), None, None);
+    }
+    // Warnings about the file are not stored, so a redirect would lose them.
+    render_venue(venue, caller, visit, (Some("venue"), None), VenueStep { notes: parsed.notes, ..VenueStep::default() })
+        .await
+}
+
+/// `GET /organiser/settings/venues/{id}`
+pub(crate) async fn show_one(
+    Id(id): Id<VenueId>,
+    caller: Caller,
+    visit: Visit,
+    query: Query,
+) -> Result<Response, Problem> {
+    render_venue(id, caller, visit, (query.text("done"), None), VenueStep::default()).await
+}
+
+/// `POST /organiser/settings/venues/{id}`
+pub(crate) async fn save(Id(id): Id<VenueId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (texts, mut errors) = parse_profile_form(&form, VENUE_PROFILE_FIELDS, &["name"]);
+    let [name, city, time_zone] = ["name", "city", "timeZone"].map(|name| edited_value(&form, name));
+    let change = VenueChange { name, city, time_zone, texts, expected_digest: None };
+    if errors.is_empty() {
+        match with_retry(|| app.catalogue.update_venue(caller, id, &form.key, change.clone())).await {
+            Ok(_) => return visit.redirect(&format!("{PATH}/{id}?done=venue"), None, None),
+            Err(problem) if form.has(field_of(&problem)) => errors.extend([(field_of(&problem).to_owned(), "text")]),
+            Err(problem) => return Err(problem),
+        }
+    }
+    render_venue(id, caller, visit, (None, Some(RejectedForm { form: &form, errors })), VenueStep::default()).await
+}
+
+async fn render_venue(
+    id: VenueId,
+    caller: Caller,
+    visit: Visit,
+    (done, refused): (Option<&str>, Option<RejectedForm<'_>>),
+    plan: VenueStep,
+) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (venue, profile) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
+    let layout = with_retry(|| app.ctx.cache.layout(id)).await?;
+    let mut saved: BTreeMap<String, String> =
+        [("name", venue.name), ("city", venue.city), ("timeZone", venue.time_zone.unwrap_or_default())]
+            .map(|(name, text)| (name.to_owned(), text))
+            .into();
+    for &(name, _) in VENUE_PROFILE_FIELDS {
+        saved.insert(name.to_owned(), profile.get(name).cloned().unwrap_or_default());
+    }
+    let (taken, drawing) = (Some(summarise(&layout)), draw_seat_map(&layout.map));
+    let is_refused = refused.is_some();
+    let page = SettingsPage::Venue {
+        id: id.to_string(),
+        forms: form_state(saved, refused, done),
+        now: Box::new(VenueStep { taken, drawing, zones: ZONES.clone(), ..plan }),
+        labels: label_seat_map(&layout.map),
+    };
+    render_settings_page(caller, visit, format!("{PATH}/{id}"), is_refused, page).await
+}

@@ -1,0 +1,81 @@
+//! Samples of the organisation's settings, and of the confirmations before a showtime is changed.
+
+use super::details::{add_variant, copy_sample};
+use super::{DAY, SATURDAY, Sample, euros, moment, show};
+use vestibule_web::View;
+use vestibule_web::views::{
+    Forms, PerformanceNav, PlanLabels, PlanStep, PlannerFieldError, SettingsPage, ShowtimeListPage, VenueStep,
+};
+
+fn venue_step(samples: &[Sample], name: &str) -> Box<VenueStep> {
+    let step = samples.iter().filter(|sample| sample.name == name).find_map(|sample| match &sample.view {
+        View::Planner(planner) => Some(planner.now.clone()),
+        _ => None,
+    });
+    let Some(PlanStep::House(step)) = step else { panic!("{name} is not a sample of the venue step") };
+    step
+}
+
+fn forms(wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
+    let values =
+        [("name", "Theatre Royal"), ("city", "Cork"), ("timeZone", "Europe/Dublin"), ("email", "tickets@example.org")];
+    let mut forms = Forms::default();
+    forms.values = values.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
+    forms.wrong = wrong.iter().map(|&(name, why)| (name.to_owned(), why)).collect();
+    forms.done = done.map(str::to_owned);
+    forms
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    let mut labels = PlanLabels::default();
+    labels.sections = vec![("Stalls".to_owned(), [100, 5])];
+    labels.rows = ('A'..='T').zip((5..).step_by(10)).map(|(name, y)| (name.to_string(), [5, y])).collect();
+    labels.bands = vec!["Premium".to_owned(), "Stalls".to_owned()];
+    add_variant(samples, "plan-venue-taken", "labelled").organiser.planner.labels = labels.clone();
+    add_variant(samples, "plan-review", "transfers").organiser.planner.has_bank_account = true;
+
+    let [choose, invalid, taken] =
+        ["plan-venue", "plan-venue-wrong", "plan-venue-taken"].map(|name| venue_step(samples, name));
+    let organisation = |forms| SettingsPage::Organisation {
+        forms,
+        time_zones: vec!["Europe/Dublin".to_owned()],
+        currencies: vec!["EUR", "GBP"],
+    };
+    let wrong = [("email", "email"), ("phone", "phone"), ("termsUrl", "link"), ("currency", "choice")];
+    let file_error = [("file".to_owned(), PlannerFieldError::File)].into();
+    let invalid = Box::new(VenueStep { venues: Vec::new(), ..*invalid });
+    let venue = SettingsPage::Venue { id: "venue_1".to_owned(), forms: forms(&[], Some("venue")), now: taken, labels };
+    let pages = [
+        ("seller", "", organisation(forms(&[], Some("seller")))),
+        ("accounting", "", organisation(forms(&[], Some("accounting")))),
+        ("wrong", "", organisation(forms(&wrong, None))),
+        ("venues", "/venues", SettingsPage::Venues { venues: choose.venues }),
+        ("no-venues", "/venues", SettingsPage::Venues { venues: Vec::new() }),
+        (
+            "new-venue",
+            "/venues/new",
+            SettingsPage::NewVenue { now: invalid, wrong: file_error, upload: Box::default() },
+        ),
+        ("venue", "/venues/venue_1", venue),
+    ];
+    for (name, path, page) in pages {
+        let sample = copy_sample(samples, "organiser-no-drafts", &format!("settings-{name}"));
+        (sample.view, sample.frame.path) =
+            (View::Evenings(ShowtimeListPage::default()), format!("/organiser/settings{path}"));
+        sample.details.organiser.settings = Some(page);
+    }
+    add_confirmations(samples);
+}
+
+fn add_confirmations(samples: &mut Vec<Sample>) {
+    let id = show().showtime;
+    let dates = vec![(id.clone(), moment(SATURDAY)), ("showtime_22".to_owned(), moment(SATURDAY + DAY))];
+    let sample = copy_sample(samples, "office-change-move", "office-confirm");
+    sample.frame.path = format!("/organiser/showtimes/{id}/change");
+    sample.details.performance = Some(PerformanceNav { show: show(), is_canceled: false, dates });
+    sample.details.organiser.change.fields = vec![("why".to_owned(), "The singer is ill.".to_owned())];
+    add_variant(samples, "office-confirm", "move").organiser.change.new_start = Some(moment(SATURDAY + 7 * DAY));
+    add_variant(samples, "office-confirm-move", "by-email").channels.mail = true;
+    add_variant(samples, "office-confirm", "prices").organiser.change.new_prices =
+        vec![("Stalls".to_owned(), euros(95), euros(9))];
+}
