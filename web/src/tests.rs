@@ -455,25 +455,44 @@ fn untrusted_text_is_escaped() {
 }
 
 #[test]
+fn waiting_page_has_one_number_and_a_full_bar_for_the_next_buyer() {
+    let place = crate::views::Place { place: 842, ahead: 0, called: 841, number: None };
+    let page = waiting(Language::English, QueueViewState::Waiting { place, eta_seconds: None, claim_seconds: 120 });
+    assert!(page.contains(r#"value="842" max="842""#) && !page.contains(">842<") && !page.contains(">841<"), "{page}");
+}
+
+#[test]
+fn seat_map_links_to_standing_tickets() {
+    let pages = samples::all(Language::English).into_iter().filter(|sample| {
+        matches!(&sample.view, View::Seats(seats) if seats.open.is_some() && !seats.areas.is_empty() && seats.max_seats > 0)
+    });
+    let pages: Vec<String> = pages.map(|sample| page(&sample)).collect();
+    assert!(!pages.is_empty());
+    for page in pages {
+        assert!(page.contains("href=\"#standing\"") && page.contains("id=\"standing\""), "{page}");
+    }
+}
+
+#[test]
 fn counts_have_their_plural_forms() {
     let ahead = |language, ahead| {
         let place = crate::views::Place { place: 842, ahead, called: 842 - ahead, number: None };
         let page = waiting(language, QueueViewState::Waiting { place, eta_seconds: None, claim_seconds: 120 });
-        let head = between(&page, r#"<h1 data-live="head">"#, "</h1>").to_owned();
+        let head = between(&page, r#"<h1 data-live="head"><span data-free>"#, "<span data-full").to_owned();
         head.replace(r#"<span class="number" data-ahead>"#, "").replace("</span>", "")
     };
     let all = |language| [0, 1, 2, 800].map(|count| ahead(language, count));
-    let people = "people are ahead of you";
+    let people = "people ahead of you";
     assert_eq!(
         all(Language::English),
-        ["You’re next".into(), "1 person is ahead of you".into(), format!("2 {people}"), format!("800 {people}")]
+        ["You’re next".into(), "1 person ahead of you".into(), format!("2 {people}"), format!("800 {people}")]
     );
-    let people = "Personen sind vor Ihnen";
+    let people = "Personen vor Ihnen";
     assert_eq!(
         all(Language::German),
         [
             "Gleich sind Sie an der Reihe".into(),
-            "1 Person ist vor Ihnen".into(),
+            "1 Person vor Ihnen".into(),
             format!("2 {people}"),
             format!("800 {people}")
         ]

@@ -231,7 +231,7 @@ async fn tickets_stay_valid_after_rescheduling() {
     // Go past the original expiry of the links, a day after the old date.
     world.jump(Duration::from_secs(70 * 24 * 3_600));
     Browser::new(&other).open(&link).await.expect(200, "paid");
-    assert!(Browser::new(&other).open(&code).await.contains("with your code"));
+    assert!(Browser::new(&other).open(&code).await.contains("unlocked by your code"));
     let mut phone = Browser::new(&other);
     phone.open(&old).await.expect(200, "place");
     phone.submit(&old, &[]).await.expect(200, "paid");

@@ -117,7 +117,7 @@ async fn replacement_sale_preserves_sold_seats() {
     world.advance(Duration::from_secs(10)).await;
     let mut visitor = support::browser::Browser::new(&world);
     let page = visitor.open(&format!("/showtimes/{old}")).await;
-    assert!(page.contains("Go to the new sale") && page.contains(&new), "{}", page.html);
+    assert!(page.contains("now sold on a new page") && page.contains(&new), "{}", page.html);
 
     // The old sale stays ended, and a sold seat goes back on sale only after its refund.
     let open = world.post(&format!("/showtimes/{old}/queue/open")).token(&token).send().await;

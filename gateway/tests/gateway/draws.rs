@@ -96,7 +96,7 @@ async fn late_joiner_sees_that_draw_is_closed() {
     });
     let (showtime, nobody_there) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
     let is_late = |browser: &Browser<'_>| {
-        let (late, drawn) = ("you’re behind everyone who is in it", "everyone here gets a random place");
+        let (late, drawn) = ("you’ll be behind everyone who entered it", "You’ll get a random queue position");
         assert_ne!(browser.page.contains(late), browser.page.contains(drawn), "{}", browser.page.html);
         browser.page.contains(late)
     };

@@ -75,7 +75,7 @@ async fn queue_awaiting_randomness_explains_delay() {
     let path = format!("/organiser/showtimes/{showtime}");
     ann.open(&path).await.expect(200, "console");
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(409, "console");
-    assert!(ann.page.contains("The queue is waiting for the public random number"), "{}", ann.page.html);
+    assert!(ann.page.contains("The draw is waiting for its public random number"), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]

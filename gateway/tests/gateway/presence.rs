@@ -159,7 +159,7 @@ async fn buyer_who_missed_turn_rejoins_at_front() {
     ann.open(&path).await.expect(200, "outside");
     ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called");
     queue.pass(124).await;
-    assert!(ann.open(&path).await.expect(200, "missed").contains("We’ve kept your place"));
+    assert!(ann.open(&path).await.expect(200, "missed").contains("We’ve saved your place"));
 
     // Another buyer is admitted now, and a third is waiting.
     let bob = queue.join().await;
@@ -200,7 +200,7 @@ async fn queue_without_free_seats_reports_stall() {
     bob.open(&path).await.expect(200, "outside");
     bob.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
     assert_eq!(status().await["waitsForSeats"], false);
-    let full = r#"<p class="notice" data-full>The queue is standing still"#;
+    let full = r#"<span data-full>The queue is on hold"#;
     assert!(!bob.page.contains(full));
 
     let hold = world.post(&format!("{path}/holds")).token(&admission).key("1").json(json!({"seats": ["Stalls-A-1"]}));

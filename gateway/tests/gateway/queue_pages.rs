@@ -59,7 +59,7 @@ async fn every_page_shows_queue_banner() {
     let pages = ["/", &event, "/tickets", &other, "/nothing", "/turns"];
     for page in pages {
         let html = &cem.open(page).await.html;
-        assert!(html.contains("Your place: <b class=\"num\">3</b>") && html.contains("data-before>1<"), "{html}");
+        assert!(html.contains("You’re in the queue") && html.contains("data-before>1<"), "{html}");
     }
     // The queue page shows the status itself, so it has no banner.
     assert!(!cem.open(&path).await.contains("data-turn="));
@@ -73,7 +73,7 @@ async fn every_page_shows_queue_banner() {
     }
     bob.open("/").await;
     bob.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
-    assert!(bob.open("/").await.contains("10:00</strong> left to choose seats"), "{}", bob.page.html);
+    assert!(bob.open("/").await.contains("10:00</strong> left to choose tickets"), "{}", bob.page.html);
 
     // The end of a turn is shown only once.
     advance_in_steps(&world, 601).await;
@@ -141,7 +141,7 @@ async fn wait_estimate_uses_capacity_then_measured_rate() {
         browser.submit(&format!("{path}/claim"), &[]).await;
     }
     last.open(&path).await;
-    assert!(last.page.contains("only 2 people can choose seats at a time"), "{}", last.page.html);
+    assert!(last.page.contains("Only 2 people can choose tickets at a time"), "{}", last.page.html);
     let (from, to) = minutes(&last);
     assert!(from <= 6 && (6..=8).contains(&to), "{from} to {to}");
 
@@ -159,7 +159,7 @@ async fn admitted_buyer_sees_no_missed_turn_message() {
     advance_in_steps(&world, 730).await;
     assert!(bob.open(&path).await.expect(200, "missed").contains("You didn’t start in time"), "{}", bob.page.html);
     let page = ann.open(&path).await.expect(200, "missed");
-    assert!(page.contains("<h1>Your time to choose ran out") && page.contains("Nobody is waiting"), "{}", page.html);
+    assert!(page.contains("<h1>Your time has run out") && page.contains("Nobody is waiting"), "{}", page.html);
     assert!(!page.contains("the next person"));
     ann.submit(&format!("{path}/join"), &[("enter", "1")]).await.expect(200, "seats");
 }
@@ -200,13 +200,28 @@ async fn page_before_draw_shows_time_zone_and_no_position() {
     assert!(ann.page.expect(200, "before").contains(time), "{}", ann.page.html);
     assert!(ann.page.contains("<h1>Tickets go on sale on Saturday 21 November at 10:00</h1>"));
     // Without a public random number, the page does not claim that nobody can cheat.
-    assert!(ann.page.contains("you do have to trust the operator of the sale"));
-    for page in [path.clone(), format!("{path}/draw")] {
-        let page = ann.open(&page).await;
-        assert!(
-            page.contains("Your draw ticket (not your place)") && !page.contains("class=\"figure\""),
-            "{}",
-            page.html
-        );
-    }
+    assert!(ann.page.contains("anyone can check the result") && !ann.page.contains("not even the organiser"));
+    assert!(!ann.page.contains("class=\"figure\"") && !ann.page.contains("Entry number"), "{}", ann.page.html);
+    let page = ann.open(&format!("{path}/draw")).await;
+    assert!(page.contains("Entry number: 1") && !page.contains("class=\"figure\""), "{}", page.html);
+    assert!(page.contains("could influence the order"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn called_page_promises_only_the_hold_time_and_notices_the_end_of_the_sale() {
+    let world = World::new().with_public_url(ORIGIN);
+    let sale = json!({"opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-11-20T09:01:00Z", "holdSeconds": 180});
+    let path = format!("/showtimes/{}", world.showtime(sale).await);
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await;
+    let page = ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called");
+    assert!(page.contains("We’ll hold your tickets for 3 minutes") && !page.contains("10 minutes"), "{}", page.html);
+    assert!(page.contains("http-equiv=\"refresh\" content=\"30;"), "{}", page.html);
+    // The time to choose is longer than a hold, so its clock does not show yet.
+    let page = ann.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
+    assert!(page.contains("distant\" data-shown-from=\"180\""), "{}", page.html);
+
+    advance_in_steps(&world, 70).await;
+    let page = ann.open(&path).await.expect(200, "closed");
+    assert!(!page.contains("See other dates"), "the event has no other date");
 }

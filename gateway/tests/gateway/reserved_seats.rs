@@ -121,7 +121,7 @@ async fn a_link_with_a_code_opens_its_seats_on_the_page() {
     ann.open(&path).await.expect(200, "seats");
     assert!(!is_free(&ann) && ann.page.contains("name=\"code\""), "{}", ann.page.html);
     ann.open(&format!("{path}?code=press-0000")).await.expect(200, "seats");
-    assert!(!is_free(&ann) && ann.page.contains("This code opens no seats here."), "{}", ann.page.html);
+    assert!(!is_free(&ann) && ann.page.contains("This code isn’t valid for this event."), "{}", ann.page.html);
 
     let made = code_for(&world, &token, &showtime, "press").await;
     let link = made["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap();
@@ -237,7 +237,7 @@ async fn page_asks_to_confirm_accessibility_need() {
     let showtime = world.showtime_in(accessible_venue(), no_queue()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
-    assert!(ann.open(&path).await.expect(200, "seats").contains("One of us uses a wheelchair"));
+    assert!(ann.open(&path).await.expect(200, "seats").contains("Wheelchair-accessible seats"));
     let hold = format!("{path}/hold");
     ann.submit(&hold, &[("seats", "Stalls-A-1")]).await.expect(422, "seats");
     assert!(ann.page.contains("That seat is reserved for wheelchair users"), "{}", ann.page.html);

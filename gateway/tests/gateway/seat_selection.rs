@@ -136,7 +136,7 @@ async fn wheelchair_option_holds_labelled_space_and_companion_seat() {
     assert_eq!(held(press(&mut bob, "find", &[("quantity", "2"), WHEELCHAIR]).await), "Stalls-B-3 Stalls-B-2");
     let mut cem = sale.buyer().await;
     let page = press(&mut cem, "find", &[("quantity", "2"), WHEELCHAIR]).await;
-    assert_text(page, "No wheelchair space is available");
+    assert_text(page, "No wheelchair spaces are available");
     assert_eq!(held(page), "");
 }
 
@@ -191,7 +191,7 @@ async fn new_search_offers_swap_and_keeps_hold() {
         assert_eq!((held(page), offered(page)), (row("Stalls-A"), String::new()));
     }
     let page = press(&mut ann, "find", &[("quantity", "5")]).await;
-    assert_text(page, "You already have the best match");
+    assert_text(page, "You already have the best available seats");
 
     let cheaper = [("quantity", "5"), ("category", "Circle")];
     let page = press(&mut ann, "find", &cheaper).await;
@@ -222,12 +222,12 @@ async fn search_falls_back_to_nearest_split_then_sold_out() {
     let (mut ann, mut bob, mut cem) = (sale.buyer().await, sale.buyer().await, sale.buyer().await);
     let six = "Stalls-A-1 Stalls-A-2 Stalls-B-1 Stalls-B-2 Stalls-C-1 Stalls-C-2";
     let page = press(&mut ann, "find", &[("quantity", "6")]).await;
-    assert_text(page, "We cannot find 6 seats together");
+    assert_text(page, "We couldn’t find 6 seats together");
     assert_eq!((offered(page).as_str(), held(page).as_str()), (six, ""));
     assert_eq!(held(press(&mut ann, "accept", &[]).await), six);
 
     let page = press(&mut bob, "find", &[("quantity", "2"), ("section", "Stalls")]).await;
-    assert_text(page, "We cannot find 2 seats that match");
+    assert_text(page, "We couldn’t find 2 matching seats");
     let page = press(&mut bob, "find", &[("quantity", "3")]).await;
     assert_text(page, "Only 2 seats are left");
     assert_eq!(held(press(&mut bob, "accept", &[]).await), "Circle-A-1 Circle-A-2");
@@ -268,7 +268,7 @@ async fn access_code_selects_its_seats() {
     let mut bob = sale.buyer_of("Stalls-A-1 Stalls-A-2").await;
     bob.open(&link).await;
     let page = press(&mut bob, "find", &[("quantity", "3")]).await;
-    assert_text(page, "Your code has no seats left that match");
+    assert_text(page, "No matching seats are left for your access code");
     assert_eq!(offered(press(&mut bob, "find", &[("quantity", "2")]).await), "Circle-B-3 Circle-B-4");
     assert_eq!(held(press(&mut bob, "swap", &[]).await), "Circle-B-3 Circle-B-4");
     assert_eq!(sale.world.actual_seats(&sale.showtime)["counts"]["held"], 4);
@@ -318,7 +318,7 @@ async fn seat_limit_is_explained() {
     press(&mut ann, "keep", &[("add", "Stalls-A-6")]).await;
     pay(&mut ann).await;
     let page = &ann.page;
-    assert_text(page, "You already have your 6 tickets for this show.");
+    assert_text(page, "You already have 6 tickets for this date");
     assert!(!page.contains("name=\"quantity\""), "{}", page.html);
 }
 

@@ -50,15 +50,15 @@ async fn offer_is_bought_from_its_email_on_another_device() {
         (format!("/showtimes/{}", fixture.showtime), format!("/showtimes/{}/waitlist", fixture.showtime));
     let mut laptop = Browser::new(world);
     laptop.open(&form).await;
-    assert!(laptop.submit(&form, &[("quantity", "2"), ("email", BOB)]).await.contains("seats are available now"));
+    assert!(laptop.submit(&form, &[("quantity", "2"), ("email", BOB)]).await.contains("tickets are available now"));
     let request = |email| [("quantity", "2"), ("category", "Stalls"), ("together", "1"), ("email", email)];
     assert_eq!(laptop.submit(&form, &request("bob")).await.status, 422);
     laptop.submit(&form, &request("typo@example.org")).await;
     laptop.submit(&form, &[("email", BOB)]).await;
-    assert_contains_all(&laptop.page.html, &["on the waitlist", "2 tickets", BOB, "first entry that they fit"]);
+    assert_contains_all(&laptop.page.html, &["on the waiting list", "2 tickets", BOB, "whose request they match"]);
     let mut second = Browser::new(world);
     second.open(&form).await;
-    assert!(second.submit(&form, &request(BOB)).await.contains("already on the waitlist"), "{}", second.page.html);
+    assert!(second.submit(&form, &request(BOB)).await.contains("already on the waiting list"), "{}", second.page.html);
 
     fixture.refund(&order, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
     let email = offer_to(&fixture, BOB).await;
@@ -67,7 +67,10 @@ async fn offer_is_bought_from_its_email_on_another_device() {
     assert!(!laptop.open(&page).await.expect(200, "checkout").contains("data-more"), "an offer cannot be extended");
 
     let (mut phone, link) = (Browser::new(world), link_in(&email.text));
-    assert_contains_all(&phone.open(link).await.expect(200, "checkout").html, &[BOB, "reserved for you until"]);
+    assert_contains_all(
+        &phone.open(link).await.expect(200, "checkout").html,
+        &[BOB, "hold these tickets for you until"],
+    );
     assert!(!phone.cookies.keys().any(|name| name.contains("place-")), "opening the link signs nobody in");
     let action = format!("/holds/{}/order", phone.page.hold());
     let body = phone.fill(&action, &[("name", "Bob"), ("email", BOB), ("card", "tok_ok")]);
@@ -77,7 +80,7 @@ async fn offer_is_bought_from_its_email_on_another_device() {
     assert_eq!(lost_response.path, phone.path);
     assert!(!phone.cookies.contains_key("__Host-session"), "the link gives access to one showtime only");
 
-    assert!(Browser::new(world).open(link).await.contains("This offer has ended"));
+    assert!(Browser::new(world).open(link).await.contains("This offer is no longer available"));
     assert_eq!(Browser::new(world).open(&link.replace("/offer/A", "/offer/B")).await.status, 404);
 }
 
@@ -103,13 +106,13 @@ async fn expired_and_declined_offers_pass_to_the_next_entry_that_fits() {
     world.advance(12 * HOUR + SECOND).await;
     let action = format!("/holds/{}/order", late.page.hold());
     late.submit(&action, &[("name", "Bob"), ("email", BOB), ("card", "tok_ok")]).await;
-    assert_contains_all(&late.page.html, &["This offer has ended"]);
+    assert_contains_all(&late.page.html, &["This offer is no longer available"]);
 
     let mut cat = Browser::new(world);
     cat.open(link_in(&offer_to(&fixture, CAT).await.text)).await.expect(200, "checkout");
     let decline = cat.fill(&format!("/holds/{}/order", cat.page.hold()), &[]);
     cat.send("POST", &format!("/showtimes/{}/waitlist/leave", fixture.showtime), decline).await;
-    assert_contains_all(&cat.page.html, &["You have left the waitlist"]);
+    assert_contains_all(&cat.page.html, &["You’ve left the waiting list"]);
 
     let entry = read(&dan).await;
     assert_eq!((&entry["state"], &read(&family).await["position"]), (&json!("offered"), &json!(1)));
@@ -136,7 +139,7 @@ async fn waitlist_does_not_overtake_the_queue_unless_opened_early() {
     world.api(&staff, &format!("PATCH {path}"), json!({"offerSeconds": 0})).await.expect_problem(422, "out_of_bounds");
     let settings = world.ok(&staff, &format!("PATCH {path}"), json!({"openEarly": true})).await;
     assert_eq!([&settings["offerSeconds"], &settings["accepting"]], [&json!(43_200), &json!(true)]);
-    assert!(Browser::new(world).open(&format!("/showtimes/{showtime}")).await.contains("Join the waitlist"));
+    assert!(Browser::new(world).open(&format!("/showtimes/{showtime}")).await.contains("Join the waiting list"));
 
     let with_email = json!({"quantity": 6, "category": "Circle", "email": BOB});
     world.api(&guest, &format!("POST {path}"), with_email).await.expect_problem(409, "not_relayed");
@@ -166,11 +169,11 @@ async fn sold_out_pages_invite_once_the_organiser_enables_the_waitlist() {
     }
     assert_contains_all(&buyer.open(&form).await.html, &["up to 2 hours", "can’t notify you"]);
     buyer.submit(&form, &[("quantity", "3"), ("category", "Circle")]).await;
-    assert!(buyer.open(&page).await.contains("You are number 1"));
-    assert!(!Browser::new(world).open(&page).await.contains("You are number"));
+    assert!(buyer.open(&page).await.contains("You’re number 1"));
+    assert!(!Browser::new(world).open(&page).await.contains("You’re number"));
     assert!(organiser.open(&settings).await.contains(r#"Circle</bdi></th><td class="n">1</td><td class="n">3</td>"#));
     buyer.open(&form).await;
-    assert!(buyer.submit(&format!("{form}/leave"), &[]).await.contains("You have left the waitlist"));
+    assert!(buyer.submit(&format!("{form}/leave"), &[]).await.contains("You’ve left the waiting list"));
 }
 
 #[tokio::test(start_paused = true)]
@@ -229,7 +232,7 @@ async fn entry_without_an_order_is_exported_found_and_erased() {
     assert_eq!(world.ok(&opera, &search, Null).await, json!({"waitlistEntries": [], "receivedTransfers": []}));
     let mut organiser = signed_in(world, ORGANISATION).await;
     organiser.open("/organiser/privacy").await;
-    assert!(organiser.submit("/organiser/privacy/erase", &[("email", BOB)]).await.contains("Waitlist entry:"));
+    assert!(organiser.submit("/organiser/privacy/erase", &[("email", BOB)]).await.contains("Waiting list entry:"));
 
     let erased = world.ok(&staff, "POST /erasures", json!({"email": BOB})).await;
     assert_eq!((&erased["orders"], &erased["complete"]), (&json!(1), &json!(true)));

@@ -202,7 +202,7 @@ notice-area_full = { $available ->
    *[other] Dort sind nur noch { $available } Plätze frei.
 }
 notice-area_full-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie weniger Karten oder einen anderen Bereich.
-notice-nothing_chosen = Sie haben keine Karten ausgewählt.
+notice-nothing_chosen = Es war nichts ausgewählt.
 notice-nothing_chosen-next = Bitte treffen Sie eine Auswahl, und versuchen Sie es noch einmal.
 notice-need_not_stated = Dieser Platz ist für Menschen im Rollstuhl und ihre Begleitung reserviert.
 notice-need_not_stated-next = Um ihn zu wählen, schalten Sie „Rollstuhlplätze“ ein. Sonst wählen Sie bitte einen anderen Platz.
