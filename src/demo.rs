@@ -1,7 +1,7 @@
 //! `vestibule demo`: a cluster, a gateway and a relay in this process, with a showtime on sale.
 
 use crate::cli::{DemoArgs, Nodes, SecurityArgs, is_private};
-use crate::demo_details::add_details;
+use crate::demo_details::{BRAND_COLOUR, add_details};
 use crate::demo_nodes::{Supervisor, node_directory};
 use crate::demo_room::create_room;
 use crate::demo_shows::create_extra_shows;
@@ -92,7 +92,11 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let sign_in = sign_in_links(&gateway).await;
     if on_sale.is_some() {
         let client = Client::new([&url], Settings::default(), entropy_seed())?;
-        if let Err(error) = add_details(&client, &Token::new(token.clone())).await {
+        let added = async {
+            gateway.set_branding(ORGANISATION, BRAND_COLOUR, vestibule_picture::posters::draw_logo()).await?;
+            add_details(&client, &Token::new(token.clone())).await
+        };
+        if let Err(error) = added.await {
             tracing::warn!(
                 event = "demo_details_failed",
                 %error,

@@ -14,37 +14,48 @@ const TRANSFER_MARGIN: Duration = Duration::from_secs(2 * DAY);
 
 struct ShowDetails {
     title: &'static str,
-    motif: Motif,
+    poster: fn() -> Vec<u8>,
     picture_text: &'static str,
     /// Length, interval and doors in minutes, and the minimum age.
     numbers: [u32; 4],
     address: &'static str,
 }
 
-const SHOW_DETAILS: [ShowDetails; 3] = [
+const SHOW_DETAILS: [ShowDetails; 4] = [
     ShowDetails {
         title: "First light",
-        motif: Motif::Sunrise,
+        poster: || posters::draw(Motif::Sunrise),
         picture_text: "A yellow sun rises over dark red hills.",
         numbers: [135, 20, 45, 0],
-        address: "Example Street 1",
+        address: "Theatergasse 1",
     },
     ShowDetails {
         title: "The Long Night",
-        motif: Motif::Beams,
+        poster: || posters::draw(Motif::Beams),
         picture_text: "Beams of coloured light cross above a crowd.",
         numbers: [600, 0, 90, 18],
-        address: "Example Quay 2",
+        address: "Am Hafenkai 2",
     },
     ShowDetails {
         title: "Small hours",
-        motif: Motif::Moon,
+        poster: || posters::draw(Motif::Moon),
         picture_text: "A crescent moon stands over a town in which a few windows are lit.",
         numbers: [80, 0, 30, 12],
-        address: "3 Example Lane",
+        address: "3 Playhouse Lane",
+    },
+    ShowDetails {
+        title: "Eight Chairs",
+        poster: posters::draw_stage,
+        picture_text: "An empty chair stands in a spotlight between red curtains.",
+        numbers: [70, 0, 20, 12],
+        address: "Theatergasse 3",
     },
 ];
 
+/// The seller's colour.
+pub(crate) const BRAND_COLOUR: &str = "#5b3df5";
+
+/// Adds the seller's details, and those of the shows that exist by now.
 pub(crate) async fn add_details(client: &Client, token: &Token) -> anyhow::Result<()> {
     let mut seller = SellerChange::default();
     seller.email = Some("tickets@example.org".to_owned());
@@ -53,23 +64,29 @@ pub(crate) async fn add_details(client: &Client, token: &Token) -> anyhow::Resul
     seller.iban = Some("DE89370400440532013000".to_owned());
     client.change_seller(token, &seller, &client.new_key()).await?;
     for event in client.search_events(&EventSearch::default()).await?.items {
-        let Some(details) = SHOW_DETAILS.iter().find(|details| details.title == event.text.title) else { continue };
-        let (id, motif) = (&event.event_id, details.motif);
-        let mut facts = Facts::default();
-        [facts.length_minutes, facts.interval_minutes, facts.doors_minutes, facts.age_min] = details.numbers.map(Some);
-        facts.picture_text = Some(details.picture_text.to_owned());
-        client.set_facts(token, id, &facts, &client.new_key()).await?;
-        let file = tokio::task::spawn_blocking(move || posters::draw(motif)).await?;
-        client.set_picture(token, id, file.into(), &client.new_key()).await?;
-        let mut change = VenueChange::default();
-        change.address = Some(details.address.to_owned());
-        change.access =
-            Some("Step-free from the street. Wheelchair spaces have a companion seat beside them.".to_owned());
-        let about = client.about(id).await?;
-        let venue = about.venues.first().context("a show of the demo has no venue")?;
-        client.change_venue(token, &venue.venue_id, &change, &client.new_key()).await?;
-        enable_transfers(client, token, id).await?;
+        if SHOW_DETAILS.iter().any(|details| details.title == event.text.title) {
+            describe_show(client, token, &event.event_id, &event.text.title).await?;
+            enable_transfers(client, token, &event.event_id).await?;
+        }
     }
+    Ok(())
+}
+
+/// Adds the poster, the facts and the venue's address of the show with this title.
+pub(crate) async fn describe_show(client: &Client, token: &Token, id: &EventId, title: &str) -> anyhow::Result<()> {
+    let Some(details) = SHOW_DETAILS.iter().find(|details| details.title == title) else { return Ok(()) };
+    let mut facts = Facts::default();
+    [facts.length_minutes, facts.interval_minutes, facts.doors_minutes, facts.age_min] = details.numbers.map(Some);
+    facts.picture_text = Some(details.picture_text.to_owned());
+    client.set_facts(token, id, &facts, &client.new_key()).await?;
+    let file = tokio::task::spawn_blocking(details.poster).await?;
+    client.set_picture(token, id, file.into(), &client.new_key()).await?;
+    let mut change = VenueChange::default();
+    change.address = Some(details.address.to_owned());
+    change.access = Some("Step-free from the street. Wheelchair spaces have a companion seat beside them.".to_owned());
+    let about = client.about(id).await?;
+    let venue = about.venues.first().context("a show of the demo has no venue")?;
+    client.change_venue(token, &venue.venue_id, &change, &client.new_key()).await?;
     Ok(())
 }
 

@@ -15,8 +15,8 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
     let now = SystemTime::now();
     let draw = Show {
         title: "The Long Night",
-        description: "Six bands until sunrise. Everybody who is here when the sale opens has the same chance: the order is \
-                      drawn, and anyone can check the draw.",
+        description: "Three bands and one stage, from dusk until sunrise. Everyone who is waiting when tickets go on sale \
+                      gets a random place in the queue.",
         category: "festival",
         performers: &["Night Trams", "Low Tide", "The Second Encore"],
         venue: Venue {
@@ -27,6 +27,7 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
             time_zone: "Europe/Berlin",
         },
         in_days: 45,
+        top_price: 119,
         sale: Sale {
             method: Some("draw".to_owned()),
             prequeue_at: Some(now.into()),
@@ -37,7 +38,7 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
     let standing = [NewArea { name: "Standing".to_owned(), capacity: STANDING_PLACES, category: "Balcony".to_owned() }];
     let open = Show {
         title: "Small hours",
-        description: "Songs for a quiet house. There is no queue: choose your seats, or stand at the back.",
+        description: "An acoustic late set of piano, double bass and two voices. Choose a seat, or stand by the bar.",
         category: "concert",
         performers: &["Half Past Late"],
         venue: Venue {
@@ -48,6 +49,7 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
             time_zone: "Europe/London",
         },
         in_days: 20,
+        top_price: 42,
         sale: Sale { method: Some("passthrough".to_owned()), ..sale_with_hold_ttl(hold_seconds) },
     };
     for show in [draw, open] {

@@ -1,6 +1,7 @@
 //! The demo's sold-out show. Its waitlist is on and its buyers may return tickets, so a visitor can join the waitlist
 //! and then release seats from a ticket email in the mailbox.
 
+use crate::demo_details::describe_show;
 use crate::sale::{DAY, Show, Venue, create_show, sale_with_hold_ttl};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use vestibule_client::{Client, HoldRequest, NewOrder, Sale, ShowtimeId, Token};
@@ -33,9 +34,8 @@ pub(crate) async fn create_sold_out_show(
     });
     let show = Show {
         title: "Eight Chairs",
-        description: "A reading for eight guests, and it is sold out. Join the waitlist. Then open Mia's tickets from the \
-                      demo's mailbox (/mailbox) and return one, or refund her order as the organiser. Your offer \
-                      arrives in the mailbox.",
+        description: "An intimate reading of new plays for an audience of eight.\n\nTo try the waiting list, join it, then \
+                      open Mia’s tickets in the demo’s mailbox (/mailbox) and return one. Your offer will arrive there too.",
         category: "theatre",
         performers: &["The Back Room Readers"],
         venue: Venue {
@@ -46,9 +46,12 @@ pub(crate) async fn create_sold_out_show(
             time_zone: "Europe/Vienna",
         },
         in_days: IN_DAYS,
+        top_price: 24,
         sale: Sale { method: Some("passthrough".to_owned()), waitlist: Some(true), ..sale_with_hold_ttl(hold_seconds) },
     };
-    let showtime = ShowtimeId(create_show(client, token, &show).await?.showtime_id);
+    let on_sale = create_show(client, token, &show).await?;
+    describe_show(client, token, &on_sale.event_id, show.title).await?;
+    let showtime = ShowtimeId(on_sale.showtime_id);
     allow_returns(cluster, &showtime).await?;
     futures::future::try_join_all(BUYERS.map(|buyer| buy_row(client, &showtime, buyer))).await?;
     Ok(())

@@ -6,14 +6,10 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use vestibule_client::{
-    AdmissionSettings, Client, Money, NewArea, NewEvent, NewShowtime, NewVenue, QueueOrder, Sale, Token, VenueId,
+    AdmissionSettings, Client, EventId, Money, NewArea, NewEvent, NewShowtime, NewVenue, QueueOrder, Sale, Token,
+    VenueId,
 };
 use vestibule_engine::plan;
-
-/// The first category's price in minor units; each further one costs less.
-const FIRST_PRICE: i64 = 12_000;
-/// The lowest price of a category.
-const LAST_PRICE: i64 = 1_500;
 
 /// Seconds in a day.
 pub(crate) const DAY: u64 = 24 * 3_600;
@@ -30,6 +26,8 @@ pub(crate) struct OnSale {
     pub(crate) venue: String,
     /// Seats on sale.
     pub(crate) seats: u64,
+    #[serde(skip)]
+    pub(crate) event_id: EventId,
 }
 
 /// A show to put on sale.
@@ -41,6 +39,8 @@ pub(crate) struct Show<'a> {
     pub(crate) venue: Venue<'a>,
     /// Days until the show, which starts in the evening.
     pub(crate) in_days: u64,
+    /// The first category's price in euros. Each further one costs less.
+    pub(crate) top_price: i64,
     pub(crate) sale: Sale,
 }
 
@@ -65,11 +65,13 @@ pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs)
     };
     let show = Show {
         title: "First light",
-        description: "A show for trying the whole way from the queue to the ticket.",
+        description: "The Early Birds bring their new album to the stage for one night, with a string section and the \
+                      songs that started it all.",
         category: "concert",
         performers: &["The Early Birds"],
         venue: Venue { plan, areas: &[], city: "Vienna", country: "AT", time_zone: "Europe/Vienna" },
         in_days: 30,
+        top_price: 89,
         sale: Sale {
             method: Some(args.method.clone()),
             admission: Some(AdmissionSettings {
@@ -123,15 +125,16 @@ pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>)
     };
     let event_id = client.create_event(token, &event, &client.new_key()).await.context("the event was refused")?;
 
-    let step = (FIRST_PRICE - LAST_PRICE) / i64::try_from(map.categories.len().max(1))?;
+    let count = i64::try_from(map.categories.len().max(1))?;
     let prices: BTreeMap<String, Money> = (0..)
         .zip(&map.categories)
         .map(|(rank, category)| {
-            (category.name.clone(), Money { amount: FIRST_PRICE - rank * step, currency: "EUR".to_owned() })
+            let euros = show.top_price - show.top_price * rank * 3 / (4 * count);
+            (category.name.clone(), Money { amount: euros * 100, currency: "EUR".to_owned() })
         })
         .collect();
     let showtime = NewShowtime {
-        event_id,
+        event_id: event_id.clone(),
         venue_id: VenueId(venue.venue_id.0.clone()),
         starts_at: start_time(show.in_days)?.into(),
         prices,
@@ -142,5 +145,5 @@ pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>)
         let order = client.order_queue(token, &made.showtime_id, QueueOrder::Open, &client.new_key()).await;
         order.context("the queue could not be opened")?;
     }
-    Ok(OnSale { showtime_id: made.showtime_id.0, venue: map.name.clone(), seats: venue.seats })
+    Ok(OnSale { showtime_id: made.showtime_id.0, venue: map.name.clone(), seats: venue.seats, event_id })
 }

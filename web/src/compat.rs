@@ -191,6 +191,7 @@ fn page_details(old: Details) -> PageDetails {
     PageDetails {
         about: old.about,
         brand: Default::default(),
+        is_branding_page: false,
         ticket: old.ticket,
         queue: old.line,
         waitlist: Default::default(),
@@ -361,7 +362,7 @@ mod tests {
     fn released_details_render_the_same_html() {
         for samples::Sample { name, view, frame, mut details } in samples::all(Language::English) {
             // The released struct has no fields for these.
-            details.brand = Default::default();
+            (details.brand, details.is_branding_page) = Default::default();
             details.waitlist = Default::default();
             details.suspended_keys.clear();
             (details.performance, details.organiser.change, details.organiser.settings) = Default::default();

@@ -15,11 +15,12 @@
 //! - `texts`: Fluent messages. `phrases`: translations of other crates' English messages.
 //! - `formats`, `times`: locale-aware numbers, money and times. `qr`: QR codes.
 //! - [`Words`]: messages and formats as plain text, for emails.
-//! - [`Asset`]: the style sheet, icon and scripts, with content-hashed URLs.
+//! - [`Asset`]: the style sheet, icon and scripts, with content-hashed URLs. `brand`: a seller's colour.
 //!
 //! `cargo run -p vestibule-web --example gallery` shows every page in every state.
 
 mod assets;
+mod brand;
 mod compat;
 mod formats;
 mod language;
@@ -32,10 +33,11 @@ mod times;
 pub mod views;
 
 pub use assets::{Asset, asset, asset_paths, assets_url};
+pub use brand::{brand_sheet, brand_sheet_path};
 pub use formats::minor_digits;
 pub use plain_text::Words;
 pub use qr::qr_svg;
-pub use render::email::render_email;
+pub use render::email::{render_email, render_email_with_images};
 pub use render::queue_banner::render_queue_banner;
 pub use render::{CONTENT_SECURITY_POLICY, RenderError, render, render_page, word};
 pub use views::{Frame, Language, View};

@@ -111,6 +111,7 @@ fn template(view: &View, details: &PageDetails) -> &'static str {
         View::Money(_) => "organiser/finance/ledger.html",
         View::Statement(_) => "organiser/finance/statement.html",
         View::Payout(_) => "organiser/finance/payout.html",
+        View::Post(_) if details.is_branding_page => "organiser/branding.html",
         View::Post(page) => page.template(),
         View::People(page) => page.template(),
         View::Planner(planner) => match planner.now {

@@ -1,5 +1,6 @@
 //! Loads events with their showtimes, and caches them for pages.
 
+use super::brands::load_brand;
 use super::forwards::relocated_from;
 use crate::common::error::{ServiceError, no_such_event};
 use crate::common::single_flight::SingleFlight;
@@ -15,6 +16,7 @@ use vestibule_engine::{
     DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, OrganisationId, Profile, ProfileOf,
     ShowtimeRecord, ShowtimeState, VenueDetails, VenueId,
 };
+use vestibule_web::views::Brand;
 
 /// How many events are cached for pages.
 const CAPACITY: usize = 1_024;
@@ -41,6 +43,7 @@ pub(crate) struct CachedEvent {
     pub(crate) showtimes: Vec<ShowtimeRecord>,
     /// The name of its organisation.
     pub(crate) seller: String,
+    pub(crate) brand: Brand,
     venues: BTreeMap<VenueId, VenueDetails>,
     /// The profiles of the event, its organisation and its venues.
     profiles: BTreeMap<ProfileOf, Profile>,
@@ -148,7 +151,9 @@ async fn load_entry(
     let wanted = [ProfileOf::Event(id), ProfileOf::Organisation(event.organisation)];
     let wanted = wanted.into_iter().chain(found.keys().copied().map(ProfileOf::Venue)).collect();
     let profiles = cluster.profiles(wanted, consistency).await?;
-    Ok(CachedEvent { event, showtimes, seller, venues: found, profiles })
+    let profile = profiles.get(&ProfileOf::Organisation(event.organisation));
+    let brand = load_brand(cluster, event.organisation, &seller, profile, consistency).await;
+    Ok(CachedEvent { event, showtimes, seller, brand, venues: found, profiles })
 }
 
 /// Reads an event and its showtimes, sorted by start time, omitting former ids and showtimes that are still being

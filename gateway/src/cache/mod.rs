@@ -4,8 +4,9 @@
 //!
 //! Start at `showtime_cache`, which holds each `showtime` and `layout`. A `feed` follows one group's event log and
 //! updates the `seats`, which `broadcast` sends to live streams. `catalogue` serves searches. Pages use `event_cache`,
-//! `summaries` and `pictures`. `forwards` maps the former ids of showtimes to their current ones.
+//! `summaries`, `brands` and `pictures`. `forwards` maps the former ids of showtimes to their current ones.
 
+mod brands;
 mod broadcast;
 mod catalogue;
 mod event_cache;
@@ -23,6 +24,7 @@ mod showtime;
 mod showtime_cache;
 mod summaries;
 
+pub(crate) use brands::{SiteBrandCache, logo_name};
 pub(crate) use broadcast::StatusEvent;
 pub(crate) use catalogue::{CatalogueCache, DateOptions, EventsFound};
 pub(crate) use event_cache::{CachedEvent, EventCache, read_event};

@@ -1,4 +1,4 @@
-//! An LRU cache of event pictures.
+//! An LRU cache of event pictures and logos.
 
 use crate::common::error::ServiceError;
 use crate::common::idempotency::digest;
@@ -34,9 +34,10 @@ impl PictureName {
         Some(Self { group: GroupId(group.parse().ok()?), hash: u64::from_str_radix(hash, 16).ok()? })
     }
 
-    /// The path at which one of its sizes is served: `small` or `large`.
-    pub(crate) fn path(self, event: EventId, size: &str) -> String {
-        format!("/pictures/{event}/{self}/{size}.jpg")
+    /// The path at which one of its sizes is served: `small` or `large`. The owner is an event, or for a logo an
+    /// organisation.
+    pub(crate) fn path(self, owner: impl fmt::Display, size: &str) -> String {
+        format!("/pictures/{owner}/{self}/{size}.jpg")
     }
 }
 
@@ -55,7 +56,7 @@ pub(crate) struct CachedPicture {
     pub(crate) large: Bytes,
 }
 
-type Key = (EventId, PictureName);
+type Key = (OrganisationId, EventId, PictureName);
 
 pub(crate) struct PictureCache {
     entries: Arc<Mutex<LruCache<Key, CachedPicture>>>,
@@ -69,12 +70,11 @@ impl Default for PictureCache {
 }
 
 impl PictureCache {
-    /// The picture that the profile of an event names.
+    /// The picture that a profile names.
     pub(crate) async fn get(
         &self,
         cluster: &ClusterCalls,
-        organisation: OrganisationId,
-        key @ (event, name): Key,
+        key @ (organisation, event, name): Key,
     ) -> Result<Option<CachedPicture>, ServiceError> {
         if let Some(shown) = self.entries.lock().get(&key) {
             return Ok(Some(shown.clone()));

@@ -10,7 +10,7 @@ use axum::response::{IntoResponse, Response};
 use http::header;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_engine::{EventId, ProfileOf};
+use vestibule_engine::{EventId, OrganisationId, ProfileOf};
 use vestibule_web::views::{Change, Facts, Picture, Seller, VenueAccess};
 
 /// Used only as a link target. No page loads anything from this host.
@@ -23,11 +23,20 @@ const LINKS: [(&str, &str); 4] = [
 ];
 
 impl Visit {
-    /// Adds the seller and any rescheduling or cancellation to a page about one showtime, or the room of a run.
+    /// Adds the seller, the artwork and any rescheduling or cancellation to a page about one showtime, or the room of a run.
     pub(super) fn add_showtime_info(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
-        self.details.about.seller = cached_event.map(seller);
+        if let Some(cached_event) = cached_event {
+            self.add_seller(cached_event);
+            self.add_picture(cached_event);
+        }
         self.details.room = showtime.info.room.map(|room| room.to_string());
         self.add_schedule_change(showtime, cached_event);
+    }
+
+    /// Adds an event's seller with its branding.
+    pub(super) fn add_seller(&mut self, cached_event: &CachedEvent) {
+        self.details.about.seller = Some(seller(cached_event));
+        self.details.brand.clone_from(&cached_event.brand);
     }
 
     pub(super) fn add_schedule_change(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
@@ -55,7 +64,9 @@ impl Visit {
         let is_common = |first: &&Arc<CachedEvent>| {
             cached_events.iter().all(|cached_event| cached_event.event.organisation == first.event.organisation)
         };
-        self.details.about.seller = cached_events.first().filter(is_common).map(|cached_event| seller(cached_event));
+        if let Some(cached_event) = cached_events.first().filter(is_common) {
+            self.add_seller(cached_event);
+        }
     }
 }
 
@@ -92,14 +103,18 @@ pub(super) fn venue_directions(cached_event: &CachedEvent, showtime: &Showtime) 
 }
 
 /// `GET /pictures/{event}/{name}/{size}`: the image under a given name is immutable. Pages may briefly request the old
-/// name after a replacement. They then get the new image, with caching disabled.
+/// name after a replacement. They then get the new image, with caching disabled. An organisation's id in place of the
+/// event's selects its logo.
 pub(super) async fn get_picture(
     State(app): State<Arc<AppState>>,
     Path((event, name, size)): Path<(String, String, String)>,
 ) -> Result<Response, Problem> {
     let missing = || Problem::new(Code::NotFound, "there is no such picture");
-    let event: EventId = event.parse().map_err(|_| missing())?;
-    let shown = app.catalogue.get_picture(event).await?.ok_or_else(missing)?;
+    let shown = match event.parse::<OrganisationId>() {
+        Ok(organisation) => app.catalogue.get_logo(organisation).await?,
+        Err(_) => app.catalogue.get_picture(event.parse::<EventId>().map_err(|_| missing())?).await?,
+    };
+    let shown = shown.ok_or_else(missing)?;
     let file = match size.as_str() {
         "small.jpg" => shown.small,
         "large.jpg" => shown.large,

@@ -1,4 +1,5 @@
-//! Static assets (style sheet, scripts and images), embedded in the binary.
+//! Static assets (style sheet, scripts and images), embedded in the binary, and the generated style sheets of brand
+//! colours.
 
 use crate::common::shared_body::SharedBody;
 use crate::http::problem::Problem;
@@ -28,8 +29,10 @@ pub(super) async fn show(
     Path((hash, path)): Path<(String, String)>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let file = FILES.get(path.as_str()).ok_or_else(|| Problem::new(Code::NotFound, "there is no such file"))?;
-    let (body, content_type) = file;
+    let brand_sheet =
+        vestibule_web::brand_sheet(&path).map(|sheet| (SharedBody::new(sheet), "text/css; charset=utf-8"));
+    let file = brand_sheet.as_ref().or_else(|| FILES.get(path.as_str()));
+    let (body, content_type) = file.ok_or_else(|| Problem::new(Code::NotFound, "there is no such file"))?;
     let is_current_hash = vestibule_web::assets_url().rsplit('/').next() == Some(&hash);
     let cache = if is_current_hash { "public, max-age=31536000, immutable" } else { "no-cache" };
     let mut response = body.respond_as(&headers, &app.ctx.blocking_pool, content_type, cache).await?;

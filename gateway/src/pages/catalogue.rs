@@ -217,6 +217,7 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
         showtimes.push(row);
     }
     visit.add_picture(&cached_event);
+    visit.details.brand.clone_from(&cached_event.brand);
     let about = &mut visit.details.about;
     (about.seller, about.facts) = (Some(seller(&cached_event)), event_facts(&cached_event));
     about.url = Some(app.ctx.site().url(&format!("/events/{id}")));

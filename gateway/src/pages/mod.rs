@@ -197,6 +197,8 @@ table! {
     POST "/cluster" Admin => cluster::change;
     GET "/cluster/deliveries" Admin => deliveries::show_page;
     POST "/cluster/deliveries" Admin => deliveries::apply_dead_letter_action;
+    GET "/organiser/settings/branding" Organisation(Post) => organiser::notifications::branding::show_page;
+    POST "/organiser/settings/branding" Organisation(Post, "branding") => organiser::notifications::branding::save;
     GET "/organiser/mail" Organisation(Post) => organiser::notifications::emails::list;
     POST "/organiser/mail" Organisation(Post, "mail") => organiser::notifications::emails::save_colour;
     GET "/organiser/mail/{kind}/{language}" Organisation(Post) => organiser::notifications::emails::show_one;

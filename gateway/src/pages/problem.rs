@@ -54,7 +54,7 @@ pub(crate) async fn render_error_page(
     let query = uri.query().unwrap_or_default();
     let language = language::negotiate(query, headers, &site);
     let key = hex(&app.ctx.ids.draw().to_be_bytes());
-    let frame = Frame::new(language, language::without_settings(uri.path(), query), key);
+    let mut frame = Frame::new(language, language::without_settings(uri.path(), query), key);
     let mut details = PageDetails::default();
     // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
     if !is_for_organisers && matches!(view, View::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
@@ -62,6 +62,12 @@ pub(crate) async fn render_error_page(
         let turns =
             load_queue_statuses(app, &Session::read(headers, &site), &read_queues_cookie(headers, &site), None).await;
         details.queue.turns = Some(turns.into_iter().flatten().collect());
+    }
+    if !is_for_organisers {
+        // Only "not found" may reload the brand, for the same reason.
+        let is_missing = problem.status() == StatusCode::NOT_FOUND;
+        details.brand = if is_missing { app.catalogue.get_site_brand().await } else { app.ctx.site_brand.peek() };
+        frame.house.clone_from(&details.brand.name);
     }
     details.site_url = site.url("");
     match vestibule_web::render_page(&view, &frame, &details) {

@@ -278,7 +278,14 @@ impl Visit {
                 self.details.performance = Box::pin(load_performance_nav(&self.app, caller, &self.path)).await;
             }
             let mut frame = Frame::new(self.language, self.path, key);
-            frame.house = settings.heading;
+            if self.staff_caller.is_some() {
+                // The back office has the product's colours.
+                self.details.brand = Default::default();
+            } else if self.details.brand.name.is_none() && self.details.room.is_none() && !matches!(view, View::Api(_))
+            {
+                self.details.brand = self.app.catalogue.get_site_brand().await;
+            }
+            frame.house = settings.heading.or_else(|| self.details.brand.name.clone());
             frame.renew_after = settings.refresh_secs;
             frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
             frame.still = self.is_refresh_disabled;

@@ -324,7 +324,7 @@ impl Gateway {
 }
 
 /// The user id under which operators act for the named organisation.
-fn organiser_user_id(name: &str) -> UserId {
+pub(super) fn organiser_user_id(name: &str) -> UserId {
     derive_user_id(&format!("organizer\0{name}"))
 }
 

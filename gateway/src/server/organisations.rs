@@ -1,6 +1,6 @@
 //! [`Gateway`] methods with which operators set up an organisation.
 
-use super::gateway::{Gateway, GatewayError, admin_user_id};
+use super::gateway::{Gateway, GatewayError, admin_user_id, organiser_user_id};
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
@@ -13,6 +13,21 @@ impl Gateway {
     /// Looks an organisation up by its exact name.
     pub async fn find_organisation(&self, name: &str) -> Result<Option<OrganisationId>, GatewayError> {
         Ok(self.app.sessions.find_organisation(name).await?)
+    }
+
+    /// Sets the colour (`#rrggbb`) and the logo (a JPEG, PNG or WebP file) of the organisation called `name`, which is
+    /// created if needed.
+    ///
+    /// Intended for operators, like [`organizer_token`](Self::organizer_token).
+    pub async fn set_branding(&self, name: &str, colour: &str, logo: Vec<u8>) -> Result<(), GatewayError> {
+        let (user, key) = (organiser_user_id(name), IdempotencyKey::new(None));
+        let organisation = self.app.sessions.find_or_create_organisation(name, user).await?;
+        let grant = Grant::Access { role: Role::Organizer, organisation: Some(organisation) };
+        let organiser =
+            Caller { staff: Some(Staff::Of(organisation)), ..Caller::without_staff_role(user, grant, false) };
+        self.app.notifications.update_brand_colour(organiser, &key, colour).await?;
+        self.app.catalogue.put_logo(organiser, &key, Some(logo.into())).await?;
+        Ok(())
     }
 
     /// Creates the organisation called `name` unless it exists, and emails `admin` an invitation to be its admin.

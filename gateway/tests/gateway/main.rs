@@ -17,6 +17,7 @@ mod api_settings;
 mod audit_log;
 mod back_office;
 mod box_office;
+mod branding;
 mod buyers;
 mod catalogue;
 mod check_in;

@@ -1,12 +1,13 @@
 //! Draws on one page. Each mark is either tagged for screen readers or declared as decoration, as PDF/UA demands.
 
 use krilla::color::{luma, rgb};
-use krilla::geom::{PathBuilder, Point, Rect, Transform};
+use krilla::geom::{PathBuilder, Point, Rect, Size, Transform};
+use krilla::image::Image;
 use krilla::paint::{Fill, Stroke, StrokeDash};
 use krilla::surface::Surface;
 use krilla::tagging::{ArtifactType, ContentTag, SpanTag, Tag, TagGroup, TagKind};
 
-use crate::colour::INK;
+use crate::colour::BORDER_GREY;
 use crate::qr_code::Code;
 use crate::text_block::Block;
 
@@ -66,6 +67,16 @@ impl<'a> Canvas<'a> {
         self.section.push(TagGroup::with_children(Tag::Figure(Some(alternative)), vec![content.into()]));
     }
 
+    /// Draws a decorative image at this size.
+    pub(crate) fn image(&mut self, image: &Image, (x, y): (f32, f32), (width, height): (f32, f32)) {
+        let Some(size) = Size::from_wh(width, height) else { return };
+        self.surface.start_tagged(ContentTag::Artifact(ArtifactType::Other));
+        self.surface.push_transform(&Transform::from_translate(x, y));
+        self.surface.draw_image(image.clone(), size);
+        self.surface.pop();
+        self.surface.end_tagged();
+    }
+
     /// A filled rectangle.
     pub(crate) fn panel(&mut self, from: (f32, f32), to: (f32, f32), colour: [u8; 3]) {
         self.paint(Some(fill(colour)), None);
@@ -120,5 +131,5 @@ fn fill([red, green, blue]: [u8; 3]) -> Fill {
 }
 
 fn stroke(width: f32) -> Stroke {
-    Stroke { paint: fill(INK).paint, width, ..Stroke::default() }
+    Stroke { paint: fill(BORDER_GREY).paint, width, ..Stroke::default() }
 }

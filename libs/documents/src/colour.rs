@@ -1,7 +1,8 @@
-//! The colours of text.
+//! The colours of text and borders.
 
 pub(crate) const INK: [u8; 3] = [0x15, 0x17, 0x1c];
 pub(crate) const GREY: [u8; 3] = [0x53, 0x57, 0x5f];
+pub(crate) const BORDER_GREY: [u8; 3] = [0xc4, 0xc7, 0xcd];
 pub(crate) const WHITE: [u8; 3] = [0xff; 3];
 
 /// Near-black or white, whichever has more contrast with `colour` by the measure of WCAG 2.

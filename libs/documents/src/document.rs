@@ -15,25 +15,30 @@ use crate::page::{Layout, PAGE_SIZE};
 use crate::paragraph::{Fonts, sanitise};
 use crate::qr_code::Code;
 use crate::time::utc;
-use crate::{DocumentError, TICKETS_MAX, TicketDocument};
+use crate::{DocumentError, TICKETS_MAX, TicketDocument, TicketImages};
 
 /// The tickets as an accessible PDF (PDF/UA-1), one to a page.
 pub fn pdf(content: &TicketDocument) -> Result<Vec<u8>, DocumentError> {
+    pdf_with_images(content, &TicketImages::default())
+}
+
+/// Like [`pdf`], with the seller's logo and the event's artwork.
+pub fn pdf_with_images(content: &TicketDocument, images: &TicketImages) -> Result<Vec<u8>, DocumentError> {
     if !(1..=TICKETS_MAX).contains(&content.tickets.len()) {
         return Err(DocumentError::TicketCount(content.tickets.len()));
     }
     let codes = content.tickets.iter().map(|ticket| Code::new(&ticket.code)).collect::<Result<Vec<_>, _>>()?;
-    // A corrupt system font is detected only when it is embedded. Retry with the built-in fonts: placeholder boxes in a
+    // A corrupt system font or image is detected only when it is embedded. Retry without them: placeholder boxes in a
     // name are better than no ticket.
-    write(content, &codes, Fonts::All)
-        .or_else(|_| write(content, &codes, Fonts::BuiltIn))
+    write(content, images, &codes, Fonts::All)
+        .or_else(|_| write(content, &TicketImages::default(), &codes, Fonts::BuiltIn))
         .map_err(DocumentError::unwritable)
 }
 
-fn write(content: &TicketDocument, codes: &[Code], fonts: Fonts) -> KrillaResult<Vec<u8>> {
+fn write(content: &TicketDocument, images: &TicketImages, codes: &[Code], fonts: Fonts) -> KrillaResult<Vec<u8>> {
     let configuration = Configuration::new_with_validator(Validator::UA1);
     let mut document = Document::new_with(SerializeSettings { configuration, ..SerializeSettings::default() });
-    let layout = Layout::new(content, fonts);
+    let layout = Layout::new(content, images, fonts);
     let language = language(&content.language);
     let mut tags = TagTree::new().with_lang(Some(language.clone()));
     let mut outline = Outline::new();

@@ -27,11 +27,11 @@ mod typeface;
 
 pub use calendar::{Appointment, calendar};
 pub use colour::text_colour_on;
-pub use document::pdf;
+pub use document::{pdf, pdf_with_images};
 pub use error::DocumentError;
 pub use paragraph::isolate;
-pub use qr_code::{CODE_LEN_MAX, code_png};
-pub use ticket_document::{FACTS_MAX, TICKETS_MAX, Ticket, TicketDocument};
+pub use qr_code::{CODE_LEN_MAX, code_png, payment_code_png};
+pub use ticket_document::{FACTS_MAX, TICKETS_MAX, Ticket, TicketDocument, TicketImages};
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

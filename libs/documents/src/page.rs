@@ -7,7 +7,7 @@
 //! │ PLACE         ┆  count  │   Long texts make the card grow downwards.
 //! └───────────────┴─────────┘
 //! fact     fact     fact
-//! lines
+//! artwork  lines
 //!
 //! notes
 //! ```
@@ -16,15 +16,16 @@
 
 use std::num::NonZeroU16;
 
+use krilla::image::Image;
 use krilla::tagging::{Tag, TagKind};
 
 use crate::canvas::Canvas;
-use crate::colour::{GREY, INK, text_colour_on};
+use crate::colour::{BORDER_GREY, GREY, INK, text_colour_on};
 use crate::paragraph::{Fonts, Paragraph, sanitise};
 use crate::qr_code::{Code, QUIET_MODULES};
 use crate::text_block::{Block, Style};
 use crate::typeface::Weight::{Bold, Regular};
-use crate::{FACTS_MAX, Ticket, TicketDocument};
+use crate::{FACTS_MAX, Ticket, TicketDocument, TicketImages};
 
 /// The page has the width of A4 and the height of US Letter, so that it prints on both without scaling.
 pub(crate) const PAGE_SIZE: (f32, f32) = (595.0, 792.0);
@@ -35,7 +36,11 @@ const TOP: f32 = 36.0;
 const BOTTOM: f32 = PAGE_SIZE.1 - 36.0;
 const WIDTH: f32 = RIGHT - LEFT;
 const PADDING: f32 = 18.0;
-const BORDER: f32 = 1.5;
+const BORDER: f32 = 1.0;
+const LOGO_SIDE: f32 = 30.0;
+const ARTWORK_WIDTH_MAX: f32 = 164.0;
+/// The maximum height of the artwork and of the lines beside it.
+const DETAILS_HEIGHT_MAX: f32 = 92.0;
 
 /// The side length of the QR code: 67 mm.
 const CODE_SIDE: f32 = 190.0;
@@ -49,19 +54,41 @@ const FACT_COLUMNS: usize = 3;
 const FACTS_HEIGHT_MAX: f32 = 150.0;
 
 const ORGANISATION: Style = Style { weight: Bold, size: 11.0, size_min: 7.0, leading: 1.25 };
-const SHOW: Style = Style { weight: Bold, size: 21.0, size_min: 8.0, leading: 1.18 };
+const SHOW: Style = Style { weight: Bold, size: 24.0, size_min: 8.0, leading: 1.18 };
 const WHEN: Style = Style { weight: Regular, size: 14.0, size_min: 8.0, leading: 1.25 };
-const PLACE: Style = Style { weight: Bold, size: 34.0, size_min: 8.0, leading: 1.14 };
+const PLACE: Style = Style { weight: Bold, size: 22.0, size_min: 8.0, leading: 1.14 };
 const COUNT: Style = Style { weight: Regular, size: 11.0, size_min: 7.0, leading: 1.25 };
 const LABEL: Style = Style { weight: Regular, size: 9.5, size_min: 6.0, leading: 1.3 };
 const VALUE: Style = Style { weight: Bold, size: 14.0, size_min: 7.0, leading: 1.3 };
 const LINES: Style = Style { weight: Regular, size: 12.0, size_min: 7.5, leading: 1.5 };
 const NOTES: Style = Style { weight: Regular, size: 9.0, size_min: 7.0, leading: 1.45 };
 
+/// An image, scaled to fit a box.
+struct Scaled {
+    image: Image,
+    size: (f32, f32),
+}
+
+impl Scaled {
+    fn new(jpeg: Option<&[u8]>, (width_max, height_max): (f32, f32)) -> Option<Self> {
+        let image = Image::from_jpeg(jpeg?.to_vec().into(), true).ok()?;
+        let (width, height) = (image.size().0.max(1) as f32, image.size().1.max(1) as f32);
+        let scale = (width_max / width).min(height_max / height);
+        Some(Self { image, size: (width * scale, height * scale) })
+    }
+}
+
+/// How far text moves to the right to make room for an image.
+fn indent(image: Option<&Scaled>) -> f32 {
+    image.map_or(0.0, |image| image.size.0 + 12.0)
+}
+
 /// The content that all pages share, laid out once.
 pub(crate) struct Layout {
     colour: [u8; 3],
     fonts: Fonts,
+    logo: Option<Scaled>,
+    artwork: Option<Scaled>,
     organisation: Block,
     show: Block,
     show_title: String,
@@ -71,16 +98,26 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    pub(crate) fn new(document: &TicketDocument, fonts: Fonts) -> Self {
+    pub(crate) fn new(document: &TicketDocument, images: &TicketImages, fonts: Fonts) -> Self {
+        let logo = Scaled::new(images.logo.as_deref(), (3.0 * LOGO_SIDE, LOGO_SIDE));
+        let artwork = Scaled::new(images.artwork.as_deref(), (ARTWORK_WIDTH_MAX, DETAILS_HEIGHT_MAX));
         Self {
             colour: document.colour,
             fonts,
-            organisation: Block::fit(&[&document.house], ORGANISATION, CARD_TEXT_WIDTH, 36.0, fonts),
+            organisation: Block::fit(
+                &[&document.house],
+                ORGANISATION,
+                CARD_TEXT_WIDTH - indent(logo.as_ref()),
+                36.0,
+                fonts,
+            ),
             show: Block::fit(&[&document.show], SHOW, CARD_TEXT_WIDTH, 100.0, fonts),
             show_title: sanitise(&document.show),
             when: Block::fit(&[&document.when], WHEN, CARD_TEXT_WIDTH, 36.0, fonts),
-            lines: Block::fit(&document.lines, LINES, WIDTH, 92.0, fonts),
+            lines: Block::fit(&document.lines, LINES, WIDTH - indent(artwork.as_ref()), DETAILS_HEIGHT_MAX, fonts),
             notes: Block::fit(&document.notes, NOTES, WIDTH, 92.0, fonts),
+            logo,
+            artwork,
         }
     }
 
@@ -90,12 +127,15 @@ impl Layout {
         self.draw_stub(canvas, ticket, code, name);
         let facts_bottom = self.draw_facts(canvas, ticket, card_bottom + 18.0);
         if self.lines.height > 0.0 {
-            canvas.panel((LEFT, facts_bottom + 4.0), (RIGHT, facts_bottom + 6.0), INK);
-            canvas.text(&self.lines, (LEFT, facts_bottom + 16.0), INK, Tag::P);
+            canvas.panel((LEFT, facts_bottom + 4.0), (RIGHT, facts_bottom + 4.5), BORDER_GREY);
+            canvas.text(&self.lines, (LEFT + indent(self.artwork.as_ref()), facts_bottom + 16.0), INK, Tag::P);
+        }
+        if let Some(artwork) = &self.artwork {
+            canvas.image(&artwork.image, (LEFT, facts_bottom + 16.0), artwork.size);
         }
         if self.notes.height > 0.0 {
             let top = BOTTOM - self.notes.height;
-            canvas.panel((LEFT, top - 7.0), (RIGHT, top - 6.5), GREY);
+            canvas.panel((LEFT, top - 7.0), (RIGHT, top - 6.5), BORDER_GREY);
             canvas.text(&self.notes, (LEFT, top), INK, Tag::P);
         }
     }
@@ -103,8 +143,10 @@ impl Layout {
     /// Draws the card and returns its bottom edge.
     fn draw_card(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, name: &str) -> f32 {
         let place = Block::fit(&[&ticket.place], PLACE, CARD_TEXT_WIDTH, 100.0, self.fonts);
-        let organisation_top = TOP + PADDING - 2.0;
-        let show_top = organisation_top + self.organisation.height + 12.0;
+        let head_top = TOP + PADDING - 2.0;
+        let head_height = self.logo.as_ref().map_or(0.0, |logo| logo.size.1).max(self.organisation.height);
+        let organisation_top = head_top + (head_height - self.organisation.height) / 2.0;
+        let show_top = head_top + head_height + 12.0;
         let when_top = show_top + self.show.height + 4.0;
         let place_top = (when_top + self.when.height + 12.0).max(CARD_BOTTOM_MIN - 14.0 - place.height);
         let bottom = place_top + place.height + 14.0;
@@ -116,7 +158,10 @@ impl Layout {
         let (x, ink) = (LEFT + PADDING, text_colour_on(self.colour));
         // Headings must start at the first level.
         let place_level = if self.show.height > 0.0 { 2 } else { 1 };
-        canvas.text(&self.organisation, (x, organisation_top), ink, Tag::P);
+        if let Some(logo) = &self.logo {
+            canvas.image(&logo.image, (x, head_top), logo.size);
+        }
+        canvas.text(&self.organisation, (x + indent(self.logo.as_ref()), organisation_top), ink, Tag::P);
         canvas.text(&self.show, (x, show_top), ink, heading(1, &self.show_title));
         canvas.text(&self.when, (x, when_top), ink, Tag::P);
         canvas.text(&place, (x, place_top), ink, heading(place_level, name));

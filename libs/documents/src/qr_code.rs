@@ -49,7 +49,15 @@ impl Code {
 /// Renders the code for emails, as a black and white PNG about 490 pixels wide. The image includes the white margin, so
 /// it also scans on a dark background.
 pub fn code_png(code: &str) -> Result<Vec<u8>, DocumentError> {
-    let code = Code::new(code)?;
+    encode_png(&Code::new(code)?)
+}
+
+/// Like [`code_png`], for the EPC payload of a bank transfer. That standard requires error correction level M.
+pub fn payment_code_png(payload: &str) -> Result<Vec<u8>, DocumentError> {
+    encode_png(&QrCode::with_error_correction_level(payload, EcLevel::M).map(Code).map_err(DocumentError::unwritable)?)
+}
+
+fn encode_png(code: &Code) -> Result<Vec<u8>, DocumentError> {
     let modules = code.modules() + 2 * QUIET_MODULES;
     let scale = PICTURE_PIXELS_MAX / modules;
     let side = modules * scale;

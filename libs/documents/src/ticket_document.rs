@@ -32,6 +32,16 @@ pub struct TicketDocument {
     pub made_at_millis: u64,
 }
 
+/// The JPEG images on every ticket. An image that cannot be read is left out.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct TicketImages {
+    /// The seller's logo.
+    pub logo: Option<Vec<u8>>,
+    /// The event's artwork.
+    pub artwork: Option<Vec<u8>>,
+}
+
 /// The content of one ticket's page.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ticket {

@@ -47,7 +47,8 @@ impl Composer {
         let account = self.cluster().account(user, Consistency::Linearizable).await?;
         let Some((account, to)) = account.as_ref().and_then(|it| Some((it, it.confirmed()?))) else { return Ok(None) };
         let language = language_of(account.wishes.language);
-        let mut view = self.site_view(language, "changed", "/account/reset");
+        let site = self.site().await?;
+        let mut view = self.site_view(&site, language, "changed", "/account/reset");
         let name = match change {
             SecurityChange::Password => "password",
             SecurityChange::LoginAdded => "login-added",
@@ -56,15 +57,15 @@ impl Composer {
             SecurityChange::PasskeyAdded => "passkey-added",
             SecurityChange::PasskeyRemoved => "passkey-removed",
             SecurityChange::FactorsReset => "factors-reset",
-            _ => return self.site_email(&view, to).map(Some),
+            _ => return self.site_email(&site, &view, to).map(Some),
         };
         let words = Words::of(language);
-        view.subject = words.say(&format!("email-change-{name}"), &[("site", self.host())]);
+        view.subject = words.say(&format!("email-change-{name}"), &[("site", &site.name)]);
         view.paragraphs = vec![vec![format!("{}.", view.subject)]];
         if change == SecurityChange::FactorsReset {
             (view.said, view.notes) = (vec![words.word("email-change-factors-reset-said")], Vec::new());
         }
-        self.site_email(&view, to).map(Some)
+        self.site_email(&site, &view, to).map(Some)
     }
 
     async fn load_ticket_links(&self, tickets: &[TicketRef]) -> Result<Vec<TicketLink>, ComposeError> {
@@ -99,7 +100,8 @@ impl Composer {
         links: &[TicketLink],
         to: &str,
     ) -> Result<Email, ComposeError> {
-        let (mut view, words) = (self.site_view(language, name, "/tickets/find"), Words::of(language));
+        let site = self.site().await?;
+        let (mut view, words) = (self.site_view(&site, language, name, "/tickets/find"), Words::of(language));
         for link in links {
             let show = Show::new(&*self.reader().showtime_info(link.showtime).await?, String::new());
             let start = Moment { millis: i64::try_from(show.starts_at.0).unwrap_or(i64::MAX), zone: show.zone.clone() };
@@ -111,6 +113,6 @@ impl Composer {
         if links.is_empty() {
             view.said.clear();
         }
-        self.site_email(&view, to)
+        self.site_email(&site, &view, to)
     }
 }

@@ -10,6 +10,7 @@ use crate::organisation::OrganisationSettings;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     AccountChange, AccountMail, Actor, AddressKey, Invitation, OrganisationId, Outcome, PeopleCommand, Profile,
@@ -72,22 +73,41 @@ impl Composer {
             path = format!("{path}/{token}");
         }
         let language = language_of(account.wishes.language);
-        self.site_email(&self.site_view(language, name, &path), to).map(Some)
+        let site = self.site().await?;
+        self.site_email(&site, &self.site_view(&site, language, name, &path), to).map(Some)
     }
 
     /// Builds an email of the site itself from the `email-account-{name}` messages. Its button opens `path`.
-    pub(crate) fn site_view(&self, language: Language, name: &str, path: &str) -> EmailView {
+    pub(crate) fn site_view(
+        &self,
+        site: &OrganisationSettings,
+        language: Language,
+        name: &str,
+        path: &str,
+    ) -> EmailView {
         let url = |path: &str| self.url(&format!("{path}?lang={}", language.code()));
-        let values = [("site", self.host()), ("reset", &url("/account/reset"))];
-        view(&self.site_settings(), language, &format!("account-{name}"), &values, url(path))
+        let values = [("site", site.name.as_str()), ("reset", &url("/account/reset"))];
+        view(site, language, &format!("account-{name}"), &values, url(path))
     }
 
-    pub(crate) fn site_email(&self, view: &EmailView, to: &str) -> Result<Email, ComposeError> {
-        Email::from_view(view, &self.site_settings(), to.to_owned(), self.now())
+    pub(crate) fn site_email(
+        &self,
+        site: &OrganisationSettings,
+        view: &EmailView,
+        to: &str,
+    ) -> Result<Email, ComposeError> {
+        // An account belongs to the site, so replies about it do not go to the seller's staff.
+        let mut email = Email::from_view(view, site, to.to_owned(), self.now())?;
+        email.reply_to = None;
+        Ok(email)
     }
 
-    fn site_settings(&self) -> OrganisationSettings {
-        OrganisationSettings::new(OrganisationId(0), self.host().to_owned(), Profile::default(), &BTreeMap::new())
+    /// The name and branding of the site, as on its pages: those of its only seller, or else the product's.
+    pub(crate) async fn site(&self) -> Result<Arc<OrganisationSettings>, ComposeError> {
+        Ok(self.reader().sole_organisation().await?.unwrap_or_else(|| {
+            let name = Words::of(Language::default()).word("product-name");
+            Arc::new(OrganisationSettings::new(OrganisationId(0), name, Profile::default(), &BTreeMap::new()))
+        }))
     }
 
     /// Returns the invitation if it is still pending.

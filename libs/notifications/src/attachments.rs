@@ -2,7 +2,10 @@
 
 use crate::booking_details::{BookingDetails, Ticket};
 use crate::error::ComposeError;
-use vestibule_documents::{Appointment, TicketDocument};
+use std::sync::Arc;
+use vestibule_documents::{Appointment, TicketDocument, TicketImages};
+use vestibule_engine::Picture;
+use vestibule_web::views::EmailImages;
 
 /// A generated file and its download name.
 #[derive(Debug, Clone)]
@@ -20,14 +23,58 @@ pub(crate) fn qr_image_name(index: usize) -> String {
     format!("ticket-{}.png", index + 1)
 }
 
+/// The sources of an email's logo, artwork and payment code, and the captions of its tickets' codes.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct InlineImages {
+    pub(crate) logo: Option<Arc<Picture>>,
+    pub(crate) artwork: Option<Arc<Picture>>,
+    pub(crate) payment_code: Option<String>,
+    pub(crate) captions: Vec<String>,
+}
+
+impl InlineImages {
+    pub(crate) fn content_ids(&self) -> EmailImages {
+        let mut ids = EmailImages::default();
+        ids.logo = self.logo.is_some().then_some("logo.jpg");
+        ids.artwork = self.artwork.is_some().then_some("artwork.jpg");
+        ids.payment_code = self.payment_code.is_some().then_some("payment.png");
+        ids.captions.clone_from(&self.captions);
+        ids
+    }
+
+    pub(crate) fn files(&self) -> Result<Vec<File>, ComposeError> {
+        let (ids, code) = (self.content_ids(), self.payment_code.as_deref().map(vestibule_documents::payment_code_png));
+        let all = [
+            (ids.logo, "image/jpeg", thumbnail(self.logo.as_deref())),
+            (ids.artwork, "image/jpeg", thumbnail(self.artwork.as_deref())),
+            (ids.payment_code, "image/png", code.transpose().map_err(ComposeError::internal)?),
+        ];
+        let files = all
+            .into_iter()
+            .filter_map(|(id, media_type, bytes)| Some(File { name: id?.to_owned(), media_type, bytes: bytes? }));
+        Ok(files.collect())
+    }
+}
+
+fn thumbnail(picture: Option<&Picture>) -> Option<Vec<u8>> {
+    picture.map(|picture| picture.small.clone())
+}
+
 impl BookingDetails {
+    /// The order number and the ticket's position in the order, such as `Order 1-0001 · Ticket 1 of 2`.
+    pub(crate) fn ticket_caption(&self, index: usize) -> String {
+        let (index, count) = ((index + 1).to_string(), self.tickets.len().to_string());
+        let number = self.number.as_deref().unwrap_or_default();
+        self.words().say("email-ticket-caption", &[("order", number), ("index", &index), ("count", &count)])
+    }
+
     /// Renders the valid tickets, one per page. Each takes a few milliseconds, so call this on a blocking thread.
     pub fn pdf(&self) -> Result<File, ComposeError> {
-        let (words, count) = (self.words(), self.tickets.len().to_string());
+        let words = self.words();
         let ticket = |(index, ticket): (usize, &Ticket)| {
             let facts = [("pass-name", &self.name), ("price", &ticket.price), ("order", &self.number)];
             vestibule_documents::Ticket {
-                count: words.say("pass-count", &[("index", &(index + 1).to_string()), ("count", &count)]),
+                count: self.ticket_caption(index),
                 place: ticket
                     .accessibility_label
                     .iter()
@@ -54,12 +101,19 @@ impl BookingDetails {
             notes: notes.into_iter().flatten().collect(),
             made_at_millis: self.now.0,
         };
-        let bytes = vestibule_documents::pdf(&document).map_err(ComposeError::internal)?;
+        let mut images = TicketImages::default();
+        images.logo = thumbnail(self.organisation.logo.as_deref());
+        images.artwork = thumbnail(self.show.artwork.as_deref());
+        let bytes = vestibule_documents::pdf_with_images(&document, &images).map_err(ComposeError::internal)?;
         Ok(File { name: self.pdf_name(), media_type: "application/pdf", bytes })
     }
 
-    /// Renders the iCalendar entry. It omits the ticket link, because people share their calendars.
+    /// Renders the iCalendar entry. It links to "My tickets" and not to the secret ticket link, because people share
+    /// their calendars.
     pub fn calendar(&self) -> File {
+        let origin = self.link.split('/').take(3).collect::<Vec<_>>().join("/");
+        let url = format!("{origin}/tickets");
+        let link = format!("{}: {url}", self.words().word("email-open-tickets"));
         let lines = self.doors_sentence().into_iter().chain(self.tickets.iter().map(|ticket| ticket.place.clone()));
         let order = self.number.iter().map(|number| format!("{} {number}", self.words().word("order")));
         let appointment = Appointment {
@@ -70,8 +124,8 @@ impl BookingDetails {
             minutes: self.show.length,
             title: self.show.title.clone(),
             location: self.show.location.clone(),
-            description: lines.chain(order).collect::<Vec<_>>().join("\n"),
-            url: String::new(),
+            description: lines.chain(order).chain([link]).collect::<Vec<_>>().join("\n"),
+            url,
             is_canceled: self.show.is_canceled,
         };
         let (name, bytes) = (self.calendar_name(), vestibule_documents::calendar(&appointment).into_bytes());

@@ -6,7 +6,7 @@ use crate::reader::{ShowtimeInfo, ShowtimeSeats};
 use crate::seats;
 use std::sync::Arc;
 use vestibule_documents::isolate;
-use vestibule_engine::{BoughtView, CategoryId, Money, Timestamp};
+use vestibule_engine::{BoughtView, CategoryId, Money, Picture, Places, Timestamp};
 use vestibule_web::views::{self, Moment, SeatKind};
 use vestibule_web::{Language, Words};
 
@@ -34,6 +34,7 @@ pub struct BookingDetails {
 #[derive(Debug, Clone)]
 pub(crate) struct Show {
     pub(crate) title: String,
+    pub(crate) artwork: Option<Arc<Picture>>,
     pub(crate) starts_at: Timestamp,
     pub(crate) zone: Option<String>,
     /// How many minutes before the start the doors open. `length` is the running time in minutes.
@@ -71,6 +72,7 @@ impl Show {
         let reason = cancellation.map(|it| &it.reason).or(billing.moved.as_ref().map(|moved| &moved.reason));
         Self {
             title: info.title.clone(),
+            artwork: info.artwork.clone(),
             starts_at: billing.starts_at,
             zone: billing.venue.time_zone.clone(),
             doors: number("doorsMinutes"),
@@ -102,6 +104,16 @@ pub(crate) fn place_of(spot: Spot, seating: &ShowtimeSeats, words: Words) -> Opt
         }
         Spot::InArea(area, _) => map.area(area).map(|area| (isolate(area.name.clone()), area.category)),
     }
+}
+
+/// One line for each seat and for each standing area.
+pub(crate) fn place_names(places: &Places, seating: &ShowtimeSeats, words: Words) -> Vec<String> {
+    let ShowtimeSeats { map, index, .. } = seating;
+    let mut ids = places.seats.to_vec();
+    ids.sort_by_cached_key(|&seat| seats::listed_at(map, index, seat));
+    let seats = ids.into_iter().filter_map(|seat| Some(words.seat(&seats::name_of(map, index, seat)?)));
+    let area = |&(area, quantity): &(_, u32)| Some(format!("{quantity} × {}", map.area(area)?.name));
+    seats.chain(places.areas.iter().filter_map(area)).collect()
 }
 
 /// Returns an order's valid tickets, sorted as on the order page.
@@ -152,6 +164,7 @@ impl BookingDetails {
         };
         let show = Show {
             title: words.word("email-sample-show"),
+            artwork: None,
             starts_at,
             zone: Some("UTC".to_owned()),
             doors: Some(60),
@@ -208,6 +221,13 @@ impl BookingDetails {
     /// The formatted start time.
     pub(crate) fn date(&self) -> String {
         self.words().date(&self.local_time(self.show.starts_at))
+    }
+
+    /// The time left until a deadline, in whole minutes, and the deadline with its zone.
+    pub(crate) fn countdown_to(&self, deadline: Timestamp) -> (String, String) {
+        let (words, minutes) = (self.words(), (deadline.0.saturating_sub(self.now.0) + 20_000) / 60_000);
+        let key = if minutes > 1 { "email-minutes" } else { "email-minute" };
+        (words.say(key, &[("count", &minutes.to_string())]), words.zoned_clock(&self.local_time(deadline)))
     }
 
     /// When the doors open, as a sentence.

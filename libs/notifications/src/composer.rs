@@ -155,10 +155,9 @@ impl Composer {
         };
         let link = link_for_sms(&link, language);
         let (words, short) = (booking.words(), booking.show.title.chars().take(40).collect::<String>());
-        let text = words.say(
-            "email-turn-short",
-            &[("show", &short), ("clock", &words.clock(&booking.local_time(claim_by))), ("link", &link)],
-        );
+        let (left, clock) = booking.countdown_to(claim_by);
+        let text =
+            words.say("email-turn-short", &[("show", &short), ("left", &left), ("clock", &clock), ("link", &link)]);
         let email = contact
             .email
             .as_deref()

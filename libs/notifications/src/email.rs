@@ -1,6 +1,6 @@
 //! Renders one email as plain text and HTML.
 
-use crate::attachments::{File, qr_image_name};
+use crate::attachments::{File, InlineImages, qr_image_name};
 use crate::booking_details::BookingDetails;
 use crate::email_template::{EmailKind, EmailTemplate, fill};
 use crate::error::ComposeError;
@@ -72,6 +72,7 @@ pub struct Email {
     pub written_at: Timestamp,
     /// The source data for images and attachments. Rendering those is slow, so it happens on demand.
     booking: Option<BookingDetails>,
+    images: InlineImages,
     pictures: usize,
     has_pdf: bool,
     has_calendar: bool,
@@ -105,28 +106,30 @@ impl EmailReason {
         let (words, show) = (booking.words(), &booking.show);
         let date = |at| words.date(&booking.local_time(at));
         let reason = (!show.reason.is_empty()).then(|| words.say("email-reason", &[("reason", &show.reason)]));
+        let order = self.pending_transfer().map(|_| "email-open-order");
         let tickets = booking.has_tickets().then_some("email-open-tickets");
         let transfer = self.pending_transfer().map(|transfer| transfer.sentence(booking));
         let do_not_pay = booking.paid.is_none().then(|| words.word("email-do-not-pay"));
         let (lines, button) = match self {
             Self::Tickets(back) => (vec![back.as_ref().map(|back| back.sentence(booking))], tickets),
             Self::Reminder | Self::Message(_) => (vec![], tickets),
-            Self::Transfer(_) => (vec![transfer], None),
+            Self::Transfer(_) => (vec![transfer], order),
             Self::Lapsed => (vec![do_not_pay], None),
             Self::Turn { claim_by } => {
-                let clock = words.clock(&booking.local_time(*claim_by));
-                (vec![Some(words.say("email-turn-by", &[("clock", &clock)]))], Some("email-open-place"))
+                let (left, clock) = booking.countdown_to(*claim_by);
+                let deadline = words.say("email-turn-by", &[("left", &left), ("clock", &clock)]);
+                (vec![Some(deadline), Some(words.word("email-turn-missed"))], Some("email-open-place"))
             }
             Self::Moved(_) => {
                 let before = show.moved.map(|(before, _)| words.say("email-moved-from", &[("when", &date(before))]));
                 let unpaid = transfer.map(|transfer| format!("{} {transfer}", words.word("email-still-unpaid")));
-                (vec![before, reason, unpaid], tickets)
+                (vec![before, reason, unpaid], tickets.or(order))
             }
             Self::Canceled { back: Some(back) } => (vec![reason, Some(back.sentence(booking))], None),
             Self::Canceled { back: None } => (vec![reason, do_not_pay], None),
             Self::Notice(notice) => {
                 let lines = notice.lines.iter().cloned().map(Some).chain([transfer]);
-                (lines.collect(), tickets.filter(|_| notice.shows_tickets))
+                (lines.collect(), tickets.filter(|_| notice.shows_tickets).or(order))
             }
             Self::PassTransfer { notice, button, .. } => (notice.lines.iter().cloned().map(Some).collect(), *button),
             Self::Refund(back) => {
@@ -135,6 +138,14 @@ impl EmailReason {
         };
         (lines.into_iter().flatten().collect(), button)
     }
+}
+
+/// The receipt of a paid order: each valid ticket with its price, and the amount paid.
+fn order_summary(booking: &BookingDetails) -> Vec<(String, String)> {
+    let Some(paid) = &booking.paid else { return Vec::new() };
+    let tickets = booking.tickets.iter().filter(|_| booking.tickets.len() <= ATTACHED_TICKETS_MAX);
+    let lines = tickets.filter_map(|ticket| Some((ticket.place.clone(), ticket.price.clone()?)));
+    lines.chain([(booking.words().word("email-paid"), paid.clone())]).collect()
 }
 
 /// Splits text into paragraphs of lines.
@@ -221,14 +232,18 @@ impl Email {
                 .then(|| (qr_image_name(index), words.say("email-code", &[("seat", &ticket.place)]))),
         };
         let is_at_door = booking.has_tickets() || occasion.pending_transfer().is_some();
-        let order = match booking.paid.as_ref().filter(|_| matches!(occasion, EmailReason::Tickets(_))) {
-            Some(paid) => Some(words.say("email-paid", &[("number", number), ("amount", paid)])),
-            None => booking.number.as_ref().map(|number| format!("{} {number}.", words.word("order"))),
+        let order = booking.number.as_ref().map(|number| format!("{} {number}.", words.word("order")));
+        let transfer = occasion.pending_transfer();
+        let account = transfer.map_or(&[][..], |owed| &owed.account);
+        let fields = match occasion {
+            EmailReason::Tickets(_) => order_summary(&booking),
+            _ => account.iter().map(|(name, value)| (words.word(&format!("transfer-{name}")), value.clone())).collect(),
         };
-        let account = occasion.pending_transfer().map_or(&[][..], |owed| &owed.account);
+        // A turn is not a time to arrive, so that email leaves out the street address.
+        let location = if matches!(occasion, EmailReason::Turn { .. }) { &show.venue } else { &show.location };
         let notes = [
             has_pdf.then_some("email-attached"),
-            (button == Some("email-open-tickets")).then_some("link-secret"),
+            matches!(button, Some("email-open-tickets" | "email-open-order")).then_some("link-secret"),
             (button == Some("email-open-place")).then_some("email-place-secret"),
             (!account.is_empty()).then_some("transfer-reference-why"),
         ];
@@ -242,22 +257,20 @@ impl Email {
                 Some(show.title.clone()),
                 Some(date),
                 booking.doors_sentence().filter(|_| is_at_door),
-                Some(show.location.clone()),
+                Some(location.clone()),
             ]
             .into_iter()
             .flatten()
+            .chain(transfer.iter().flat_map(|owed| owed.places.iter().take(ATTACHED_TICKETS_MAX).cloned()))
             .collect(),
-            fields: account
-                .iter()
-                .map(|(name, value)| (words.word(&format!("transfer-{name}")), value.clone()))
-                .collect(),
+            fields,
             tickets: booking.tickets.iter().take(count.min(ATTACHED_TICKETS_MAX)).enumerate().map(ticket).collect(),
             button: button.map(|id| (words.word(id), booking.link.clone())),
             notes: notes.into_iter().flatten().map(|id| words.word(id)).collect(),
             foot: order.into_iter().chain(booking.contact_sentence()).chain(unsubscribe).collect(),
             ..blank_view(organisation, booking.language, subject)
         };
-        let plain = Self::from_view(&view, organisation, to, booking.now)?;
+        let plain = Self::about_booking(&view, &booking, to, transfer.and_then(|owed| owed.code.clone()))?;
         Ok(Self {
             to_name: booking.name.clone(),
             booking: Some(booking),
@@ -296,6 +309,29 @@ impl Email {
         to: String,
         written_at: Timestamp,
     ) -> Result<Self, ComposeError> {
+        Self::render(view, organisation, InlineImages::default(), to, written_at)
+    }
+
+    /// Like [`from_view`](Self::from_view), with the event's artwork and optionally a bank transfer's QR code.
+    pub(crate) fn about_booking(
+        view: &EmailView,
+        booking: &BookingDetails,
+        to: String,
+        payment_code: Option<String>,
+    ) -> Result<Self, ComposeError> {
+        let captions = (0..view.tickets.len()).map(|index| booking.ticket_caption(index)).collect();
+        let images = InlineImages { logo: None, artwork: booking.show.artwork.clone(), payment_code, captions };
+        Self::render(view, &booking.organisation, images, to, booking.now)
+    }
+
+    fn render(
+        view: &EmailView,
+        organisation: &crate::OrganisationSettings,
+        images: InlineImages,
+        to: String,
+        written_at: Timestamp,
+    ) -> Result<Self, ComposeError> {
+        let images = InlineImages { logo: organisation.logo.clone(), ..images };
         Ok(Self {
             to,
             to_name: None,
@@ -304,11 +340,13 @@ impl Email {
             language: view.language,
             subject: view.subject.clone(),
             text: view.as_text(),
-            html: vestibule_web::render_email(view).map_err(ComposeError::internal)?,
+            html: vestibule_web::render_email_with_images(view, &images.content_ids())
+                .map_err(ComposeError::internal)?,
             order: None,
             unsubscribe_url: None,
             written_at,
             booking: None,
+            images,
             pictures: 0,
             has_pdf: false,
             has_calendar: false,
@@ -329,7 +367,14 @@ impl Email {
             EmailKind::Tickets => EmailReason::Tickets(None),
             EmailKind::Transfer => {
                 let account = bank_details(&booking.organisation, OrderId::new(vestibule_engine::GroupId(1), 1));
-                EmailReason::Transfer(PendingTransfer { amount, pay_by: soon(7 * 24 * 3_600_000), account })
+                let places = booking.tickets.iter().map(|ticket| ticket.place.clone()).collect();
+                EmailReason::Transfer(PendingTransfer {
+                    amount,
+                    pay_by: soon(7 * 24 * 3_600_000),
+                    account,
+                    places,
+                    code: None,
+                })
             }
             EmailKind::Lapsed => EmailReason::Lapsed,
             EmailKind::Turn => EmailReason::Turn { claim_by: soon(120_000) },
@@ -354,7 +399,9 @@ impl Email {
 
     /// Renders the inline images of the HTML body.
     pub fn pictures(&self) -> Result<Vec<File>, ComposeError> {
-        self.booking.as_ref().map_or(Ok(Vec::new()), |booking| booking.qr_images(self.pictures))
+        let mut files = self.booking.as_ref().map_or(Ok(Vec::new()), |booking| booking.qr_images(self.pictures))?;
+        files.extend(self.images.files()?);
+        Ok(files)
     }
 
     /// The attachments' file names.
@@ -375,10 +422,10 @@ impl Email {
 
     /// Returns the HTML with its images embedded as data URLs, for display in a browser.
     pub fn html_alone(&self) -> Result<String, ComposeError> {
-        Ok(self.pictures()?.iter().fold(self.html.clone(), |html, File { name, bytes, .. }| {
+        Ok(self.pictures()?.iter().fold(self.html.clone(), |html, File { name, media_type, bytes }| {
             html.replace(
                 &format!("src=\"cid:{name}\""),
-                &format!("src=\"data:image/png;base64,{}\"", BASE64_STANDARD.encode(bytes)),
+                &format!("src=\"data:{media_type};base64,{}\"", BASE64_STANDARD.encode(bytes)),
             )
         }))
     }

@@ -56,7 +56,9 @@ pub use email::Email;
 pub use email_template::{EmailKind, EmailTemplate, PLACEHOLDERS, fill, unknown_placeholder};
 pub use error::ComposeError;
 pub use mailbox::{MAILBOX_LEN_MAX, Mailbox};
-pub use organisation::{DEFAULT_COLOUR, OrganisationSettings, colour_text, parse_colour};
+pub use organisation::{
+    DEFAULT_COLOUR, LOGO_EVENT, LOGO_FIELD, OrganisationSettings, brand_colour, colour_text, parse_colour,
+};
 pub use placeholders::invalid_placeholder;
 pub use reader::{AGE_MAX, CachedReader, ShowtimeSeats};
 pub use waitlist_offer::OfferLink;

@@ -9,6 +9,10 @@ pub(crate) struct PendingTransfer {
     pub(crate) amount: String,
     pub(crate) pay_by: Timestamp,
     pub(crate) account: Vec<(&'static str, String)>,
+    /// The reserved seats and standing places.
+    pub(crate) places: Vec<String>,
+    /// The payload of the QR code for banking apps.
+    pub(crate) code: Option<String>,
 }
 
 /// Money that the buyer gets back.
@@ -45,9 +49,7 @@ pub(crate) struct Notice {
 impl PendingTransfer {
     pub(crate) fn sentence(&self, booking: &BookingDetails) -> String {
         let (words, show) = (booking.words(), &booking.show);
-        let when = words.date(&booking.local_time(self.pay_by.min(show.starts_at)));
-        // A date without a time zone already ends in "UTC".
-        let when = show.zone.as_ref().map_or_else(|| when.clone(), |zone| format!("{when} ({zone})"));
+        let when = words.zoned_date(&booking.local_time(self.pay_by.min(show.starts_at)));
         words.say("email-transfer-by", &[("amount", &self.amount), ("when", &when)])
     }
 }

@@ -1,6 +1,6 @@
 //! Decides which email an order's event needs, from the order's current state.
 
-use crate::booking_details::{BookingDetails, format_money};
+use crate::booking_details::{BookingDetails, format_money, place_names};
 use crate::composer::{Composer, language_of};
 use crate::email::{Email, EmailReason};
 use crate::email_template::EmailTemplate;
@@ -8,10 +8,13 @@ use crate::error::ComposeError;
 use crate::notice::{Notice, PendingTransfer, Repayment, RepaymentRoute};
 use crate::organisation::bank_details;
 use crate::passes::RETURN_REASON;
+use crate::reader::ShowtimeSeats;
 use vestibule_engine::{
     BY_TRANSFER, Event, EventRecord, Money, News, OrderChanged, OrderId, OrderState, OrderView, PaymentHistory,
     PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction, TransactionKind, TransactionState,
 };
+use vestibule_payments::bank::payee::Payee;
+use vestibule_payments::bank::reference;
 
 /// The engine's reason for a refund that is due because a payment does not settle its order.
 const WRONG_AMOUNT: &str = "the amount is not that of the order";
@@ -45,7 +48,8 @@ impl Composer {
             _ => {}
         }
         let booking = self.facts(&found.bought, found.link, language_of(found.language)).await?;
-        let facts = OrderFacts { order, history: &history, booking: &booking, at: record.at };
+        let seating = self.reader().showtime_seats(order.showtime).await?;
+        let facts = OrderFacts { order, history: &history, booking: &booking, seating: &seating, at: record.at };
         let occasion = match record.event {
             Event::BuyerInformed { news, .. } => self.news_reason(news, &facts).await?,
             ref event => facts.reason(event),
@@ -101,6 +105,7 @@ struct OrderFacts<'a> {
     order: &'a OrderView,
     history: &'a PaymentHistory,
     booking: &'a BookingDetails,
+    seating: &'a ShowtimeSeats,
     at: Timestamp,
 }
 
@@ -249,11 +254,18 @@ impl OrderFacts<'_> {
     }
 
     fn pending_transfer(&self) -> Option<PendingTransfer> {
-        let order = self.order;
-        let amount =
-            self.written(Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total });
-        let account = bank_details(&self.booking.organisation, order.order);
-        (self.is_unpaid() && !account.is_empty()).then_some(PendingTransfer { amount, pay_by: order.pay_by, account })
+        let (order, organisation) = (self.order, &self.booking.organisation);
+        let balance = Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total };
+        let account = bank_details(organisation, order.order);
+        let [holder, iban, bic] =
+            ["accountHolder", "iban", "bic"].map(|name| organisation.text(name).unwrap_or_default().to_owned());
+        (self.is_unpaid() && !account.is_empty()).then(|| PendingTransfer {
+            amount: self.written(balance),
+            pay_by: order.pay_by,
+            account,
+            places: place_names(&order.places, self.seating, self.booking.words()),
+            code: Payee { holder, iban, bic }.code(balance, &reference::of(order.order)),
+        })
     }
 
     /// A notice that asks for the balance, if the order is unpaid.

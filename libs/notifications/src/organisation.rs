@@ -5,13 +5,18 @@ use crate::setting::put_setting_command;
 use crate::webhook_endpoint::{self, Endpoint};
 use crate::webhook_flow::WebhookFlow;
 use std::collections::BTreeMap;
-use vestibule_engine::{DirectoryCommand, OrderId, OrganisationId, Profile, Setting};
+use std::sync::Arc;
+use vestibule_engine::{DirectoryCommand, EventId, OrderId, OrganisationId, Picture, Profile, Setting};
 use vestibule_payments::bank::reference;
 use vestibule_web::Language;
 
 /// The default brand colour, which is the accent colour of the pages.
 pub const DEFAULT_COLOUR: [u8; 3] = [0xff, 0xc7, 0x2c];
 const COLOUR: &str = "colour";
+/// The field of an organisation's profile that names its logo.
+pub const LOGO_FIELD: &str = "logo";
+/// A logo is stored as the picture of this event id, which no event has.
+pub const LOGO_EVENT: EventId = EventId(0);
 
 /// The profile and settings that an organisation's emails and webhooks use.
 #[derive(Debug, Clone)]
@@ -24,6 +29,7 @@ pub struct OrganisationSettings {
     pub profile: Profile,
     /// The brand colour of emails and tickets.
     pub colour: [u8; 3],
+    pub(crate) logo: Option<Arc<Picture>>,
     /// The webhook endpoints, oldest first.
     pub endpoints: Vec<Endpoint>,
     /// The ordering and limits of the endpoints that do not have the defaults, by endpoint id.
@@ -44,6 +50,11 @@ pub(crate) fn bank_details(organisation: &OrganisationSettings, order: OrderId) 
 
 fn template_setting_name(kind: EmailKind, language: Language) -> String {
     format!("mail_{}_{}", kind.name(), language.code())
+}
+
+/// The brand colour among an organisation's settings, if it has chosen one.
+pub fn brand_colour(settings: &BTreeMap<String, Setting>) -> Option<[u8; 3]> {
+    serde_json::from_str(&settings.get(COLOUR)?.value.0).ok()
 }
 
 /// Formats a colour as `#rrggbb`.
@@ -72,13 +83,12 @@ impl OrganisationSettings {
         endpoints.sort_by_key(|endpoint| endpoint.created_at);
         let templates =
             named("mail_").filter_map(|(name, it)| Some((name.clone(), serde_json::from_str(&it.value.0).ok()?)));
-        let colour =
-            settings.get(COLOUR).and_then(|it| serde_json::from_str(&it.value.0).ok()).unwrap_or(DEFAULT_COLOUR);
         Self {
             id,
             name,
             profile,
-            colour,
+            colour: brand_colour(settings).unwrap_or(DEFAULT_COLOUR),
+            logo: None,
             endpoints,
             webhook_flows: WebhookFlow::read_all(settings),
             templates: templates.collect(),

@@ -4,7 +4,7 @@ use crate::cache::Cache;
 use crate::email_template::EmailTemplate;
 use crate::error::ComposeError;
 use crate::links::LinkKey;
-use crate::organisation::OrganisationSettings;
+use crate::organisation::{LOGO_EVENT, LOGO_FIELD, OrganisationSettings};
 use crate::passes::{PassKeys, stored_pass_keys};
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,14 +12,16 @@ use vestibule_cluster::Consistency::Linearizable;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, OrganisationId, Profile, ProfileOf, SeatIndex, SeatMap, ShardAnswer, ShardQuery,
-    ShowtimeId, ShowtimeSchedule, ShowtimeTerms,
+    DirectoryAnswer, DirectoryQuery, EventId, GroupId, OrganisationId, Picture, Profile, ProfileOf, SeatIndex, SeatMap,
+    ShardAnswer, ShardQuery, ShowtimeId, ShowtimeSchedule, ShowtimeTerms,
 };
 
 /// The cache TTL: the longest delay before a change becomes visible.
 pub const AGE_MAX: Duration = Duration::from_secs(1);
 /// The TTL for data that changes only when a cluster is restored from a backup.
 const LONG_TTL: Duration = Duration::from_secs(10 * 60);
+/// How long an email waits for a logo or artwork, which may be stored in another group than its order.
+const PICTURE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A read-through cache over the cluster. Values are current at the time they are fetched.
 pub struct CachedReader {
@@ -32,6 +34,8 @@ pub struct CachedReader {
     showtimes: Cache<ShowtimeId, Arc<ShowtimeInfo>>,
     messages: Cache<(ShowtimeId, u32), Arc<EmailTemplate>>,
     keys: Cache<(), Arc<(PassKeys, LinkKey)>>,
+    pictures: Cache<(OrganisationId, EventId, String), Option<Arc<Picture>>>,
+    sole_organisation: Cache<(), Option<OrganisationId>>,
 }
 
 /// A showtime's seat map and its owner.
@@ -56,6 +60,7 @@ pub(crate) struct ShowtimeInfo {
     pub(crate) version: u64,
     pub(crate) event: Profile,
     pub(crate) venue: Profile,
+    pub(crate) artwork: Option<Arc<Picture>>,
 }
 
 fn missing(what: impl std::fmt::Display) -> CallError {
@@ -77,6 +82,8 @@ impl CachedReader {
             showtimes,
             messages: Cache::new(64, LONG_TTL),
             keys: Cache::new(1, 30 * AGE_MAX),
+            pictures: Cache::new(64, LONG_TTL),
+            sole_organisation: Cache::new(1, 10 * AGE_MAX),
         }
     }
 
@@ -113,7 +120,9 @@ impl CachedReader {
             let profile =
                 self.cluster.profiles(vec![ProfileOf::Organisation(id)], Linearizable).await?.into_values().next();
             let settings = self.cluster.settings(id).await?;
-            Ok(Arc::new(OrganisationSettings::new(id, record.name, profile.unwrap_or_default(), &settings)))
+            let mut organisation = OrganisationSettings::new(id, record.name, profile.unwrap_or_default(), &settings);
+            organisation.logo = self.picture(id, LOGO_EVENT, organisation.text(LOGO_FIELD)).await;
+            Ok(Arc::new(organisation))
         };
         self.organisations.get(id, Box::pin(read)).await
     }
@@ -122,6 +131,32 @@ impl CachedReader {
     pub async fn organisation_uncached(&self, id: OrganisationId) -> Result<Arc<OrganisationSettings>, CallError> {
         self.organisations.invalidate(&id);
         self.organisation(id).await
+    }
+
+    /// Returns the site's only organisation, or `None` if it has several.
+    pub(crate) async fn sole_organisation(&self) -> Result<Option<Arc<OrganisationSettings>>, CallError> {
+        let read = async {
+            match self.cluster.ask_directory(&DirectoryQuery::Organisations, Linearizable).await? {
+                DirectoryAnswer::Organisations(all) if all.len() == 1 => Ok(all.first().map(|it| it.organisation)),
+                _ => Ok(None),
+            }
+        };
+        match self.sole_organisation.get((), Box::pin(read)).await? {
+            Some(id) => self.organisation(id).await.map(Some),
+            None => Ok(None),
+        }
+    }
+
+    /// Returns the picture that a profile names as `{group}-{hash}`. An email is sent without a picture that is
+    /// unavailable.
+    async fn picture(&self, organisation: OrganisationId, event: EventId, name: Option<&str>) -> Option<Arc<Picture>> {
+        let name = name?;
+        let group = GroupId(name.split_once('-')?.0.parse().ok()?);
+        let read = async {
+            let answer = tokio::time::timeout(PICTURE_TIMEOUT, self.cluster.picture(group, organisation, event)).await;
+            answer.map_err(|_| missing("a picture"))?
+        };
+        self.pictures.get((organisation, event, name.to_owned()), Box::pin(read)).await.ok().flatten()
     }
 
     pub(crate) async fn showtime_info(&self, id: ShowtimeId) -> Result<Arc<ShowtimeInfo>, CallError> {
@@ -135,6 +170,8 @@ impl CachedReader {
             let wanted = [ProfileOf::Event(record.event), ProfileOf::Venue(record.venue)];
             let mut profiles = self.cluster.profiles(wanted.to_vec(), Linearizable).await?;
             let [event, venue] = wanted.map(|of| profiles.remove(&of).unwrap_or_default());
+            let artwork =
+                self.picture(entry.organisation, record.event, event.get("picture").map(String::as_str)).await;
             Ok(Arc::new(ShowtimeInfo {
                 title: entry.details.title,
                 schedule,
@@ -142,6 +179,7 @@ impl CachedReader {
                 version: record.version,
                 event,
                 venue,
+                artwork,
             }))
         };
         self.showtimes.get(id, Box::pin(read)).await

@@ -1,18 +1,16 @@
 //! The notification of a waitlist offer, and the signed link in it.
 
-use crate::booking_details::{BookingDetails, Show, format_money};
+use crate::booking_details::{BookingDetails, Show, format_money, place_names};
 use crate::composer::{Composer, TurnNotification, language_of, link_for_sms};
 use crate::email::{Email, blank_view};
 use crate::error::ComposeError;
 use crate::links::LinkKey;
 use crate::reader::ShowtimeSeats;
-use crate::seats;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{HoldAnswer, HoldId, HoldView, OfferId, ShardAnswer, ShardQuery, ShowtimeId, UserId};
-use vestibule_web::Words;
 use vestibule_web::views::EmailView;
 
 /// The length of the truncated HMAC, in bytes.
@@ -94,7 +92,7 @@ impl Composer {
         let title: String = booking.show.title.chars().take(SHORT_TITLE_LEN).collect();
         let text = words.say("email-offer-short", &[("show", &title), ("when", &deadline), ("link", &link)]);
         let view = email_view(&booking, &hold, &seating, &deadline);
-        let email = contact.email.clone().map(|to| Email::from_view(&view, &booking.organisation, to, booking.now));
+        let email = contact.email.clone().map(|to| Email::about_booking(&view, &booking, to, None));
         Ok(Some(TurnNotification { contact, letter: email.transpose()?, title: view.head, text, link }))
     }
 }
@@ -108,22 +106,12 @@ fn email_view(booking: &BookingDetails, hold: &HoldView, seating: &ShowtimeSeats
         head: words.word("email-offer-head"),
         paragraphs: vec![vec![words.word("email-offer-text")]],
         said: vec![words.say("email-offer-by", &[("amount", &total), ("when", deadline)])],
-        show: about_show.into_iter().chain(place_names(hold, seating, words)).collect(),
+        show: about_show.into_iter().chain(place_names(&hold.places, seating, words)).collect(),
         button: Some((words.word("email-offer-button"), booking.link.clone())),
         notes: vec![words.word("email-offer-decline"), words.word("email-offer-secret")],
         foot: booking.contact_sentence().into_iter().collect(),
         ..blank_view(&booking.organisation, booking.language, subject)
     }
-}
-
-/// One line for each seat and for each standing area.
-fn place_names(hold: &HoldView, seating: &ShowtimeSeats, words: Words) -> impl Iterator<Item = String> {
-    let ShowtimeSeats { map, index, .. } = seating;
-    let mut ids = hold.places.seats.to_vec();
-    ids.sort_by_cached_key(|&seat| seats::listed_at(map, index, seat));
-    let seats = ids.into_iter().filter_map(move |seat| Some(words.seat(&seats::name_of(map, index, seat)?)));
-    let areas = hold.places.areas.iter();
-    seats.chain(areas.filter_map(|&(area, quantity)| Some(format!("{quantity} × {}", map.area(area)?.name))))
 }
 
 #[cfg(test)]

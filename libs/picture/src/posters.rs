@@ -1,4 +1,4 @@
-//! Three posters for the demo's events, drawn procedurally so that they need no third-party licence.
+//! The demo's posters and logo, drawn procedurally so that they need no third-party licence.
 
 use image::codecs::jpeg::JpegEncoder;
 use image::{Rgb, RgbImage};
@@ -30,7 +30,24 @@ pub fn draw(motif: Motif) -> Vec<u8> {
         Motif::Beams => beams,
         Motif::Moon => moon,
     };
-    let picture = RgbImage::from_fn(WIDTH, HEIGHT, |x, y| Rgb(colour(x as f32, y as f32).map(|part| part as u8)));
+    encode(WIDTH, HEIGHT, colour)
+}
+
+/// Draws a poster of a lit stage between curtains, as a JPEG file.
+pub fn draw_stage() -> Vec<u8> {
+    encode(WIDTH, HEIGHT, stage)
+}
+
+/// Draws the logo, a lit doorway, as a JPEG file.
+pub fn draw_logo() -> Vec<u8> {
+    encode(256, 256, |x, y| {
+        let arch = |radius| in_circle(x, y.min(120.0), (128.0, 120.0), radius).min(204.0 - y);
+        mix(mix([28.0, 22.0, 72.0], CREAM, arch(68.0)), [255.0, 138.0, 76.0], arch(46.0))
+    })
+}
+
+fn encode(width: u32, height: u32, colour: fn(f32, f32) -> Colour) -> Vec<u8> {
+    let picture = RgbImage::from_fn(width, height, |x, y| Rgb(colour(x as f32, y as f32).map(|part| part as u8)));
     let mut file = Vec::new();
     JpegEncoder::new_with_quality(&mut file, 95).encode_image(&picture).expect("encoding into memory cannot fail");
     file
@@ -54,7 +71,7 @@ fn pseudo_random(seed: f32) -> f32 {
 }
 
 fn sunrise(x: f32, y: f32) -> Colour {
-    let sun = in_circle(x, y, (820.0, 450.0), 170.0);
+    let sun = in_circle(x, y, (700.0, 450.0), 170.0);
     let ring = (-sun / 120.0).ceil().max(0.0);
     let mut colour = mix(mix([244.0, 140.0, 70.0], [58.0, 48.0, 96.0], ring / 7.0), LIGHT, sun);
     for (hill, shade) in [(0.0, [150.0, 58.0, 62.0]), (1.0, [84.0, 38.0, 62.0]), (2.0, INK)] {
@@ -85,7 +102,7 @@ fn beams(x: f32, y: f32) -> Colour {
 }
 
 fn moon(x: f32, y: f32) -> Colour {
-    let sickle = in_circle(x, y, (900.0, 220.0), 130.0).min(-in_circle(x, y, (850.0, 190.0), 118.0));
+    let sickle = in_circle(x, y, (740.0, 220.0), 130.0).min(-in_circle(x, y, (690.0, 190.0), 118.0));
     let sky = mix(mix([16.0, 34.0, 62.0], [44.0, 104.0, 128.0], y / 720.0), CREAM, sickle);
     let roof = 400.0 + 40.0 * (pseudo_random(x / 128.0) * 5.0).floor();
     let (column, floor) = ((x / 32.0).floor(), (y / 40.0).floor());
@@ -95,4 +112,20 @@ fn moon(x: f32, y: f32) -> Colour {
         true => INK,
         false => sky,
     }
+}
+
+fn stage(x: f32, y: f32) -> Colour {
+    let aside = (x - 640.0).abs();
+    let mut colour = mix([18.0, 40.0, 44.0], [58.0, 40.0, 34.0], y - 560.0);
+    let pool = 250.0 - aside.hypot((y - 620.0) * 5.0);
+    let beam = (40.0 + 0.34 * y - aside).min(620.0 - y);
+    colour = mix(mix(colour, LIGHT, beam.clamp(0.0, 1.0) * (0.8 - y / 1_500.0)), CREAM, pool);
+    // The chair: its legs, the posts of its back, the seat and two rails.
+    let is_post = (48.0..60.0).contains(&aside) && (380.0..630.0).contains(&y);
+    let is_rail = aside < 60.0 && ((390.0..416.0).contains(&y) || (446.0..460.0).contains(&y));
+    if is_post || is_rail || aside < 72.0 && (516.0..536.0).contains(&y) {
+        colour = INK;
+    }
+    let folds = mix([96.0, 16.0, 36.0], [186.0, 40.0, 58.0], 0.5 + 0.5 * (aside / (11.0 - y / 240.0)).sin());
+    mix(colour, folds, aside - 250.0 - 210.0 * (y / 460.0).min(1.0).powi(2))
 }

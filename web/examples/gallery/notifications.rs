@@ -82,6 +82,16 @@ fn add_email_pages(samples: &mut Vec<Sample>) {
         "mails-unsent",
         NotificationsPage::Mails { forms: forms(&[("colour", "#7a1f3d")], &[], Some("colour")), kinds },
     );
+    let icon = format!("{}/icon.svg", vestibule_web::assets_url());
+    for (name, logo, wrong, done) in [
+        ("branding", icon.as_str(), &[][..], Some("branding")),
+        ("branding-wrong", "", &[("logo", "small"), ("colour", "colour")], None),
+    ] {
+        let forms = forms(&[("colour", "#7a1f3d"), ("logo", logo)], wrong, done);
+        let sample = copy_sample(samples, "post-mails-unsent", name);
+        sample.view = View::Post(NotificationsPage::Mails { forms, kinds: Vec::new() });
+        sample.details.is_branding_page = true;
+    }
     let words = [("subject", "Your tickets for {show}"), ("text", "Hello {name},\n\nthe car park is closed.")];
     for (name, wrong, done) in [
         ("wording", &[][..], "wording"),

@@ -40,6 +40,20 @@ pub struct EmailView {
     pub foot: Vec<String>,
 }
 
+/// The content ids of an email's inline images, and the captions of its tickets' codes.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct EmailImages {
+    /// The seller's logo.
+    pub logo: Option<&'static str>,
+    /// The event's artwork.
+    pub artwork: Option<&'static str>,
+    /// The QR code that fills in a bank transfer.
+    pub payment_code: Option<&'static str>,
+    /// The caption below each ticket's code.
+    pub captions: Vec<String>,
+}
+
 /// A ticket in an email.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EmailTicketView {

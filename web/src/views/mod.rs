@@ -37,7 +37,7 @@ pub use cluster::{
 };
 pub use details::*;
 pub use draw::{DrawPage, DrawState, Entrants, MyNumber, Randomness};
-pub use email::{EmailTicketView, EmailView};
+pub use email::{EmailImages, EmailTicketView, EmailView};
 pub use frame::{Frame, Language, Notice, RefusalInfo};
 pub use identity::{
     AccountView, AuditEntryRow, CurrentMember, EntryRequirements, IdentityPage, KeyRow, Listed, NewPasskey,

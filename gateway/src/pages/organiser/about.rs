@@ -81,11 +81,18 @@ async fn store_show(
     }
     match app.catalogue.put_picture(event, &form.key.step("picture"), file).await {
         Ok(_) => Ok(None),
-        Err(ServiceError::InvalidImage(ImageError::Kind | ImageError::Damaged)) => Ok(Some("no-picture")),
-        Err(ServiceError::InvalidImage(ImageError::TooLarge)) => Ok(Some("large")),
-        Err(ServiceError::InvalidImage(ImageError::TooSmall)) => Ok(Some("small")),
-        Err(error) if matches!(error.code(), Code::AtCapacity | Code::LimitReached) => Ok(Some("quota")),
-        Err(error) => Err(error),
+        Err(error) => image_error_reason(error).map(Some),
+    }
+}
+
+/// The reason that a form shows for a rejected image. Any other error is passed on.
+pub(super) fn image_error_reason(error: ServiceError) -> Result<&'static str, ServiceError> {
+    match error {
+        ServiceError::InvalidImage(ImageError::Kind | ImageError::Damaged) => Ok("no-picture"),
+        ServiceError::InvalidImage(ImageError::TooLarge) => Ok("large"),
+        ServiceError::InvalidImage(ImageError::TooSmall) => Ok("small"),
+        error if matches!(error.code(), Code::AtCapacity | Code::LimitReached) => Ok("quota"),
+        error => Err(error),
     }
 }
 

@@ -1,5 +1,6 @@
 //! Events, venues and their public profiles.
 
+mod branding;
 mod browse;
 pub(super) mod events;
 pub(super) mod profiles;

@@ -258,18 +258,7 @@ impl CatalogueService {
         key: &IdempotencyKey,
         file: Option<Bytes>,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let picture = match file {
-            Some(file) => {
-                let made = self
-                    .ctx
-                    .file_pool
-                    .run(move || vestibule_picture::prepare(&file))
-                    .await?
-                    .map_err(ServiceError::InvalidImage)?;
-                Some(Picture { small: made.small, large: made.large })
-            }
-            None => None,
-        };
+        let picture = self.prepare_picture(file).await?;
         let before = self.picture_name(event.id).await?;
         // One group stores an organisation's pictures and enforces its quota. Adding groups may change which group that
         // is, so a replacement goes to the group of the previous picture.
@@ -279,6 +268,14 @@ impl CatalogueService {
         self.store_picture(event, group, key, picture).await?;
         let texts = Profile::from([(PICTURE_FIELD.to_owned(), name.unwrap_or_default())]);
         self.update_profile(event.by, &key.step("name"), ProfileOf::Event(event.id), texts).await
+    }
+
+    /// Sanitises and resizes an uploaded image.
+    pub(super) async fn prepare_picture(&self, file: Option<Bytes>) -> Result<Option<Picture>, ServiceError> {
+        let Some(file) = file else { return Ok(None) };
+        let made = self.ctx.file_pool.run(move || vestibule_picture::prepare(&file)).await?;
+        let made = made.map_err(ServiceError::InvalidImage)?;
+        Ok(Some(Picture { small: made.small, large: made.large }))
     }
 
     /// The name of an event's picture, from a linearizable read.
@@ -309,10 +306,10 @@ impl CatalogueService {
         let Some(name) = cached_event.text(ProfileOf::Event(id), PICTURE_FIELD).and_then(PictureName::parse) else {
             return Ok(None);
         };
-        self.pictures.get(&self.ctx.cluster, cached_event.event.organisation, (id, name)).await
+        self.pictures.get(&self.ctx.cluster, (cached_event.event.organisation, id, name)).await
     }
 
-    async fn update_profile(
+    pub(super) async fn update_profile(
         &self,
         by: UserId,
         key: &IdempotencyKey,
@@ -336,6 +333,7 @@ impl CatalogueService {
             .await?
             .into_write_result(None, |_| Ok(()))?;
         self.ctx.event_cache.evict_all();
+        self.ctx.site_brand.expire();
         Ok(written)
     }
 }

@@ -2,7 +2,7 @@
 
 use super::buyer_state_cache::BuyerStateCache;
 use super::due_groups::DueGroups;
-use crate::cache::{CatalogueCache, EventCache, ForwardCache, ShowtimeCache, SummaryCache};
+use crate::cache::{CatalogueCache, EventCache, ForwardCache, ShowtimeCache, SiteBrandCache, SummaryCache};
 use crate::common::blocking::BlockingPool;
 use crate::common::config::GatewayConfig;
 use crate::common::metrics::Metrics;
@@ -24,6 +24,7 @@ pub(crate) struct Context {
     pub(crate) tokens: Arc<Tokens>,
     pub(crate) cache: Arc<ShowtimeCache>,
     pub(crate) forwards: Arc<ForwardCache>,
+    pub(crate) site_brand: SiteBrandCache,
     /// Runs latency-sensitive CPU work, such as signing.
     pub(crate) blocking_pool: BlockingPool,
     /// Processes organisers' imports and exports one at a time, because each takes seconds and a lot of memory.
@@ -65,6 +66,7 @@ impl Context {
             file_pool: BlockingPool::serial(config.heavy_work),
             catalogue: CatalogueCache::new(cluster.clone()),
             event_cache: EventCache::default(),
+            site_brand: SiteBrandCache::default(),
             summaries: SummaryCache::default(),
             link_key: RwLock::default(),
             buyer_states: BuyerStateCache::default(),

@@ -107,12 +107,11 @@ impl NotificationService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let colour =
             parse_colour(colour).ok_or_else(|| out_of_bounds("colour", "expected a hex colour such as #ffc72c"))?;
-        self.update_organisation_setting(
-            caller,
-            key,
-            OrganisationSettings::with_colour(caller.organiser()?.organisation()?, colour),
-        )
-        .await
+        let command = OrganisationSettings::with_colour(caller.organiser()?.organisation()?, colour);
+        let written = self.update_organisation_setting(caller, key, command).await?;
+        self.ctx.event_cache.evict_all();
+        self.ctx.site_brand.expire();
+        Ok(written)
     }
 
     pub(super) async fn update_organisation_setting(

@@ -61,3 +61,39 @@ fn email_with_many_tickets_stays_small() {
     });
     assert_eq!(sizes, [(10, true, true), (0, true, true), (0, false, true)]);
 }
+
+#[test]
+fn turn_email_states_a_countdown_and_no_street_address() {
+    let mut booking = sample_booking(Language::English);
+    (booking.show.zone, booking.show.location) = (Some("Europe/Berlin".to_owned()), "Quay 2, Hamburg".to_owned());
+    let text = Email::sample(EmailKind::Turn, booking, None, String::new()).unwrap().text;
+    assert!(text.contains("Start within 2 minutes (by 09:02 CET)") && !text.contains("Quay 2"), "{text}");
+}
+
+#[test]
+fn ticket_email_has_a_receipt_and_captioned_codes() {
+    let email = Email::sample(EmailKind::Tickets, sample_booking(Language::English), None, String::new()).unwrap();
+    assert!(email.text.contains("7: €45") && email.text.contains("Total paid: €90"), "{}", email.text);
+    assert!(email.html.contains("Order 1-0001 · Ticket 2 of 2"), "{}", email.html);
+    let calendar = sample_booking(Language::English).calendar().bytes;
+    assert!(String::from_utf8(calendar).unwrap().contains("URL:https://tickets.example/tickets\r\n"));
+}
+
+#[test]
+fn transfer_email_has_the_order_link_the_seats_and_a_payment_code() {
+    let booking = BookingDetails { tickets: Vec::new(), paid: None, ..sample_booking(Language::English) };
+    let transfer = PendingTransfer {
+        amount: "€90".to_owned(),
+        pay_by: booking.now,
+        account: vec![("iban", "DE89".to_owned())],
+        places: vec!["2 × Standing".to_owned()],
+        code: Some("BCD\n002".to_owned()),
+    };
+    let email = Email::compose(booking, &EmailReason::Transfer(transfer), None, String::new()).unwrap();
+    assert!(
+        email.text.contains("2 × Standing") && email.text.contains("https://tickets.example/t/A"),
+        "{}",
+        email.text
+    );
+    assert!(email.html.contains("cid:payment.png") && email.pictures().unwrap()[0].bytes.starts_with(b"\x89PNG"));
+}

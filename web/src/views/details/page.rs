@@ -18,6 +18,9 @@ pub struct PageDetails {
     pub about: About,
     /// The seller's name, logo and colour.
     pub brand: Brand,
+    /// Whether the branding settings replace the list of email templates.
+    #[serde(skip)]
+    pub is_branding_page: bool,
     /// For the ticket pages.
     pub ticket: TicketDetails,
     /// For the queue page and the queue banner.

@@ -1,6 +1,7 @@
-//! Notification pages: templates for `emails`, `announcements` to ticket holders, and `webhooks`.
+//! Notification pages: `branding`, templates for `emails`, `announcements` to ticket holders, and `webhooks`.
 
 pub(crate) mod announcements;
+pub(crate) mod branding;
 pub(crate) mod emails;
 pub(crate) mod webhooks;
 
