@@ -42,6 +42,13 @@ function saveInput() {
   if (field("name")) withStorage((storage) => storage.setItem(TYPED, JSON.stringify(FIELDS.map((name) => field(name)?.value))));
 }
 
+/** Labels the order button for the selected payment method. */
+function labelButton() {
+  const button = one("[data-pay-later]", form);
+  const isTransfer = one("input[value=transfer]:checked", form) !== null;
+  if (button) button.textContent = (isTransfer ? button.dataset.payLater : button.dataset.payNow) ?? "";
+}
+
 // Paying ---------------------------------------------------------------------------------------------------------
 
 async function pay() {
@@ -121,6 +128,7 @@ function show(page, names) {
   /** @type {HTMLDialogElement | null} */ (one("dialog#more-time"))?.close();
   form.setAttribute("action", fresh.getAttribute("action") ?? "");
   replaceLiveParts(page, names);
+  labelButton();
   lock(false);
   return true;
 }
@@ -135,7 +143,7 @@ async function refreshHold() {
     const response = await fetchPage(form.dataset.aside ?? "", { method: "POST", body });
     if (sent) break;
     if (response && response.status < 500 && response.status !== 429) {
-      if (!show(response.page, ["clock", "head", "notice", "summary"])) {
+      if (!show(response.page, ["clock", "event", "notice", "summary"])) {
         location.assign(response.redirected ? response.url : `/showtimes/${form.dataset.showtime}?pay=1`);
         break;
       }
@@ -156,6 +164,8 @@ form.addEventListener("submit", (event) => {
   if (one("[data-order]", form)) pay();
 });
 form.addEventListener("input", saveInput);
+form.addEventListener("change", () => sent || labelButton());
+labelButton();
 form.addEventListener("click", ({ target }) => {
   const email = field("email");
   if (!(target instanceof HTMLElement) || !target.dataset.meant || !email) return;

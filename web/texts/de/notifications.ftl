@@ -1,11 +1,11 @@
 ## Buyer texts for sites that send email
 
-pay-email-mailed = Hierhin senden wir Ihre Karten. Wir schreiben Ihnen nur zu dieser Bestellung.
-order-show-door = Zeigen Sie am Einlass diese Codes, auf dem Handy oder auf Papier.
-order-mailed = Wir senden sie auch an { $email }.
-order-transfer-mailed = Sie erhalten diese Angaben per E-Mail, und Ihre Karten, sobald wir das Geld gebucht haben. Die Kasse findet Ihre Bestellung unter der Nummer { $number }.
-order-pdf = Als PDF herunterladen
-order-calendar = In den Kalender eintragen
+pay-email-mailed = An diese E-Mail-Adresse senden wir Ihre Karten.
+order-show-door = Zeigen Sie Ihre Karten am Einlass auf dem Handy oder ausgedruckt.
+order-mailed = Wir haben Ihre Karten an { $email } gesendet.
+order-transfer-mailed = Nach Zahlungseingang senden wir Ihnen Ihre Karten per E-Mail. Ihre Bestellnummer lautet { $number }.
+order-pdf = PDF herunterladen
+order-calendar = In den Kalender
 contact-offer = Sie möchten nicht zusehen?
 contact-by-mail = E-Mail, wenn Sie dran sind
 contact-by-sms = SMS, wenn Sie dran sind

@@ -1,16 +1,13 @@
 ## Die Kasse
 
 seats-kept-for = Reserviert für
-pay-head = { $count ->
-    [one] { $count } Karte bezahlen
-   *[other] { $count } Karten bezahlen
-}
+pay-head = Kasse
 pay-who = Ihre Angaben
 pay-name = Name
 pay-email = E-Mail-Adresse
 pay-email-hint = Wir nutzen sie nur für Rückfragen zu dieser Bestellung. Ihre Karten erhalten Sie nach der Zahlung hier, nicht per E-Mail.
-pay-how = Wie möchten Sie bezahlen?
-pay-sandbox = Das ist nur ein Test: Es wird nichts abgebucht.
+pay-how = Zahlungsart
+pay-sandbox = Testmodus: Es wird nichts abgebucht.
 card-pays = Testkarte (wird akzeptiert)
 card-declines = Testkarte (wird abgelehnt)
 card-missing = Bitte wählen Sie eine Zahlungsart
@@ -21,51 +18,49 @@ name-wrong = Dieser Name enthält ein ungültiges Zeichen. Bitte geben Sie ihn n
 name-wrong-short = Bitte prüfen Sie Ihren Namen
 name-too_long = Dieser Name ist zu lang.
 name-too_long-short = Der Name ist zu lang
-buyer-email-missing = Bitte geben Sie Ihre E-Mail-Adresse ein, damit wir Sie bei Rückfragen erreichen.
+buyer-email-missing = Bitte geben Sie Ihre E-Mail-Adresse ein.
 buyer-email-missing-short = Ihre E-Mail-Adresse fehlt
-buyer-email-no_at = In dieser Adresse fehlt das @.
+buyer-email-no_at = In dieser E-Mail-Adresse fehlt das @.
 buyer-email-no_at-short = In der E-Mail-Adresse fehlt das @
-buyer-email-wrong = Bitte geben Sie eine Adresse wie name@example.com ein.
+buyer-email-wrong = Bitte geben Sie eine E-Mail-Adresse wie name@example.com ein.
 buyer-email-wrong-short = Bitte prüfen Sie Ihre E-Mail-Adresse
-buyer-email-too_long = Diese Adresse ist zu lang.
+buyer-email-too_long = Diese E-Mail-Adresse ist zu lang.
 buyer-email-too_long-short = Die E-Mail-Adresse ist zu lang
 buyer-email-meant = Meinten Sie { $email }?
-buyer-email-insist = Wenn Ihre Adresse so stimmt, fahren Sie einfach fort.
+buyer-email-insist = Wenn Ihre E-Mail-Adresse stimmt, fahren Sie einfach fort.
 buyer-email-use = { $email } übernehmen
-pay-wrong = { $count ->
-    [one] Bitte prüfen Sie 1 Feld
-   *[other] Bitte prüfen Sie { $count } Felder
-}
+pay-wrong = Bitte prüfen Sie Ihre Angaben
 pay-wrong-title = Bitte prüfen Sie Ihre Angaben
 pay-amount = { $amount } bezahlen
+pay-later = Zahlungspflichtig bestellen
 pay-free = Kostenlos bestellen
 pay-busy = Einen Moment …
-pay-unanswered = Noch keine Antwort. Bitte bezahlen Sie nicht noch einmal.
+pay-unanswered = Das dauert länger als üblich. Bitte bezahlen Sie nicht noch einmal.
 pay-trying = Lassen Sie diese Seite geöffnet: Wir versuchen es weiter, und es wird nichts doppelt abgebucht.
 pay-given-up = Wir bekommen noch immer keine Verbindung. Versuchen Sie es erneut, sobald Sie wieder online sind, oder sehen Sie unter „Meine Karten“ nach. Es wird nichts doppelt abgebucht.
-returns-none = Karten für einen festen Termin können nur zurückgegeben werden, wenn der Veranstalter es anbietet. Fällt die Vorstellung aus, erhalten Sie Ihr Geld zurück.
-back-to-seats = Zurück zu den Plätzen
-pay-what = Ihre Bestellung
-all-fees = Alle Gebühren sind enthalten.
+returns-none = Karten werden nur erstattet, wenn die Veranstaltung ausfällt oder der Veranstalter eine Rückgabe anbietet.
+back-to-seats = Plätze ändern
+pay-what = Bestellübersicht
+all-fees = Inklusive aller Gebühren
 
 ## Plätze, die nicht mehr reserviert sind, und gekaufte Karten
 
-seats-not-kept = Nicht mehr reserviert
+seats-not-kept = Ihre Reservierung ist abgelaufen
 loss-time = Die Zeit ist abgelaufen, deshalb wurden Ihre Plätze freigegeben.
 loss-removed = Diese Plätze sind nicht mehr in Ihrem Warenkorb. Vielleicht haben Sie sie in einem anderen Tab entfernt.
-loss-cookies = Wir erkennen diesen Browser nicht wieder.
-loss-next = Dafür wurde nichts abgebucht, und Sie können neu wählen.
-loss-cookies-next = Die Cookies wurden gelöscht oder sind blockiert, deshalb können wir Ihnen Ihre Plätze nicht zuordnen. Erlauben Sie Cookies für diese Seite und wählen Sie dann neu.
-retake-free = Die Plätze sind noch frei, Sie können sie erneut reservieren. Es wurde nichts abgebucht, und Ihre Angaben bleiben erhalten.
+loss-cookies = Wir finden Ihren Warenkorb nicht.
+loss-next = Es wurde nichts abgebucht. Sie können neue Plätze wählen.
+loss-cookies-next = Ihre Cookies wurden gelöscht oder sind blockiert. Erlauben Sie Cookies für diese Seite und wählen Sie Ihre Plätze erneut.
+retake-free = Die Plätze sind noch frei, Sie können sie erneut reservieren. Es wurde nichts abgebucht.
 retake-taken = Inzwischen sind nicht mehr alle frei. Es wurde nichts abgebucht, und Ihre Angaben bleiben erhalten.
 retake-outside = Auch die Platzwahl ist beendet. Es wurde nichts abgebucht, und Ihre Angaben bleiben erhalten.
-retake-short = Neu reservieren
+retake-short = Erneut reservieren
 retake-free-button = Plätze erneut reservieren
 retake-taken-button = Andere Plätze wählen
-retake-outside-button = Zurück zur Vorstellung
+retake-outside-button = Zurück zur Veranstaltung
 bought = { $count ->
-    [one] Sie haben { $count } Karte für diese Vorstellung.
-   *[other] Sie haben { $count } Karten für diese Vorstellung.
+    [one] Sie haben { $count } Karte für diesen Termin.
+   *[other] Sie haben { $count } Karten für diesen Termin.
 }
 bought-see = { $count ->
     [one] Karte ansehen
@@ -74,28 +69,36 @@ bought-see = { $count ->
 
 ## An order that is not paid yet
 
-order-to_pay-title = Bestellung bezahlen
-order-to_pay-head = Noch { $amount } zu bezahlen
-order-cancel = Bestellung stornieren
+order-to_pay-title = Zahlung abschließen
+order-to_pay-head = Zahlung abschließen
+order-cancel = Diese Bestellung stornieren
 order-cancel-lost = Ihre Plätze gehen zurück in den Verkauf.
-order-cancel-button = Stornieren
-tickets-to = Bestellt von { $email }
+order-cancel-button = Bestellung stornieren
+order-email-change = E-Mail-Adresse ändern
+order-email-hint = Links in früheren E-Mails zu dieser Bestellung werden ungültig.
+order-email-save = E-Mail-Adresse speichern
+order-email-saved = Wir haben die E-Mail-Adresse dieser Bestellung geändert.
+order-email-refused = Um die E-Mail-Adresse dieser Bestellung zu ändern, wenden Sie sich bitte an den Veranstalter.
+unpaid-order = Ihre Bestellung über { $amount } ist noch nicht bezahlt.
+unpaid-for = Noch { $time } reserviert.
+unpaid-until = Zahlbar bis { $when }.
+unpaid-view = Zur Bestellung
 
 ## Form results
 
-notice-extended = Ihre Plätze bleiben länger reserviert.
-notice-hold_gone = Ihre Plätze sind nicht mehr reserviert.
-notice-hold_gone-next = Entweder ist die Zeit abgelaufen, oder Sie haben sie in einem anderen Tab entfernt. Es wurde nichts abgebucht, und Sie können neu wählen.
+notice-extended = Wir haben Ihre Reservierung verlängert.
+notice-hold_gone = Ihre Reservierung ist abgelaufen.
+notice-hold_gone-next = Die Zeit ist um, oder Sie haben die Plätze in einem anderen Tab entfernt. Es wurde nichts abgebucht, und Sie können neu wählen.
 notice-no_more_time = Länger können wir Ihre Plätze nicht reservieren.
 notice-no_more_time-next = Bitte bezahlen Sie, bevor die Zeit abläuft.
 notice-address_limit = { $max ->
     [one] Pro E-Mail-Adresse gibt es nur { $max } Karte. Mit dieser Adresse bereits bestellt: { $taken }.
    *[other] Pro E-Mail-Adresse gibt es höchstens { $max } Karten. Mit dieser Adresse bereits bestellt: { $taken }.
 }
-notice-address_limit-next = Alle Bestellungen mit dieser Adresse zählen zusammen. Es wurde nichts abgebucht, und Ihre Plätze sind noch reserviert.
+notice-address_limit-next = Das Limit gilt für alle Bestellungen mit dieser E-Mail-Adresse. Es wurde nichts abgebucht, und Ihre Plätze sind noch reserviert.
 notice-hold_changed = Ihre Plätze haben sich in einem anderen Tab geändert.
 notice-hold_changed-next = Es wurde nichts abgebucht. Bitte prüfen Sie die Plätze, bevor Sie bezahlen.
 notice-card_declined = Ihre Bank hat die Zahlung abgelehnt.
 notice-card_declined-next = Es wurde nichts abgebucht, und Ihre Plätze bleiben reserviert. Versuchen Sie es mit einer anderen Kreditkarte.
 notice-payment_in_progress = Für diese Bestellung läuft bereits eine Zahlung.
-notice-payment_in_progress-next = Die zweite haben wir nicht ausgeführt, damit nichts doppelt abgebucht wird. Das Ergebnis der ersten sehen Sie gleich hier.
+notice-payment_in_progress-next = Es wird nichts doppelt abgebucht. Das Ergebnis sehen Sie gleich hier.

@@ -1,10 +1,10 @@
 ## Buyer texts for sites that send email
 
-pay-email-mailed = We send your tickets here, and write to you only about this order.
-order-show-door = At the door, show these codes on your phone or on paper.
-order-mailed = We also email them to { $email }.
-order-transfer-mailed = We email you these details, and your tickets once we have booked the money. The box office finds your order by its number, { $number }.
-order-pdf = Download as PDF
+pay-email-mailed = We’ll email your tickets to this address.
+order-show-door = Show your tickets at the door, on your phone or printed.
+order-mailed = We’ve emailed your tickets to { $email }.
+order-transfer-mailed = We’ll email your tickets once we’ve received your payment. Your order number is { $number }.
+order-pdf = Download PDF
 order-calendar = Add to calendar
 contact-offer = Don’t want to keep watching?
 contact-by-mail = Get an email when it’s your turn

@@ -1,19 +1,16 @@
 ## The checkout
 
-seats-kept-for = Seats kept for
-pay-head = { $count ->
-    [one] Pay for { $count } ticket
-   *[other] Pay for { $count } tickets
-}
+seats-kept-for = Seats held for
+pay-head = Checkout
 pay-who = Your details
 pay-name = Name
 pay-email = Email address
-pay-email-hint = We use it only to reach you about this order. Your tickets appear here once you have paid, not by email.
-pay-how = How would you like to pay?
-pay-sandbox = This is only a test: you won’t be charged.
+pay-email-hint = We’ll only use this to contact you about your order. Your tickets will appear here after payment, not by email.
+pay-how = Payment method
+pay-sandbox = Test mode: you won’t be charged.
 card-pays = Test card (accepted)
 card-declines = Test card (declined)
-card-missing = Choose how to pay
+card-missing = Choose a payment method
 card-wrong = We don’t recognise this card. Choose another one.
 name-missing = Enter your name. It appears on your tickets.
 name-missing-short = Enter your name
@@ -21,81 +18,87 @@ name-wrong = This name contains a character we can’t use. Please type it again
 name-wrong-short = Check your name
 name-too_long = This name is too long.
 name-too_long-short = The name is too long
-buyer-email-missing = Enter your email address, so that we can reach you about this order.
+buyer-email-missing = Enter your email address.
 buyer-email-missing-short = Enter your email address
-buyer-email-no_at = This address is missing an @.
+buyer-email-no_at = This email address is missing an @.
 buyer-email-no_at-short = The email address is missing an @
-buyer-email-wrong = Enter an address like name@example.com.
+buyer-email-wrong = Enter an email address like name@example.com.
 buyer-email-wrong-short = Check your email address
-buyer-email-too_long = This address is too long.
+buyer-email-too_long = This email address is too long.
 buyer-email-too_long-short = The email address is too long
 buyer-email-meant = Did you mean { $email }?
-buyer-email-insist = If your address is right as it is, just continue.
+buyer-email-insist = If your email is correct, just continue.
 buyer-email-use = Use { $email }
-pay-wrong = { $count ->
-    [one] Please check 1 field
-   *[other] Please check { $count } fields
-}
+pay-wrong = There is a problem
 pay-wrong-title = Please check your details
 pay-amount = Pay { $amount }
-pay-free = Get my tickets
-pay-busy = One moment…
-pay-unanswered = No answer yet. Please don’t pay again.
+pay-later = Place order
+pay-free = Get free tickets
+pay-busy = Processing…
+pay-unanswered = This is taking longer than usual. Please don’t pay again.
 pay-trying = Keep this page open: we’ll keep trying, and you won’t be charged twice.
-pay-given-up = We still can’t get through. Once you’re back online, press “Try now” or look in “My tickets”. You won’t be charged twice.
-returns-none = Tickets for a fixed date cannot be returned unless the organiser offers it. If the show is cancelled, you get your money back.
-back-to-seats = Back to the seats
-pay-what = Your order
-all-fees = All fees are included.
+pay-given-up = We still can’t connect. Once you’re back online, try again or check “My tickets”. You won’t be charged twice.
+returns-none = Tickets are non-refundable unless the event is cancelled or the organiser offers returns.
+back-to-seats = Change seats
+pay-what = Order summary
+all-fees = Includes all fees
 
 ## Seats that are no longer held, and tickets that were bought
 
-seats-not-kept = Seats no longer kept
+seats-not-kept = Your reservation has expired
 loss-time = Your seats were released because time ran out.
 loss-removed = These seats are no longer in your basket. You may have removed them in another tab.
-loss-cookies = We no longer recognise this browser.
-loss-next = You haven’t been charged for them, and can choose again.
-loss-cookies-next = Its cookies were deleted or are blocked, so we can’t tell which seats were yours. Allow cookies for this site, then choose again.
-retake-free = They’re still available, so you can take them again. You haven’t been charged, and we’ve kept your details.
-retake-taken = They’re no longer all available. You haven’t been charged, and we’ve kept your details.
-retake-outside = Your turn has ended, too. You haven’t been charged, and we’ve kept your details.
-retake-short = Take them again
-retake-free-button = Take these seats again
+loss-cookies = We can’t find your basket.
+loss-next = You haven’t been charged. You can choose seats again.
+loss-cookies-next = Your cookies were deleted or are blocked. Allow cookies for this site, then choose your seats again.
+retake-free = They’re still available, so you can reserve them again. You haven’t been charged.
+retake-taken = They’re no longer all available. You haven’t been charged, and we’ve saved your details.
+retake-outside = Your turn has ended, too. You haven’t been charged, and we’ve saved your details.
+retake-short = Reserve again
+retake-free-button = Reserve these seats again
 retake-taken-button = Choose other seats
-retake-outside-button = Back to the show
+retake-outside-button = Back to event
 bought = { $count ->
-    [one] You have { $count } ticket for this show.
-   *[other] You have { $count } tickets for this show.
+    [one] You have { $count } ticket for this date.
+   *[other] You have { $count } tickets for this date.
 }
 bought-see = { $count ->
-    [one] See it
-   *[other] See them
+    [one] View ticket
+   *[other] View tickets
 }
 
 ## An order that is not paid yet
 
-order-to_pay-title = Pay for your order
-order-to_pay-head = { $amount } to pay
+order-to_pay-title = Complete your payment
+order-to_pay-head = Complete your payment
 order-cancel = Cancel this order
 order-cancel-lost = Your seats will go back on sale.
-order-cancel-button = Cancel the order
-tickets-to = Ordered by { $email }
+order-cancel-button = Cancel order
+order-email-change = Change email
+order-email-hint = Links in earlier emails about this order will stop working.
+order-email-save = Save email
+order-email-saved = We’ve changed your email for this order.
+order-email-refused = To change the email for this order, please contact the box office.
+unpaid-order = Your { $amount } order is awaiting payment.
+unpaid-for = Seats held for { $time }.
+unpaid-until = Due by { $when }.
+unpaid-view = View order
 
 ## Form results
 
-notice-extended = We’re keeping your seats for longer.
-notice-hold_gone = Your seats are no longer kept for you.
-notice-hold_gone-next = Either time ran out, or you removed them in another tab. You haven’t been charged, and can choose again.
-notice-no_more_time = We can’t keep your seats any longer.
+notice-extended = We’ve extended your reservation.
+notice-hold_gone = Your reservation has expired.
+notice-hold_gone-next = Time ran out, or you removed the seats in another tab. You haven’t been charged and can choose again.
+notice-no_more_time = We can’t hold your seats any longer.
 notice-no_more_time-next = Please pay before time runs out.
 notice-address_limit = { $max ->
     [one] The limit is { $max } ticket per email address, and this one already has { $taken }.
    *[other] The limit is { $max } tickets per email address, and this one already has { $taken }.
 }
-notice-address_limit-next = All orders with this address count towards it. You haven’t been charged, and we’re still keeping your seats.
+notice-address_limit-next = The limit covers all orders with this email. You haven’t been charged, and we’re still holding your seats.
 notice-hold_changed = Your seats have changed in another tab.
 notice-hold_changed-next = You haven’t been charged. Please check them before you pay.
 notice-card_declined = Your bank declined the card.
-notice-card_declined-next = You haven’t been charged, and we’re still keeping your seats. Please try another card.
-notice-payment_in_progress = A payment for this order is already under way.
-notice-payment_in_progress-next = We haven’t taken this one, so you won’t be charged twice. The result of the first will appear here shortly.
+notice-card_declined-next = You haven’t been charged, and we’re still holding your seats. Please try another card.
+notice-payment_in_progress = A payment for this order is already in progress.
+notice-payment_in_progress-next = You won’t be charged twice. The result will appear here shortly.
