@@ -22,7 +22,7 @@ async fn short_link_works_in_any_browser_until_replaced() {
     assert_eq!(phone.path, link);
     assert!(
         phone.page.contains("Ann Byrne")
-            && !phone.page.contains("Replace the link")
+            && !phone.page.contains("Reset link")
             && !phone.page.contains("ann@example.org")
     );
     assert!(!phone.open(&format!("{link}?gift=1")).await.contains("Ann Byrne") && !phone.page.contains("€"));

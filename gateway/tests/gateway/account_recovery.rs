@@ -143,7 +143,7 @@ async fn link_of_an_unpaid_order_shows_no_form() {
     let [email] = fixture.expect_emails().await;
     let mut browser = Browser::new(&fixture.world);
     let page = browser.open(ticket_paths(&email)[0]).await;
-    assert!(page.contains("This order is not paid yet") && !page.contains("action=\"/orders/"), "{}", page.html);
+    assert!(page.contains("This order is awaiting payment") && !page.contains("action=\"/orders/"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]

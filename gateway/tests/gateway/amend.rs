@@ -121,7 +121,7 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
             page.html
         );
     }
-    assert!(ann.open(&tickets).await.contains("We refunded €150") && !ann.page.contains("class=\"qr\""));
+    assert!(ann.open(&tickets).await.contains("We’ve refunded €150") && !ann.page.contains("class=\"qr\""));
     assert!(ann.open("/").await.contains("Cancelled") && !ann.page.contains("from €"));
     assert!(office.open("/organiser").await.contains("Cancelled"));
     for part in ["", "/sale", "/seats", "/guests", "/report", "/figures"] {

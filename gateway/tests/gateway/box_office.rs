@@ -177,7 +177,11 @@ async fn box_office_refunds_seat_changes_email_and_shares_link() {
     office.open(&path).await;
 
     office.submit(&format!("{path}/address"), &[("email", "ann.example.org")]).await;
-    assert!(office.page.status == 422 && office.page.contains("This address is missing an @."), "{}", office.page.html);
+    assert!(
+        office.page.status == 422 && office.page.contains("This email address is missing an @."),
+        "{}",
+        office.page.html
+    );
     office.submit(&format!("{path}/address"), &[("email", " ann@example.org ")]).await;
     assert!(office.page.contains("The order has been updated."));
     assert_eq!(find(&world, &own, "q=ann@").await.0, ["ann@example.org"]);

@@ -63,7 +63,7 @@ async fn expired_hold_offers_same_seats_again() {
 
     let page = sale.press(&mut ann, "again").await.expect(200, "checkout");
     assert!(
-        page.contains("Pay for 3 tickets") && page.contains("Stalls-A-1") && page.contains("Stalls-A-2"),
+        page.html.matches("name=\"seats\"").count() == 3 && page.contains("Stalls-A-1") && page.contains("Stalls-A-2"),
         "{}",
         page.html
     );
@@ -97,7 +97,7 @@ async fn extending_and_going_back_preserve_input() {
     let (mut ann, _) = sale.at_checkout().await;
     advance_in_steps(&sale.world, 200).await;
     let page = sale.press(&mut ann, "more").await.expect(200, "checkout");
-    assert!(page.contains("keeping your seats for longer") && !page.contains("data-left=\"100\""), "{}", page.html);
+    assert!(page.contains("extended your reservation") && !page.contains("data-left=\"100\""), "{}", page.html);
     assert_input_preserved(page);
     ann.cookies.remove("__Host-typed");
     sale.press(&mut ann, "seats").await.expect(200, "seats");
@@ -110,9 +110,9 @@ async fn other_tab_or_lost_cookies_are_not_reported_as_expiry() {
     let (mut ann, order) = sale.at_checkout().await;
     let (first_tab, pay) = (ann.fill(&order, &TYPED), format!("{}?pay=1", sale.path));
     let mut forgetful = Browser::new(&sale.world);
-    assert!(forgetful.open(&pay).await.contains("no longer recognise this browser"), "{}", forgetful.page.html);
+    assert!(forgetful.open(&pay).await.contains("can’t find your basket"), "{}", forgetful.page.html);
     let page = forgetful.send("POST", &order, first_tab.clone()).await;
-    assert!(page.contains("no longer recognise this browser") && !page.contains("time ran out"), "{}", page.html);
+    assert!(page.contains("can’t find your basket") && !page.contains("time ran out"), "{}", page.html);
 
     ann.open(&sale.path).await;
     ann.submit(&order.replace("/order", "/release"), &[]).await;
@@ -122,7 +122,11 @@ async fn other_tab_or_lost_cookies_are_not_reported_as_expiry() {
     ann.open(&sale.path).await;
     ann.submit(&format!("{}/hold", sale.path), &[("quantity", "1")]).await;
     let page = ann.send("POST", &order, first_tab).await;
-    assert!(page.contains("have changed in another tab") && page.contains("Pay for 1 ticket"), "{}", page.html);
+    assert!(
+        page.contains("have changed in another tab") && page.html.matches("name=\"seats\"").count() == 1,
+        "{}",
+        page.html
+    );
     assert_input_preserved(page);
 }
 
@@ -138,7 +142,7 @@ async fn back_after_paying_shows_that_tickets_were_bought() {
     let tickets = ann.path.clone();
     for back in [format!("{}?pay=1", sale.path), sale.path.clone()] {
         let page = ann.open(&back).await;
-        assert!(page.contains("You have 3 tickets for this show") && !page.contains("role=\"alert\""), "{}", page.html);
+        assert!(page.contains("You have 3 tickets for this date") && !page.contains("role=\"alert\""), "{}", page.html);
         assert_eq!(page.link("/orders/"), tickets);
     }
     ann.send("POST", &order, with_errors).await.expect(200, "paid");
@@ -166,8 +170,7 @@ async fn order_summary_is_directly_above_button() {
         // Look only at the HTML after the last field.
         let (_, rest) = html.rsplit_once("type=\"radio\"").unwrap();
         let (above, _) = rest.split_once("data-order").unwrap();
-        let at =
-            ["Hamlet", "December 2026", "Stalls, row", "Total", "cannot be returned"].map(|words| above.find(words));
+        let at = ["Hamlet", "December 2026", "Stalls, row", "Total", "non-refundable"].map(|words| above.find(words));
         assert!(at.is_sorted() && at[0].is_some(), "{at:?}: {above}");
     }
 }

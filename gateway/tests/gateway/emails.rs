@@ -445,7 +445,7 @@ async fn notifications_are_not_offered_without_relay() {
         waiting.open(&page).await;
         [
             waiting.submit(&format!("{page}/join"), &[]).await.contains("/contact?"),
-            buyer(&fixture.world, &fixture.showtime, &[seat]).await.page.contains("We also email them"),
+            buyer(&fixture.world, &fixture.showtime, &[seat]).await.page.contains("We’ve emailed your tickets"),
             !signed_in(&fixture.world, ORGANISATION)
                 .await
                 .open("/organiser/mail")

@@ -522,7 +522,7 @@ async fn provider_timeout_causes_no_double_charge() {
     other.cookies = ann.cookies.clone();
     other.cookies.retain(|name, _| !name.contains("unsure"));
     let page = other.send("POST", &format!("{order}/pay"), "key=more&card=tok_bank".to_owned()).await;
-    assert!(page.expect(409, "to_pay").contains("is already under way"), "{}", page.html);
+    assert!(page.expect(409, "to_pay").contains("is already in progress"), "{}", page.html);
     assert_eq!(bank.charged.lock().len(), 1);
 
     // When the provider answers again, the order completes by itself.
@@ -541,7 +541,7 @@ async fn free_checkout_needs_no_card() {
     let prices = json!({"Stalls": support::eur(0), "Circle": support::eur(0)});
     let showtime = world.priced_showtime(support::venue(), slow_queue(), prices).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
-    assert!(ann.page.contains("Get my tickets") && !ann.page.contains("type=\"radio\""), "{}", ann.page.html);
+    assert!(ann.page.contains("Get free tickets") && !ann.page.contains("type=\"radio\""), "{}", ann.page.html);
     ann.submit(&format!("/holds/{hold}/order"), &[("name", "Ann Byrne"), ("email", "ann@example.org")])
         .await
         .expect(200, "paid");

@@ -112,9 +112,7 @@ async fn giver_never_sees_the_new_code() {
     assert!(resent.pictures().unwrap().len() == 1 && !resent.text.contains("seat\u{a0}1"), "{}", resent.text);
     let mut staff = signed_in(&fixture.world, ORGANISATION).await;
     assert!(staff.open(&format!("/organiser/orders/{}", order.id)).await.contains("Accepted by bob@example.org"));
-    assert!(
-        staff.open(&format!("/organiser/showtimes/{}/guests", fixture.showtime)).await.contains("1 sent to others")
-    );
+    assert!(staff.open(&format!("/organiser/showtimes/{}/guests", fixture.showtime)).await.contains("1 transferred"));
     let export = fixture.staff("GET", &format!("/showtimes/{}/guests?format=csv", fixture.showtime), Value::Null).await;
     assert_contains_all(&String::from_utf8_lossy(&export.body), &["Seats sent to others", ",1,\"Stalls A 1\"\r\n"]);
 
@@ -225,7 +223,7 @@ async fn erased_recipient_keeps_the_ticket_and_gets_no_email() {
     let is_erased = async || fixture.passes_of(&order).await[0]["transfer"]["email"] != BOB;
     fixture.until("the address is erased", is_erased).await;
     let mut staff = signed_in(&fixture.world, ORGANISATION).await;
-    assert!(staff.open(&format!("/organiser/orders/{}", order.id)).await.contains("whose address has been erased"));
+    assert!(staff.open(&format!("/organiser/orders/{}", order.id)).await.contains("whose details have been erased"));
     assert_eq!(entry_codes(Browser::new(&fixture.world).open(&link).await), 1);
     fixture.refund(&order, json!({})).await;
     let [only] = fixture.expect_emails().await;

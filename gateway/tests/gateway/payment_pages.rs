@@ -56,7 +56,7 @@ async fn redirected_buyer_returns_before_webhook() {
         let reference = fake.last_payment();
         assert_eq!(ann.page.link("0;url="), format!("0;url={}", fake.url_of(&reference)));
         assert_text(return_from_provider(&mut ann, &fake).await.expect(200, "to_pay"), "haven’t finished paying");
-        assert_text(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "On to the payment");
+        assert_text(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "Redirecting to payment");
         assert_eq!(fake.payments().len(), 1);
 
         assert!(fake.pay(&reference));
@@ -69,7 +69,7 @@ async fn redirected_buyer_returns_before_webhook() {
         let mut other = Browser::new(&shop.world);
         let page = return_from_provider(&mut other, &fake).await;
         assert!(
-            page.contains("Your payment has arrived") && !page.contains("Ann Byrne") && !page.contains("<svg"),
+            page.contains("Payment received") && !page.contains("Ann Byrne") && !page.contains("class=\"qr\""),
             "{}",
             page.html
         );
@@ -87,7 +87,7 @@ async fn a_provider_that_is_down_or_slow_costs_no_seats() {
         // The payment script loads the page twice.
         assert_text(reload(&mut ann).await, "can’t reach our payment provider");
         fake.recover();
-        assert_text(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "On to the payment");
+        assert_text(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "Redirecting to payment");
     }
 }
 
@@ -100,22 +100,22 @@ async fn a_bank_that_answers_too_late_is_explained() {
     assert_text(return_from_provider(&mut ann, &fake).await, "waiting for your bank");
     shop.run(TIME_TO_PAY + 5 * SECOND, SECOND).await;
     let page = reload(&mut ann).await;
-    assert!(page.contains("please don’t pay again") && !page.contains("Nothing was charged"), "{}", page.html);
+    assert!(page.contains("please don’t pay again") && !page.contains("haven’t been charged"), "{}", page.html);
 
     let _other = shop.order("A-1").await;
     fake.next_refunds(RefundFate::Hangs);
     fake.settle(&reference, true);
     shop.deliver_webhooks(&fake).await;
     shop.run(10 * SECOND, SECOND).await;
-    assert_text(reload(&mut ann).await, "did not reach us while its seats were available");
-    assert_text(&ann.page, "It is still on its way");
+    assert_text(reload(&mut ann).await, "didn’t receive the full amount while the seats were available");
+    assert_text(&ann.page, "Your refund is being processed");
     assert_text(
         signed_in(&shop.world, ORGANISATION).await.open("/organiser/money").await,
         "Refund pending at the provider",
     );
     fake.end_refunds(true);
     shop.deliver_webhooks(&fake).await;
-    assert_text(reload(&mut ann).await, "We refunded €50");
+    assert_text(reload(&mut ann).await, "We’ve refunded €50");
 }
 
 #[tokio::test(start_paused = true)]
@@ -123,7 +123,7 @@ async fn wrong_amount_and_cancelled_order_are_explained() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let (mut ann, order) = ordered(&shop, "A-1", "page").await;
     assert!(fake.pay_other(&fake.last_payment(), 4_000, "EUR"));
-    assert_text(return_from_provider(&mut ann, &fake).await.expect(200, "to_pay"), "another amount or currency");
+    assert_text(return_from_provider(&mut ann, &fake).await.expect(200, "to_pay"), "didn’t match your order total");
     ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await;
     assert!(fake.pay_later(&fake.last_payment()));
     return_from_provider(&mut ann, &fake).await;
@@ -131,7 +131,7 @@ async fn wrong_amount_and_cancelled_order_are_explained() {
     fake.settle(&fake.last_payment(), true);
     shop.deliver_webhooks(&fake).await;
     shop.run(MINUTE, SECOND).await;
-    assert_text(reload(&mut ann).await, "has no tickets: it was cancelled");
+    assert_text(reload(&mut ann).await, "wasn’t completed because it was cancelled");
     assert_eq!(fake.kept(), 0);
 }
 
@@ -143,7 +143,7 @@ async fn the_sandbox_has_a_page() {
     ann.open(&sandbox).await;
     assert_eq!(ann.submit(&sandbox, &[("action", "steal")]).await.status, 400);
     ann.open(&sandbox).await;
-    assert_text(ann.submit(&sandbox, &[("action", "bank"), ("notices", "never")]).await, "Your bank asks");
+    assert_text(ann.submit(&sandbox, &[("action", "bank"), ("notices", "never")]).await, "Verify your payment");
     assert_text(ann.submit(&sandbox, &[("action", "decline")]).await.expect(200, "to_pay"), "declined the card");
     assert_text(Browser::new(&shop.world).open(&sandbox).await, "This payment is closed");
     let sandbox = ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await.link("/sandbox/");
@@ -265,12 +265,12 @@ async fn staff_confirm_transfer_once_and_refund_manually() {
     assert_eq!(colleague.submit(&confirm, &[("arrived", "20")]).await.status, 409);
     assert_text(reload(&mut ann).await, "Please transfer €30");
     assert_text(staff.submit(&confirm, &[("arrived", "35")]).await, "Yours to pay back: €5");
-    assert_text(reload(&mut ann).await.expect(200, "paid"), "sends this refund by hand");
+    assert_text(reload(&mut ann).await.expect(200, "paid"), "send this refund manually");
 
     let book = format!("{path}/own-refund");
     assert_text(staff.submit(&book, &[("returned", "6"), ("way", "cash")]).await, "more than the order owes");
     staff.submit(&book, &[("returned", "5"), ("way", "cash"), ("receipt", "Receipt 114")]).await;
-    assert_text(reload(&mut ann).await, "We refunded €5");
+    assert_text(reload(&mut ann).await, "We’ve refunded €5");
     let books = staff.open("/organiser/money?way=cash").await;
     assert!(
         books.contains("Receipt 114") && !books.contains("€35") && !books.contains("id=\"owing\""),
@@ -283,7 +283,7 @@ async fn staff_confirm_transfer_once_and_refund_manually() {
     let (mut bob, order) = ordered(&shop, "A-2", "transfer").await;
     staff.open(&format!("/organiser/orders/{order}")).await;
     staff.submit(&format!("/organiser/orders/{order}/cancel"), &[]).await;
-    assert_text(reload(&mut bob).await, "This order is cancelled");
+    assert_text(reload(&mut bob).await, "<h1>Order cancelled");
 }
 
 #[tokio::test(start_paused = true)]

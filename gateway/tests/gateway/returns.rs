@@ -40,7 +40,7 @@ async fn buyer_returns_a_ticket_after_confirming_the_refund() {
         assert_eq!(staff.send_once("POST", &format!("{settings}/returns"), body).await.status, status);
     }
     let change = format!("/organiser/showtimes/{}/change", fixture.showtime);
-    assert!(staff.open(&change).await.contains("does not move with the show"));
+    assert!(staff.open(&change).await.contains("won’t change the return deadline"));
 
     assert!(ann.open(&link).await.contains("Return tickets"));
     ann.open(&action).await;
