@@ -453,7 +453,7 @@ async fn creation_reports_low_memory() {
     let show = [("title", "Macbeth"), ("city", "Cork"), ("date", "2026-12-24T19:30")];
     short();
     ann.submit("/organiser/new", &show).await.expect(503, "planner");
-    assert!(ann.page.contains("The servers are short of memory"), "{}", ann.page.html);
+    assert!(ann.page.contains("The system is at capacity"), "{}", ann.page.html);
     ann.submit("/organiser/new", &show).await.expect(200, "planner");
 }
 

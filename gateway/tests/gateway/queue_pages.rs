@@ -41,11 +41,13 @@ async fn empty_queue_goes_straight_to_seats() {
     let path = sale(&world, 1).await;
     let mut ann = Browser::new(&world);
     assert!(ann.open(&path).await.contains("name=\"enter\" value=\"1\">Choose seats"), "{}", ann.page.html);
+    assert!(ann.page.contains("data-joins-from=\"/events/event_"), "scripts skip this page after the event's page");
     ann.submit(&format!("{path}/join"), &[("enter", "1")]).await.expect(200, "seats");
     // The sale is now at capacity, so the button does not promise immediate entry.
     world.advance(Duration::from_secs(5)).await;
     let mut bob = Browser::new(&world);
     assert!(bob.open(&path).await.contains(">Join the queue<"), "{}", bob.page.html);
+    assert!(!bob.page.contains("data-joins-from"));
     bob.submit(&format!("{path}/join"), &[("enter", "1")]).await.expect(200, "waiting");
 }
 

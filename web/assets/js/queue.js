@@ -224,6 +224,12 @@ showSwitches();
 // A room's visitor has already asked for the site, so they need not ask for a place in the queue as well.
 // A browser without cookies comes back from the form to this same page, and must not join again in a loop.
 if (document.referrer !== location.href) one("form[data-joins-at-once] button")?.click();
+// A buyer who has just pressed "Get tickets" goes straight through an empty queue, but not after going back or reloading.
+const emptyQueue = one("form[data-joins-from]");
+const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+if (emptyQueue && arrival?.type === "navigate" && document.referrer.split("?")[0] === location.origin + emptyQueue.dataset.joinsFrom) {
+  emptyQueue.querySelector("button")?.click();
+}
 // Other tabs show this queue in their banner. They ignore the message if nothing changed, as after a reload.
 const isIn = ["before", "waiting", "paused", "called"].includes(stand) || queueState().place > 0;
 if (stand !== "lost") new BroadcastChannel("queues").postMessage({ showtime, isIn });

@@ -114,6 +114,7 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
     for step in STEPS.split(' ') {
         add(samples, step, Topic::Step { step }, &form_values);
     }
+    add(samples, "link-requested", Topic::Step { step: "mailed" }, &[ANN]);
     add(samples, "found-incomplete", Topic::Step { step: "found" }, &[ANN, ("incomplete", "1")]);
     let sign_in = || Topic::SignIn { challenge: "AAAA".to_owned(), providers: providers() };
     add(samples, "sign-in", sign_in(), &[]);

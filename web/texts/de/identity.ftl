@@ -74,6 +74,7 @@ step-forgotten-lead = Geben Sie Ihre E-Mail-Adresse ein. Wir senden Ihnen einen 
 step-forgotten-button = Link senden
 step-mailed = Bitte prüfen Sie Ihr Postfach
 step-mailed-lead = Wenn es ein Konto für { $email } gibt, haben wir Ihnen einen Link gesendet.
+step-registered-lead = Wir haben eine E-Mail an { $email } gesendet. Öffnen Sie den Link darin, um fortzufahren.
 step-mailed-none = Nichts erhalten? Prüfen Sie den Spam-Ordner und die Schreibweise Ihrer E-Mail-Adresse. Sie können bis zu drei E-Mails pro Stunde anfordern.
 step-reset = Neues Passwort wählen
 step-reset-lead = Damit werden Sie auf allen anderen Geräten abgemeldet.

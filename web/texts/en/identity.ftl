@@ -74,6 +74,7 @@ step-forgotten-lead = Enter your email and we’ll send you a link to reset it.
 step-forgotten-button = Send link
 step-mailed = Check your email
 step-mailed-lead = If there’s an account for { $email }, we’ve sent a link to continue.
+step-registered-lead = We’ve sent an email to { $email }. Open the link in it to continue.
 step-mailed-none = Can’t find it? Check your spam folder and the spelling of your email. You can request up to three emails an hour.
 step-reset = Choose a new password
 step-reset-lead = You’ll be signed out on all other devices.
