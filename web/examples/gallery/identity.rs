@@ -212,7 +212,7 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     (operator.view, operator.frame.path) = (View::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
     let order = add_variant(samples, "office-order", "box-office");
     (order.member, order.organiser.order.audit_entries) =
-        (Some(current_member("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("resend")]);
+        (Some(current_member("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("deadline")]);
     let list = samples.iter().find(|it| matches!(&it.view, View::Evenings(list) if !list.rows.is_empty()));
     let list = list.expect("a list of showtimes").name.clone();
     copy_sample(samples, &list, "identity-door").details.member = Some(current_member("door", &SCOPES[..2]));

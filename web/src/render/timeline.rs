@@ -20,9 +20,8 @@ impl TimelineEntry<'_> {
     fn action(&self) -> Option<&'static str> {
         match (self.fact, self.note.map(|note| note.what.as_str())) {
             (Some(OrderHistoryEvent::Paid { .. }), _) => Some("transfer"),
-            (Some(OrderHistoryEvent::WentBack { .. }), _) => Some("own-refund"),
             (Some(OrderHistoryEvent::Canceled), _) => Some("cancel-order"),
-            (_, Some("refunded")) => Some("refund"),
+            (Some(OrderHistoryEvent::WentBack { .. }), _) | (_, Some("refunded")) => Some("refund"),
             (_, Some("readdressed" | "renamed" | "named")) => Some("readdress"),
             (_, Some("resent")) => Some("resend"),
             _ => None,
@@ -42,12 +41,13 @@ pub(super) fn entries<'a>(order: &'a OrganiserOrder, details: &'a OrderDetails) 
 
     let mut audits: Vec<(&AuditEntryRow, bool)> = details.audit_entries.iter().map(|audit| (audit, false)).collect();
     for entry in &mut timeline {
-        let (action, at) = (entry.action(), entry.at);
+        let (action, at, is_note) = (entry.action(), entry.at, entry.note.is_some());
         let distance = |audit: &AuditEntryRow| at.map_or(0, |at| at.millis.abs_diff(audit.at.millis));
-        // One action can cause several changes, so an entry may match more than once.
+        // One action can cause several notes, so notes may share an audit log entry.
         let nearest = audits
             .iter_mut()
             .filter(|it| action == Some(it.0.action.as_str()) && distance(it.0) <= MATCH_MILLIS_MAX)
+            .filter(|it| is_note || !it.1)
             .min_by_key(|it| (distance(it.0), it.1));
         if let Some(nearest) = nearest {
             nearest.1 = true;

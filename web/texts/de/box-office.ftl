@@ -1,114 +1,139 @@
-## Bestellungen eines Hauses
+## Bestellungen einer Organisation
 
 office-orders = Bestellungen
-office-q = Name, E-Mail, Bestellnummer oder Platz (Parkett 7 12)
-office-all-shows = Alle Vorstellungen
+office-q = Suche
+office-q-hint = Name, E-Mail, Bestellnummer oder Platz
+office-performance = Termin
+office-all-shows = Alle Termine
+office-from = Bestellt ab
+office-to = Bestellt bis
+office-range-invalid = Bitte geben Sie gültige Daten ein, das frühere zuerst.
+office-sort = Sortierung
+office-sort-newest = Neueste zuerst
+office-sort-oldest = Älteste zuerst
+office-sort-highest = Höchste Summe
+office-sort-lowest = Niedrigste Summe
+office-filters = Filtern und sortieren
+office-apply = Filter anwenden
+office-clear = Filter zurücksetzen
+office-count = { $count ->
+    [one] { $count } Bestellung
+   *[other] { $count } Bestellungen
+}
+office-count-cut = Angezeigt werden die neuesten { $count } Bestellungen. Ältere finden Sie über die Filter.
+office-export-xlsx = Exportieren (Excel)
+office-export-csv = Exportieren (CSV)
+office-next = Nächste Seite
+office-first = Erste Seite
 office-state = Status
-office-any-state = Alle
+office-any-state = Alle Status
 office-state-completed = Bezahlt
-office-state-pendingPayment = Noch nicht bezahlt
-office-state-refundDue = Erstattung läuft
+office-state-pendingPayment = Zahlung ausstehend
+office-state-refundDue = Erstattung ausstehend
 office-state-refunded = Erstattet
 office-state-canceled = Storniert
-office-state-expired = Nicht rechtzeitig bezahlt
-office-buyer = Name
-office-seats = Plätze
-office-placed = Bestellt
+office-state-expired = Abgelaufen
+office-buyer = Kunde
+office-seats = Karten
+office-placed = Datum
+office-method = Zahlung
 office-total = Summe
 office-tick = Auswahl
 office-tick-one = Bestellung von { $email } auswählen
 office-tick-all = Alle auf dieser Seite auswählen
 office-tick-none = Auswahl aufheben
 office-ticked-before = { $count ->
-    [one] { $count } Bestellung ist auf vorherigen Seiten ausgewählt.
-   *[other] { $count } Bestellungen sind auf vorherigen Seiten ausgewählt.
+    [one] { $count } Bestellung ist auf anderen Seiten ausgewählt.
+   *[other] { $count } Bestellungen sind auf anderen Seiten ausgewählt.
 }
 office-ticked-full = Mehr lässt sich nicht auf einmal erstatten. Erstatten Sie zuerst diese Bestellungen, danach die übrigen.
 office-more-rows = { $count ->
     [one] und { $count } weitere Reihe
    *[other] und { $count } weitere Reihen
 }
-office-none = Keine Bestellung gefunden
-office-none-why = Ein Teil des Namens oder der E-Mail-Adresse genügt; Großschreibung und Akzente spielen keine Rolle. Einen Platz suchen Sie so: Parkett 7 12.
+office-none = Keine Bestellungen gefunden
+office-none-why = Suchen Sie nach einem Teil des Namens oder der E-Mail-Adresse, einer Bestellnummer, einem Platz wie H7, einem Verwendungszweck oder dem Code eines Kartenlinks.
 office-several = Ausgewählte Bestellungen erstatten
-office-several-lost = Die Karten werden sofort ungültig, und die Plätze kommen wieder in den Verkauf.
-office-several-button = Vollständig erstatten
-office-outcomes = Ergebnis für die ausgewählten Bestellungen
-office-outcome-done = wird erstattet
-office-outcome-over = war schon erstattet, nichts geändert
-office-outcome-unknown = keine Antwort: Bitte prüfen Sie die Bestellung, bevor Sie es erneut versuchen
+office-several-lost = Die Karten werden sofort storniert, und die Plätze gehen wieder in den Verkauf.
+office-several-button = Erstattungen prüfen
+office-outcomes = Ergebnis der Erstattungen
+office-outcome-done = Erstattung veranlasst
+office-outcome-over = bereits erstattet
+office-outcome-unknown = Ergebnis unbekannt: Bitte prüfen Sie die Bestellung, bevor Sie es erneut versuchen
 office-outcome-other = nicht erstattet
 
 ## Eine Bestellung
 
 office-paid = Bezahlt
-office-to_pay = Noch nicht bezahlt
+office-to_pay = Zahlung ausstehend
 office-part_back = Teilweise erstattet
-office-refunding = Erstattung läuft
+office-refunding = Erstattung ausstehend
 office-refunded = Erstattet
-office-refunded-before = Seit Sie diese Bestellung geöffnet haben, wurde bereits etwas erstattet.
-office-refunded-before-next = Nichts wurde doppelt erstattet. Unten sehen Sie, was erstattet wurde und was übrig ist.
+office-refunded-before = Seit Sie diese Bestellung geöffnet haben, wurde eine Erstattung veranlasst.
+office-refunded-before-next = Nichts wurde doppelt erstattet. Bitte prüfen Sie den Verlauf, bevor Sie mehr erstatten.
 office-canceled = Storniert
-office-expired = Nicht rechtzeitig bezahlt
-office-all-orders = Alle Bestellungen dieser Vorstellung
-office-number = Bestellnummer { $number }
-office-did-refund = Die Erstattung ist veranlasst.
-office-did-address = Die Bestellung wurde geändert.
-office-left = { $left } von { $total } verbleiben
-office-back = Erstatten
-office-how-many = { $area }: zu erstattende Karten, von { $quantity }
-office-keep = Geld erstatten, Karten bleiben gültig
-office-reason = Grund
+office-expired = Abgelaufen
+office-all-orders = Bestellungen für diesen Termin
+office-number = Bestellung { $number }
+office-did-refund = Wir haben die Erstattung veranlasst.
+office-did-address = Wir haben die Bestellung aktualisiert.
+office-left = { $amount } erstattet
+office-back = Optionen für die Erstattung
+office-how-many = { $area }: zu erstattende Karten (bis zu { $quantity })
+office-keep = Karten bleiben nach der Erstattung gültig
+office-reason = Grund der Erstattung
 office-reason-hint = Erscheint im Verlauf der Bestellung.
-office-back-ticked = Auswahl erstatten
-office-back-all = Alles erstatten, { $amount }
-office-back-lost = Sofern sie nicht gültig bleiben sollen, werden erstattete Karten sofort ungültig, und die Plätze kommen wieder in den Verkauf.
+office-back-ticked = Ausgewählte Karten erstatten
+office-back-all = Vollständig erstatten ({ $amount })
+office-amount = Betrag erstatten
+office-amount-hint = Sie können bis zu { $amount } erstatten. Die Karten bleiben gültig.
+office-amount-button = Erstattung prüfen
+form-error-refundable = So viel lässt sich bei dieser Bestellung nicht erstatten.
 office-has = Karten
-office-has-nothing = Diese Bestellung enthält keine Karten mehr.
+office-has-nothing = Diese Bestellung enthält keine gültigen Karten.
 office-happened = Verlauf
-office-fact-came_in = Nummer { $place } in der Warteschlange
-office-fact-ordered = Bestellt
-office-fact-ordered_via = Bestellt aus dem Kontingent { $channel }
-office-fact-paid = { $amount } bezahlt
-office-fact-declined = Eine Zahlung über { $amount } ist fehlgeschlagen
-office-fact-went_back = { $amount } erstattet
-office-fact-came_back = Eine Erstattung über { $amount } ist fehlgeschlagen
-office-fact-due = Erstattung über { $amount } läuft
+office-fact-came_in = Aus der Warteschlange eingelassen, Position { $place }
+office-fact-ordered = Bestellung aufgegeben
+office-fact-ordered_via = Bestellung mit dem Zugangscode für { $channel } aufgegeben
+office-fact-paid = Zahlung über { $amount } eingegangen
+office-fact-declined = Zahlung über { $amount } fehlgeschlagen
+office-fact-went_back = Erstattung über { $amount } abgeschlossen
+office-fact-came_back = Erstattung über { $amount } fehlgeschlagen
+office-fact-due = Erstattung über { $amount } ausstehend
 office-fact-returned = Stornierte Karten: { $places }
 office-note-refunded = Erstattung über { $amount } veranlasst
 office-note-reason = Grund: { $reason }
 office-note-readdressed = E-Mail-Adresse geändert, vorher { $before }
 office-note-renamed = Name geändert, vorher { $before }
 office-note-named = Name ergänzt
-office-fact-canceled = Storniert
-office-fact-expired = Nicht rechtzeitig bezahlt
-office-link = Die Karten auf einem anderen Gerät
-office-link-make = Link zu den Karten erstellen
-office-link-copy = Link zu den Karten
-office-link-code = Wer ihn hat, kann die Karten benutzen, weitergeben und zurückgeben. Vergewissern Sie sich am Telefon, dass Sie mit dem Käufer sprechen, und lesen Sie dann den Code { $code } vor: Er wird unter „Meine Karten“ eingegeben.
-office-link-lost = Hat jemand anderes den Link?
-office-link-renew-why = Der alte Link funktioniert dann nicht mehr. Die QR-Codes auf den Karten bleiben gleich.
-office-link-renew = Link ersetzen
-office-link-renewed = Der Link wurde ersetzt. Schicken Sie den neuen an den Käufer.
-office-link-secret = Schicken Sie ihn nur dem Käufer: Er öffnet alles, was dieser für die Vorstellung hat. Er gilt bis { $when }.
+office-fact-canceled = Bestellung storniert
+office-fact-expired = Bestellung unbezahlt abgelaufen
+office-link = Kartenlink
+office-link-make = Link erstellen
+office-link-code = Wer diesen Link hat, kann die Karten nutzen, weitergeben und zurückgeben. Prüfen Sie am Telefon die Identität, bevor Sie diesen Code für „Meine Karten“ vorlesen:
+office-link-lost = Link zurücksetzen
+office-link-renew-why = Der bisherige Link wird ungültig. Die QR-Codes der Karten bleiben gleich.
+office-link-renew = Neuen Link erstellen
+office-link-renewed = Wir haben den Link zurückgesetzt. Senden Sie den neuen an den Kunden.
+office-link-secret = Senden Sie diesen Link nur an den Kunden. Er öffnet bis { $when } alle seine Bestellungen für diesen Termin.
 office-copy = Link kopieren
-office-copied = Der Link ist kopiert
-office-address = Name oder E-Mail ändern
+office-copied = Link kopiert
+office-address = Name oder E-Mail bearbeiten
 office-email = E-Mail
 office-address-change = Änderungen speichern
 
-## Bevor Geld zurückgeht
+## Bestätigung einer Erstattung
 
 refund-title = Erstattung bestätigen
-refund-nothing = nichts zu erstatten
-refund-final = Eine Erstattung lässt sich nicht rückgängig machen.
+refund-nothing = Nichts zu erstatten
+refund-final = Das lässt sich nicht rückgängig machen.
 refund-kept = Die Karten bleiben gültig.
-refund-yes = Jetzt erstatten
+refund-yes = Erstattung veranlassen
 refund-no = Zurück
 
 ## Karten, die von einem anderen Gerät kommen
 
 place-tickets = Ihre Karten
-place-tickets-text = Öffnen Sie sie auf diesem Gerät. Auf jedem anderen bleiben sie erhalten.
-place-tickets-button = Meine Karten hier öffnen
-place-tickets-secret = Wer diesen Link hat, hat Ihre Karten. Schicken Sie ihn nur sich selbst.
+place-tickets-text = Öffnen Sie Ihre Karten auf diesem Gerät. Auf Ihren anderen Geräten bleiben sie verfügbar.
+place-tickets-button = Meine Karten öffnen
+place-tickets-secret = Wer diesen Link hat, kann Ihre Karten nutzen. Geben Sie ihn deshalb nicht weiter.

@@ -1,114 +1,139 @@
 ## An organisation's orders
 
 office-orders = Orders
-office-q = Name, email, order number or seat (Stalls H 7)
-office-all-shows = All shows
+office-q = Search
+office-q-hint = Name, email, order number or seat
+office-performance = Performance
+office-all-shows = All performances
+office-from = Ordered from
+office-to = Ordered to
+office-range-invalid = Enter valid dates, with the earlier date first.
+office-sort = Sort by
+office-sort-newest = Newest first
+office-sort-oldest = Oldest first
+office-sort-highest = Highest total
+office-sort-lowest = Lowest total
+office-filters = Filter and sort
+office-apply = Apply filters
+office-clear = Clear filters
+office-count = { $count ->
+    [one] { $count } order
+   *[other] { $count } orders
+}
+office-count-cut = Showing the newest { $count } orders. Use the filters to find older ones.
+office-export-xlsx = Export (Excel)
+office-export-csv = Export (CSV)
+office-next = Next page
+office-first = First page
 office-state = Status
-office-any-state = All
+office-any-state = All statuses
 office-state-completed = Paid
-office-state-pendingPayment = Not paid yet
+office-state-pendingPayment = Awaiting payment
 office-state-refundDue = Refund pending
 office-state-refunded = Refunded
 office-state-canceled = Cancelled
-office-state-expired = Not paid in time
-office-buyer = Buyer
-office-seats = Seats
-office-placed = Ordered
+office-state-expired = Expired
+office-buyer = Customer
+office-seats = Tickets
+office-placed = Date
+office-method = Payment
 office-total = Total
-office-tick = Tick
-office-tick-one = Tick the order from { $email }
-office-tick-all = Tick all on this page
-office-tick-none = Untick all
+office-tick = Select
+office-tick-one = Select the order from { $email }
+office-tick-all = Select all on this page
+office-tick-none = Clear selection
 office-ticked-before = { $count ->
-    [one] { $count } order is ticked on earlier pages.
-   *[other] { $count } orders are ticked on earlier pages.
+    [one] { $count } order is selected on other pages.
+   *[other] { $count } orders are selected on other pages.
 }
-office-ticked-full = That is as many as can be refunded at once. Refund these first, then continue with the rest.
+office-ticked-full = You’ve selected the most orders that can be refunded at once. Refund these first, then continue.
 office-more-rows = { $count ->
     [one] and { $count } more row
    *[other] and { $count } more rows
 }
 office-none = No orders found
-office-none-why = Part of a name or email address is enough; capitals and accents do not matter. To find a seat, type it like this: Stalls H 7.
-office-several = Refund ticked orders
-office-several-lost = The tickets become invalid straight away, and the seats go back on sale.
-office-several-button = Refund in full
-office-outcomes = Results for the ticked orders
-office-outcome-done = refund on its way
-office-outcome-over = already refunded, nothing changed
-office-outcome-unknown = no response: check this order before you try again
+office-none-why = Search by part of a name or email, an order number, a seat such as H7, a payment reference or a ticket link code.
+office-several = Refund selected orders
+office-several-lost = The tickets will be cancelled immediately, and the seats will go back on sale.
+office-several-button = Review refunds
+office-outcomes = Refund results
+office-outcome-done = refund issued
+office-outcome-over = already refunded
+office-outcome-unknown = result unknown: check this order before you try again
 office-outcome-other = not refunded
 
 ## One order
 
 office-paid = Paid
-office-to_pay = Not paid yet
-office-part_back = Partly refunded
+office-to_pay = Awaiting payment
+office-part_back = Partially refunded
 office-refunding = Refund pending
 office-refunded = Refunded
-office-refunded-before = A refund has already been made since you opened this order.
-office-refunded-before-next = Nothing was refunded twice. Below you can see what was refunded and what is left.
+office-refunded-before = A refund has been issued since you opened this order.
+office-refunded-before-next = Nothing was refunded twice. Check the order’s activity before you refund more.
 office-canceled = Cancelled
-office-expired = Not paid in time
-office-all-orders = All orders for this show
-office-number = order number { $number }
-office-did-refund = The refund is on its way.
-office-did-address = The order has been updated.
-office-left = { $left } of { $total } remaining
-office-back = Refund
-office-how-many = { $area }: tickets to refund, out of { $quantity }
-office-keep = Refund the money, but keep the tickets valid
-office-reason = Reason
-office-reason-hint = Appears in the order’s history.
+office-expired = Expired
+office-all-orders = Orders for this performance
+office-number = Order { $number }
+office-did-refund = We’ve issued the refund.
+office-did-address = We’ve updated the order.
+office-left = { $amount } refunded
+office-back = Refund options
+office-how-many = { $area }: tickets to refund (up to { $quantity })
+office-keep = Leave the tickets valid after the refund
+office-reason = Refund reason
+office-reason-hint = Shown in the order’s activity.
 office-back-ticked = Refund selected tickets
-office-back-all = Refund everything, { $amount }
-office-back-lost = Unless you keep them valid, refunded tickets stop working straight away and their seats go back on sale.
+office-back-all = Refund in full ({ $amount })
+office-amount = Refund an amount
+office-amount-hint = You can refund up to { $amount }. The tickets will stay valid.
+office-amount-button = Review refund
+form-error-refundable = This is more than you can refund on this order.
 office-has = Tickets
-office-has-nothing = This order has no tickets left.
-office-happened = History
-office-fact-came_in = Number { $place } in the queue
-office-fact-ordered = Ordered
-office-fact-ordered_via = Ordered with the code for { $channel }
-office-fact-paid = Paid { $amount }
-office-fact-declined = A payment of { $amount } failed
-office-fact-went_back = { $amount } refunded
-office-fact-came_back = A refund of { $amount } failed
+office-has-nothing = This order has no valid tickets.
+office-happened = Activity
+office-fact-came_in = Admitted from the queue at position { $place }
+office-fact-ordered = Order placed
+office-fact-ordered_via = Order placed with the access code for { $channel }
+office-fact-paid = Payment of { $amount } received
+office-fact-declined = Payment of { $amount } failed
+office-fact-went_back = Refund of { $amount } completed
+office-fact-came_back = Refund of { $amount } failed
 office-fact-due = Refund of { $amount } pending
 office-fact-returned = Tickets cancelled: { $places }
 office-note-refunded = Refund of { $amount } issued
 office-note-reason = Reason: { $reason }
-office-note-readdressed = Email address changed from { $before }
+office-note-readdressed = Email changed from { $before }
 office-note-renamed = Name changed from { $before }
 office-note-named = Name added
-office-fact-canceled = Cancelled
-office-fact-expired = Not paid in time
-office-link = The tickets on another device
-office-link-make = Make a link to the tickets
-office-link-copy = Link to the tickets
-office-link-code = Anyone who has it can use, send and return the tickets. On the phone, check that you are speaking to the buyer, and then read out the code { $code }: it is typed in under “My tickets”.
-office-link-lost = Has somebody else got the link?
-office-link-renew-why = The old link stops working. The QR codes on the tickets stay the same.
-office-link-renew = Replace the link
-office-link-renewed = The link has been replaced. Send the new one to the buyer.
-office-link-secret = Send it to the buyer alone: it opens all they have for this show. It works until { $when }.
-office-copy = Copy the link
-office-copied = The link is copied
-office-address = Change name or email
+office-fact-canceled = Order cancelled
+office-fact-expired = Order expired unpaid
+office-link = Ticket link
+office-link-make = Create link
+office-link-code = Anyone with this link can use, transfer and return the tickets. On the phone, verify the customer before you read out this code, which they enter under “My tickets”:
+office-link-lost = Reset link
+office-link-renew-why = The current link will stop working. The tickets’ QR codes won’t change.
+office-link-renew = Create new link
+office-link-renewed = We’ve reset the link. Send the new one to the customer.
+office-link-secret = Send this link only to the customer. It opens all their orders for this performance until { $when }.
+office-copy = Copy link
+office-copied = Link copied
+office-address = Edit name or email
 office-email = Email
 office-address-change = Save changes
 
 ## Refund confirmation
 
-refund-title = Confirm this refund
-refund-nothing = nothing to refund
-refund-final = A refund cannot be undone.
-refund-kept = The tickets stay valid.
-refund-yes = Refund now
+refund-title = Confirm refund
+refund-nothing = Nothing to refund
+refund-final = This cannot be undone.
+refund-kept = The tickets will stay valid.
+refund-yes = Issue refund
 refund-no = Go back
 
 ## Tickets that come from another device
 
 place-tickets = Your tickets
-place-tickets-text = Open them on this device. They stay on every other one.
-place-tickets-button = Open my tickets here
-place-tickets-secret = Anyone who has this link has your tickets. Send it only to yourself.
+place-tickets-text = Open your tickets on this device. They’ll still be available on your other devices.
+place-tickets-button = Open my tickets
+place-tickets-secret = Anyone with this link can use your tickets, so don’t share it.

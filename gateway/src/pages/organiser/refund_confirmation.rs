@@ -29,7 +29,7 @@ pub(super) async fn render_refund_confirmation(
         back,
         total: total(&rows),
         rows,
-        keeps_seats: !form.text("keep").is_empty(),
+        keeps_seats: !form.text("keep").is_empty() || form.text("part") == "amount",
     };
     visit
         .render(StatusCode::OK, &View::RefundQuestion(view), FrameSettings { heading, ..FrameSettings::default() })
