@@ -64,18 +64,18 @@ fn redirect_and_transfer_payments_appear_in_the_ledger() {
     office.click("a[href='/organiser/money']");
     office.attach("#statement", file.path());
     office.click("form[action$='/statement'] button");
-    assert!(office.wait_for("form[action$='/statement'] .lines").contains("Paid too much"));
+    assert!(office.wait_for("form[action$='/statement'] .lines").contains("Overpaid"));
     axe::check(&office, "statement preview");
     office.click("button[value='book']");
-    assert!(office.wait_for("form[action$='/lines'] tbody").contains("Paid too much"));
+    assert!(office.wait_for("form[action$='/lines'] tbody").contains("Overpaid"));
     axe::check(&office, "statement");
     buyer.open(&buyer.url());
     wait_for_tickets(&buyer, 2);
 
     office.open(&format!("{site}/organiser/money?from=2026-01-01"));
-    assert!(office.wait_for("#owing").contains("Yours to pay back"));
+    assert!(office.wait_for("#owing").contains("Manual refund due"));
     let ledger = office.wait_for("#ledger .lines");
-    assert!(ledger.contains("Test payments") && ledger.contains("€999"), "{ledger}");
+    assert!(ledger.contains("Test payment") && ledger.contains("€999"), "{ledger}");
     axe::check(&office, "money");
     office.screenshot("money-desktop");
 }

@@ -100,7 +100,7 @@ async fn order_shows_refund_reason_and_detects_concurrent_refund() {
     let [first, asked, late] = &mut colleagues[..] else { unreachable!() };
     first.submit(&refund, &ticked).await;
     asked.submit(&refund, &ticked).await;
-    assert!(first.submit(&refund, &[]).await.contains("The refund is on its way"));
+    assert!(first.submit(&refund, &[]).await.contains("We’ve issued the refund"));
     for page in [asked.submit(&refund, &[]).await, late.submit(&refund, &[("part", "whole")]).await] {
         assert!(page.contains("Nothing was refunded twice") && !page.contains("try again"), "{}", page.html);
     }
@@ -136,11 +136,11 @@ async fn selection_survives_pagination() {
     assert_eq!(html.matches(" checked").count(), 50);
     let next = value(html.split_once("name=\"more\" value=\"").unwrap().1);
     let html = send(&mut office, &html, &format!("more={next}")).await;
-    assert!(html.contains("50 orders are ticked on earlier pages") && !html.contains(" checked"), "{html}");
+    assert!(html.contains("50 orders are selected on other pages") && !html.contains(" checked"), "{html}");
     let html = send(&mut office, &html, "tick=all").await;
     let html = send(&mut office, &html, "reason=flood").await;
     assert!(html.contains("€1,325"), "{html}");
-    assert_eq!(office.submit(action, &[]).await.html.matches("refund on its way").count(), 53);
+    assert_eq!(office.submit(action, &[]).await.html.matches("refund issued").count(), 53);
 }
 
 #[tokio::test(start_paused = true)]

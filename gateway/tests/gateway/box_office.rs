@@ -143,14 +143,14 @@ async fn box_office_refunds_seat_changes_email_and_shares_link() {
     assert!(office.page.status == 422 && office.page.contains("Nothing was chosen."), "{}", office.page.html);
     office.submit(&format!("{path}/refund"), &[("seat", "Stalls-A-1"), ("reason", "ill")]).await;
     // Refunds cannot be undone, so they need confirmation.
-    for text in ["Confirm this refund", "€50", "Stalls A 1"] {
+    for text in ["Confirm refund", "€50", "Stalls A 1"] {
         assert!(office.page.contains(text), "{text}: {}", office.page.html);
     }
     let due = world.get(&format!("/orders/{id}")).token(&own).send().await.expect(StatusCode::OK);
     assert_eq!(due["refundDue"]["amount"], 0);
     office.submit(&format!("{path}/refund"), &[]).await;
     assert!(
-        office.page.contains("The refund is on its way.") && office.page.contains("Tickets cancelled: Stalls A 1"),
+        office.page.contains("We’ve issued the refund.") && office.page.contains("Tickets cancelled: Stalls A 1"),
         "{}",
         office.page.html
     );
@@ -183,7 +183,7 @@ async fn box_office_refunds_seat_changes_email_and_shares_link() {
         office.page.html
     );
     office.submit(&format!("{path}/address"), &[("email", " ann@example.org ")]).await;
-    assert!(office.page.contains("The order has been updated."));
+    assert!(office.page.contains("We’ve updated the order."));
     assert_eq!(find(&world, &own, "q=ann@").await.0, ["ann@example.org"]);
 
     // The link opens the tickets on a new device, and nothing else.
@@ -218,7 +218,7 @@ async fn bulk_refund_reports_result_per_order() {
     office.submit("/organiser/orders/refunds", &[]).await;
     assert!(office.page.status == 422 && office.page.contains("Nothing was chosen."), "{}", office.page.html);
     office.submit("/organiser/orders/refunds", &ticked).await;
-    for text in ["b1@example.org", "€100", "nothing to refund"] {
+    for text in ["b1@example.org", "€100", "Nothing to refund"] {
         assert!(office.page.contains(text), "{text}: {}", office.page.html);
     }
     let orders = world.get("/orders?state=completed").token(&own).send().await.expect(StatusCode::OK);
@@ -227,7 +227,7 @@ async fn bulk_refund_reports_result_per_order() {
     // A double click is one request.
     for _ in 0..2 {
         office.send("POST", "/organiser/orders/refunds", body.clone()).await;
-        assert_eq!(office.page.html.matches("refund on its way").count(), 2, "{}", office.page.html);
+        assert_eq!(office.page.html.matches("refund issued").count(), 2, "{}", office.page.html);
         assert_eq!(office.page.html.matches("already refunded").count(), 1);
     }
     let orders = world.get("/orders").token(&own).send().await.expect(StatusCode::OK);
@@ -388,7 +388,7 @@ async fn order_records_buyer_name() {
     office.open(&path).await;
     office.submit(&format!("{path}/address"), &[("email", "a@example.org"), ("name", "Ann O\u{2019}Byrne")]).await;
     assert!(
-        office.page.contains("The order has been updated.") && office.page.contains("Ann O\u{2019}Byrne"),
+        office.page.contains("We’ve updated the order.") && office.page.contains("Ann O\u{2019}Byrne"),
         "{}",
         office.page.html
     );

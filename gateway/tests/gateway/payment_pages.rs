@@ -109,10 +109,7 @@ async fn a_bank_that_answers_too_late_is_explained() {
     shop.run(10 * SECOND, SECOND).await;
     assert_text(reload(&mut ann).await, "didn’t receive the full amount while the seats were available");
     assert_text(&ann.page, "Your refund is being processed");
-    assert_text(
-        signed_in(&shop.world, ORGANISATION).await.open("/organiser/money").await,
-        "Refund pending at the provider",
-    );
+    assert_text(signed_in(&shop.world, ORGANISATION).await.open("/organiser/money").await, "Refund pending");
     fake.end_refunds(true);
     shop.deliver_webhooks(&fake).await;
     assert_text(reload(&mut ann).await, "We’ve refunded €50");
@@ -156,7 +153,7 @@ async fn with_transfers() -> (Shop, Fake) {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let (mut staff, sale) =
         (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/showtimes/{}/sale", shop.showtime));
-    assert_text(staff.open(&sale).await, "Enter your bank account first");
+    assert_text(staff.open(&sale).await, "Add your bank account first");
     staff.open("/organiser/money").await;
     for (iban, status) in [("DE89 3704 0044 0532 0130 01", 422), ("de89 3704 0044 0532 0130 00", 200)] {
         let body = staff.fill("/organiser/money/bank#bank", &[("accountHolder", "Theatre Royal Ltd"), ("iban", iban)]);
@@ -264,11 +261,11 @@ async fn staff_confirm_transfer_once_and_refund_manually() {
     assert_text(staff.submit(&confirm, &[("arrived", "20,00")]).await, "Part payment: €20");
     assert_eq!(colleague.submit(&confirm, &[("arrived", "20")]).await.status, 409);
     assert_text(reload(&mut ann).await, "Please transfer €30");
-    assert_text(staff.submit(&confirm, &[("arrived", "35")]).await, "Yours to pay back: €5");
+    assert_text(staff.submit(&confirm, &[("arrived", "35")]).await, "Manual refund due: €5");
     assert_text(reload(&mut ann).await.expect(200, "paid"), "send this refund manually");
 
     let book = format!("{path}/own-refund");
-    assert_text(staff.submit(&book, &[("returned", "6"), ("way", "cash")]).await, "more than the order owes");
+    assert_text(staff.submit(&book, &[("returned", "6"), ("way", "cash")]).await, "more than the refund due");
     staff.submit(&book, &[("returned", "5"), ("way", "cash"), ("receipt", "Receipt 114")]).await;
     assert_text(reload(&mut ann).await, "We’ve refunded €5");
     let books = staff.open("/organiser/money?way=cash").await;
@@ -296,13 +293,13 @@ async fn unreferenced_statement_line_is_booked_by_order_number() {
     assert_text(&staff.page, "Ann &lt;b&gt;Byrne");
     staff.submit("/organiser/money/statement", &[("action", "book")]).await;
     assert_eq!(staff.submit("/organiser/money/lines", &[("order-0", "1-9999")]).await.status, 422);
-    assert_text(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "Nothing is booked yet");
+    assert_text(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "Nothing has been recorded yet");
     assert_text(reload(&mut ann).await, "Please transfer €50");
     assert_text(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "on good\">Paid<");
     reload(&mut ann).await.expect(200, "paid");
-    assert_text(&upload(&shop, "statement", file).await, "Booked earlier");
+    assert_text(&upload(&shop, "statement", file).await, "Already recorded");
     let refused = upload(&shop, "statement", "%PDF-1.7").await;
-    assert!(refused.status == 422 && refused.contains("Nothing was booked"), "{}", refused.html);
+    assert!(refused.status == 422 && refused.contains("Nothing was imported"), "{}", refused.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -328,8 +325,8 @@ async fn possible_duplicate_payment_needs_manual_review() {
     let all = [("19", "25,00"), ("20", "25,00"), ("20", "7,00"), ("20", "8,00")];
     assert_eq!(load(&by_file, &all).await[0], "bookedBefore");
     let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", by_file.id));
-    assert_text(staff.open(&path).await, "Yours to pay back: €15");
-    assert_text(staff.submit(&format!("{path}/own-refund"), &[("returned", "15")]).await, "The refund is booked");
+    assert_text(staff.open(&path).await, "Manual refund due: €15");
+    assert_text(staff.submit(&format!("{path}/own-refund"), &[("returned", "15")]).await, "recorded the refund");
     assert_eq!(shop.get_order(&by_file).await["refundDue"], eur(0));
 }
 
@@ -340,7 +337,7 @@ async fn staff_see_refund_not_accepted_by_provider() {
     shop.buy(&fake, &order).await;
     fake.trouble(Trouble::Status(401), u32::MAX);
     shop.refund(&order, json!({})).await;
-    for (wait, words) in [(MINUTE, "Refund being sent"), (10 * MINUTE, "Refund not accepted yet")] {
+    for (wait, words) in [(MINUTE, "Refund in progress"), (10 * MINUTE, "Refund delayed")] {
         shop.run(wait, 5 * SECOND).await;
         assert_text(signed_in(&shop.world, ORGANISATION).await.open("/organiser/money").await, words);
     }
@@ -350,10 +347,10 @@ async fn staff_see_refund_not_accepted_by_provider() {
 async fn a_payout_list_shows_what_the_ledger_lacks() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let reference = shop.buy(&fake, &shop.order("A-1").await).await;
-    assert_text(&upload(&shop, "payout", &fake.payout_csv()).await, "The list agrees with the ledger");
+    assert_text(&upload(&shop, "payout", &fake.payout_csv()).await, "The report matches the ledger");
     fake.refund_outside(&reference, 1_000);
     let page = upload(&shop, "payout", &fake.payout_csv()).await;
-    assert!(page.contains("1 line needs a look") && page.contains("Not in the ledger"), "{}", page.html);
+    assert!(page.contains("1 transaction needs review") && page.contains("Not in the ledger"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -364,6 +361,6 @@ async fn the_organiser_is_told_when_the_queue_is_faster_than_the_provider() {
     staff.open(&path).await;
     for (rate, is_told) in [("5000", true), ("100", false)] {
         let page = staff.submit(&format!("{path}/pace"), &[("rate", rate), ("inside", "50")]).await;
-        assert_eq!(page.expect(200, "console").contains("faster than they can pay"), is_told);
+        assert_eq!(page.expect(200, "console").contains("above your payment provider’s limit"), is_told);
     }
 }

@@ -91,7 +91,7 @@ async fn re_sync_finds_a_bounce_and_the_page_gives_the_reason() {
     let synced = shop.book(&order, "sync", Value::Null).await.expect(StatusCode::OK);
     assert_eq!(synced["items"][1]["state"], "failed");
     let page = order_page(&shop, &order).await;
-    assert!(page.contains("Yours to pay back") && page.contains("expired_or_canceled_card"), "{page}");
+    assert!(page.contains("Manual refund due") && page.contains("expired_or_canceled_card"), "{page}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -105,7 +105,7 @@ async fn refused_refund_shows_the_reason_and_goes_to_staff_after_a_day() {
     let calls = fake.calls();
     shop.run(9 * DAY, 6 * HOUR).await;
     assert_eq!((fake.calls(), shop.transaction_summary(&order).await.matches("failed").count()), (calls, 8));
-    assert!(order_page(&shop, &order).await.contains("Yours to pay back"));
+    assert!(order_page(&shop, &order).await.contains("Manual refund due"));
 }
 
 #[tokio::test(start_paused = true)]
@@ -135,7 +135,7 @@ async fn staff_reverse_a_transfer_and_confirm_the_right_amount() {
     staff.open(&path).await;
     let entry = entry_of(&order).await;
     let typed = [("entry", entry.as_str().unwrap()), ("reversalReason", "Typo")];
-    assert!(staff.submit(&format!("{path}/reverse"), &typed).await.contains("The entry is reversed"));
+    assert!(staff.submit(&format!("{path}/reverse"), &typed).await.contains("reversed the transaction"));
     let again = shop.book(&order, "reversals", json!({"paymentId": entry})).await.expect(StatusCode::OK);
     assert_eq!((&again["state"], &again["captured"], &*shop.seat("B-1")), (&json!("pendingPayment"), &eur(0), "held"));
     assert_eq!(shop.read(&format!("/orders/{}/passes", order.id)).await["items"].as_array().unwrap().len(), 1);
@@ -157,9 +157,9 @@ async fn order_page_lists_every_debt_and_records_each_currency() {
     }
     let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", order.id));
     let page = staff.open(&path).await;
-    assert!(page.contains("Yours to pay back: £12") && page.contains("Also owed: €10"), "{}", page.html);
+    assert!(page.contains("Manual refund due: £12") && page.contains("Also due: €10"), "{}", page.html);
     let page = staff.submit(&format!("{path}/own-refund"), &[("returned", "10"), ("currency", "EUR")]).await;
-    assert!(page.contains("Yours to pay back: £12") && !page.contains("Also owed"), "{}", page.html);
+    assert!(page.contains("Manual refund due: £12") && !page.contains("Also due"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]

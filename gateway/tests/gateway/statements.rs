@@ -77,7 +77,7 @@ async fn staff_reverse_a_transfer_that_a_later_statement_takes_back() {
 
     let (mut staff, entry) = (preview(&shop, &file).await, format!("{}:{payment}", order.id));
     assert_text(staff.submit(PAGE, &[("action", "book")]).await, &entry);
-    assert_text(staff.submit("/organiser/money/undo#debits", &[("entries", &entry)]).await, "1 transfer was reversed");
+    assert_text(staff.submit("/organiser/money/undo#debits", &[("entries", &entry)]).await, "reversed 1 transfer");
     assert_eq!(state(&shop, &order).await, "pendingPayment");
 }
 
@@ -127,7 +127,7 @@ async fn page_splits_a_line_between_typed_orders() {
     let both = format!("{}, {}", ann.id, bob.id);
     assert_text(staff.submit("/organiser/money/lines", &[("order-0", &both)]).await, "name=\"share-1\" value=\"50");
     let typed = [("order-0", &*ann.id), ("share-0", "50"), ("order-1", &bob.id), ("share-1", "50")];
-    assert_text(staff.submit("/organiser/money/lines", &typed).await, "2 transfers were booked");
+    assert_text(staff.submit("/organiser/money/lines", &typed).await, "recorded 2 transfers");
     assert_eq!([state(&shop, &ann).await, state(&shop, &bob).await], ["completed", "completed"]);
 }
 
@@ -137,7 +137,7 @@ async fn line_left_unassigned_keeps_its_warning() {
     let mut staff =
         preview(&shop, &format!("{HEAD}20.11.2026;Ann;{reference};50\n20.11.2026;Ann;{reference};-50\n")).await;
     staff.submit(PAGE, &[("action", "book")]).await;
-    assert_text(staff.submit("/organiser/money/lines", &[]).await, "takes this money back");
+    assert_text(staff.submit("/organiser/money/lines", &[]).await, "reverses this transfer");
 }
 
 #[tokio::test(start_paused = true)]
@@ -175,7 +175,7 @@ async fn confirmed_mapping_is_remembered() {
     let typed = [("signColumn", "4"), ("creditValues", "Prijem"), ("action", "book")];
     assert_text(staff.submit(PAGE, &typed).await, "Book 1 transfer");
     assert_eq!(state(&shop, &ann).await, "pendingPayment");
-    assert_text(staff.submit(PAGE, &typed).await, "1 transfer was booked");
+    assert_text(staff.submit(PAGE, &typed).await, "recorded 1 transfer");
     assert_eq!(results(&shop, "", &file(&second)).await, ["paid null"]);
 }
 
@@ -186,7 +186,7 @@ async fn undone_line_is_booked_again_only_by_staff() {
     let mut staff = preview(&shop, &file).await;
     staff.submit(PAGE, &[("action", "book")]).await;
     assert_eq!(state(&shop, &order).await, "completed");
-    assert_text(staff.submit("/organiser/money/undo", &[]).await, "1 transfer was reversed");
+    assert_text(staff.submit("/organiser/money/undo", &[]).await, "reversed 1 transfer");
 
     let line = import(&shop, "", &file).await["items"][0].clone();
     assert_eq!((&line["reason"], &*state(&shop, &order).await), (&json!("undone"), "pendingPayment"));
