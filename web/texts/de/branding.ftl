@@ -2,7 +2,7 @@
 
 branding = Branding
 branding-head = Logo und Farbe
-branding-lead = Ihr Logo und Ihre Farbe erscheinen im Shop, in E-Mails und auf Tickets.
+branding-lead = Ihr Logo und Ihre Farbe erscheinen im Shop, in E-Mails und auf den Karten.
 branding-logo = Aktuelles Logo
 branding-remove = Logo entfernen
 branding-button = Branding speichern
