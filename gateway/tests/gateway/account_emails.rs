@@ -86,7 +86,7 @@ async fn account_links_work_and_trigger_no_webhooks() {
         let user = register(&fixture, language).await;
         let link = async |to: &str, path: &str, life: &str| {
             let [letter] = fixture.expect_emails().await;
-            assert_eq!((&*letter.to, &*letter.house, letter.language.code()), (to, "tickets.example", language));
+            assert_eq!((&*letter.to, &*letter.house, letter.language.code()), (to, ORGANISATION, language));
             assert_contains_all(&letter.text, &[life]);
             secret(&letter, &format!("/account/{path}/"), &user.0.to_be_bytes())
         };

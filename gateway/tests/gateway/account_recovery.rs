@@ -114,8 +114,8 @@ async fn closing_an_account_emails_the_links_of_paid_and_unpaid_orders() {
 
     assert!(browser.submit("/account", &[]).await.contains("We’ll email you the links"));
     let [email] = fixture.expect_emails().await;
-    assert_eq!((email.to.as_str(), email.subject.as_str()), (ANN, "Your account at tickets.example is closed"));
-    assert_eq!(email.text.matches("Not paid yet").count(), 1, "{}", email.text);
+    assert_eq!((email.to.as_str(), email.subject.as_str()), (ANN, "Your Theatre Royal account has been deleted"));
+    assert_eq!(email.text.matches("Awaiting payment").count(), 1, "{}", email.text);
     let (mut stranger, mut pages) = (Browser::new(world), String::new());
     for path in ticket_paths(&email) {
         pages += &stranger.open(path).await.html;
@@ -152,11 +152,11 @@ async fn security_emails_say_what_has_changed() {
     let (world, ann) = (&fixture.world, fixture.person(ANN).await);
     let subject = async || fixture.expect_emails::<1>().await[0].subject.clone();
     world.ok(&ann.token, "POST /account/password", json!({"password": "pears ripen in september"})).await;
-    assert_eq!(subject().await, "Your password for tickets.example was changed");
+    assert_eq!(subject().await, "Your password for Theatre Royal was changed");
     world.add_authenticator(&ann).await;
-    assert_eq!(subject().await, "An authenticator app was added to your account at tickets.example");
+    assert_eq!(subject().await, "An authenticator app was added to your Theatre Royal account");
     world.ok(&ann.token, "DELETE /account/authenticator", Null).await;
-    assert_eq!(subject().await, "The authenticator app was removed from your account at tickets.example");
+    assert_eq!(subject().await, "The authenticator app was removed from your Theatre Royal account");
 }
 
 async fn latest_audit_entry(fixture: &RelayFixture) -> Value {
@@ -178,7 +178,7 @@ async fn admin_resets_a_colleagues_second_factor_with_an_audit_entry() {
     assert_eq!(world.result(&tom.token, "GET /account").await, "session_over");
     let signed_in = world.log_in("tom@example.org", PASSWORD).await.expect(StatusCode::OK);
     assert_eq!(signed_in["user"]["hasAuthenticator"], false);
-    assert_contains_all(&fixture.expect_emails::<1>().await[0].subject, &["reset your second factor"]);
+    assert_contains_all(&fixture.expect_emails::<1>().await[0].subject, &["reset your two-factor authentication"]);
     assert_contains_all(&latest_audit_entry(&fixture).await.to_string(), &["reset-factors", &tom.id, "ann Example"]);
 
     assert_eq!(world.result(&ann.token, &reset(&tom)).await, "204");

@@ -145,11 +145,11 @@ async fn refund_is_announced_only_once_it_is_owed() {
     fixture.refund(&order, json!({"amount": eur(1_200)})).await;
     let [part] = fixture.expect_emails().await;
     assert_eq!(part.subject, "Your refund for Hamlet");
-    assert_contains_all(&part.text, &["You get €12 back", "The tickets below stay valid", "Stalls, row"]);
+    assert_contains_all(&part.text, &["We’re refunding €12", "The tickets below remain valid", "Stalls, row"]);
     assert_eq!(part.attachment_names().len(), 1);
     fixture.refund(&order, json!({})).await;
     let [rest] = fixture.expect_emails().await;
-    assert_contains_all(&rest.text, &["You get €38 back", "no valid tickets"]);
+    assert_contains_all(&rest.text, &["We’re refunding €38", "tickets in this order have been cancelled"]);
 
     fixture.offer_transfers(7).await;
     fixture.world.advance(SECOND).await;
@@ -179,7 +179,7 @@ async fn refund_is_announced_only_once_it_is_owed() {
     let [_reminder] = fixture.expect_emails().await;
     fixture.world.advance(2 * DAY).await;
     let [back] = fixture.expect_emails().await;
-    assert_contains_all(&back.text, &["You get €10 back"]);
+    assert_contains_all(&back.text, &["will refund €10"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -193,14 +193,14 @@ async fn pending_transfer_is_notified_of_reschedule_expiry_and_cancellation() {
     let [_] = fixture.expect_emails().await;
     change(&fixture, &fixture.showtime, "move", json!({"startsAt": "2026-12-27T18:30:00Z", "reason": "Ill"})).await;
     let [moved] = fixture.expect_emails().await;
-    assert_contains_all(&moved.text, &["not paid yet", "Please transfer €50", "DE89 3704"]);
+    assert_contains_all(&moved.text, &["hasn’t been paid yet", "Please transfer €50", "DE89 3704"]);
 
     fixture.run(3 * MINUTE, 4 * SECOND).await;
     fixture.world.advance(6 * DAY).await;
     let [_reminder] = fixture.expect_emails().await;
     fixture.world.advance(2 * DAY).await;
     let [lapsed] = fixture.expect_emails().await;
-    assert_contains_all(&lapsed.subject, &["Your reservation has ended"]);
+    assert_contains_all(&lapsed.subject, &["Your reservation has expired"]);
     assert_contains_all(&lapsed.text, &["don’t pay"]);
 
     fixture.choose_transfer(&fixture.order("B-3").await).await;
@@ -231,7 +231,7 @@ async fn rescheduling_notifies_holders_and_moves_reminder() {
         change(&fixture, &fixture.showtime, "move", start(day)).await;
         let [moved] = fixture.expect_emails().await;
         assert_contains_all(&moved.subject, &["New date for Hamlet", &format!("{day} December")]);
-        assert_contains_all(&moved.text, &["It was planned for", "Reason: The singer is ill"]);
+        assert_contains_all(&moved.text, &["Originally scheduled for", "Reason: The singer is ill"]);
         assert_eq!(moved.attachment_names().len(), 2);
     }
     fixture.world.advance(3 * DAY + HOUR).await;
@@ -256,7 +256,7 @@ async fn cancellation_sends_one_email_per_order_including_free() {
     fixture.until("the money is back", async || fixture.get_order(&paid).await["state"] == "refunded").await;
     let [free, paid] = fixture.expect_emails().await;
     assert_contains_all(&paid.subject, &["Cancelled: Hamlet"]);
-    assert_contains_all(&paid.text, &["Reason: A <storm>", "You get €50 back"]);
+    assert_contains_all(&paid.text, &["Reason: A <storm>", "We’re refunding €50"]);
     assert_contains_all(&free.subject, &["Abgesagt: Hamlet"]);
     assert!(!free.text.contains('€') && !paid.html.contains("cid:"), "{}", free.text);
     let [entry] = paid.attachments().unwrap().try_into().unwrap();

@@ -30,10 +30,10 @@ async fn short_payment_and_reminder_ask_for_the_balance() {
     let (fixture, order) = reserved().await;
     receive(&fixture, &order, 9_900).await;
     let [short] = fixture.expect_emails().await;
-    assert_contains_all(&short.text, &["We have received €99", "Please transfer €1.", "27 November", "RF"]);
+    assert_contains_all(&short.text, &["We’ve received €99", "Please transfer €1.", "27 November", "RF"]);
     fixture.world.advance(6 * DAY).await;
     let [reminder] = fixture.expect_emails().await;
-    assert_contains_all(&reminder.text, &["Your reservation ends soon", "Please transfer €1.", "DE89 3704"]);
+    assert_contains_all(&reminder.text, &["Your reservation expires soon", "Please transfer €1.", "DE89 3704"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -47,14 +47,14 @@ async fn manual_refunds_are_promised_once_and_confirmed_when_sent() {
     assert!(fixture.staff("POST", &path, json!({"reason": "Storm"})).await.status.is_success());
     let [second] = fixture.expect_emails().await;
     for email in [first, second] {
-        assert_contains_all(&email.text, &["You get €50 back", "Theatre Royal will transfer it"]);
+        assert_contains_all(&email.text, &["Theatre Royal will refund €50 by bank transfer"]);
         assert!(!email.text.contains("on its way") && !email.text.contains("few days"), "{}", email.text);
     }
 
     let back = json!({"amount": eur(10_000), "way": "transfer"});
     fixture.book(&order, "own-refunds", back).await.expect(StatusCode::OK);
     let [sent] = fixture.expect_emails().await;
-    assert_contains_all(&sent.text, &["We have transferred €100"]);
+    assert_contains_all(&sent.text, &["We’ve transferred €100"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -66,7 +66,7 @@ async fn unused_part_payment_is_promised_once_even_if_emails_are_delayed() {
     receive(&fixture, &order, 10_000).await;
     fixture.start_relay("").await;
     let [tickets] = fixture.expect_emails().await;
-    assert_contains_all(&tickets.text, &["Stalls, row", "You get €10 back"]);
+    assert_contains_all(&tickets.text, &["Stalls, row", "will refund €10"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -74,7 +74,7 @@ async fn buyer_is_told_when_a_waiting_order_is_cancelled() {
     let (fixture, order) = reserved().await;
     fixture.cancel(&order).await;
     let [canceled] = fixture.expect_emails().await;
-    assert_contains_all(&canceled.text, &["no longer reserved", "don’t pay"]);
+    assert_contains_all(&canceled.text, &["released the seats", "don’t pay"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -86,7 +86,7 @@ async fn buyer_is_told_when_tickets_are_withdrawn_without_a_refund() {
     let [_] = fixture.expect_emails().await;
     fixture.refund(&order, json!({})).await;
     let [withdrawn] = fixture.expect_emails().await;
-    assert_contains_all(&withdrawn.text, &["no longer valid", "no valid tickets"]);
+    assert_contains_all(&withdrawn.text, &["no longer valid", "tickets in this order have been cancelled"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -110,7 +110,7 @@ async fn reversed_payment_voids_the_tickets_and_leaves_the_sums() {
     fixture.world.calls().tell_shard(entry.order.group(), ShardCommand::ReverseEntry(entry)).await.unwrap();
 
     let [reversed] = fixture.expect_emails().await;
-    assert_contains_all(&reversed.text, &["not valid until it is paid", "Please transfer €100"]);
+    assert_contains_all(&reversed.text, &["won’t be valid until it’s paid", "Please transfer €100"]);
     let ledger = fixture.read("/ledger").await;
     assert_eq!((&ledger["items"][1]["kind"], &ledger["sums"][0]["paid"]), (&json!("reversal"), &eur(0)));
     assert_eq!(fixture.read(&format!("/showtimes/{}/report", fixture.showtime)).await["totals"]["gross"], eur(0));
@@ -138,5 +138,5 @@ async fn staff_are_told_of_disputes_and_bounced_refunds() {
     fake.bounce_refunds();
     shop.deliver_webhooks(&fake).await;
     let [bounce] = fixture.expect_emails().await;
-    assert_contains_all(&bounce.text, &["Please pay it yourself", "The payment provider’s reason: "]);
+    assert_contains_all(&bounce.text, &["Please refund the buyer manually", "The payment provider’s reason: "]);
 }

@@ -54,7 +54,7 @@ async fn buyer_returns_a_ticket_after_confirming_the_refund() {
     }
     assert_eq!(fixture.seat("A-1"), "available");
     let [email] = fixture.expect_emails().await;
-    assert_contains_all(&email.text, &["Your return is confirmed", "You get €50 back", "seat\u{a0}2"]);
+    assert_contains_all(&email.text, &["Your return is confirmed", "We’re refunding €50", "seat\u{a0}2"]);
     (*fixture).until(&order, "refunded", eur(5_000)).await;
     let history = staff.open(&format!("/organiser/orders/{}?lang=de", order.id)).await;
     assert!(history.contains("Rückgabe durch") && !history.contains("returned by the buyer"));
@@ -110,5 +110,5 @@ async fn staff_repay_a_returned_bank_transfer() {
     assert_eq!(quote(&fixture, &order, pass).await, json!({"amount": eur(5_000), "paidBackBy": "organizer"}));
     assert_eq!(return_pass(&fixture, &order, pass, "1").await.expect(StatusCode::ACCEPTED)["paidBackBy"], "organizer");
     let [email] = fixture.expect_emails().await;
-    assert_contains_all(&email.text, &["Theatre Royal will transfer it"]);
+    assert_contains_all(&email.text, &["Theatre Royal will refund"]);
 }

@@ -167,7 +167,7 @@ async fn gone_endpoint_is_disabled_and_organisation_notified() {
     let [_] = server.expect_requests(&fixture, "/hush").await;
     let [notice] = fixture.expect_emails().await;
     assert_eq!(notice.to, "office@theatre.example");
-    assert_contains_all(&notice.subject, &["127.0.0.1", "switched off"]);
+    assert_contains_all(&notice.subject, &["127.0.0.1", "disabled"]);
     assert!(!notice.text.contains("hush"), "the path may be a secret");
     assert_eq!(fixture.read(&endpoint.path).await["disabledBecause"], "gone");
     fixture.world.advance(SECOND).await;
