@@ -63,7 +63,9 @@ async fn expired_hold_offers_same_seats_again() {
 
     let page = sale.press(&mut ann, "again").await.expect(200, "checkout");
     assert!(
-        page.html.matches("name=\"seats\"").count() == 3 && page.contains("Stalls-A-1") && page.contains("Stalls-A-2"),
+        page.contains("name=\"area-Standing\" value=\"1\"")
+            && page.contains("Stalls-A-1")
+            && page.contains("Stalls-A-2"),
         "{}",
         page.html
     );

@@ -21,8 +21,8 @@ addEventListener("fetch", (any) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin) return;
-  if (pathname.startsWith("/assets/")) {
-    // Asset URLs contain a content hash, so cached assets are never stale.
+  if (/^\/(assets|pictures)\//.test(pathname)) {
+    // These URLs change with their content, so cached copies are never stale.
     event.respondWith(caches.match(request, { ignoreVary: true }).then((copy) => copy ?? fetch(request)));
   } else if (request.mode === "navigate" && /^\/($|tickets$|orders\/|t\/|passes\/|door\/)/.test(pathname)) {
     event.respondWith(page(request, pathname));

@@ -26,9 +26,12 @@ async function cachePage(path) {
   const files = [...new Set(loaded)].filter((name) => name.startsWith(`${location.origin}/assets/`));
   const cache = await caches.open(PREFIX + path);
   await cache.addAll(files);
+  // A ticket is still usable without its artwork and logo.
+  const pictures = [...new Set(all("img[src^='/pictures/']", copy).map((image) => location.origin + image.getAttribute("src")))];
+  await Promise.allSettled(pictures.map((url) => cache.add(url)));
   await cache.put(path, new Response(html, { headers }));
   for (const old of await cache.keys()) {
-    if (old.url !== location.origin + path && !files.includes(old.url)) await cache.delete(old);
+    if (old.url !== location.origin + path && ![...files, ...pictures].includes(old.url)) await cache.delete(old);
   }
   return true;
 }
