@@ -304,9 +304,9 @@ async fn announcement_needs_confirmation() {
 async fn organiser_previews_template_and_sends_test_email() {
     let fixture = RelayFixture::open().await;
     let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, "/organiser/mail/refund/en");
-    office.open("/organiser/mail").await;
-    // Browsers do not send the fragment of a form's URL.
-    office.send("POST", "/organiser/mail", office.fill("/organiser/mail#look", &[("colour", "#004488")])).await;
+    let branding = office.open("/organiser/mail").await.link("/organiser/settings/branding");
+    office.open(&branding).await;
+    office.send("POST", "/organiser/mail", office.fill(&branding, &[("colour", "#004488")])).await;
     office.open(page).await;
     let typed = [("subject", "Sorry from {house}"), ("text", "<script>Come again</script>")];
     let preview = office.send_once("POST", &format!("{page}/preview"), office.fill(page, &typed)).await;

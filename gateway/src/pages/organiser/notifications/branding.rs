@@ -17,7 +17,7 @@ use bytes::Bytes;
 use vestibule_notifications::{colour_text, parse_colour};
 use vestibule_web::views::NotificationsPage;
 
-const PATH: &str = "/organiser/settings/branding";
+pub(super) const PATH: &str = "/organiser/settings/branding";
 
 /// `GET /organiser/settings/branding`
 pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {

@@ -1,4 +1,4 @@
-//! Email template settings: the organisation's colour and wording, with previews and test emails.
+//! Email template settings: the organisation's wording, with previews and test emails.
 
 use super::{form_state, parse_template, render_notifications_page};
 use crate::http::email_path::EmailPath;
@@ -37,10 +37,10 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
         .await
 }
 
-/// `POST /organiser/mail`
+/// `POST /organiser/mail`: the former target of the colour form.
 pub(crate) async fn save_colour(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     with_retry(|| visit.app.notifications.update_brand_colour(caller, &form.key, form.text("colour"))).await?;
-    visit.redirect(&format!("{PATH}?done=colour#look"), None, None)
+    visit.redirect(&format!("{}?done=branding", super::branding::PATH), None, None)
 }
 
 /// `GET /organiser/mail/{kind}/{language}`
