@@ -1,20 +1,37 @@
 ## Verlegen, Preise ändern, absagen
 
-org-part-change = Ändern oder absagen
-form-move = Auf einen anderen Termin verlegen
+org-part-change = Preise und Termin
+form-move = Termin verschieben
+form-move-lead = Bevor sich etwas ändert, sehen Sie, wer betroffen ist.
 form-move-text = Die Karten bleiben gültig und zeigen den neuen Termin. Wer nicht kommen kann, braucht eine Erstattung von Ihnen.
-form-starts = Neuer Beginn ({ $zone })
-form-why = Grund der Verlegung (freiwillig)
-form-why-hint = Das liest Ihr Publikum.
-form-alongside = Beide Vorstellungen finden statt
-form-move-button = Vorstellung verlegen
-form-done-move = Die Vorstellung ist verlegt. Auf den Karten steht jetzt der neue Termin.
-form-prices = Preise ändern
-form-prices-text = Warenkörbe und Bestellungen behalten ihre Preise, auch bei einer Erstattung.
+form-starts = Neuer Termin ({ $zone })
+form-why = Grund (optional)
+form-why-hint = Ihre Besucher sehen diesen Text.
+form-alongside = Beide Termine finden statt
+form-move-button = Änderung prüfen
+confirm-move-head = Diesen Termin verschieben?
+confirm-old-date = Bisheriger Termin
+confirm-new-date = Neuer Termin
+confirm-move-orders = { $count ->
+    [0] Bisher hat niemand Karten gekauft.
+    [one] Das betrifft { $count } bezahlte Bestellung.
+   *[other] Das betrifft { $count } bezahlte Bestellungen.
+}
+confirm-move-unmailed = Der E-Mail-Versand ist nicht eingerichtet. Bitte informieren Sie Ihre Besucher selbst.
+confirm-move-transfers = Zahlungsfristen für Überweisungen werden an den neuen Termin angepasst.
+confirm-move-button = Termin verschieben
+form-done-move = Wir haben den Termin verschoben. Die Karten zeigen jetzt das neue Datum.
+form-prices = Preise
+form-prices-text = Neue Preise gelten sofort. Bestehende Warenkörbe, Bestellungen und deren Erstattungen bleiben unverändert.
+confirm-prices-head = Diese Preise ändern?
+confirm-prices-lead = Mindestens ein Preis ändert sich um mehr als 25 %. Bitte prüfen Sie die Beträge.
+confirm-old-price = Bisheriger Preis
+confirm-new-price = Neuer Preis
+confirm-prices-button = Preise ändern
 form-price = { $name } ({ $currency })
 form-prices-button = Preise speichern
-form-done-prices = Ab jetzt gelten die neuen Preise.
-form-cancel = Diesen Termin absagen
+form-done-prices = Wir haben die Preise geändert.
+form-cancel = Termin absagen
 form-cancel-text = { $count ->
     [0] Der Verkauf endet. Bisher hat niemand Karten gekauft.
     [one] Der Verkauf endet, und { $count } Bestellung wird erstattet: { $amount }.
@@ -23,13 +40,13 @@ form-cancel-text = { $count ->
 form-cancel-final = Das lässt sich nicht rückgängig machen.
 form-reason = Grund der Absage
 form-reason-hint = Er steht auf den Karten und auf der Seite der Veranstaltung.
-form-cancel-button = { $when } absagen …
-form-sure = Vorstellung am { $when } absagen?
-form-sure-tell = Es wird keine E-Mail verschickt, bitte informieren Sie Ihre Gäste selbst. Laden Sie vorher die Gästeliste mit den Adressen herunter: Danach ist sie leer.
-form-sure-guests = Gästeliste öffnen
-form-sure-yes = Ja, absagen und alles erstatten
-form-sure-no = Nein, Termin behalten
-form-move-end = Der Verkauf endet am { $when }; das verschiebt sich mit.
+form-cancel-button = Absage prüfen
+form-sure = Termin am { $when } absagen?
+form-sure-tell = Der E-Mail-Versand ist nicht eingerichtet. Bitte informieren Sie Ihre Besucher selbst. Laden Sie vorher die Besucherliste herunter, denn danach ist sie leer.
+form-sure-guests = Besucherliste öffnen
+form-sure-yes = Absagen und alles erstatten
+form-sure-no = Termin beibehalten
+form-move-end = Das Verkaufsende ({ $when }) verschiebt sich entsprechend.
 org-part-refunds = Erstattungen
 bulk-refund-head = Dieser Termin ist abgesagt
 bulk-refund-all = { $count ->
@@ -39,35 +56,35 @@ bulk-refund-all = { $count ->
 }
 bulk-refund-some = Erstattete Bestellungen: { $done } von { $count }
 bulk-refund-returned = Erstattet
-bulk-refund-outstanding = Noch zu erstatten
-bulk-refund-under-way = In Bearbeitung
+bulk-refund-outstanding = Ausstehend
+bulk-refund-under-way = Offene Erstattungen
 bulk-refund-failed = Fehlgeschlagen
-bulk-refund-by-hand = Der Zahlungsdienst kann nichts erstatten. Bitte zahlen Sie diese Beträge selbst zurück.
+bulk-refund-by-hand = Ihr Zahlungsdienst kann keine Erstattungen senden. Bitte erstatten Sie diese Bestellungen manuell.
 bulk-refund-again = Die Erstattungen laufen weiter, auch wenn Sie diese Seite schließen. Sie wird in { $time } aktualisiert.
 bulk-refund-stop = Nicht mehr aktualisieren
 bulk-refund-told = Wer seine Karten öffnet, sieht die Absage. Es wird keine E-Mail verschickt.
-bulk-refund-orders = Bestellungen und Adressen ansehen
+bulk-refund-orders = Bestellungen ansehen
 bulk-refund-failures = { $count ->
     [one] { $count } Erstattung ist fehlgeschlagen
    *[other] { $count } Erstattungen sind fehlgeschlagen
 }
-bulk-refund-failures-text = Der Zahlungsdienst hat sie abgelehnt. Wir versuchen es weiter, mindestens einmal am Tag. Bleibt eine hier stehen, wenden Sie sich bitte an die Person, die bestellt hat.
+bulk-refund-failures-text = Der Zahlungsdienst hat diese Erstattungen abgelehnt. Wir versuchen es mindestens einmal am Tag erneut. Schlägt eine dauerhaft fehl, wenden Sie sich an den Käufer.
 
 ## Was das Publikum liest
 
-org-part-about = Angaben
-form-look = Seite so ansehen wie das Publikum
-form-show = Die Veranstaltung, an allen Terminen
+org-part-about = Veranstaltung
+form-look = Im Shop ansehen
+form-show = Diese Angaben gelten für alle Termine.
 form-title = Titel
-form-category = Sparte
+form-category = Kategorie
 form-performers = Mitwirkende
 form-performers-hint = Ein Name pro Zeile.
 form-description = Beschreibung
 form-picture = Bild
 form-picture-hint = JPEG, PNG oder WebP, bis 5 MB, am besten im Querformat. Verwenden Sie nur Bilder, an denen Sie die Rechte haben.
 form-picture-remove = Bild entfernen
-form-pictureText = Was auf dem Bild zu sehen ist
-form-pictureText-hint = Wird allen vorgelesen, die es nicht sehen können.
+form-pictureText = Alternativtext
+form-pictureText-hint = Beschreibt das Bild für Menschen, die einen Screenreader nutzen.
 form-lengthMinutes = Dauer
 form-lengthMinutes-hint = In Minuten, mit Pause.
 form-intervalMinutes = Pause
@@ -77,43 +94,51 @@ form-doorsMinutes-hint = Minuten vor Beginn.
 form-ageMin = Mindestalter
 form-ageMin-hint = 0 heißt für jedes Alter.
 form-show-button = Veranstaltung speichern
-form-done-show = Die Veranstaltung ist gespeichert.
-form-venue = Der Saal, für alle Vorstellungen dort
-form-name = Name des Saals
-form-address = Straße und Hausnummer
-form-city = Ort
+form-done-show = Veranstaltung gespeichert.
+form-elsewhere = Für alle Veranstaltungen, unter Einstellungen:
+form-venue = Angaben zum Veranstaltungsort
+form-name = Name
+form-address = Adresse
+form-city = Stadt
 form-timeZone = Zeitzone
-form-timeZone-hint = Eine andere Zone verschiebt die Uhrzeit aller Vorstellungen hier. Bitte prüfen Sie danach die Zeiten.
+form-timeZone-hint = Eine andere Zeitzone verschiebt die Uhrzeit aller Termine an diesem Ort. Bitte prüfen Sie danach die Zeiten.
 form-access = Barrierefreiheit
-form-access-hint = Stufen, Aufzug, Toiletten, Induktionsschleife.
-form-venue-button = Saal speichern
-form-done-venue = Der Saal ist gespeichert.
-form-seller = Ihr Kontakt und Ihre Bedingungen
-form-email = E-Mail für Fragen
+form-access-hint = Zum Beispiel stufenloser Zugang, Aufzug, Toiletten oder Induktionsschleife.
+form-venue-button = Veranstaltungsort speichern
+form-done-venue = Veranstaltungsort gespeichert.
+venues-add = Veranstaltungsort anlegen
+venues-none = Noch keine Veranstaltungsorte
+venues-none-next = Legen Sie einen Ort mit Saalplan an und nutzen Sie ihn für beliebig viele Veranstaltungen.
+form-seller = Kontakt und Bedingungen
+settings-seller-lead = Diese Angaben erscheinen im Shop und in E-Mails.
+form-email = E-Mail für Kundenfragen
 form-phone = Telefon
-form-returns = Können Karten zurückgegeben werden?
-form-returns-hint = Ein Satz, der über dem Bestellknopf steht. Bleibt das Feld leer, steht dort, dass es keine Rückgabe gibt.
-form-termsUrl = Link zu Ihren AGB
+form-returns = Rückgabebedingungen
+form-returns-hint = Ein Satz, der an der Kasse erscheint. Ohne Angabe steht dort, dass keine Rückgabe möglich ist.
+form-termsUrl = Link zu den AGB
 form-imprintUrl = Link zum Impressum
 form-privacyUrl = Link zur Datenschutzerklärung
 form-accessibilityUrl = Link zur Erklärung zur Barrierefreiheit
-form-seller-button = Kontakt speichern
-form-done-seller = Ihr Kontakt ist gespeichert.
+form-seller-button = Angaben speichern
+form-done-seller = Angaben gespeichert.
+settings-payments = Zahlungen
+settings-payments-lead = Bankverbindung und Zahlungsdienst finden Sie unter Finanzen.
+settings-payments-link = Zahlungseinstellungen öffnen
 
 ## Was nicht stimmt
 
 form-error-needed = Bitte füllen Sie dieses Feld aus.
 form-error-text = Der Text ist zu lang oder enthält ein Zeichen, das sich nicht anzeigen lässt.
-form-error-number = Bitte geben Sie eine ganze Zahl in üblicher Größe ein.
-form-error-email = Bitte geben Sie eine Adresse wie karten@example.org ein.
+form-error-number = Bitte geben Sie eine ganze Zahl im erlaubten Bereich ein.
+form-error-email = Bitte geben Sie eine E-Mail-Adresse wie karten@example.org ein.
 form-error-phone = Bitte geben Sie eine Telefonnummer in Ziffern ein.
-form-error-link = Bitte geben Sie die ganze Adresse ein, mit https:// am Anfang.
-form-error-time = Bitte geben Sie Datum und Uhrzeit eindeutig an. Vielleicht wird in dieser Nacht die Uhr umgestellt.
+form-error-link = Bitte geben Sie die vollständige URL ein, beginnend mit https://
+form-error-time = Bitte geben Sie Datum und Uhrzeit ein. Die Stunde der Zeitumstellung ist nicht möglich.
 form-error-passed = Bitte wählen Sie einen Termin in der Zukunft, nach dem Verkaufsstart.
-form-error-taken = Im Saal beginnt weniger als eine Stunde davor oder danach eine andere Vorstellung. Wählen Sie eine andere Zeit, oder setzen Sie unten das Häkchen.
+form-error-taken = An diesem Ort beginnt innerhalb einer Stunde ein anderer Termin. Wählen Sie eine andere Zeit oder die Option unten.
 form-error-price = Bitte geben Sie einen Preis wie 45 oder 45,50 ein.
 form-error-no-picture = Das ist kein JPEG-, PNG- oder WebP-Bild, oder die Datei ist beschädigt.
 form-error-large = Das Bild ist größer als 5 MB oder 25 Megapixel.
 form-error-small = Das Bild ist zu klein. Jede Seite braucht mindestens 100 Pixel.
-form-error-quota = Für weitere Bilder ist kein Platz. Bitte entfernen Sie zuerst die von früheren Veranstaltungen.
-form-error-same = Das ist der bisherige Beginn. Bitte geben Sie den neuen ein.
+form-error-quota = Ihr Bildspeicher ist voll. Bitte entfernen Sie zuerst die Bilder früherer Veranstaltungen.
+form-error-same = Das ist der bisherige Termin. Bitte geben Sie einen anderen ein.

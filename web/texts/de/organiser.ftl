@@ -30,19 +30,20 @@ settings-privacy = Datenschutz
 
 ## Die Vorstellungen eines Veranstalters
 
-org-showtimes = Vorstellungen
-org-as-buyer = Shop
+org-showtimes = Veranstaltungen
+org-as-buyer = Zum Shop
 org-sign-out = Abmelden
-org-which = Welche Vorstellungen
+org-which = Veranstaltungslisten
 org-coming = Kommende
 org-past = Vergangene
-org-none = Noch ist keine Vorstellung geplant.
-org-none-past = Es gibt keine vergangenen Vorstellungen.
-org-show = Vorstellung
-org-sale = Verkauf
+org-none = Keine kommenden Veranstaltungen
+org-none-next = Legen Sie eine Veranstaltung an, um Karten zu verkaufen.
+org-none-past = Keine vergangenen Veranstaltungen
+org-show = Veranstaltung
+org-sale = Status
 org-sold = Verkauft
-org-of = Plätze
-org-silent = Die Zahlen sind gerade nicht verfügbar. Wir versuchen es weiter.
+org-of = Kapazität
+org-silent = Die Verkaufszahlen sind vorübergehend nicht verfügbar.
 org-soon = Noch nicht im Verkauf
 org-opens = Verkauf ab { $when }
 org-selling = Im Verkauf
@@ -131,38 +132,38 @@ org-undo = Rückgängig
 
 ## Spätere Änderungen eines Verkaufs
 
-terms-done = Ihre Änderungen sind gespeichert.
+terms-done = Änderungen gespeichert.
 terms-done-all = Die Limits gelten jetzt für alle kommenden Termine.
 terms-all = { $count ->
-    [one] Diese Limits auch für den anderen kommenden Termin übernehmen
-   *[other] Diese Limits auch für die { $count } anderen kommenden Termine übernehmen
+    [one] Auch für den anderen kommenden Termin übernehmen
+   *[other] Auch für die { $count } anderen kommenden Termine übernehmen
 }
-terms-failed = Für diese Termine konnten wir die neuen Limits nicht bestätigen:
+terms-failed = Für diese Termine konnten wir die Änderung nicht übernehmen:
 terms-failed-next = Alle anderen Termine sind gespeichert. Speichern Sie erneut, um es noch einmal zu versuchen.
 terms-fixed = Das lässt sich nicht mehr ändern.
-terms-opens-hint = Leer lassen, um den Verkauf selbst zu starten. Verschieben Sie den Start, öffnet auch die Warteschlange entsprechend früher oder später.
-terms-each-hint = Wer schon Plätze hat, behält sie und auch die zugesagte Zeit.
-terms-choose = Minuten für die Platzwahl
+terms-opens-hint = Ohne Angabe starten Sie den Verkauf manuell. Verschieben Sie den Start, öffnet auch die Warteschlange entsprechend früher oder später.
+terms-each-hint = Änderungen gelten nicht für Plätze, die schon im Warenkorb liegen.
+terms-choose = Zeit für die Platzwahl (Minuten)
 terms-save = Änderungen speichern
-terms-rush = Ansturm zum Verkaufsstart
-terms-rush-off = Wenn Sie 10.000 Menschen oder mehr erwarten, kann dieser Verkauf einen eigenen Teil der Server bekommen. Dann bremst ihn keine andere Vorstellung.
-terms-rush-on = Dieser Verkauf hat einen eigenen Teil der Server bis { $when }.
+terms-rush = Verkaufsstart mit hoher Nachfrage
+terms-rush-off = Wenn Sie 10.000 Personen oder mehr erwarten, kann dieser Termin eigene Serverkapazität erhalten. Andere Veranstaltungen bremsen ihn dann nicht.
+terms-rush-on = Dieser Termin hat eigene Kapazität bis { $when }.
 terms-rush-others = { $count ->
-    [one] Eine andere Vorstellung war schon dort und bleibt.
-   *[other] { $count } andere Vorstellungen waren schon dort und bleiben.
+    [one] Er teilt sie mit einem Termin, der sie schon vorher genutzt hat.
+   *[other] Er teilt sie mit { $count } Terminen, die sie schon vorher genutzt haben.
 }
-terms-rush-moves = Seine Seite bekommt dafür eine neue Adresse. Die alte Adresse und Ihre Zugangscodes gelten weiter.
-terms-rush-live = Dafür ist es zu spät: Es sind schon Käufer da.
+terms-rush-moves = Seine Seite erhält dafür eine neue URL. Die alte URL und Ihre Zugangscodes gelten weiter.
+terms-rush-live = Das ist nicht mehr möglich, weil schon Käufer da sind.
 terms-rush-not-selling = Das geht nicht, solange der Verkauf pausiert oder beendet ist.
 terms-rush-other-plan = Das geht nicht, weil sich der Saalplan seit der Veröffentlichung geändert hat.
-terms-rush-none-left = Im Moment ist kein Teil frei. Wer die Server betreibt, kann weitere hinzufügen.
-terms-rush-begin = Auf einen Ansturm vorbereiten
-terms-rush-stop = Wir erwarten keinen Ansturm mehr
-terms-rush-moved = Dieser Verkauf ist auf einen Ansturm vorbereitet.
-terms-rush-moved-next = Seine Seite hat eine neue Adresse. Die alte Adresse und Ihre Zugangscodes gelten weiter.
-terms-rush-page = Die neue Seite öffnen
+terms-rush-none-left = Zurzeit ist keine eigene Kapazität frei. Ihre Systemadministration kann weitere hinzufügen.
+terms-rush-begin = Eigene Kapazität nutzen
+terms-rush-stop = Eigene Kapazität freigeben
+terms-rush-moved = Dieser Termin hat jetzt eigene Kapazität.
+terms-rush-moved-next = Seine Seite hat eine neue URL. Die alte URL und Ihre Zugangscodes gelten weiter.
+terms-rush-page = Im Shop ansehen
 terms-addresses = Limit pro E-Mail-Adresse
-terms-addresses-off = Das Platzlimit gilt pro Konto und Browser. Wer mehrere benutzt, kann mit derselben E-Mail-Adresse mehr kaufen.
-terms-addresses-on = Das Platzlimit gilt auch für alle Bestellungen mit derselben E-Mail-Adresse zusammen.
-terms-addresses-count = Auch pro E-Mail-Adresse begrenzen
-terms-addresses-ignore = Nicht mehr pro E-Mail-Adresse begrenzen
+terms-addresses-off = Das Limit gilt pro Konto und Browser. Wer mehrere Browser nutzt, kann mit derselben E-Mail-Adresse mehr kaufen.
+terms-addresses-on = Das Limit gilt auch für alle Bestellungen mit derselben E-Mail-Adresse zusammen.
+terms-addresses-count = Limit aktivieren
+terms-addresses-ignore = Limit deaktivieren

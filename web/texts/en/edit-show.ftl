@@ -1,37 +1,54 @@
 ## Moving, repricing and cancelling
 
-org-part-change = Change or cancel
-form-move = Move to another date or time
-form-move-text = Tickets stay valid. Buyers see the new date on their tickets. Anyone who cannot come needs a refund from you.
-form-starts = New start ({ $zone })
-form-why = Reason for the move (optional)
-form-why-hint = Buyers will read this.
-form-alongside = Both shows take place
-form-move-button = Move the show
-form-done-move = The show has moved. Tickets now carry the new date.
-form-prices = Change prices
-form-prices-text = Baskets and orders keep the prices they started with, and refunds use those.
+org-part-change = Prices and date
+form-move = Reschedule
+form-move-lead = You’ll see who is affected before anything changes.
+form-move-text = Tickets stay valid and show the new date. You’ll need to refund anyone who can’t attend.
+form-starts = New date and time ({ $zone })
+form-why = Reason (optional)
+form-why-hint = Buyers will see this.
+form-alongside = Keep both performances
+form-move-button = Review change
+confirm-move-head = Reschedule this performance?
+confirm-old-date = Current date
+confirm-new-date = New date
+confirm-move-orders = { $count ->
+    [0] There are no ticket holders yet.
+    [one] This affects { $count } paid order.
+   *[other] This affects { $count } paid orders.
+}
+confirm-move-unmailed = Email isn’t set up, so you’ll need to tell your buyers yourself.
+confirm-move-transfers = Any bank transfer deadlines are adjusted to the new date.
+confirm-move-button = Reschedule performance
+form-done-move = We’ve rescheduled this performance. Tickets now show the new date.
+form-prices = Prices
+form-prices-text = New prices apply straight away. Existing baskets, orders and their refunds aren’t affected.
+confirm-prices-head = Change these prices?
+confirm-prices-lead = At least one price changes by more than 25%. Please check the amounts.
+confirm-old-price = Current price
+confirm-new-price = New price
+confirm-prices-button = Change prices
 form-price = { $name } ({ $currency })
 form-prices-button = Save prices
-form-done-prices = The new prices apply from now on.
-form-cancel = Cancel this date
+form-done-prices = We’ve updated the prices.
+form-cancel = Cancel performance
 form-cancel-text = { $count ->
-    [0] The sale stops. Nobody has bought tickets yet.
-    [one] The sale stops, and { $count } order is refunded: { $amount }.
-   *[other] The sale stops, and { $count } orders are refunded: { $amount } in total.
+    [0] Tickets will go off sale. There are no ticket holders yet.
+    [one] Tickets will go off sale, and { $count } order will be refunded: { $amount }.
+   *[other] Tickets will go off sale, and { $count } orders will be refunded: { $amount } in total.
 }
-form-cancel-final = You cannot undo this.
+form-cancel-final = This cannot be undone.
 form-reason = Reason for cancelling
-form-reason-hint = Buyers will read this on their tickets and on the show’s page.
-form-cancel-button = Cancel { $when }…
-form-sure = Cancel the show on { $when }?
-form-sure-tell = No email is sent, so you need to tell your buyers yourself. Download the guest list with their addresses first: it is empty afterwards.
-form-sure-guests = Open the guest list
-form-sure-yes = Yes, cancel and refund everyone
-form-sure-no = No, keep the date
-form-move-end = The sale ends on { $when }; that moves with the show.
+form-reason-hint = Buyers will see this on their tickets and on the event page.
+form-cancel-button = Review cancellation
+form-sure = Cancel the performance on { $when }?
+form-sure-tell = Email isn’t set up, so you’ll need to tell your buyers yourself. Download the attendee list first, as it will be empty afterwards.
+form-sure-guests = Open attendee list
+form-sure-yes = Cancel and refund all orders
+form-sure-no = Keep performance
+form-move-end = The off-sale time ({ $when }) moves by the same amount.
 org-part-refunds = Refunds
-bulk-refund-head = This date is cancelled
+bulk-refund-head = This performance is cancelled
 bulk-refund-all = { $count ->
     [0] There was nothing to refund
     [one] The only order has been refunded
@@ -39,35 +56,35 @@ bulk-refund-all = { $count ->
 }
 bulk-refund-some = Orders refunded: { $done } of { $count }
 bulk-refund-returned = Refunded
-bulk-refund-outstanding = Still to refund
-bulk-refund-under-way = Orders in progress
+bulk-refund-outstanding = Outstanding
+bulk-refund-under-way = Refunds pending
 bulk-refund-failed = Failed
-bulk-refund-by-hand = The payment provider cannot send refunds, so you need to pay these amounts back yourself.
-bulk-refund-again = Refunds carry on if you close this page. It updates in { $time }.
+bulk-refund-by-hand = Your payment provider can’t send refunds, so you’ll need to refund these orders manually.
+bulk-refund-again = Refunds continue if you close this page. Next update in { $time }.
 bulk-refund-stop = Stop updating
 bulk-refund-told = Buyers see the cancellation when they open their tickets. No email is sent.
-bulk-refund-orders = See their orders and addresses
+bulk-refund-orders = View orders
 bulk-refund-failures = { $count ->
     [one] { $count } refund failed
    *[other] { $count } refunds failed
 }
-bulk-refund-failures-text = The payment provider refused these. We keep trying, at least once a day. If one stays here, contact the buyer.
+bulk-refund-failures-text = The payment provider declined these refunds. We’ll retry at least once a day. If one keeps failing, contact the buyer.
 
 ## Public event details
 
-org-part-about = Show details
-form-look = See the page as buyers do
-form-show = The show, on all its dates
+org-part-about = Event details
+form-look = View in shop
+form-show = These details apply to all dates.
 form-title = Title
-form-category = Type
+form-category = Category
 form-performers = Performers
-form-performers-hint = One name per row.
+form-performers-hint = One name per line.
 form-description = Description
-form-picture = Picture
-form-picture-hint = JPEG, PNG or WebP, up to 5 MB. Landscape works best. Use only pictures you have the rights to.
-form-picture-remove = Remove the picture
-form-pictureText = What the picture shows
-form-pictureText-hint = Read aloud to people who cannot see it.
+form-picture = Image
+form-picture-hint = JPEG, PNG or WebP, up to 5 MB. Landscape works best. Only use images you have the rights to.
+form-picture-remove = Remove image
+form-pictureText = Alt text
+form-pictureText-hint = Describes the image for people who use a screen reader.
 form-lengthMinutes = Running time
 form-lengthMinutes-hint = Minutes, including the interval.
 form-intervalMinutes = Interval
@@ -76,44 +93,52 @@ form-doorsMinutes = Doors open
 form-doorsMinutes-hint = Minutes before the start.
 form-ageMin = Minimum age
 form-ageMin-hint = 0 for all ages.
-form-show-button = Save the show
-form-done-show = The show is saved.
-form-venue = The venue, for all shows there
-form-name = Name of the venue
-form-address = Street and number
+form-show-button = Save event
+form-done-show = Event saved.
+form-elsewhere = Shared by all your events, under Settings:
+form-venue = Venue details
+form-name = Venue name
+form-address = Address
 form-city = Town or city
 form-timeZone = Time zone
-form-timeZone-hint = Changing it shifts the clock time of every show here. Check their times afterwards.
-form-access = Access for disabled visitors
-form-access-hint = Steps, lifts, toilets, hearing loop.
-form-venue-button = Save the venue
-form-done-venue = The venue is saved.
-form-seller = Your contact details and terms
-form-email = Email for buyers’ questions
-form-phone = Telephone
-form-returns = Can tickets be returned?
-form-returns-hint = One sentence, shown above the order button. If you leave it empty, buyers read that they cannot.
-form-termsUrl = Link to your terms
-form-imprintUrl = Link to your legal notice
-form-privacyUrl = Link to your privacy notice
-form-accessibilityUrl = Link to your accessibility statement
-form-seller-button = Save contact details
-form-done-seller = Your contact details are saved.
+form-timeZone-hint = Changing the time zone shifts the local time of every performance at this venue. Check the times afterwards.
+form-access = Accessibility
+form-access-hint = For example step-free access, lifts, toilets or a hearing loop.
+form-venue-button = Save venue
+form-done-venue = Venue saved.
+venues-add = Add venue
+venues-none = No venues yet
+venues-none-next = Add a venue with its seating plan, then use it for any event.
+form-seller = Contact details and policies
+settings-seller-lead = Buyers see these details in the shop and in emails.
+form-email = Support email
+form-phone = Phone
+form-returns = Refund policy
+form-returns-hint = One sentence, shown at checkout. If you leave it empty, tickets are shown as non-refundable.
+form-termsUrl = Terms and conditions URL
+form-imprintUrl = Company information URL
+form-privacyUrl = Privacy policy URL
+form-accessibilityUrl = Accessibility statement URL
+form-seller-button = Save details
+form-done-seller = Details saved.
+settings-payments = Payments
+settings-payments-lead = Your bank account and payment provider are under Finance.
+settings-payments-link = Manage payment settings
 
 ## Validation errors
 
 form-error-needed = Please fill this in.
 form-error-text = This is too long, or contains a character that cannot be shown.
-form-error-number = Enter a whole number of a sensible size.
-form-error-email = Enter an address such as tickets@example.org.
-form-error-phone = Enter a telephone number, using digits.
-form-error-link = Enter the full address, starting with https://
-form-error-time = Enter a date and time that occurs once at the venue. Clocks may change that night.
-form-error-passed = Choose a time in the future, after the sale opens.
-form-error-taken = The venue has another show within an hour of this time. Choose another time, or tick the box below.
+form-error-number = Enter a whole number within the allowed range.
+form-error-email = Enter an email address such as tickets@example.org.
+form-error-phone = Enter a phone number, such as 020 7946 0000.
+form-error-link = Enter a full URL, starting with https://
+form-error-time = Enter a valid date and time. Avoid the hour in which the clocks change.
+form-error-passed = Choose a time in the future, after tickets go on sale.
+form-error-taken = The venue has another performance within an hour of this time. Choose another time, or select the option below.
 form-error-price = Enter a price such as 45 or 45.50.
-form-error-no-picture = This is not a JPEG, PNG or WebP picture, or the file is damaged.
-form-error-large = This picture is larger than 5 MB or 25 megapixels.
-form-error-small = This picture is too small. Each side needs at least 100 pixels.
-form-error-quota = There is no room for more pictures. Remove those of past shows first.
-form-error-same = This is the current start. Enter the new one.
+form-error-no-picture = This isn’t a JPEG, PNG or WebP image, or the file is damaged.
+form-error-large = This image is larger than 5 MB or 25 megapixels.
+form-error-small = This image is too small. Each side needs at least 100 pixels.
+form-error-quota = Your image storage is full. Remove the images of past events first.
+form-error-same = This is the current date and time. Enter a different one.

@@ -4,7 +4,7 @@ sign-in = Sign in
 sign-in-head = Sign in
 sign-in-lead = This link signs you in on this device. It works only once.
 sign-in-over = This link has expired or was already used
-sign-in-how = Ask your administrator for a sign-in link. This command creates one:
+sign-in-how = Ask your system administrator for a sign-in link. They can create one with this command:
 
 ## Navigation
 
@@ -30,19 +30,20 @@ settings-privacy = Privacy
 
 ## The shows of an organiser
 
-org-showtimes = Shows
-org-as-buyer = Shop
+org-showtimes = Events
+org-as-buyer = View shop
 org-sign-out = Sign out
-org-which = Which shows
+org-which = Event lists
 org-coming = Upcoming
 org-past = Past
-org-none = No shows are planned yet.
-org-none-past = There are no past shows.
-org-show = Show
-org-sale = Sale
+org-none = No upcoming events
+org-none-next = Create an event to start selling tickets.
+org-none-past = No past events
+org-show = Event
+org-sale = Status
 org-sold = Sold
 org-of = Capacity
-org-silent = Figures are unavailable right now. We keep trying.
+org-silent = Sales figures are temporarily unavailable.
 org-soon = Not on sale yet
 org-opens = On sale from { $when }
 org-selling = On sale
@@ -52,7 +53,7 @@ org-selling-waiting = On sale, { $count ->
 }
 org-paused = Paused
 org-sold_out = Sold out
-org-closed = Sale ended
+org-closed = Off sale
 
 ## Sales console
 
@@ -128,38 +129,38 @@ org-undo = Undo
 
 ## Later changes of a sale
 
-terms-done = Your changes are saved.
+terms-done = Changes saved.
 terms-done-all = The limits now apply to all upcoming dates.
 terms-all = { $count ->
-    [one] Use these limits for the other upcoming date too
-   *[other] Use these limits for the { $count } other upcoming dates too
+    [one] Also apply to the other upcoming date
+   *[other] Also apply to the { $count } other upcoming dates
 }
-terms-failed = We could not confirm the new limits for these dates:
+terms-failed = We couldn’t apply the change to these dates:
 terms-failed-next = All other dates are saved. Save again to retry.
 terms-fixed = This can no longer be changed.
-terms-opens-hint = Leave empty to open the sale yourself. If you move this time, the queue’s opening moves with it.
-terms-each-hint = Buyers who already have seats keep them, and keep the time they were given.
-terms-choose = Minutes to choose seats
+terms-opens-hint = Leave empty to start sales manually. If you change this time, the queue’s opening time moves with it.
+terms-each-hint = Changes don’t affect seats that are already in a basket.
+terms-choose = Seat selection time limit (minutes)
 terms-save = Save changes
-terms-rush = A rush at the opening
-terms-rush-off = If you expect 10,000 people or more, this sale can have a share of the servers to itself. Then no other show slows it down.
-terms-rush-on = This sale has a share of the servers to itself until { $when }.
+terms-rush = High-demand on-sale
+terms-rush-off = If you expect 10,000 buyers or more, give this performance dedicated server capacity so that other events can’t slow it down.
+terms-rush-on = This performance has dedicated capacity until { $when }.
 terms-rush-others = { $count ->
-    [one] One other show was there before, and stays.
-   *[other] { $count } other shows were there before, and stay.
+    [one] It shares this with one performance that was there first.
+   *[other] It shares this with { $count } performances that were there first.
 }
-terms-rush-moves = Its page gets a new address for that. The old address and your access codes keep working.
-terms-rush-live = It is too late for that: buyers have come already.
-terms-rush-not-selling = That is not possible while the sale is paused or closed.
-terms-rush-other-plan = That is not possible, because the seating plan has changed since this sale was published.
-terms-rush-none-left = No share is free at the moment. The site operator can add more.
-terms-rush-begin = Prepare for a rush
-terms-rush-stop = We no longer expect a rush
-terms-rush-moved = This sale is prepared for a rush.
-terms-rush-moved-next = Its page has a new address. The old address and your access codes keep working.
-terms-rush-page = Open its new page
+terms-rush-moves = Its page will get a new URL. The old URL and your access codes will still work.
+terms-rush-live = This is no longer available, because buyers have already arrived.
+terms-rush-not-selling = This isn’t available while the performance is paused or off sale.
+terms-rush-other-plan = This isn’t available, because the seating plan has changed since you published.
+terms-rush-none-left = No dedicated capacity is available right now. Your system administrator can add more.
+terms-rush-begin = Use dedicated capacity
+terms-rush-stop = Release dedicated capacity
+terms-rush-moved = This performance now has dedicated capacity.
+terms-rush-moved-next = Its page has a new URL. The old URL and your access codes still work.
+terms-rush-page = View in shop
 terms-addresses = Limit per email address
-terms-addresses-off = The seat limit applies per account and per browser. Someone who uses several can buy more with the same email address.
-terms-addresses-on = The seat limit also applies across all orders with the same email address.
-terms-addresses-count = Also limit by email address
-terms-addresses-ignore = Stop limiting by email address
+terms-addresses-off = The ticket limit applies per account and per browser. Someone who uses several browsers can buy more with the same email address.
+terms-addresses-on = The ticket limit also applies across all orders with the same email address.
+terms-addresses-count = Enable email limit
+terms-addresses-ignore = Disable email limit
