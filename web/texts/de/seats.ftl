@@ -3,7 +3,7 @@
 skip-map = Saalplan überspringen und aus der Liste wählen
 seats-one-price = Nach Preis filtern
 seats-map = Saalplan. Sie können auch aus der folgenden Liste wählen.
-list = Platzliste
+list = Liste
 zoom-in = Vergrößern
 zoom-out = Verkleinern
 legend = Legende
@@ -101,7 +101,8 @@ places-free = { $count ->
 }
 area-quantity = Anzahl der Karten, { $area }
 area-take = In den Warenkorb
-area-unnumbered = Stehplätze
+area-unnumbered = Freie Platzwahl
+area-standing = Stehplatz
 price-each = je { $price }
 
 sections = Bereiche
@@ -133,7 +134,7 @@ release = Alle entfernen
 total-fees = Summe inkl. Gebühren
 held-for = Reserviert für
 held-then = Wir reservieren Ihre Karten { $span } lang, während Sie bezahlen.
-more-time = Zeit verlängern
+more-time = Verlängern
 more-time-ask = Brauchen Sie mehr Zeit?
 more-time-left = Ihre Karten bleiben noch { $time } reserviert.
 more-time-yes = Um { $span } verlängern

@@ -3,7 +3,7 @@
 skip-map = Skip the seat map and choose from the list
 seats-one-price = Filter by price
 seats-map = Seat map. You can also choose from the list that follows.
-list = Seat list
+list = List
 zoom-in = Zoom in
 zoom-out = Zoom out
 legend = Key
@@ -101,7 +101,8 @@ places-free = { $count ->
 }
 area-quantity = Number of tickets, { $area }
 area-take = Add to basket
-area-unnumbered = Standing
+area-unnumbered = Unreserved
+area-standing = Standing
 price-each = { $price } each
 
 sections = Sections
