@@ -79,11 +79,11 @@ fn bounces_appear_on_their_orders_unless_forged() {
         let reason = bounce["reason"].as_str().expect("a text");
         assert!(bounce["email"] == *email && reason.contains("5.1.1"), "{bounce}");
         let page = page(order);
-        assert!(page.contains("did not arrive") && page.contains(reason), "{reason} in {page}");
+        assert!(page.contains("Our email to") && page.contains(reason), "{reason} in {page}");
     }
     assert_eq!(bounces(&arrived.0), json!([]));
     let page = page(&arrived.0);
-    assert!(page.contains(arrived.1) && !page.contains("did not arrive"), "{page}");
+    assert!(page.contains(arrived.1) && !page.contains("Our email to"), "{page}");
     assert_eq!(relay.metric_value("dead_letters{sink=\"mail\"}"), 0, "only the box office can fix a bounce");
 }
 

@@ -90,15 +90,15 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
     ann.open(&tickets).await.expect(200, "paid");
 
     let mut office = signed_in(&world, ORGANISATION).await;
-    assert!(office.open(&page).await.contains("2 orders are refunded: €200 in total"), "{}", office.page.html);
+    assert!(office.open(&page).await.contains("2 orders will be refunded: €200 in total"), "{}", office.page.html);
     assert_eq!(office.submit(&format!("{page}/cancel"), &[("reason", " ")]).await.status, 422);
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming")]).await;
     assert!(
-        office.page.contains("Cancel the show on") && ann.open(&tickets).await.contains("class=\"qr\""),
+        office.page.contains("Cancel the performance on") && ann.open(&tickets).await.contains("class=\"qr\""),
         "the page asks for confirmation and cancels nothing yet"
     );
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming"), ("sure", "1")]).await;
-    assert!(office.page.contains("This date is cancelled"), "{}", office.page.html);
+    assert!(office.page.contains("This performance is cancelled"), "{}", office.page.html);
     let gateway = world.gateway.clone();
     let _reconciler = tokio::spawn(async move { gateway.reconcile_payments().await });
     let progress = async |wanted: &str| {
@@ -215,7 +215,7 @@ async fn tickets_stay_valid_after_rescheduling() {
     let typed = [("name", "Bob Hale"), ("email", "bob@example.org"), ("card", "tok_ok")];
     assert!(bob.submit(&order, &typed).await.contains("just been rescheduled to Sat 13 March"), "{}", bob.page.html);
     bob.submit(&order, &typed).await.expect(200, "paid");
-    assert!(office.page.contains("The show has moved"), "{}", office.page.html);
+    assert!(office.page.contains("We’ve rescheduled this performance"), "{}", office.page.html);
     world.advance(CACHE_EXPIRY).await;
     let event = format!("/events/{}", event_of(&world, &showtime).await);
     for path in [tickets.as_str(), "/tickets", &event] {

@@ -177,9 +177,9 @@ async fn limits_are_set_for_all_dates_of_a_show_at_once() {
     let mut office = signed_in(&world, "Theatre Royal").await;
     let mut limits = async |all: &str| {
         let path = format!("/organiser/showtimes/{first}/sale");
-        assert!(office.open(&path).await.contains("for the other upcoming date too"));
+        assert!(office.open(&path).await.contains("Also apply to the other upcoming date"));
         let page = office.submit(&path, &[("seats", "28"), ("minutes", "20"), ("all", all)]).await;
-        assert!(page.contains("Your changes are saved"), "{}", page.html);
+        assert!(page.contains("Changes saved"), "{}", page.html);
         let mut limits = Vec::new();
         for id in [&first, second, &apart] {
             limits.push(see(id).await["sale"]["maxSeatsPerBuyer"] == 28);

@@ -183,7 +183,7 @@ async fn review_prompts_about_overlapping_showtime() {
     let mut ann = signed_in(&world, ORGANISATION).await;
     let publish = format!("/organiser/drafts/{draft}/publish");
     ann.open(&format!("/organiser/drafts/{draft}/review")).await.expect(200, "planner");
-    assert!(ann.page.contains("This venue already has a show at that time. Replace it?"), "{}", ann.page.html);
+    assert!(ann.page.contains("This venue already has a performance at that time. Replace it?"), "{}", ann.page.html);
     ann.submit(&publish, &[]).await.expect(409, "planner");
     let field = format!("other-{old}");
     assert!(ann.page.contains(&format!("name=\"{field}\" value=\"replace\"")), "{}", ann.page.html);
@@ -212,11 +212,11 @@ async fn passed_opening_time_needs_confirmation() {
     assert_eq!(by_json.send().await.expect_problem(409, "opening_passed")["field"], "sale.opensAt");
     ann.submit(&publish, &[]).await.expect(409, "planner");
     assert!(
-        ann.page.contains("The opening time has passed") && ann.page.contains("Publish and open the sale now"),
+        ann.page.contains("The on-sale time has passed") && ann.page.contains("Publish and go on sale now"),
         "{}",
         ann.page.html
     );
-    assert!(ann.page.contains("there is no draw"), "{}", ann.page.html);
+    assert!(ann.page.contains("the queue will be first come"), "{}", ann.page.html);
     ann.submit(&publish, &[]).await.expect(200, "console");
     assert!(ann.page.contains("the sale is open"), "{}", ann.page.html);
 

@@ -151,7 +151,7 @@ async fn settings_form_matches_json_api() {
     for (field, text, says) in [
         ("opens", "2026-11-01T10:00", "This is in the past."),
         ("opens", "soon", "Enter a date and a time."),
-        ("closes", "2026-11-21T08:59", "must end after that"),
+        ("closes", "2026-11-21T08:59", "must be later than both"),
         ("seats", "0", "whole number"),
         ("choose", "", "Please fill this in."),
         ("minutes", "121", "whole number"),
@@ -164,7 +164,7 @@ async fn settings_form_matches_json_api() {
     let opens = as_it_is(&send(&[], 200).await, "opens");
     let later = opens.replace("2026-11-21", "2026-11-22");
     let html = send(&[("opens", &later), ("seats", "4"), ("choose", "7"), ("minutes", "3")], 200).await;
-    assert!(html.contains("Your changes are saved."), "{html}");
+    assert!(html.contains("Changes saved."), "{html}");
     let now = sale().await;
     assert_eq!((&now["opensAt"], &now["prequeueAt"]), (&json!("2026-11-22T09:00:00Z"), &json!("2026-11-22T08:30:00Z")));
     assert_eq!((&now["maxSeatsPerHold"], &now["maxSeatsPerBuyer"]), (&json!(4), &json!(4)));

@@ -134,7 +134,7 @@ async fn live_sale_is_not_moved() {
     let live = crowded(&world, &token, &planned(&world, &token).await).await;
     let mut ann = signed_in(&world, "Theatre Royal").await;
     let terms = format!("/organiser/showtimes/{live}/sale");
-    assert!(ann.open(&terms).await.contains("Its page gets a new address"));
+    assert!(ann.open(&terms).await.contains("Its page will get a new URL"));
     hold(&world, &live, json!({"seats": ["Stalls-A-1"]})).await.1.expect(StatusCode::CREATED);
     assert!(ann.submit(&format!("{terms}/rush"), &[("rush", "yes")]).await.contains("buyers have come already"));
     choose(&world, &token, &live, true, "move").await.expect_problem(409, "cannot_move");
@@ -151,8 +151,8 @@ async fn organiser_requests_dedicated_group_in_form() {
     ann.open(&terms).await;
     let page = ann.submit(&format!("{terms}/rush"), &[("rush", "yes")]).await;
     assert!(
-        page.contains("This sale is prepared for a rush.")
-            && page.contains("We no longer expect a rush")
+        page.contains("This performance now has dedicated capacity.")
+            && page.contains("Release dedicated capacity")
             && !page.contains(&old)
     );
 }

@@ -272,7 +272,7 @@ async fn planner_publishes_sale_with_generated_venue() {
     ann.open(&format!("{copy}/review")).await.expect(200, "planner");
     let discard = format!("{copy}/discard");
     let twice = ann.fill(&discard, &[]);
-    assert!(ann.submit(&discard, &[]).await.contains("There are no drafts."));
+    assert!(ann.submit(&discard, &[]).await.contains("No drafts"));
     assert_eq!(ann.send_once("POST", &discard, twice).await.status, 303, "a resubmission redirects");
 }
 
@@ -422,11 +422,7 @@ async fn prices_default_to_venue_currency() {
     let id = draft(&world, &token, json!({"draft": true, "venueId": ids[0]})).await;
     let mut ann = signed_in(&world, ORGANISATION).await;
     let page = ann.open(&format!("/organiser/drafts/{id}/house")).await.expect(200, "planner");
-    assert!(
-        page.contains("no. 1 with this name") && page.contains("no. 2 with this name") && page.contains("15 seats"),
-        "{}",
-        page.html
-    );
+    assert!(page.contains("version 1") && page.contains("version 2") && page.contains("15 seats"), "{}", page.html);
     let prices = format!("/organiser/drafts/{id}/prices");
     let page = ann.open(&prices).await.expect(200, "planner");
     assert!(page.contains("data-currency=\"GBP\" data-unit=\"100\" selected"), "{}", page.html);

@@ -320,7 +320,7 @@ async fn organiser_previews_template_and_sends_test_email() {
         "the previewed text is not saved"
     );
     assert_eq!(office.submit(page, &[("subject", ""), ("text", "Hello")]).await.status, 422);
-    assert_contains_all(&office.submit(page, &typed).await.html, &["Buyers get this text from now on"]);
+    assert_contains_all(&office.submit(page, &typed).await.html, &["Template saved"]);
 
     let form = format!("{page}/test#test");
     for (to, status) in [("nobody", 422), ("me@theatre.example", 303)] {
@@ -397,7 +397,7 @@ async fn turn_alert_is_sent_by_email_sms_and_push() {
     ann.open(&offer).await;
     assert_eq!(ann.submit(&form, &[("email", ""), ("phone", "07700 900123")]).await.status, 422);
     ann.submit(&form, &[("email", "ann@example.org"), ("phone", "+44 7700 900123")]).await;
-    assert_contains_all(&ann.page.html, &["ann@example.org", "+447700900123", "You keep your place"]);
+    assert_contains_all(&ann.page.html, &["ann@example.org", "+447700900123", "You won’t lose your place"]);
 
     let leave = async |(token, path): &(String, String), key: &str, ways: Value| {
         world.post(path).token(token).key(key).header("accept-language", "de").json(ways).send().await
@@ -450,7 +450,7 @@ async fn notifications_are_not_offered_without_relay() {
                 .await
                 .open("/organiser/mail")
                 .await
-                .contains("No emails are sent yet"),
+                .contains("Email isn’t set up yet"),
             fixture.read("/mails").await["sent"] == true,
         ]
     };
@@ -548,7 +548,7 @@ async fn organiser_pages_warn_while_email_waits_for_a_relay() {
     let warnings = async |fixture: &RelayFixture| {
         let (mut office, mut count) = (signed_in(&fixture.world, ORGANISATION).await, 0);
         for path in ["/organiser", &console, &format!("{console}/change")] {
-            count += usize::from(office.open(path).await.contains("Emails are not being sent at the moment"));
+            count += usize::from(office.open(path).await.contains("Emails are delayed"));
         }
         count
     };

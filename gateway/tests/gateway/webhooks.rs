@@ -136,7 +136,7 @@ async fn organiser_configures_endpoint_in_browser() {
     assert!(!office.open(&page).await.contains("whsec_"));
 
     server.set_status("/shop", 500);
-    assert_contains_all(&office.submit(&page, &[("do", "test")]).await.html, &["The test failed", "it answered 500"]);
+    assert_contains_all(&office.submit(&page, &[("do", "test")]).await.html, &["The test failed", "HTTP 500"]);
     let [_] = server.expect_requests(&fixture, "/shop").await;
     assert_eq!(parked(&fixture).await, json!([]), "a failed test delivery is not parked for a retry");
     server.set_status("/shop", 204);
@@ -154,7 +154,7 @@ async fn organiser_configures_endpoint_in_browser() {
     office.submit(&page, &[("replay", &newest)]).await;
     let [again] = server.expect_requests(&fixture, "/shop").await;
     assert_eq!(again.body, sale.body);
-    assert_contains_all(&office.submit(&page, &[("do", "remove")]).await.html, &["You have no endpoints yet"]);
+    assert_contains_all(&office.submit(&page, &[("do", "remove")]).await.html, &["No endpoints yet"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -176,7 +176,7 @@ async fn gone_endpoint_is_disabled_and_organisation_notified() {
 
     server.set_status("/hush", 200);
     let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, link_in(&notice.text));
-    assert_contains_all(&office.open(page).await.html, &["it is gone (410)", "1 event is waiting"]);
+    assert_contains_all(&office.open(page).await.html, &["HTTP 410 (Gone)", "1 event is waiting"]);
     office.submit(page, &[("do", "on")]).await;
     assert_eq!(orders(&server.expect_requests::<1>(&fixture, "/hush").await), [first.id]);
 }
@@ -246,7 +246,7 @@ async fn operators_retry_skip_and_drop_dead_letters() {
     let (mut operator, page) = (Browser::new(&fixture.world), "/cluster/deliveries");
     operator.open(link_in(&link)).await;
     operator.submit(link_in(&link), &[]).await;
-    assert_contains_all(&operator.open(page).await.html, &["2 deliveries are parked", "it answered 500", &lane]);
+    assert_contains_all(&operator.open(page).await.html, &["2 deliveries have failed", "HTTP 500", &lane]);
     operator.submit(page, &[("lane", &lane), ("do", "drop")]).await;
     assert_contains_all(&operator.page.html, &["Dropped: 2", "Everything is being delivered"]);
     fixture.world.advance(6 * MINUTE).await;
