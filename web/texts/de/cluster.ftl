@@ -18,7 +18,7 @@ cluster-spare = { $count ->
     [one] Ein beliebiger Knoten darf ausfallen, ohne dass etwas verloren geht.
    *[other] { $count } beliebige Knoten dürfen ausfallen, ohne dass etwas verloren geht.
 }
-cluster-at = { $time }
+cluster-at = Stand: { $time }
 cluster-old = Diese Zahlen sind veraltet
 cluster-old-next = Das Gateway antwortet nicht. Wir versuchen es weiter; ändert sich nichts, laden Sie die Seite neu.
 cluster-renews = Diese Seite aktualisiert sich automatisch.
@@ -48,8 +48,8 @@ cluster-trouble-disk_full-next = Der Knoten schreibt nichts mehr, und andere fü
 cluster-trouble-disk_fills = Die Festplatte von Knoten { $node } ist zu { $percent } % voll
 cluster-trouble-disk_fills-next = Schaffen Sie Platz oder vergrößern Sie die Festplatte. Mit voller Festplatte kann ein Knoten keine Gruppe führen.
 cluster-trouble-memory = Knoten { $node } belegt { $percent } % seines Arbeitsspeichers
-cluster-trouble-memory_short-next = Neue Säle, Entwürfe und Vorstellungen werden abgelehnt; laufende Verkäufe gehen weiter. Geben Sie dem Knoten mehr Arbeitsspeicher.
-cluster-trouble-memory_fills-next = Geben Sie ihm mehr Arbeitsspeicher. Wird er knapp, werden neue Säle, Entwürfe und Vorstellungen abgelehnt.
+cluster-trouble-memory_short-next = Neue Veranstaltungsorte, Entwürfe und Veranstaltungen werden abgelehnt; laufende Verkäufe gehen weiter. Geben Sie dem Knoten mehr Arbeitsspeicher.
+cluster-trouble-memory_fills-next = Geben Sie ihm mehr Arbeitsspeicher. Wird er knapp, werden neue Veranstaltungsorte, Entwürfe und Veranstaltungen abgelehnt.
 cluster-trouble-clock_off = Die Uhr von Knoten { $node } geht um { $ahead } ms falsch
 cluster-trouble-clock_off-next = Er führt keine Gruppe, bis seine Uhr stimmt. Prüfen Sie seinen Zeitdienst.
 cluster-trouble-certificate_ends = { $days ->
@@ -91,11 +91,11 @@ cluster-nodes = Knoten
 cluster-node = Knoten { $node }
 cluster-node-head = Knoten
 cluster-state = Status
-cluster-leads = Führt
+cluster-leads = Geführte Gruppen
 cluster-disk = Festplatte
 cluster-disk-of = Festplatte von Knoten { $node }
 cluster-free = { $count } GB frei
-cluster-clock = Uhr
+cluster-clock = Uhrabweichung
 cluster-version = Version
 cluster-do = Aktionen
 cluster-well = In Ordnung
@@ -121,8 +121,8 @@ cluster-look-only = Dieses Gateway hat nur Lesezugriff. Für Änderungen nutzen 
 ## Gruppen
 
 cluster-zone = Zone { $name }
-cluster-advice = Das ginge besser
-cluster-moves = Was verlegt wurde, und warum
+cluster-advice = Empfehlungen
+cluster-moves = Zuletzt verschobene Gruppen
 cluster-groups = Gruppen
 cluster-group-head = Gruppe
 cluster-directory = das Verzeichnis
@@ -148,4 +148,4 @@ cluster-refused = Nichts wurde geändert
 cluster-remove-sure = Knoten { $node } endgültig entfernen?
 cluster-remove-what = Seine Gruppen werden vorher auf andere Knoten verschoben. Seine Nummer lässt sich nicht wieder verwenden.
 cluster-remove-now = Knoten { $node } entfernen
-cluster-keep = Behalten
+cluster-keep = Knoten behalten

@@ -18,7 +18,7 @@ cluster-spare = { $count ->
     [one] Any one node can fail without loss.
    *[other] Any { $count } nodes can fail without loss.
 }
-cluster-at = { $time }
+cluster-at = Updated { $time }
 cluster-old = These figures are out of date
 cluster-old-next = The gateway is not responding. We keep trying; if nothing changes, reload the page.
 cluster-renews = This page refreshes automatically.
@@ -48,8 +48,8 @@ cluster-trouble-disk_full-next = The node accepts no new writes, and other nodes
 cluster-trouble-disk_fills = The disk of node { $node } is { $percent }% full
 cluster-trouble-disk_fills-next = Free up space or give it a larger disk. A node with a full disk cannot lead any group.
 cluster-trouble-memory = Node { $node } is using { $percent }% of its memory
-cluster-trouble-memory_short-next = New venues, drafts and shows are being refused; current sales continue. Give the node more memory.
-cluster-trouble-memory_fills-next = Give it more memory. If it runs short, new venues, drafts and shows will be refused.
+cluster-trouble-memory_short-next = New venues, drafts and events are being refused; current sales continue. Give the node more memory.
+cluster-trouble-memory_fills-next = Give it more memory. If it runs short, new venues, drafts and events will be refused.
 cluster-trouble-clock_off = The clock of node { $node } is off by { $ahead } ms
 cluster-trouble-clock_off-next = It cannot lead any group until its clock is correct. Check its time service.
 cluster-trouble-certificate_ends = { $days ->
@@ -91,11 +91,11 @@ cluster-nodes = Nodes
 cluster-node = node { $node }
 cluster-node-head = Node
 cluster-state = Status
-cluster-leads = Leads
+cluster-leads = Groups led
 cluster-disk = Disk
 cluster-disk-of = Disk of node { $node }
 cluster-free = { $count } GB free
-cluster-clock = Clock
+cluster-clock = Clock offset
 cluster-version = Version
 cluster-do = Actions
 cluster-well = Healthy
@@ -121,8 +121,8 @@ cluster-look-only = This gateway is read-only. To make changes, run these comman
 ## Groups
 
 cluster-zone = zone { $name }
-cluster-advice = This could be better
-cluster-moves = What has moved, and why
+cluster-advice = Recommendations
+cluster-moves = Recent group moves
 cluster-groups = Groups
 cluster-group-head = Group
 cluster-directory = the directory
@@ -148,4 +148,4 @@ cluster-refused = Nothing was changed
 cluster-remove-sure = Remove node { $node } permanently?
 cluster-remove-what = Its groups move to other nodes first. Its number cannot be used again.
 cluster-remove-now = Remove node { $node }
-cluster-keep = Keep it
+cluster-keep = Keep node
