@@ -110,10 +110,10 @@ fn camera_scans_tickets_online_and_offline() {
     phone.open(&scanner);
     phone.click("#open-conflicts");
     let conflict = phone.wait_for("#conflict-list li");
-    assert!(["Double entry", "North", "South"].iter().all(|it| conflict.contains(it)), "{conflict}");
+    assert!(["Duplicate entry", "North", "South"].iter().all(|it| conflict.contains(it)), "{conflict}");
     phone.screenshot("scanner-conflict-phone");
     laptop.open(&arrivals);
     let conflict = laptop.wait_for("[data-live=conflicts] li");
-    assert!(["Double entry", "North", "South"].iter().all(|it| conflict.contains(it)), "{conflict}");
+    assert!(["Duplicate entry", "North", "South"].iter().all(|it| conflict.contains(it)), "{conflict}");
     laptop.screenshot("check-in-desktop");
 }

@@ -33,7 +33,7 @@ async fn entries_name_the_exact_action_with_amounts_and_changed_values() {
     let changes = ["Refund: €50", "Stalls: €50 → €4.80", "→ Sat 26 December 2026, 19:30", "DE89…3000 → GB29…6819"];
     assert_contains_all(&page.html, &changes);
     // The sale began at 09:00 UTC.
-    assert_contains_all(&page.html, &["Ended the sale", "Hamlet, Sat 26 December 2026", "20 November 2026, 18:0"]);
+    assert_contains_all(&page.html, &["Ended sales", "Hamlet, Sat 26 December 2026", "20 November 2026, 18:0"]);
     assert!(!page.contains("60161331"), "the account number is masked");
 
     let latest = fixture.read("/audit-log").await["items"][0].take();
@@ -46,7 +46,7 @@ async fn filter_applies_to_page_and_export() {
     let fixture = eventful_sale().await;
     let mut office = signed_in(&fixture.world, ORGANISATION).await;
     let page = office.open("/organiser/log?category=orders&from=2026-11-20&to=2026-11-20").await;
-    assert!(page.contains("Refund: €50") && !page.contains("Ended the sale"), "{}", page.html);
+    assert!(page.contains("Refund: €50") && !page.contains("Ended sales"), "{}", page.html);
     let export = page.link("/organiser/log?category=orders");
     let file = office.open(&export.replace("xlsx", "csv")).await;
     assert_eq!(file.html.lines().count(), 2, "{}", file.html);

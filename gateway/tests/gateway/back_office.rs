@@ -41,7 +41,11 @@ async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() 
         page.html
     );
     let page = office.submit(&path, &[("words", "Stalls B"), ("reason", "Müller & Söhne"), ("code", "1")]).await;
-    assert!(page.contains("The seats are now held") && page.contains("Code for Müller &amp; Söhne"), "{}", page.html);
+    assert!(
+        page.contains("The seats are now on hold") && page.contains("Code for Müller &amp; Söhne"),
+        "{}",
+        page.html
+    );
     let link = page.link(&format!("/showtimes/{showtime}?code="));
     let (_, code) = form_urlencoded::parse(link.split_once('?').unwrap().1.as_bytes()).into_owned().next().unwrap();
 
@@ -205,7 +209,5 @@ async fn standing_places_are_on_the_live_page() {
     let showtime = world.showtime(on_sale()).await;
     buy(&world, &showtime, json!({"area": "Standing", "quantity": 2}), "Ann").await;
     let mut office = signed_in(&world, "Theatre Royal").await;
-    assert!(
-        office.open(&format!("/organiser/showtimes/{showtime}")).await.contains("2 sold or in baskets, 3 available")
-    );
+    assert!(office.open(&format!("/organiser/showtimes/{showtime}")).await.contains("2 sold or reserved, 3 available"));
 }

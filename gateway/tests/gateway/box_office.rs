@@ -437,7 +437,7 @@ async fn seats_are_blocked_from_text_input() {
     };
     let keep = [("words", "Stalls A\r\ncircle a 2-3"), ("reason", "<b>critics"), ("channel", "press"), ("do", "keep")];
     office.submit(&path, &keep).await;
-    assert!(office.page.contains("The seats are now held."), "{}", office.page.html);
+    assert!(office.page.contains("The seats are now on hold."), "{}", office.page.html);
     assert!(
         office.page.contains("Stalls A 1–3 and Circle A 2, 3") && !office.page.contains("<b>critics"),
         "{}",
@@ -463,7 +463,7 @@ async fn seats_are_blocked_from_text_input() {
     );
     office.open(&path).await;
     office.submit(&format!("{path}/release"), &[]).await;
-    assert!(office.page.contains("No numbered seats are held."), "{}", office.page.html);
+    assert!(office.page.contains("No seats are on hold."), "{}", office.page.html);
     assert_eq!(state(), "");
 }
 

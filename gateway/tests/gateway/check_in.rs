@@ -106,7 +106,11 @@ async fn double_entry_at_offline_doors_is_reported_with_both_doors_and_times() {
 
     let mut staff = signed_in(&shop.world, ORGANISATION).await;
     let page = staff.open(&format!("/organiser/showtimes/{}/door", shop.showtime)).await;
-    assert!(["Double entry", "North", "09:02", "South", "09:05"].iter().all(|it| page.contains(it)), "{}", page.html);
+    assert!(
+        ["Duplicate entry", "North", "09:02", "South", "09:05"].iter().all(|it| page.contains(it)),
+        "{}",
+        page.html
+    );
 }
 
 #[tokio::test(start_paused = true)]

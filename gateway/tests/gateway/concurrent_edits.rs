@@ -137,9 +137,9 @@ async fn replacement_sale_preserves_sold_seats() {
     let event = ann.open(&format!("/events/{}", body["eventId"].as_str().unwrap())).await.html.clone();
     assert!(event.contains(&new) && !event.contains(&old), "{event}");
     assert!(ann.open(&format!("/organiser/showtimes/{new}/guests")).await.contains(&format!("{old}/guests")));
-    assert!(ann.open(&format!("/organiser/showtimes/{new}/seats")).await.contains("Sold in the earlier sale"));
+    assert!(ann.open(&format!("/organiser/showtimes/{new}/seats")).await.contains("Sold in the earlier listing"));
     let console = ann.open(&format!("/organiser/showtimes/{old}")).await.html.clone();
-    assert!(console.contains("This sale has been replaced") && !console.contains("value=\"open\""), "{console}");
+    assert!(console.contains("This listing has been replaced") && !console.contains("value=\"open\""), "{console}");
     world.cluster.audit();
 }
 
@@ -188,7 +188,7 @@ async fn review_prompts_about_overlapping_showtime() {
     let field = format!("other-{old}");
     assert!(ann.page.contains(&format!("name=\"{field}\" value=\"replace\"")), "{}", ann.page.html);
     ann.submit(&publish, &[(&field, "replace")]).await.expect(200, "console");
-    assert!(ann.page.contains("the sale opens automatically"), "{}", ann.page.html);
+    assert!(ann.page.contains("go on sale automatically"), "{}", ann.page.html);
     let status = world.get(&format!("/showtimes/{old}/queue")).send().await.expect(StatusCode::OK);
     assert_eq!(status["state"], "closed");
     world.advance(Duration::from_secs(10)).await;
@@ -218,7 +218,7 @@ async fn passed_opening_time_needs_confirmation() {
     );
     assert!(ann.page.contains("the queue will be first come"), "{}", ann.page.html);
     ann.submit(&publish, &[]).await.expect(200, "console");
-    assert!(ann.page.contains("the sale is open"), "{}", ann.page.html);
+    assert!(ann.page.contains("tickets are on sale"), "{}", ann.page.html);
 
     // Saving an opening time that has already passed means "open immediately".
     let now = with(&body, json!({"draft": true, "startsAt": "2026-12-26T19:30:00Z"}));

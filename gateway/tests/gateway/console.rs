@@ -34,7 +34,7 @@ async fn admissions_are_counted_not_extrapolated() {
     };
     let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open(&path).await.expect(200, "console");
-    assert!(!ann.page.contains("Admitted per minute</h2>"), "nobody can be let in yet");
+    assert!(!ann.page.contains("Admissions per minute</h2>"), "nobody can be let in yet");
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
     assert_eq!(statistic(&ann, "Admitted"), "0");
     // Three are admitted at once because nobody waits. That must not be shown as a rate of 600 a minute.
@@ -50,7 +50,7 @@ async fn admissions_are_counted_not_extrapolated() {
     let mut bob = ann.at(&other);
     bob.open(&path).await.expect(200, "console");
     assert_eq!(statistic(&bob, "Admitted"), "3");
-    assert!(bob.page.contains("Admitted per minute</h2>") && bob.page.contains("600: your limit"), "{}", bob.page.html);
+    assert!(bob.page.contains("Admissions per minute</h2>") && bob.page.contains("Limit: 600"), "{}", bob.page.html);
     assert_eq!(report().await["lastMinute"], 3);
     assert_eq!((&report().await["counts"], &report().await["stepSeconds"]), (&json!([3]), &json!(60)));
     ann.open(&path).await;
@@ -70,7 +70,7 @@ async fn early_opening_can_be_undone() {
     let (path, of_buyers) = (format!("/organiser/showtimes/{showtime}"), format!("/showtimes/{showtime}"));
     let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open(&path).await.expect(200, "console");
-    assert!(ann.page.contains("You can undo this"), "{}", ann.page.html);
+    assert!(ann.page.contains("If you undo this"), "{}", ann.page.html);
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
     let (_, _, inside) = world.admitted(&showtime).await;
     let hold = |key: &'static str| {
@@ -79,9 +79,9 @@ async fn early_opening_can_be_undone() {
     };
     hold("early").send().await.expect(StatusCode::CREATED);
     let undo = ann.page.html.rsplit("class=\"toast\"").next().unwrap();
-    assert!(undo.contains("unpaid seats are released") && undo.contains("name=\"order\" value=\"wait\""), "{undo}");
+    assert!(undo.contains("releases unpaid seats") && undo.contains("name=\"order\" value=\"wait\""), "{undo}");
     ann.submit(&format!("{path}/line"), &[("order", "wait"), ("undo", "1")]).await.expect(200, "console");
-    assert!(!ann.page.contains("class=\"toast\"") && ann.page.contains("Open the sale now"), "{}", ann.page.html);
+    assert!(!ann.page.contains("class=\"toast\"") && ann.page.contains("Put on sale now"), "{}", ann.page.html);
     let now = status(&world, &showtime).await;
     assert_eq!((&now["state"], &now["joined"], &now["active"]), (&json!("scheduled"), &json!(1), &json!(0)));
     // Buyers see when it opens, and nobody buys before.
@@ -99,16 +99,12 @@ async fn early_opening_can_be_undone() {
     assert_eq!(call(&showtime, "wait", "2").await.expect(StatusCode::OK)["state"], "scheduled");
     let announced = world.showtime(json!({"method": "draw", "opensAt": "2026-11-21T09:00:00Z"})).await;
     ann.open(&format!("/organiser/showtimes/{announced}")).await.expect(200, "console");
-    assert!(
-        ann.page.contains("would leave out people") && !ann.page.contains("Open the sale now"),
-        "{}",
-        ann.page.html
-    );
+    assert!(ann.page.contains("nobody misses the draw") && !ann.page.contains("Put on sale now"), "{}", ann.page.html);
     assert_eq!(call(&announced, "open", "early").await.expect(StatusCode::OK)["state"], "open", "the sale opens early");
     let drawn = world.showtime(json!({"method": "draw"})).await;
     let path = format!("/organiser/showtimes/{drawn}");
     ann.open(&path).await.expect(200, "console");
-    assert!(ann.page.contains("A draw cannot be undone"), "{}", ann.page.html);
+    assert!(ann.page.contains("This cannot be undone"), "{}", ann.page.html);
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
     assert!(!ann.page.contains("class=\"toast\""), "{}", ann.page.html);
     call(&drawn, "wait", "3").await.expect_problem(409, "wrong_queue_state");

@@ -104,7 +104,7 @@ async fn funnel_counts_each_ticket_once_at_its_last_step() {
 
     let mut office = signed_in(&world, "Theatre Royal").await;
     let page = office.open(&format!("/organiser/showtimes/{showtime}/figures")).await;
-    assert!(page.contains("Abandoned their basket") && page.contains("14% of the queue"), "{}", page.html);
+    assert!(page.contains("Abandoned basket") && page.contains("14% of the queue"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]

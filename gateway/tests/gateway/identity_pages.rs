@@ -65,7 +65,7 @@ async fn colleague<'a>(fixture: &'a RelayFixture, admin: &mut Browser<'_>, name:
     send(admin, &[("do", "invite"), ("email", &format!("{name}@example.org")), ("role", role)], "on its way").await;
     let mut new = Browser::new(&fixture.world);
     assert_page_contains(&mut new, &emailed_link(fixture).await, "Join Theatre Royal").await;
-    send(&mut new, &[("name", name), ("password", PASSWORD)], "Protect your account").await;
+    send(&mut new, &[("name", name), ("password", PASSWORD)], "Set up two-factor authentication").await;
     set_up_app(fixture, &mut new).await;
     new.open(&between(&new.page, "class=\"button main full\" href=\"", "\"")).await.expect(200, "evenings");
     new
@@ -159,13 +159,13 @@ async fn an_admin_invites_two_colleagues_and_one_leaves() {
     assert!(!tom.page.contains("€") && !tom.page.contains("/organiser/orders") && !tom.page.contains("/organiser/new"));
     assert_page_contains(&mut tom, &format!("/organiser/showtimes/{}/guests", fixture.showtime), "ann@example.org")
         .await;
-    assert_page_contains(&mut tom, "/organiser/money", "Your role does not include this").await;
+    assert_page_contains(&mut tom, "/organiser/money", "You don’t have permission").await;
 
     let mut eve = colleague(&fixture, &mut ann, "eve", "staff").await;
     assert!(!eve.open(&order).await.contains("/refund"));
     assert_contains_all(
         &eve.submit(&format!("{order}/resend"), &[]).await.html,
-        &["Sent tickets again</td><td><bdi>eve</bdi>"],
+        &["Resent tickets</td><td><bdi>eve</bdi>"],
     );
     eve.open("/account").await;
     let organisation = between(&eve.page, "name=\"id\" value=\"", "\"");
@@ -180,7 +180,7 @@ async fn an_admin_invites_two_colleagues_and_one_leaves() {
     send(&mut ann, &[("do", "sign-out"), ("id", &of_tom)], "Signed out.").await;
     tom.open("/organiser").await.expect(403, "no_sign_in");
     assert_page_contains(&mut tom, "/account/work", "from your authenticator app").await;
-    let log = ["Invited tom@example.org (Door)", "Left the team", "Signed tom out", "Sent tickets again", &order];
+    let log = ["Invited tom@example.org (Door)", "Left the team", "Signed tom out", "Resent tickets", &order];
     assert_contains_all(&ann.open("/organiser/log").await.html.replace("&#x2f;", "/"), &log);
 
     // The next person at this browser does not get back in.
@@ -206,7 +206,7 @@ async fn operator_creates_organisation_and_invites_existing_user() {
     send(&mut other, &[], "You already have an account").await;
     other.open(&other.page.link("/account/sign-in?next=")).await;
     send(&mut other, &[("email", "ann@example.org"), ("password", PASSWORD)], "Join the team").await;
-    send(&mut other, &[], "Protect your account").await;
+    send(&mut other, &[], "Set up two-factor authentication").await;
     send(&mut operator, &[("do", "shut"), ("id", &id)], "Reopen").await;
     assert_page_contains(&mut other, "/account/work", "You are not in a team").await;
 }
@@ -281,7 +281,7 @@ async fn api_key_is_shown_once_and_supports_handover_and_oauth() {
         send(&mut ann, typed, "http-equiv=\"refresh\"").await;
         assert!(ann.page.link(back).contains(answer));
     }
-    send(&mut organisation, &[("do", "remove"), ("id", &id)], "No keys yet").await;
+    send(&mut organisation, &[("do", "remove"), ("id", &id)], "No API keys yet").await;
     fixture.world.advance(5 * SECOND).await;
     assert!((400..500).contains(&ann.open(&request).await.status));
 }
@@ -299,9 +299,9 @@ async fn erasure_needs_confirmation() {
         &["Erase ann@example.org?"],
     );
     assert_page_contains(&mut organisation.at(&fixture.world), &order, "ann@example.org").await;
-    assert_contains_all(&organisation.submit(erase, &[("sure", "1")]).await.html, &["are erased from the orders"]);
+    assert_contains_all(&organisation.submit(erase, &[("sure", "1")]).await.html, &["have been anonymised"]);
     assert!(!organisation.open(&order).await.contains("ann@example.org"));
-    assert_eq!(organisation.open("/organiser/log").await.html.matches("Erased a person").count(), 1);
+    assert_eq!(organisation.open("/organiser/log").await.html.matches("Deleted a customer").count(), 1);
 }
 
 #[tokio::test(start_paused = true)]

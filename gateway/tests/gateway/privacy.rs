@@ -305,7 +305,7 @@ async fn erasure_names_what_it_keeps() {
     let mut organiser = signed_in(&fixture.world, ORGANISATION).await;
     organiser.open("/organiser/privacy").await;
     let page = organiser.submit("/organiser/privacy/erase", &[("email", ANN)]).await;
-    assert!(page.contains("ann+tickets@example.org") && page.contains("This data is kept"));
+    assert!(page.contains("ann+tickets@example.org") && page.contains("This data will be retained"));
 
     let opera = fixture.world.gateway.organizer_token("Opera").await.unwrap().token;
     let request =

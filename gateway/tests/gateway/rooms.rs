@@ -275,7 +275,7 @@ async fn organiser_creates_and_runs_a_room_with_forms() {
     };
     ann.open("/organiser/rooms").await;
     let refused = ann.submit("/organiser/rooms", &form("shop.example")).await;
-    assert!(refused.status == 422 && refused.contains("Enter 1 to 20 addresses"), "{}", refused.html);
+    assert!(refused.status == 422 && refused.contains("Enter 1 to 20 URLs"), "{}", refused.html);
     ann.submit("/organiser/rooms", &form("https://shop.example\r\nhttps://other.example/sale")).await;
     let room = organiser_call(&world, "GET", "/api/v1/rooms", Value::Null).await.json()["rooms"][0].take();
     let (id, run) = (text(&room["roomId"]), text(&room["showtimeId"]));
@@ -287,13 +287,13 @@ async fn organiser_creates_and_runs_a_room_with_forms() {
     let (own, dashboard) = (format!("/organiser/rooms/{id}"), format!("/organiser/showtimes/{run}"));
     let mut bob = ann.at(&world);
     let shown = bob.open(&dashboard).await.expect(200, "console");
-    assert!(shown.contains("On the site") && !shown.contains("Seats sold"), "{}", shown.html);
+    assert!(shown.contains("Active visitors") && !shown.contains("Tickets sold"), "{}", shown.html);
     bob.submit(&format!("{dashboard}/pace"), &[("rate", "40"), ("inside", "9")]).await.expect(200, "console");
     let saved = ann.page.form(&own);
     let unedited = saved.iter().filter_map(|(name, value)| Some((name.strip_prefix("was-")?, value.as_str())));
     let edited: Vec<_> =
         unedited.map(|(name, value)| (name, if name == "room-name" { "Sale" } else { value })).collect();
-    assert!(ann.submit(&own, &edited).await.contains("The settings are saved."), "{}", ann.page.html);
+    assert!(ann.submit(&own, &edited).await.contains("The settings have been saved."), "{}", ann.page.html);
 
     assert!(ann.submit(&format!("{own}/secret"), &[]).await.contains("The previous key is accepted until"));
     assert_eq!(ann.submit(&format!("{own}/run"), &[("run-method", "draw")]).await.status, 422);
@@ -301,5 +301,5 @@ async fn organiser_creates_and_runs_a_room_with_forms() {
     let room = organiser_call(&world, "GET", &format!("/api/v1/rooms/{id}"), Value::Null).await.json();
     assert_eq!((&room["name"], &room["state"]), (&json!("Sale"), &json!("prequeue")));
     assert_eq!(room["admission"]["maxActive"], 9);
-    assert!(ann.submit(&format!("{own}/delete"), &[]).await.contains("You have no waiting rooms yet."));
+    assert!(ann.submit(&format!("{own}/delete"), &[]).await.contains("No waiting rooms yet."));
 }

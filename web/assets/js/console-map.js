@@ -10,13 +10,27 @@ import { forOrganisers } from "./seat-painter.js";
 const element = /** @type {HTMLElement} */ (one(".map"));
 const { showtime = "", venue: venueId = "", stage = "" } = element.dataset;
 
+const BAND_COLOURS = 6;
+
 let failures = 0;
+
+/** Sold seats have the colour of their price band, so the legend gets an entry for each. @param {string[]} bands */
+function showBands(bands) {
+  const sold = one("[data-sold]");
+  sold?.replaceWith(...bands.map((band, index) => {
+    const entry = /** @type {HTMLElement} */ (sold.cloneNode(true));
+    entry.querySelector("circle")?.setAttribute("fill", `var(--c${(index % BAND_COLOURS) + 1})`);
+    entry.append(`: ${band}`);
+    return entry;
+  }));
+}
 
 async function begin() {
   const venue = await fetchVenue(venueId, showtime, []);
   if (!venue) return void setTimeout(begin, backoffDelay(++failures, 5) * 1000);
   const map = new SeatMap(element, venue, { stage, head: 10, look: forOrganisers, clear: true });
   map.show(null);
+  showBands(venue.categories);
   const { mark, version } = venue;
   new SeatFeed(showtime, mark, (message) => {
     // The seat numbers belong to another version of the plan.

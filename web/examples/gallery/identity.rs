@@ -19,7 +19,7 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     cancel-order bank statement statement-undo reversal sync resolve-payment seller mail webhook entry erase \
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
-    webhook-secret webhook-delete webhook-test webhook-resend something-new";
+    webhook-secret webhook-delete webhook-test webhook-resend own-refund something-new";
 /// Each change as `action|field|before|after|label`.
 const CHANGES: [&str; 16] = [
     "prices|price|€48|€52.50|Stalls",
@@ -33,7 +33,7 @@ const CHANGES: [&str; 16] = [
     "queue|rate|600|300|",
     "queue|active|500|250|",
     "refund|refund||€48|",
-    "refund|manual-refund||€12|",
+    "own-refund|refund||€12|",
     "transfer|payment||€96|",
     "bank|holder|Abbey Theatre|Abbey Theatre Ltd|",
     "bank|iban|DE89…3000|IE29…5678|",

@@ -26,19 +26,16 @@ report-net = Nettoumsatz
 report-other = Erstattungen und sonstige Zahlungen
 report-total = Summe
 report-everybody = Freier Verkauf
+report-xlsx = Excel exportieren
+report-csv = CSV exportieren
 report-nothing = Noch keine Verkäufe.
-report-files = Export
-report-sales-xlsx = Verkäufe herunterladen (Excel)
-report-sales-csv = Verkäufe herunterladen (CSV)
-report-guests-xlsx = Liste herunterladen (Excel)
-report-guests-csv = Liste herunterladen (CSV)
 
 ## Wer kommt
 
 guests = Besucherliste
 guests-made = Stand: { $when }
 guests-cut = Diese Seite zeigt nur einen Teil der Liste. Laden Sie sie herunter, um weitere Besucher zu sehen.
-guests-plan = Saalplan mit den verkauften Plätzen. Die Liste darunter enthält dieselben Angaben.
+guests-plan = Saalplan mit den verkauften Plätzen. Die Liste darüber enthält dieselben Angaben.
 guests-sold = Verkauft
 guests-free = Frei
 guests-others = Reserviert oder gesperrt
@@ -167,5 +164,3 @@ stats-days = { $count ->
 }
 stats-how-fast = Sperrungen und erstattete Tickets zählen nicht als verkauft. Zeiten sind aufgerundet.
 stats-dash = Ein Strich bedeutet, dass ein Wert noch nicht erreicht ist oder nicht zutrifft.
-stats-xlsx = Analysen herunterladen (Excel)
-stats-csv = Analysen herunterladen (CSV)

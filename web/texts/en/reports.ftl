@@ -26,19 +26,16 @@ report-net = Net sales
 report-other = Refunds and other payments
 report-total = Total
 report-everybody = General sale
+report-xlsx = Export Excel
+report-csv = Export CSV
 report-nothing = No sales yet.
-report-files = Export
-report-sales-xlsx = Download sales (Excel)
-report-sales-csv = Download sales (CSV)
-report-guests-xlsx = Download list (Excel)
-report-guests-csv = Download list (CSV)
 
 ## Guest list
 
 guests = Attendee list
 guests-made = As of { $when }
 guests-cut = This page shows only part of the list. Download it to see more attendees.
-guests-plan = Seating plan with the sold seats marked. The list below has the same information.
+guests-plan = Seating plan with the sold seats marked. The list above has the same information.
 guests-sold = Sold
 guests-free = Available
 guests-others = Reserved or on hold
@@ -167,5 +164,3 @@ stats-days = { $count ->
 }
 stats-how-fast = Holds and refunded tickets don’t count as sold. Times are rounded up.
 stats-dash = A dash means that a figure hasn’t been reached or doesn’t apply.
-stats-xlsx = Download analytics (Excel)
-stats-csv = Download analytics (CSV)

@@ -65,9 +65,7 @@ pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow 
 fn changes(audit_entry: &AuditEntry, words: Words, zone: &str) -> Vec<AuditChange> {
     let value = |field: &str, text: &str| {
         let formatted = match field {
-            "price" | "refund" | "manual-refund" | "payment" => {
-                audit_notes::parse_money(text).map(|amount| words.money(&money(amount)))
-            }
+            "price" | "refund" | "payment" => audit_notes::parse_money(text).map(|amount| words.money(&money(amount))),
             "starts" | "opens" | "closes" => text.parse().ok().map(|at| words.date(&moment(Timestamp(at), Some(zone)))),
             _ => None,
         };

@@ -239,7 +239,8 @@ impl BankTransferService {
         (transaction, way): (ManualTransaction, &str),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
-        audit_notes::amount("manual-refund", transaction.amount);
+        audit_notes::action("own-refund");
+        audit_notes::amount("refund", transaction.amount);
         check_line("reference", &transaction.note)?;
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let at = self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?;
