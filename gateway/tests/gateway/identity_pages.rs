@@ -256,7 +256,7 @@ async fn api_key_is_shown_once_and_supports_handover_and_oauth() {
     organisation.open("/organiser/keys").await;
     let (end, back) = (between(&organisation.page, "type=\"date\" value=\"", "\""), "https://shop.example/back");
     let mut typed = vec![("do", "add"), ("name", "Shop"), ("expiresAt", &end), ("redirectUris", back)];
-    send(&mut organisation, &typed, "Tick at least one").await;
+    send(&mut organisation, &typed, "Select at least one").await;
     typed.extend([("scopes", "buyers"), ("scopes", "openid")]);
     send(&mut organisation, &typed, "Copy the key now").await;
     let (secret, id) = (organisation.page.link("vst_"), organisation.page.link("key_"));
