@@ -126,7 +126,7 @@ def capture_sale(buyer: Browser, organiser: Browser, url: str, showtime: str) ->
     dashboard = organiser.capture_down_to(".console:has(canvas[width])")
     save("dashboard", dashboard)
 
-    panels = {"Queue": queue, "Seat map": seats, "Live dashboard": dashboard}
+    panels = {"Queue": queue, "Seat map": seats, "Dashboard": dashboard}
     page = """<style>
         body { margin: 0; padding: 14px; display: flex; justify-content: space-between; background: #1c1c1c }
         div { color: white; font: bold 22px sans-serif }

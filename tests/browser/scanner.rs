@@ -56,7 +56,7 @@ fn camera_scans_tickets_online_and_offline() {
     laptop.wait_for("a[href^='/organiser/showtimes/']");
     laptop.open(&arrivals);
     laptop.fill_in("#door", "North");
-    laptop.click("#pair button.main");
+    laptop.click("#pair .button");
     laptop.wait_for("#pairing .qr");
     axe::check(&laptop, "check-in");
     let link = laptop.run("return document.querySelector('#pairing-link').value");

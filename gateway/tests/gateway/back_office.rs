@@ -62,6 +62,15 @@ async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() 
     );
     let file = office.open(&format!("/api/v1/showtimes/{showtime}/guests?format=csv")).await;
     assert_in_order(&file.html, &["\"Eva Müller\"", "\"Müller & Söhne\",\"\",\"Stalls B 2"]);
+
+    // The dashboard and the analytics both leave the holds out of the seats on sale.
+    let seats = world.actual_seats(&showtime);
+    let parts = seats["areas"].as_object().unwrap().values().chain([&seats["counts"]]);
+    let for_sale: u64 = parts.flat_map(|part| [&part["available"], &part["sold"]]).filter_map(Value::as_u64).sum();
+    for tab in ["", "/figures"] {
+        let page = office.open(&format!("/organiser/showtimes/{showtime}{tab}")).await;
+        assert!(page.contains(&format!("of {for_sale} on sale<")), "{}", page.html);
+    }
 }
 
 #[tokio::test(start_paused = true)]

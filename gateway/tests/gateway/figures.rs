@@ -73,7 +73,7 @@ async fn refunded_refund_due_and_unallocated_are_separate_everywhere() {
     assert!(staff.open(&format!("/organiser{path}")).await.contains("Net sales</dt><dd>€50<"));
     let report = staff.open(&format!("/organiser{path}/report")).await;
     for (name, amount) in [("Refunded", 50), ("Refunds due", 12), ("Unallocated", 20), ("Net sales", 50)] {
-        assert!(report.contains(&format!("{name}</dt><dd>€{amount}<")), "{name}: {}", report.html);
+        assert!(report.contains(&format!("{name}</dt><dd>€{amount}.00<")), "{name}: {}", report.html);
     }
 }
 
