@@ -6,6 +6,7 @@ import { BLOCKED, FREE, fetchVenue } from "./venue.js";
 import { SeatFeed } from "./live.js";
 import { announce } from "./notices.js";
 import { backoffDelay } from "./backoff.js";
+import { showBands } from "./band-legend.js";
 import { SeatMap } from "./seat-map.js";
 import { text } from "./texts.js";
 import { formatSeats } from "./seat-format.js";
@@ -44,6 +45,7 @@ function show(venue) {
     if (button?.dataset.zoom) map.zoom(Number(button.dataset.zoom));
   });
   map.show(null);
+  showBands(venue.categories);
   new SeatFeed(showtime, venue.mark, (message) => {
     if ((message.seatMapVersion ?? venue.version) !== venue.version) return location.reload();
     const changed = venue.applyUpdate(message);

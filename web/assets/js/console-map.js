@@ -4,26 +4,14 @@ import { one } from "./dom.js";
 import { fetchVenue } from "./venue.js";
 import { SeatFeed } from "./live.js";
 import { backoffDelay } from "./backoff.js";
+import { showBands } from "./band-legend.js";
 import { SeatMap } from "./seat-map.js";
 import { forOrganisers } from "./seat-painter.js";
 
 const element = /** @type {HTMLElement} */ (one(".map"));
 const { showtime = "", venue: venueId = "", stage = "" } = element.dataset;
 
-const BAND_COLOURS = 6;
-
 let failures = 0;
-
-/** Sold seats have the colour of their price band, so the legend gets an entry for each. @param {string[]} bands */
-function showBands(bands) {
-  const sold = one("[data-sold]");
-  sold?.replaceWith(...bands.map((band, index) => {
-    const entry = /** @type {HTMLElement} */ (sold.cloneNode(true));
-    entry.querySelector("circle")?.setAttribute("fill", `var(--c${(index % BAND_COLOURS) + 1})`);
-    entry.append(`: ${band}`);
-    return entry;
-  }));
-}
 
 async function begin() {
   const venue = await fetchVenue(venueId, showtime, []);

@@ -1,0 +1,18 @@
+// The price band colours in the legends of the back office's seat maps.
+
+import { one } from "./dom.js";
+
+/** The number of colours in the style sheet, `--c1` and up. */
+const COLOURS = 6;
+
+/** Replaces the legend's `data-bands` entry with one for each price band. @param {string[]} bands */
+export function showBands(bands) {
+  const original = one("[data-bands]");
+  original?.removeAttribute("data-bands");
+  original?.replaceWith(...bands.map((band, index) => {
+    const entry = /** @type {HTMLElement} */ (original.cloneNode(true));
+    entry.querySelector("circle")?.setAttribute("fill", `var(--c${(index % COLOURS) + 1})`);
+    entry.append(`: ${band}`);
+    return entry;
+  }));
+}
