@@ -3,7 +3,7 @@
 pay-email-mailed = An diese E-Mail-Adresse senden wir Ihre Karten. Wir nutzen sie nur für diese Bestellung.
 order-show-door = Zeigen Sie Ihre Karten am Einlass, auf dem Handy oder ausgedruckt.
 order-mailed = Wir haben Ihre Karten an { $email } gesendet.
-order-transfer-mailed = Wir haben Ihnen diese Angaben per E-Mail gesendet. Ihre Karten folgen, sobald die Zahlung eingegangen ist. Ihre Bestellnummer ist { $number }.
+order-transfer-mailed = Nach Zahlungseingang senden wir Ihnen Ihre Karten per E-Mail. Ihre Bestellnummer lautet { $number }.
 order-pdf = PDF herunterladen
 order-calendar = Zum Kalender hinzufügen
 contact-offer = Sie müssen kurz weg?

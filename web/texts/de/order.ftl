@@ -3,7 +3,7 @@
 order = Bestellung
 order-paid-title = Ihre Karten
 order-confirmed = Bestellung bestätigt
-order-no-codes-head = Sie haben in dieser Bestellung keine Karten mehr
+order-no-codes-head = Keine Karten mehr in dieser Bestellung
 order-paid-head = Wir sehen uns am { $day }!
 order-can = Bestelldetails
 order-show = Zeigen Sie Ihre Karten am Einlass auf dem Handy oder ausgedruckt. Wir senden keine E-Mail, bitte speichern Sie deshalb den Link zu Ihren Karten.

@@ -65,7 +65,7 @@ return-confirm-head = { $count ->
    *[other] Diese { $count } Karten zurückgeben?
 }
 return-amount = Wir erstatten Ihnen { $amount }.
-return-provider = Die Erstattung erfolgt über die ursprüngliche Zahlungsart und kann einige Tage dauern.
+return-provider = Der Betrag geht an die ursprüngliche Zahlungsart zurück. Das kann einige Tage dauern.
 return-manual = Der Veranstalter überweist den Betrag. Das kann einige Tage dauern.
 return-no-refund = Es gibt nichts zu erstatten.
 return-final = Zurückgegebene Karten werden sofort ungültig und gehen zurück in den Verkauf. Das lässt sich nicht rückgängig machen.

@@ -3,7 +3,7 @@
 pay-email-mailed = We’ll email your tickets here, and only contact you about this order.
 order-show-door = Show your tickets at the door, on your phone or printed.
 order-mailed = We’ve emailed your tickets to { $email }.
-order-transfer-mailed = We’ve emailed you these details, and we’ll send your tickets once your payment arrives. Your order number is { $number }.
+order-transfer-mailed = We’ll email your tickets once we’ve received your payment. Your order number is { $number }.
 order-pdf = Download PDF
 order-calendar = Add to calendar
 contact-offer = Need to step away?

@@ -65,7 +65,7 @@ return-confirm-head = { $count ->
    *[other] Return these { $count } tickets?
 }
 return-amount = We’ll refund { $amount }.
-return-provider = The refund will go to the original payment method and may take a few days.
+return-provider = It will go to the original payment method and may take a few days.
 return-manual = The organiser will send it by bank transfer, which may take a few days.
 return-no-refund = There is nothing to refund.
 return-final = Returned tickets will stop working straight away and go back on sale. You can’t undo this.
