@@ -23,7 +23,7 @@ struct ShowDetails {
 
 const SHOW_DETAILS: [ShowDetails; 4] = [
     ShowDetails {
-        title: "First light",
+        title: "First Light",
         poster: || posters::draw(Motif::Sunrise),
         picture_text: "A yellow sun rises over dark red hills.",
         numbers: [135, 20, 45, 0],
@@ -37,7 +37,7 @@ const SHOW_DETAILS: [ShowDetails; 4] = [
         address: "Am Hafenkai 2",
     },
     ShowDetails {
-        title: "Small hours",
+        title: "Small Hours",
         poster: || posters::draw(Motif::Moon),
         picture_text: "A crescent moon stands over a town in which a few windows are lit.",
         numbers: [80, 0, 30, 12],

@@ -20,6 +20,7 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
         category: "festival",
         performers: &["Night Trams", "Low Tide", "The Second Encore"],
         venue: Venue {
+            name: Some("Harbour Arena"),
             plan: plan::arena(ARENA_SEATS)?,
             areas: &[],
             city: "Hamburg",
@@ -37,11 +38,12 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
     };
     let standing = [NewArea { name: "Standing".to_owned(), capacity: STANDING_PLACES, category: "Balcony".to_owned() }];
     let open = Show {
-        title: "Small hours",
+        title: "Small Hours",
         description: "An acoustic late set of piano, double bass and two voices. Choose a seat, or stand by the bar.",
         category: "concert",
         performers: &["Half Past Late"],
         venue: Venue {
+            name: Some("The Old Playhouse"),
             plan: plan::theatre(),
             areas: &standing,
             city: "London",

@@ -46,6 +46,8 @@ pub(crate) struct Show<'a> {
 
 /// The venue of a [`Show`].
 pub(crate) struct Venue<'a> {
+    /// Defaults to the name in the plan.
+    pub(crate) name: Option<&'a str>,
     /// A venue plan, as JSON.
     pub(crate) plan: String,
     /// Areas in addition to those of the plan.
@@ -64,12 +66,12 @@ pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs)
         None => plan::theatre(),
     };
     let show = Show {
-        title: "First light",
+        title: "First Light",
         description: "The Early Birds bring their new album to the stage for one night, with a string section and the \
                       songs that started it all.",
         category: "concert",
         performers: &["The Early Birds"],
-        venue: Venue { plan, areas: &[], city: "Vienna", country: "AT", time_zone: "Europe/Vienna" },
+        venue: Venue { name: None, plan, areas: &[], city: "Vienna", country: "AT", time_zone: "Europe/Vienna" },
         in_days: 30,
         top_price: 89,
         sale: Sale {
@@ -106,7 +108,8 @@ pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>)
     let venue = &show.venue;
     let map = plan::import(venue.plan.as_bytes())?;
     let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&venue.plan)?;
-    let new = NewVenue { name: &map.name, city: venue.city, country: venue.country, plan: &raw, areas: venue.areas };
+    let name = venue.name.unwrap_or(&map.name);
+    let new = NewVenue { name, city: venue.city, country: venue.country, plan: &raw, areas: venue.areas };
     let made = match client.create_venue_in_zone(token, &new, venue.time_zone, &client.new_key()).await {
         // Gateways and clusters at level 1 do not support time zones.
         Err(error) if matches!(error.code(), Some("unknown_field" | "upgrading")) => {
@@ -145,5 +148,5 @@ pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>)
         let order = client.order_queue(token, &made.showtime_id, QueueOrder::Open, &client.new_key()).await;
         order.context("the queue could not be opened")?;
     }
-    Ok(OnSale { showtime_id: made.showtime_id.0, venue: map.name.clone(), seats: venue.seats, event_id })
+    Ok(OnSale { showtime_id: made.showtime_id.0, venue: name.to_owned(), seats: venue.seats, event_id })
 }

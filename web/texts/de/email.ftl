@@ -1,7 +1,7 @@
 ## Emails and PDF tickets, in plain text. Organisers can customise the subjects and bodies.
 
 email-tickets-subject = Ihre Karten für { $show }, { $date }
-email-tickets-head = Wir sehen uns am { $day }
+email-tickets-head = Bestellung bestätigt
 email-tickets-text = Vielen Dank für Ihre Bestellung. Zeigen Sie Ihre Karten am Einlass auf dem Handy oder ausgedruckt.
 email-transfer-subject = Zahlung fällig für Bestellung { $order }: { $show }
 email-transfer-head = Ihre Plätze sind reserviert

@@ -1,7 +1,7 @@
 ## Emails and PDF tickets, in plain text. Organisers can customise the subjects and bodies.
 
 email-tickets-subject = Your tickets for { $show }, { $date }
-email-tickets-head = See you on { $day }
+email-tickets-head = Order confirmed
 email-tickets-text = Thank you for your order. Show your tickets at the door, on your phone or printed.
 email-transfer-subject = Payment due for order { $order }: { $show }
 email-transfer-head = We’re holding your seats
