@@ -21,8 +21,8 @@ office-count = { $count ->
    *[other] { $count } Bestellungen
 }
 office-count-cut = Angezeigt werden die neuesten { $count } Bestellungen. Ältere finden Sie über die Filter.
-office-export-xlsx = Exportieren (Excel)
-office-export-csv = Exportieren (CSV)
+office-export-xlsx = Export (Excel)
+office-export-csv = Export (CSV)
 office-next = Nächste Seite
 office-first = Erste Seite
 office-state = Status
