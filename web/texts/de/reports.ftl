@@ -40,6 +40,7 @@ guests-sold = Verkauft
 guests-free = Frei
 guests-others = Reserviert oder gesperrt
 guests-here = Eingecheckt
+guests-seats = Plätze
 guests-quantity = Tickets
 guests-none = Noch keine Besucher
 guests-held-for = Gesperrt für
@@ -111,6 +112,7 @@ stats-cut = Sie können bis zu { $max } Termine auf einmal vergleichen. Die übr
 stats-incomplete = Einige Termine sind gerade nicht verfügbar. Laden Sie die Seite gleich noch einmal.
 stats-percent = { $percent } %
 stats-sold-of = { $percent } % von { $all } im Verkauf
+stats-sales = Verkauf
 stats-for-sale = Tickets im Verkauf
 stats-for-seats = { $count ->
     [one] für { $count } Ticket

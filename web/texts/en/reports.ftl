@@ -40,6 +40,7 @@ guests-sold = Sold
 guests-free = Available
 guests-others = Reserved or on hold
 guests-here = Checked in
+guests-seats = Seats
 guests-quantity = Tickets
 guests-none = No attendees yet
 guests-held-for = Held for
@@ -111,6 +112,7 @@ stats-cut = You can compare up to { $max } performances at once. The others have
 stats-incomplete = Some performances are unavailable right now. Reload the page in a moment.
 stats-percent = { $percent }%
 stats-sold-of = { $percent }% of { $all } on sale
+stats-sales = Sales
 stats-for-sale = Tickets on sale
 stats-for-seats = { $count ->
     [one] for { $count } ticket
