@@ -126,7 +126,7 @@ office-address-change = Änderungen speichern
 
 refund-title = Erstattung bestätigen
 refund-nothing = Nichts zu erstatten
-refund-final = Das lässt sich nicht rückgängig machen.
+refund-final = Eine Erstattung lässt sich nicht rückgängig machen.
 refund-kept = Die Karten bleiben gültig.
 refund-yes = Erstattung veranlassen
 refund-no = Zurück

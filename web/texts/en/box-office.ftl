@@ -126,7 +126,7 @@ office-address-change = Save changes
 
 refund-title = Confirm refund
 refund-nothing = Nothing to refund
-refund-final = This cannot be undone.
+refund-final = A refund cannot be undone.
 refund-kept = The tickets will stay valid.
 refund-yes = Issue refund
 refund-no = Go back
