@@ -42,7 +42,7 @@ event-left = { $count ->
    *[other] Nur noch { $count } Karten
 }
 sale-canceled = Abgesagt
-event-tickets-row = Karten kaufen
+event-tickets-row = Karten
 event-sold-out = Möglicherweise werden noch Karten frei. Schauen Sie später wieder vorbei.
 event-others = Weitere Veranstaltungen ansehen
 fact-length = Dauer

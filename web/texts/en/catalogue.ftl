@@ -42,7 +42,7 @@ event-left = { $count ->
    *[other] Only { $count } tickets left
 }
 sale-canceled = Cancelled
-event-tickets-row = Get tickets
+event-tickets-row = Tickets
 event-sold-out = More tickets may be released, so check back later.
 event-others = See what else is on
 fact-length = Running time
