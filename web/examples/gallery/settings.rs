@@ -4,7 +4,8 @@ use super::details::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    Forms, PerformanceNav, PlanLabels, PlanStep, PlannerFieldError, SettingsPage, ShowtimeListPage, VenueStep,
+    Forms, NotificationsPage, PerformanceNav, PlanLabels, PlanStep, PlannerFieldError, SettingsPage, ShowtimeListPage,
+    VenueStep,
 };
 
 fn venue_step(samples: &[Sample], name: &str) -> Box<VenueStep> {
@@ -65,6 +66,35 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         sample.details.organiser.settings = Some(page);
     }
     add_confirmations(samples);
+    for sample in samples {
+        if let Some(path) = back_office_path(sample).filter(|path| !sample.frame.path.starts_with(path.as_str())) {
+            sample.frame.path = path;
+        }
+    }
+}
+
+/// The path of a sample's page, from which the back office's navigation finds the current item.
+fn back_office_path(sample: &Sample) -> Option<String> {
+    let tab = |name: &str| format!("showtimes/{}/{name}", show().showtime);
+    let details = &sample.details.organiser;
+    let path = match &sample.view {
+        View::SaleTerms(_) => tab("sale"),
+        View::ChangeShow(_) => tab("change"),
+        View::DescribeShow(_) => tab("about"),
+        View::KeptSeats(_) => tab("seats"),
+        View::SalesReport(_) => tab("report"),
+        View::GuestList(_) => tab("guests"),
+        View::Post(NotificationsPage::Messages { .. }) => tab("messages"),
+        View::Evenings(_) if details.statistics.showtime.is_some() => tab("figures"),
+        View::Evenings(_) if details.check_in.arrivals.is_some() => tab("door"),
+        View::Evenings(_) if details.statistics.comparison.is_some() => "figures".to_owned(),
+        View::Post(NotificationsPage::Mails { .. } | NotificationsPage::Wording { .. }) => "mail".to_owned(),
+        View::Post(NotificationsPage::Endpoints { .. } | NotificationsPage::Endpoint { .. }) => "webhooks".to_owned(),
+        View::FoundOrders(_) | View::HouseOrder(_) | View::RefundQuestion(_) => "orders".to_owned(),
+        View::Money(_) | View::Statement(_) | View::Payout(_) => "money".to_owned(),
+        _ => return None,
+    };
+    Some(format!("/organiser/{path}"))
 }
 
 fn add_confirmations(samples: &mut Vec<Sample>) {
