@@ -462,6 +462,17 @@ fn waiting_page_has_one_number_and_a_full_bar_for_the_next_buyer() {
 }
 
 #[test]
+fn seat_map_tells_scripts_the_decimals_of_its_currency() {
+    let mut sample =
+        samples::all(Language::English).into_iter().find(|sample| sample.name == "seats").expect("a sample");
+    for (currency, unit) in [("EUR", 100), ("JPY", 1), ("KWD", 1_000)] {
+        let View::Seats(seats) = &mut sample.view else { panic!("not a seat page") };
+        seats.prices.iter_mut().flat_map(|group| &mut group.price).for_each(|it| it.currency = currency.to_owned());
+        assert!(page(&sample).contains(&format!(r#"data-currency="{currency}" data-unit="{unit}""#)), "{currency}");
+    }
+}
+
+#[test]
 fn seat_map_links_to_standing_tickets() {
     let pages = samples::all(Language::English).into_iter().filter(|sample| {
         matches!(&sample.view, View::Seats(seats) if seats.open.is_some() && !seats.areas.is_empty() && seats.max_seats > 0)

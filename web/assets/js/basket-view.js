@@ -29,7 +29,7 @@ export class BasketView {
     this.showLines();
     for (const place of all("[data-count]")) place.textContent = counted(place.dataset.count || "seats", basket.count);
     const total = this.total();
-    for (const place of all("[data-total]")) place.textContent = total && money(total.amount, total.currency);
+    for (const place of all("[data-total]")) place.textContent = total && money(total.amount, total.currency, true);
     for (const part of all("[data-held]")) part.hidden = !basket.hold;
     for (const part of all("[data-filled]")) part.hidden = basket.count === 0;
     for (const part of all("[data-seated]")) part.hidden = (part.dataset.seated === "yes") !== basket.held.size > 0;
@@ -45,7 +45,7 @@ export class BasketView {
       /** @type {HTMLElement} */ (one("span > span", item)).textContent = name;
       if (kind) /** @type {HTMLElement} */ (one(".seat-kind", item)).textContent = kind;
       else for (const part of all(".seat-kind, .sr-only", item)) part.remove();
-      /** @type {HTMLElement} */ (one("b", item)).textContent = price && money(price.amount, price.currency);
+      /** @type {HTMLElement} */ (one("b", item)).textContent = price && money(price.amount, price.currency, true);
       return item;
     };
     const chosen = [...this.basket.chosen].map((id) => ({ id, ...this.describe(id) }));

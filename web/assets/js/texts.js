@@ -36,13 +36,14 @@ export function number(value) {
  * Money in the format of the language, without decimals if they are zero.
  * @param {number} amount in minor units
  * @param {string} currency
+ * @param {boolean} [isColumn] whether to keep zero decimals
  */
-export function money(amount, currency) {
+export function money(amount, currency, isColumn = false) {
   // Browsers disagree about the decimals of some currencies. The server's `data-unit` says how many minor units make
   // one unit.
   const priced = /** @type {HTMLElement | null} */ (document.querySelector(`[data-currency="${currency}"][data-unit]`));
   const unit = Number(priced?.dataset.unit ?? 100);
-  const digits = amount % unit ? Math.round(Math.log10(unit)) : 0;
+  const digits = isColumn || amount % unit ? Math.round(Math.log10(unit)) : 0;
   const options = { style: /** @type {const} */ ("currency"), currency, minimumFractionDigits: digits, maximumFractionDigits: digits };
   return new Intl.NumberFormat(language, options).format(amount / unit);
 }

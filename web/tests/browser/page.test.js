@@ -14,6 +14,7 @@ await test("texts come from the page, with names and numbers filled in", () => {
   stage.innerHTML = '<input data-currency="JPY" data-unit="1"><input data-currency="KWD" data-unit="1000">';
   const prices = [money(9500, "EUR"), money(1250, "EUR"), money(9500, "JPY"), money(1250, "KWD"), money(9500, "RSD")];
   equal(prices.map((price) => price.replace("\u00a0", " ")), ["€95", "€12.50", "¥9,500", "KWD 1.250", "RSD 95"]);
+  equal([money(9500, "EUR", true), money(9500, "JPY", true)], ["€95.00", "¥9,500"]);
 });
 
 await test("a timer counts down and announces the last minute", async () => {
