@@ -161,7 +161,7 @@ async fn adding_date_fields_preserves_input() {
     let world = World::new().with_public_url(ORIGIN);
     let mut office = signed_in(&world, "Theatre Royal").await;
     office.open("/organiser/new").await;
-    assert!(office.submit("/organiser/new", &[("later", "1")]).await.contains("Drafts 0"));
+    assert!(office.submit("/organiser/new", &[("later", "1")]).await.contains(">Drafts</a>"));
     office.open("/organiser/new").await;
     let page = office.submit("/organiser/new", &[("date", "2027-03-01T19:30"), ("add", "1")]).await;
     assert_eq!((page.status, page.html.matches("name=\"date\"").count()), (200, 7));

@@ -122,7 +122,8 @@ async fn settings_form_matches_json_api() {
         async || world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK)["sale"].clone();
     let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open(&format!("/organiser/showtimes/{showtime}")).await.expect(200, "console");
-    assert_eq!(ann.page.link(&path), path);
+    let settings = ann.page.link(&format!("/organiser/showtimes/{showtime}/about"));
+    assert_eq!(ann.open(&settings).await.link(&path), path);
     let before = sale().await;
     ann.open(&path).await.expect(200, "other");
     let as_it_is = |html: &str, name: &str| {

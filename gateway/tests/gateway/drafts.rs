@@ -233,7 +233,7 @@ async fn planner_publishes_sale_with_generated_venue() {
     let schedule = format!("{draft}/schedule");
     let late = [("method", "draw"), ("opens", "2026-12-27T10:00")];
     ann.submit(&schedule, &late).await.expect(422, "planner");
-    assert!(ann.page.contains("opens-error") && ann.page.contains("Europe&#x2f;Dublin</"));
+    assert!(ann.page.contains("opens-error") && ann.page.contains("Europe&#x2f;Dublin)</"));
     let friday = [("method", "draw"), ("joins", ""), ("opens", "2026-11-27T10:00")];
     ann.submit(&schedule, &friday).await.expect(200, "planner");
     let limits = format!("{draft}/limits");
@@ -242,7 +242,7 @@ async fn planner_publishes_sale_with_generated_venue() {
     for sentence in [
         "Fri 27 November 2026, 09:30",
         "Fri 27 November 2026, 10:00",
-        "up to 6 seats and has 5 minutes to pay",
+        "up to 6 tickets and has 5 minutes to pay",
         "€72.50",
         "€87,290",
     ] {

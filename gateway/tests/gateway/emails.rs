@@ -331,7 +331,7 @@ async fn organiser_previews_template_and_sends_test_email() {
     }
     let [trial] = fixture.expect_emails().await;
     assert_eq!((&*trial.to, &*trial.subject), ("me@theatre.example", "[Test] Sorry from Theatre Royal"));
-    assert_contains_all(&office.submit(page, &[("reset", "1")]).await.html, &["the standard text again"]);
+    assert_contains_all(&office.submit(page, &[("reset", "1")]).await.html, &["restored the default template"]);
 
     let to = json!({"email": "me@theatre.example"});
     fixture.staff("POST", "/mails/turn/de/test", to.clone()).await.expect(StatusCode::ACCEPTED);

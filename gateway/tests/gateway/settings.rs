@@ -14,7 +14,7 @@ async fn read(world: &World, path: &str) -> Value {
 async fn publish_two_dates<'a>(world: &'a World, typed: &[(&str, &str)]) -> (Browser<'a>, [String; 2]) {
     let token = world.organizer().await;
     let account = json!({"accountHolder": "Theatre Royal Ltd", "iban": "DE89370400440532013000"});
-    world.call("PATCH", "/seller").token(&token).json(account).send().await.expect(StatusCode::NO_CONTENT);
+    world.call("PATCH", "/api/v1/seller").token(&token).json(account).send().await.expect(StatusCode::NO_CONTENT);
     let venue = world.post("/venues").token(&token).json(venue()).send().await.expect(StatusCode::CREATED);
     let body = json!({
         "draft": true,

@@ -248,7 +248,7 @@ async fn operators_retry_skip_and_drop_dead_letters() {
     operator.submit(link_in(&link), &[]).await;
     assert_contains_all(&operator.open(page).await.html, &["2 deliveries have failed", "HTTP 500", &lane]);
     operator.submit(page, &[("lane", &lane), ("do", "drop")]).await;
-    assert_contains_all(&operator.page.html, &["Dropped: 2", "Everything is being delivered"]);
+    assert_contains_all(&operator.page.html, &["Discarded: 2", "Everything is being delivered"]);
     fixture.world.advance(6 * MINUTE).await;
     let next = fixture.order_of(json!({"seats": ["Circle-A-1"]})).await;
     fixture.pay_by(&next, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
