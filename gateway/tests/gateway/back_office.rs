@@ -42,7 +42,7 @@ async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() 
     );
     let page = office.submit(&path, &[("words", "Stalls B"), ("reason", "Müller & Söhne"), ("code", "1")]).await;
     assert!(
-        page.contains("The seats are now on hold") && page.contains("Code for Müller &amp; Söhne"),
+        page.contains("The seats are now on hold") && page.contains("Access code for Müller &amp; Söhne"),
         "{}",
         page.html
     );

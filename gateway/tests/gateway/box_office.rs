@@ -286,9 +286,10 @@ async fn sales_are_reported_by_category_day_and_channel() {
     let xlsx = file(&world, &own, &format!("/showtimes/{showtime}/guests?format=xlsx")).await;
     let mut book: calamine::Xlsx<_> = calamine::open_workbook_from_rs(std::io::Cursor::new(xlsx)).unwrap();
     let sheet = calamine::Reader::worksheet_range_at(&mut book, 0).unwrap().unwrap();
-    let first: Vec<_> = sheet.rows().skip(1).map(|row| row[1].clone()).collect();
+    let first: Vec<_> = sheet.rows().skip(1).take(2).map(|row| row[1].clone()).collect();
     let text = |text: &str| calamine::Data::String(text.to_owned());
     assert_eq!(first, [text("+49@example.org"), text("=cmd|evil!A1@example.org")]);
+    assert_eq!(sheet.rows().nth(3).unwrap()[0], text("=critics"), "the hold follows the orders");
     assert!(calamine::Reader::worksheet_formula(&mut book, "Sheet1").unwrap().is_empty());
 
     let mut office = signed_in(&world, "Theatre Royal").await;
@@ -446,11 +447,7 @@ async fn seats_are_blocked_from_text_input() {
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-1 Stalls-A-2 Stalls-A-3");
 
     office.submit(&path, &[("words", "Stalls Z"), ("reason", "typo"), ("do", "keep")]).await;
-    assert!(
-        office.page.status == 422 && office.page.contains("cannot find these seats: Stalls Z"),
-        "{}",
-        office.page.html
-    );
+    assert!(office.page.status == 422 && office.page.contains("in the seating plan: Stalls Z"), "{}", office.page.html);
     assert!(office.page.contains("value=\"typo\""), "what was typed stays");
     office.submit(&path, &[("words", "Stalls A 1"), ("do", "release")]).await;
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-2 Stalls-A-3");

@@ -165,7 +165,7 @@ async fn an_admin_invites_two_colleagues_and_one_leaves() {
     assert!(!eve.open(&order).await.contains("/refund"));
     assert_contains_all(
         &eve.submit(&format!("{order}/resend"), &[]).await.html,
-        &["Resent tickets</td><td><bdi>eve</bdi>"],
+        &["Tickets resent to ann@example.org", "<span class=\"actor\"><bdi>eve</bdi>"],
     );
     eve.open("/account").await;
     let organisation = between(&eve.page, "name=\"id\" value=\"", "\"");
@@ -197,7 +197,7 @@ async fn operator_creates_organisation_and_invites_existing_user() {
     operator.open(fixture.world.gateway.admin_sign_in_link(MINUTE).await.unwrap().strip_prefix(ORIGIN).unwrap()).await;
     operator.submit(&operator.path.clone(), &[]).await;
     operator.open("/cluster/organisations").await;
-    send(&mut operator, &[("do", "make"), ("name", "Opera")], "Saved.").await;
+    send(&mut operator, &[("do", "make"), ("name", "Opera")], "Changes saved.").await;
     let id = operator.path.split(['=', '&']).nth(1).unwrap().to_owned();
     send(&mut operator, &[("do", "rename"), ("id", &id), ("name", ORGANISATION)], "already taken").await;
     send(&mut operator, &[("do", "invite"), ("id", &id), ("email", "ann@example.org")], "on its way").await;
@@ -277,7 +277,7 @@ async fn api_key_is_shown_once_and_supports_handover_and_oauth() {
         "/account/authorize?response_type=code&scope=openid&client_id={id}&redirect_uri={back}&code_challenge={challenge}&code_challenge_method=S256"
     );
     for (typed, answer) in [(&[("refuse", "1")][..], "?error=access_denied"), (&[], "?code=")] {
-        assert_page_contains(&mut ann, &request, "The program “Shop” of Theatre Royal").await;
+        assert_page_contains(&mut ann, &request, "The app “Shop” from Theatre Royal").await;
         send(&mut ann, typed, "http-equiv=\"refresh\"").await;
         assert!(ann.page.link(back).contains(answer));
     }
@@ -296,7 +296,7 @@ async fn erasure_needs_confirmation() {
     send(&mut organisation, &[("months", "24")], "value=\"24\"").await;
     assert_contains_all(
         &organisation.submit(erase, &[("email", "ann@example.org")]).await.html,
-        &["Erase ann@example.org?"],
+        &["Delete the personal data of ann@example.org?"],
     );
     assert_page_contains(&mut organisation.at(&fixture.world), &order, "ann@example.org").await;
     assert_contains_all(&organisation.submit(erase, &[("sure", "1")]).await.html, &["have been anonymised"]);

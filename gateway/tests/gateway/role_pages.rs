@@ -28,13 +28,15 @@ async fn every_link_and_form_is_allowed_for_the_role_that_sees_it() {
     let fixture = RelayFixture::open().await;
     fixture.sold("A-1").await;
     fixture.expect_emails::<1>().await;
+    let mut members = Vec::new();
+    for role in [MemberRole::Door, MemberRole::Staff, MemberRole::Finance, MemberRole::Organizer] {
+        members.push((role, fixture.member(&format!("{}@theatre.example", role.as_str()), role.as_str()).await));
+    }
     fixture.offer_transfers(7).await;
     fixture.choose_transfer(&fixture.order("A-2").await).await;
-    fixture.expect_emails::<1>().await;
     let mut forbidden = BTreeSet::new();
-    for role in [MemberRole::Door, MemberRole::Staff, MemberRole::Finance, MemberRole::Organizer] {
+    for (role, member) in members {
         let (name, scopes) = (role.as_str(), Scopes::of(role));
-        let member = fixture.member(&format!("{name}@theatre.example"), name).await;
         let (mut pending, mut seen) = (vec!["/organiser".to_owned()], BTreeSet::new());
         while let Some(url) = pending.pop() {
             let page = fixture.world.plain("GET", &url).token(&member.token).header("accept", "text/html").send().await;

@@ -301,5 +301,5 @@ async fn organiser_creates_and_runs_a_room_with_forms() {
     let room = organiser_call(&world, "GET", &format!("/api/v1/rooms/{id}"), Value::Null).await.json();
     assert_eq!((&room["name"], &room["state"]), (&json!("Sale"), &json!("prequeue")));
     assert_eq!(room["admission"]["maxActive"], 9);
-    assert!(ann.submit(&format!("{own}/delete"), &[]).await.contains("No waiting rooms yet."));
+    assert!(ann.submit(&format!("{own}/delete"), &[]).await.contains("No waiting rooms yet"));
 }
