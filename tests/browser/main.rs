@@ -86,8 +86,8 @@ fn pay(window: &Window<'_>, tickets: usize) {
 }
 
 fn wait_for_tickets(window: &Window<'_>, tickets: usize) {
-    window.wait_for("article.ticket svg");
-    let codes = window.run("return document.querySelectorAll('article.ticket svg').length");
+    window.wait_for("article.ticket .qr");
+    let codes = window.run("return document.querySelectorAll('article.ticket .qr').length");
     assert_eq!(codes, tickets, "{}", window.wait_for("main"));
 }
 
@@ -128,13 +128,13 @@ fn buyer_queues_picks_seats_and_gets_tickets() {
     first.wait_for("#email-error");
     first.fill_in("#email", "buyer@example.org");
     first.click("form[action$='/order'] button.main");
-    first.wait_for("article.ticket svg");
+    first.wait_for("article.ticket .qr");
     first.screenshot("tickets-phone");
     // Going back and ordering again gives the same order.
     let order = first.url();
     first.back();
     first.click("form[action$='/order'] button.main");
-    first.wait_for("article.ticket svg");
+    first.wait_for("article.ticket .qr");
     assert_eq!(first.url(), order);
 
     // The second buyer's page shows the call without a reload.
