@@ -17,7 +17,7 @@ async fn reserved() -> (RelayFixture, Order) {
     let order = fixture.order_of(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
     fixture.choose_transfer(&order).await;
     let [details] = fixture.expect_emails().await;
-    assert_contains_all(&details.text, &["27 November", "23:59 (Europe/Vienna)"]);
+    assert_contains_all(&details.text, &["27 November", "23:59 CET"]);
     (fixture, order)
 }
 
