@@ -121,7 +121,12 @@ async fn order_shows_refund_reason_and_detects_concurrent_refund() {
     first.submit(&format!("{path}/address"), &[("email", "ann@example.org"), ("name", "Ann Byrne")]).await;
     world.cluster.restore(world.cluster.back_up(), 2);
     let page = first.open(&path).await;
-    let history = ["Paid €100", "Refund of €50 issued", "Reason: Kind &lt;krank&gt;", "changed from guest@example.org"];
+    let history = [
+        "Payment of €100 received",
+        "Refund of €50 issued",
+        "Reason: Kind &lt;krank&gt;",
+        "changed from guest@example.org",
+    ];
     assert_in_order(&page.html, &history);
     assert!(!page.contains("Name changed") && page.html.matches("issued").count() == 1);
 }

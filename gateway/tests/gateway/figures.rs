@@ -120,7 +120,7 @@ async fn every_debt_of_an_order_is_listed() {
     let world = shop.world.another_gateway().with_public_url(ORIGIN);
     let mut staff = signed_in(&world, ORGANISATION).await;
     let page = staff.open("/organiser/money").await;
-    assert!(page.contains("<b>€12</b>") && page.contains("<b>£60</b>"), "{}", page.html);
+    assert!(page.contains(">€12.00<") && page.contains(">£60.00<"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]

@@ -173,7 +173,7 @@ async fn confirmed_mapping_is_remembered() {
 
     // The first confirmation has a mapping that was not previewed.
     let typed = [("signColumn", "4"), ("creditValues", "Prijem"), ("action", "book")];
-    assert_text(staff.submit(PAGE, &typed).await, "Book 1 transfer");
+    assert_text(staff.submit(PAGE, &typed).await, "Import 1 transfer");
     assert_eq!(state(&shop, &ann).await, "pendingPayment");
     assert_text(staff.submit(PAGE, &typed).await, "recorded 1 transfer");
     assert_eq!(results(&shop, "", &file(&second)).await, ["paid null"]);
