@@ -129,7 +129,7 @@ async fn a_link_with_a_code_opens_its_seats_on_the_page() {
     // The final URL does not contain the code.
     assert_eq!(ann.path, path);
     assert!(
-        is_free(&ann) && ann.page.contains("data-opened=\"0 1 2\"") && ann.page.contains("reserved for “press”"),
+        is_free(&ann) && ann.page.contains("data-opened=\"0 1 2\"") && ann.page.contains("unlocked the “press” seats"),
         "{}",
         ann.page.html
     );

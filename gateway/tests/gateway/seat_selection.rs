@@ -261,7 +261,7 @@ async fn access_code_selects_its_seats() {
         "{}",
         page.html
     );
-    assert_eq!(page_text(page).matches(", with your code").count(), 4);
+    assert_eq!(page_text(page).matches(", unlocked by your code").count(), 4);
     assert_eq!(held(press(&mut ann, "find", &[("quantity", "2")]).await), "Circle-B-1 Circle-B-2");
 
     // Seats that were chosen before the code was given can be swapped for its seats.
@@ -330,7 +330,7 @@ async fn page_shows_prices_sorted_seats_and_timer_help() {
     let page = sale.buyer().await.page;
     assert_text(&page, "Seat 9, €25");
     assert_text(&page, "Seat 7, €50");
-    assert_text(&page, "Once you choose, we keep your tickets for 2 minutes while you pay.");
+    assert_text(&page, "We’ll hold your tickets for 2 minutes while you check out.");
     assert_eq!(
         held(&sale.buyer_of("Stalls-A-11 Stalls-A-9 Stalls-A-7").await.page),
         "Stalls-A-7 Stalls-A-9 Stalls-A-11"
