@@ -21,15 +21,15 @@ fn forms(wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
     let values =
         [("name", "Theatre Royal"), ("city", "Cork"), ("timeZone", "Europe/Dublin"), ("email", "tickets@example.org")];
     let mut forms = Forms::default();
-    forms.values = values.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-    forms.wrong = wrong.iter().map(|&(name, why)| (name.to_owned(), why)).collect();
+    forms.values.extend(values.map(|(name, value)| (name.to_owned(), value.to_owned())));
+    forms.wrong.extend(wrong.iter().map(|&(name, why)| (name.to_owned(), why)));
     forms.done = done.map(str::to_owned);
     forms
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let mut labels = PlanLabels::default();
-    labels.sections = vec![("Stalls".to_owned(), [100, 5])];
+    labels.sections.push(("Stalls".to_owned(), [100, 5]));
     labels.rows = ('A'..='T').zip((5..).step_by(10)).map(|(name, y)| (name.to_string(), [5, y])).collect();
     labels.bands = vec!["Premium".to_owned(), "Stalls".to_owned()];
     add_variant(samples, "plan-venue-taken", "labelled").organiser.planner.labels = labels.clone();
