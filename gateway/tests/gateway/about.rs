@@ -13,7 +13,7 @@ async fn short_link_works_in_any_browser_until_replaced() {
     let other = world.another_gateway().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
     let mut laptop = buyer(&world, &showtime, &["Stalls-A-1"]).await;
-    let (order, link) = (laptop.path.clone(), laptop.page.link("/t/"));
+    let (order, link) = (laptop.path.clone(), laptop.page.ticket_link());
     assert_eq!(link.len(), "/t/0000-0000-0000-0000-0000".len());
 
     let mut phone = Browser::new(&other);
@@ -26,12 +26,12 @@ async fn short_link_works_in_any_browser_until_replaced() {
             && !phone.page.contains("ann@example.org")
     );
     assert!(!phone.open(&format!("{link}?gift=1")).await.contains("Ann Byrne") && !phone.page.contains("€"));
-    assert_eq!(phone.open("/tickets").await.link("/t/"), link);
+    assert_eq!(phone.open("/tickets").await.ticket_link(), link);
     assert_eq!(phone.open(&order).await.status, 404, "the ticket link does not grant access to the order");
     assert_eq!(phone.send("POST", &format!("{order}/link"), "key=1".to_owned()).await.status, 404);
 
     laptop.submit(&format!("{order}/link"), &[]).await.expect(200, "paid");
-    let new = laptop.page.link("/t/");
+    let new = laptop.page.ticket_link();
     assert!(phone.open(&link).await.contains("has been replaced") && phone.page.status == 410);
     assert!(!phone.open("/tickets").await.contains("Hamlet"));
     phone.open(&new).await.expect(200, "paid");
@@ -51,7 +51,7 @@ async fn short_link_works_in_any_browser_until_replaced() {
 #[tokio::test(start_paused = true)]
 async fn link_guessing_is_rate_limited_per_ip() {
     let world = World::new().with_public_url(ORIGIN);
-    let link = buyer(&world, &open_sale(&world).await, &["Stalls-A-1"]).await.page.link("/t/");
+    let link = buyer(&world, &open_sale(&world).await, &["Stalls-A-1"]).await.page.ticket_link();
     let world = world.another_gateway().with_public_url(ORIGIN).with_rate_limit(30_000, &[]);
     let open = async |path: &str, from: &str| world.plain("GET", path).from(from).send().await.status.as_u16();
     for guess in 0..20 {

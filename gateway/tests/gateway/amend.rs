@@ -191,7 +191,7 @@ async fn tickets_stay_valid_after_rescheduling() {
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-12-24T17:30:00Z"});
     let (showtime, token) = (world.showtime(sale).await, world.organizer().await);
     let mut ann = buyer(&other, &showtime, &["Stalls-A-1"]).await;
-    let (tickets, link) = (ann.path.clone(), ann.page.link("/t/"));
+    let (tickets, link) = (ann.path.clone(), ann.page.ticket_link());
     let old = world.post(&format!("{tickets}/link")).token(&token).send().await.expect(StatusCode::OK);
     let old = old["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap().to_owned();
 

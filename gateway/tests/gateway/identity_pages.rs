@@ -91,7 +91,7 @@ async fn a_buyer_registers_confirms_elsewhere_and_finds_the_order_of_a_guest() {
     send(&mut phone, &[("password", PASSWORD)], "Your email has been verified").await;
     assert_eq!(phone.open(&link).await.status, 410);
     assert_page_contains(&mut laptop, "/tickets", "Hamlet").await;
-    laptop.open(&laptop.page.link("/t/")).await.expect(200, "paid");
+    laptop.open(&laptop.page.ticket_link()).await.expect(200, "paid");
 
     phone.open("/account").await;
     send(&mut phone, &[("do", "wishes"), ("name", "Annie"), ("language", "de")], "value=\"Annie\"").await;

@@ -145,6 +145,12 @@ impl Page {
         rest[..rest.find(['"', '<', ' ']).unwrap()].to_owned()
     }
 
+    /// The short link of the first order on the page, without the name of a download.
+    #[track_caller]
+    pub fn ticket_link(&self) -> String {
+        self.link("/t/").split('/').take(3).collect::<Vec<_>>().join("/")
+    }
+
     /// The hidden fields of the form that goes to `action`.
     #[track_caller]
     pub fn form(&self, action: &str) -> Vec<(String, String)> {
