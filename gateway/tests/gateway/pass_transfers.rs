@@ -158,7 +158,7 @@ async fn taking_back_gives_the_buyer_a_new_code() {
     assert!(new["code"].is_string() && new["code"] != old["code"] && new["transfer"].is_null(), "{new}");
     let [to_ann, to_bob] = fixture.expect_emails().await;
     assert_eq!(to_ann.pictures().unwrap().len(), 1);
-    assert_contains_all(&to_bob.subject, &["taken back"]);
+    assert_contains_all(&to_bob.subject, &["transfer cancelled"]);
     as_recipient(&fixture, &received, "accept", json!({})).await.expect_problem(409, "transfer_canceled");
     assert!(ann.open(&format!("{received}?lang=de")).await.contains("Diese Karte wurde zurückgeholt"));
 }

@@ -40,7 +40,9 @@ async fn buyer_returns_a_ticket_after_confirming_the_refund() {
         assert_eq!(staff.send_once("POST", &format!("{settings}/returns"), body).await.status, status);
     }
     let change = format!("/organiser/showtimes/{}/change", fixture.showtime);
-    assert!(staff.open(&change).await.contains("won’t change the return deadline"));
+    staff.open(&change).await;
+    let confirmation = staff.submit(&format!("{change}/move"), &[("starts", "2027-03-12T20:00")]).await;
+    assert!(confirmation.contains("won’t change the return deadline"), "{}", confirmation.html);
 
     assert!(ann.open(&link).await.contains("Return tickets"));
     ann.open(&action).await;
