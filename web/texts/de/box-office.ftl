@@ -35,7 +35,6 @@ office-state-canceled = Storniert
 office-state-expired = Abgelaufen
 office-buyer = Kunde
 office-seats = Karten
-office-placed = Datum
 office-method = Zahlung
 office-total = Summe
 office-tick = Auswahl

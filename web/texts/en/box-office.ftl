@@ -35,7 +35,6 @@ office-state-canceled = Cancelled
 office-state-expired = Expired
 office-buyer = Customer
 office-seats = Tickets
-office-placed = Date
 office-method = Payment
 office-total = Total
 office-tick = Select
