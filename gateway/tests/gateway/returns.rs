@@ -47,7 +47,7 @@ async fn buyer_returns_a_ticket_after_confirming_the_refund() {
     assert!(ann.open(&link).await.contains("Return tickets"));
     ann.open(&action).await;
     assert!(ann.submit(&action, &[]).await.contains("Choose at least one ticket"));
-    assert!(ann.submit(&action, &[("pass", &pass)]).await.contains("The refund is €50"), "{}", ann.page.html);
+    assert!(ann.submit(&action, &[("pass", &pass)]).await.contains("We’ll refund €50"), "{}", ann.page.html);
     assert_eq!(ann.submit(&action, &[("amount", "1")]).await.status, 409);
     assert_eq!(fixture.seat("A-1"), "sold");
     let confirmation = ann.fill(&action, &[]);
