@@ -49,6 +49,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     if let View::Event(event) = &mut copy_sample(samples, "event-one", "event-sold-out").view {
         event.showtimes[0].state = ShowtimeState::SoldOut;
     }
+    if let View::Event(event) = &mut copy_sample(samples, "event-one", "event-few-left").view {
+        (event.showtimes[0].state, event.showtimes[0].left) = (ShowtimeState::Open, Some(12));
+    }
 
     let details = add_variant(samples, "order-tickets", "linked");
     fill_about(&mut details.about);
