@@ -202,7 +202,7 @@ async fn operator_creates_organisation_and_invites_existing_user() {
     send(&mut operator, &[("do", "rename"), ("id", &id), ("name", ORGANISATION)], "already taken").await;
     send(&mut operator, &[("do", "invite"), ("id", &id), ("email", "ann@example.org")], "on its way").await;
 
-    assert_page_contains(&mut other, &emailed_link(&fixture).await, "has not confirmed that address").await;
+    assert_page_contains(&mut other, &emailed_link(&fixture).await, "hasn’t verified that email").await;
     send(&mut other, &[], "You already have an account").await;
     other.open(&other.page.link("/account/sign-in?next=")).await;
     send(&mut other, &[("email", "ann@example.org"), ("password", PASSWORD)], "Join the team").await;
@@ -229,14 +229,14 @@ async fn gate_requires_code_and_proof_of_work_or_account() {
 
     for (is_first, says) in [(true, "data-showtime"), (false, "already been used for this event")] {
         let mut buyer = Browser::new(&fixture.world);
-        assert_page_contains(&mut buyer, &show, "you need an invitation code").await;
+        assert_page_contains(&mut buyer, &show, "You’ll need an access code").await;
         assert_page_contains(&mut buyer, &format!("{entry}?invitation={code}"), &format!("value=\"{code}\"")).await;
         if !is_first {
             send(&mut buyer, &[("invitation", &code)], "Verification failed").await;
         }
         let challenge: Value = serde_json::from_str(&between(&buyer.page, "data-work=\"", "\"")).unwrap();
         send(&mut buyer, &[("invitation", &code), ("altcha", &proof_of_work::solve(&challenge).unwrap())], says).await;
-        assert_eq!(buyer.page.contains("you need an invitation code"), !is_first);
+        assert_eq!(buyer.page.contains("You’ll need an access code"), !is_first);
     }
 
     send(&mut organisation, &[("do", "gate"), ("admits", "confirmed")], "1 of 2 used").await;

@@ -200,7 +200,7 @@ async fn queue_without_free_seats_reports_stall() {
     bob.open(&path).await.expect(200, "outside");
     bob.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
     assert_eq!(status().await["waitsForSeats"], false);
-    let full = r#"<span data-full>The queue is on hold"#;
+    let full = r#"<span data-full>Waiting for more tickets"#;
     assert!(!bob.page.contains(full));
 
     let hold = world.post(&format!("{path}/holds")).token(&admission).key("1").json(json!({"seats": ["Stalls-A-1"]}));

@@ -55,7 +55,7 @@ async fn offer_is_bought_from_its_email_on_another_device() {
     assert_eq!(laptop.submit(&form, &request("bob")).await.status, 422);
     laptop.submit(&form, &request("typo@example.org")).await;
     laptop.submit(&form, &[("email", BOB)]).await;
-    assert_contains_all(&laptop.page.html, &["on the waiting list", "2 tickets", BOB, "whose request they match"]);
+    assert_contains_all(&laptop.page.html, &["on the waiting list", "2 tickets", BOB, "Offers go out in order"]);
     let mut second = Browser::new(world);
     second.open(&form).await;
     assert!(second.submit(&form, &request(BOB)).await.contains("already on the waiting list"), "{}", second.page.html);

@@ -6,7 +6,7 @@ identity-password = Passwort
 identity-new-password = Neues Passwort
 identity-new-password-hint = Mindestens 15 Zeichen, zum Beispiel mehrere zufällige Wörter.
 identity-code = Code
-identity-invitation = Einladungscode
+identity-invitation = Zugangscode
 identity-go-on = Weiter
 identity-remove = Entfernen
 identity-used = Zuletzt verwendet: { $when }
@@ -120,7 +120,7 @@ step-invited-known = Dem Team von { $organisation } beitreten
 step-invited-known-lead = { $email } ist ins Team eingeladen. Ihre Rolle: { $role }. Sie haben schon ein Konto. Bitte melden Sie sich zuerst an.
 step-invited-known-button = Anmelden
 step-invited-other = Dem Team von { $organisation } beitreten
-step-invited-other-lead = Diese Einladung gilt für { $email }. Das hier angemeldete Konto hat diese Adresse nicht bestätigt.
+step-invited-other-lead = Diese Einladung gilt für { $email }. Sie sind mit einem Konto angemeldet, das diese E-Mail-Adresse nicht bestätigt hat.
 step-invited-other-button = Abmelden und weiter
 step-no-scope = Ihnen fehlt die Berechtigung
 step-no-scope-lead = Es wurde nichts geändert. Wenn Sie Zugriff brauchen, wenden Sie sich an einen Admin Ihrer Organisation.
@@ -142,7 +142,7 @@ step-unsubscribed = Sie haben die E-Mails abbestellt
 step-unsubscribed-lead = Sie erhalten keine Erinnerungen und Nachrichten von { $organisation } mehr. Karten, Erstattungen, Terminänderungen und Absagen senden wir Ihnen weiterhin per E-Mail.
 step-unsubscribed-button = Wieder abonnieren
 step-vouched = Willkommen
-step-vouched-lead = Sie sind über den Shop des Veranstalters angemeldet.
+step-vouched-lead = Sie sind über die Website des Veranstalters angemeldet.
 step-vouched-button = Weiter zur Veranstaltung
 
 ## Second factors
@@ -439,19 +439,19 @@ form-codes = Ihre Codes
 form-codes-hint = Einer pro Zeile. Sie sollten schwer zu erraten sein.
 eligibility-add = Codes hinzufügen
 eligibility-link = Dieser Link trägt einen Code für den Kunden ein:
-requires-confirmed = Für diesen Verkauf brauchen Sie ein Konto mit bestätigter E-Mail-Adresse.
-requires-invited = Für diesen Verkauf brauchen Sie einen Einladungscode.
-requires-provider = Für diesen Verkauf müssen Sie sich mit { $provider } anmelden.
-requires-shop = Dieser Verkauf ist für Kunden, die aus dem Shop des Veranstalters kommen.
-requires-work = Ihr Gerät macht eine kurze Prüfung, um Bots fernzuhalten.
-requires-prepare = Jetzt vorbereiten
+requires-confirmed = Für den Kauf brauchen Sie ein Konto mit bestätigter E-Mail-Adresse.
+requires-invited = Für den Kauf brauchen Sie einen Zugangscode.
+requires-provider = Für den Kauf müssen Sie sich mit { $provider } anmelden.
+requires-shop = Diese Karten gibt es nur über die Website des Veranstalters.
+requires-work = Zum Schutz vor Bots prüfen wir kurz automatisch Ihren Browser.
+requires-prepare = Zugang bestätigen
 entry = Bevor es losgeht
-entry-shop = Bitte melden Sie sich dort an und folgen Sie dem Link zu dieser Vorstellung.
-entry-confirm = Ihre Adresse ist noch nicht bestätigt. Öffnen Sie den Link in unserer E-Mail und kommen Sie dann hierher zurück.
+entry-shop = Melden Sie sich dort an und folgen Sie dem Link zu dieser Veranstaltung.
+entry-confirm = Ihre E-Mail-Adresse ist noch nicht bestätigt. Öffnen Sie den Link in unserer E-Mail und kehren Sie dann hierher zurück.
 entry-link = Verknüpfen Sie { $provider } mit Ihrem Konto und kommen Sie dann hierher zurück.
-entry-working = Die Prüfung läuft. Das dauert ein paar Sekunden.
-entry-worked = Die Prüfung ist fertig.
-entry-unable = Dieser Browser kann die Prüfung nicht ausführen. Bitte schalten Sie JavaScript ein oder verwenden Sie einen anderen Browser.
+entry-working = Ihr Browser wird geprüft. Das dauert wenige Sekunden.
+entry-worked = Prüfung abgeschlossen.
+entry-unable = Wir konnten Ihren Browser nicht prüfen. Aktivieren Sie JavaScript oder verwenden Sie einen anderen Browser.
 
 ## For operators
 

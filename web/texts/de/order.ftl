@@ -43,14 +43,14 @@ tickets-missing = Fehlen Karten?
 tickets-missing-why = Auf einem anderen Gerät gekauft? Geben Sie die E-Mail-Adresse Ihrer Bestellung ein, und wir senden Ihnen einen Link.
 tickets-find-guest = Ohne Konto gekauft?
 tickets-sign-in = Sie haben ein Konto? Anmelden
-order-waits = Zahlung offen
+order-waits = Zahlung ausstehend
 tickets-count = { $count ->
     [one] { $count } Karte
    *[other] { $count } Karten
 }
 tickets-returned = Erstattung: { $amount }
 tickets-code = Sie haben einen Kartencode?
-tickets-code-hint = Er sieht so aus: 0070-0001-7Q2M-X9AB-CDEF.
+tickets-code-hint = Zum Beispiel 0070-0001-7Q2M-X9AB-CDEF
 tickets-code-button = Karten öffnen
 tickets-code-wrong = Diesen Code konnten wir nicht finden. Bitte prüfen Sie Ihre Eingabe.
 tickets-code-replaced = Dieser Link wurde ersetzt. Den neuen erhalten Sie von der Person, die bestellt hat, oder vom Veranstalter.

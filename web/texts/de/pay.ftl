@@ -1,6 +1,6 @@
 ## Die Kasse
 
-seats-kept-for = Reserviert für
+seats-kept-for = Noch reserviert:
 pay-head = Kasse
 pay-who = Ihre Angaben
 pay-name = Name

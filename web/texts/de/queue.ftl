@@ -68,8 +68,8 @@ queue-slow = { $room ->
 }
 queue-still = Die Warteschlange <strong>steht gerade still</strong>.
 queue-still-why = Es geht weiter, sobald jemand mit der Platzwahl fertig ist.
-queue-still-eta = Rechnen Sie mit { $wait }.
-queue-on-hold = Die Warteschlange pausiert
+queue-still-eta = Mögliche Wartezeit: { $wait }.
+queue-on-hold = Warten auf freie Karten
 queue-stands = Im Moment sind keine Karten verfügbar. Werden welche frei, bieten wir sie den Ersten in der Warteschlange an.
 queue-progress = Fortschritt in der Warteschlange
 queue-place = Ihre Position
@@ -88,12 +88,12 @@ queue-paused-lead = { $ahead ->
 queue-paused-kept = Ihre Position bleibt erhalten. Sobald es weitergeht, sehen Sie hier Ihre Wartezeit.
 
 queue-called-head = Sie sind an der Reihe
-queue-come-in = Zeit zum Starten: { $time }
+queue-come-in = Starten Sie innerhalb von { $time }
 queue-inside = { $max ->
     [one] Sie können { $max } Karte wählen.
    *[other] Sie können bis zu { $max } Karten wählen.
 }
-queue-if-not = Falls Sie die Zeit verpassen, stellen Sie sich einfach wieder an. Sie sind dann als Nächstes an der Reihe.
+queue-if-not = Falls Sie den Start verpassen, stellen Sie sich einfach wieder an. Sie sind dann als Nächstes an der Reihe.
 
 queue-missed-head = Sie haben den Start verpasst
 queue-missed-lead = Sie haben nicht rechtzeitig gestartet, deshalb war die nächste Person an der Reihe.
@@ -145,7 +145,7 @@ queue-link-open = Ihr persönlicher Link zur Warteschlange
 queue-link-secret = Geben Sie den Link nicht weiter: Wer ihn hat, kann Ihre Position übernehmen.
 queue-leave = Warteschlange verlassen
 queue-leave-lost = Sie verlieren Ihre Position. Das lässt sich nicht rückgängig machen.
-queue-leave-button = Position aufgeben
+queue-leave-button = Ja, Warteschlange verlassen
 renews = Diese Seite aktualisiert sich automatisch.
 renews-stop = Ausschalten
 still = Diese Seite aktualisiert sich nicht automatisch.

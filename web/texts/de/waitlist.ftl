@@ -2,7 +2,7 @@
 
 waitlist = Warteliste
 waitlist-open = Warteliste geöffnet
-waitlist-invitation = Es können wieder Karten frei werden. Tragen Sie sich in die Warteliste ein, dann reservieren wir sie für Sie, sobald Sie an der Reihe sind.
+waitlist-invitation = Tragen Sie sich in die Warteliste ein, um eine Chance auf frei werdende Karten zu haben.
 waitlist-before-queue = Frei werdende Karten bieten wir zuerst der Warteliste an.
 waitlist-see = Sie stehen auf Position { $position }. Eintrag ansehen
 waitlist-join = In die Warteliste eintragen
@@ -21,10 +21,10 @@ waitlist-request = { $count ->
     [one] { $count } Karte
    *[other] { $count } Karten
 }
-waitlist-request-any = jeder Preis
+waitlist-request-any = alle Preise
 waitlist-request-together = nebeneinander
 waitlist-notified = Wir benachrichtigen Sie unter { $ways }, sobald Karten frei werden. Sie können diese Seite schließen.
-waitlist-first-fit = Freie Karten gehen an die erste Person, zu deren Wunsch sie passen. Wer weniger Karten oder einen anderen Preis wünscht, kann deshalb vor Ihnen ein Angebot erhalten. Die Warteliste endet mit dem Verkauf.
+waitlist-first-fit = Angebote gehen der Reihe nach heraus. Wer weniger Karten oder einen anderen Preis sucht, kann aber vor Ihnen eines erhalten. Die Warteliste endet mit dem Verkauf.
 waitlist-exists = Sie stehen bereits auf der Warteliste. Um Ihren Wunsch zu ändern, verlassen Sie sie und tragen sich neu ein.
 waitlist-address-taken = Diese E-Mail-Adresse steht für diesen Termin schon auf der Warteliste. Sie erhalten eine E-Mail, sobald Karten frei werden.
 waitlist-paused = Der Veranstalter hat die Warteliste pausiert. Ihre Position bleibt erhalten.

@@ -1,6 +1,6 @@
 ## Buyer texts for sites that send email
 
-pay-email-mailed = We’ll email your tickets here, and only contact you about this order.
+pay-email-mailed = We’ll send your tickets to this email, and only use it for this order.
 order-show-door = Show your tickets at the door, on your phone or printed.
 order-mailed = We’ve emailed your tickets to { $email }.
 order-transfer-mailed = We’ll email your tickets once we’ve received your payment. Your order number is { $number }.

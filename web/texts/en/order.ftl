@@ -50,10 +50,10 @@ tickets-count = { $count ->
 }
 tickets-returned = Refund: { $amount }
 tickets-code = Have a ticket code?
-tickets-code-hint = It looks like 0070-0001-7Q2M-X9AB-CDEF.
+tickets-code-hint = For example, 0070-0001-7Q2M-X9AB-CDEF
 tickets-code-button = Open tickets
 tickets-code-wrong = We couldn’t find that code. Check it and try again.
-tickets-code-replaced = This link has been replaced. Ask the buyer or the box office for the new one.
+tickets-code-replaced = This link has been replaced. Ask the buyer or the organiser for the new one.
 
 ## Tickets on any device
 
@@ -72,7 +72,7 @@ link-copied = Link copied
 link-code = Or enter { $code } under “My tickets”.
 link-secret = Anyone with the link can use and manage your tickets.
 link-lost = Shared it by mistake?
-link-lost-what = The old link will stop working on all devices. Your tickets’ QR codes won’t change: if someone may have copied them, contact the box office.
+link-lost-what = The old link will stop working on all devices. Your tickets’ QR codes won’t change: if someone may have copied them, contact the organiser.
 link-renew = Reset link
 link-renewed = This is your new link. The old one no longer works.
 offline-kept = Available offline

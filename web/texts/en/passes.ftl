@@ -31,9 +31,9 @@ pass-refusal-transfer_accepted = The ticket has already been accepted, so you ca
 pass-refusal-too_many_transfers = This ticket has been sent ten times and can’t be sent again.
 pass-refusal-too_many_requests = Too many tickets from this order have been sent in the last hour. Please try again later.
 pass-refusal-not_relayed = Ticket transfers aren’t available in this shop.
-pass-refusal-returns_not_allowed = The organiser does not accept returns for this event.
+pass-refusal-returns_not_allowed = The organiser doesn’t accept returns for this event.
 pass-refusal-returns_closed = The deadline for returns has passed.
-pass-refusal-nobody_waiting = You can only return this ticket while someone on the waiting list wants its price band. Please try again later.
+pass-refusal-nobody_waiting = You can only return this ticket when someone on the waiting list wants one in its price band. Please try again later.
 pass-refusal-nothing_chosen = Choose at least one ticket.
 pass-refusal-amount_changed = The refund has changed, so nothing was returned. Please check the new amount.
 

@@ -5,7 +5,7 @@ payment-method-page-hint = You’ll be redirected to pay securely.
 payment-method-transfer = Bank transfer
 payment-method-transfer-hint = We’ll hold your seats until { $when }. You’ll get your tickets once we’ve received your payment.
 payment-method-test = Test mode: online payments and test cards won’t be charged.
-payment-method-none = No payment methods are available right now. Please contact the box office.
+payment-method-none = No payment methods are available right now. Please contact the organiser.
 
 ## Pending payments
 
@@ -33,14 +33,14 @@ order-mismatch = Your payment didn’t match your order total, so we’ll refund
 order-unbought-late = Order { $number } wasn’t completed: we didn’t receive the full amount while the seats were available.
 order-unbought-canceled = Order { $number } wasn’t completed because it was cancelled.
 order-back-pending = Your refund is being processed.
-order-back-failed = The refund didn’t go through, so we’ll try again. If your card or bank account has changed, please contact the box office.
-order-back-by_hand = The box office will send this refund manually to the account you paid from, which can take a few days longer.
+order-back-failed = The refund didn’t go through, so we’ll try again. If your card or bank account has changed, please contact the organiser.
+order-back-by_hand = The organiser will send this refund manually to the account you paid from, which can take a few days longer.
 notice-payment_unfinished = You haven’t finished paying.
 notice-payment_unfinished-next = You haven’t been charged, and we’re still holding your seats. Try again or choose another payment method.
 notice-provider_down = We can’t reach our payment provider.
 notice-provider_down-next = You haven’t been charged, and we’re still holding your seats. Please try again in a moment.
 notice-provider_refuses = We couldn’t process this payment.
-notice-provider_refuses-next = You haven’t been charged. Please choose another payment method or contact the box office.
+notice-provider_refuses-next = You haven’t been charged. Please choose another payment method or contact the organiser.
 
 ## Back in another browser
 
@@ -71,7 +71,7 @@ transfer-copy = Copy
 transfer-copied = Copied
 transfer-code = QR code for this bank transfer
 transfer-code-how = Scan with your banking app
-transfer-no-account = Our bank details aren’t available right now. Please contact the box office.
+transfer-no-account = Our bank details aren’t available right now. Please contact the organiser.
 transfer-other = Pay another way
 transfer-other-text = Pay the full amount now to get your tickets straight away. We’ll refund anything you’ve already sent.
 invoice = Pro forma invoice

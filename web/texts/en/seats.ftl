@@ -203,7 +203,7 @@ notice-area_full = { $available ->
    *[other] Only { $available } tickets are left for that area.
 }
 notice-area_full-next = Your basket hasn’t changed. Please choose fewer tickets or another area.
-notice-nothing_chosen = Nothing was chosen.
+notice-nothing_chosen = You haven’t selected anything.
 notice-nothing_chosen-next = Please select at least one and try again.
 notice-need_not_stated = That seat is reserved for wheelchair users and their companions.
 notice-need_not_stated-next = To choose it, turn on “Wheelchair-accessible seats”. Otherwise, please choose another seat.

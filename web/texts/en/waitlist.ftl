@@ -2,7 +2,7 @@
 
 waitlist = Waiting list
 waitlist-open = Waiting list open
-waitlist-invitation = More tickets may be released. Join the waiting list and we’ll hold them for you when it’s your turn.
+waitlist-invitation = Join the waiting list for a chance to buy any tickets that become available.
 waitlist-before-queue = Released tickets are offered to the waiting list first.
 waitlist-see = You’re number { $position }. View details
 waitlist-join = Join the waiting list
@@ -14,7 +14,7 @@ waitlist-privacy = We’ll only use your details to offer you tickets, and will 
 waitlist-no-contact = We can’t notify you, so please check this page regularly for an offer.
 waitlist-accessible = For wheelchair spaces, please contact the organiser.
 waitlist-seats-fit = Good news: matching tickets are available now.
-waitlist-back = Back to the event
+waitlist-back = Back to event
 waitlist-waiting-head = You’re on the waiting list
 waitlist-position = Your position
 waitlist-request = { $count ->
@@ -24,7 +24,7 @@ waitlist-request = { $count ->
 waitlist-request-any = any price
 waitlist-request-together = seats together
 waitlist-notified = We’ll notify you at { $ways } if tickets become available. You can close this page.
-waitlist-first-fit = Tickets are offered to the first person whose request they match, so someone who wants fewer tickets or another price may get an offer before you. The list closes when sales end.
+waitlist-first-fit = Offers go out in order, but someone who wants fewer tickets or a different price may get one before you. The list closes when sales end.
 waitlist-exists = You’re already on the waiting list. To change your request, leave and join again.
 waitlist-address-taken = This email is already on the waiting list for this date. We’ll email you if tickets become available.
 waitlist-paused = The organiser has paused the waiting list. You won’t lose your position.
@@ -75,11 +75,11 @@ privacy-record-transfer = Ticket received:
 
 # The offer's email, SMS and push notification
 
-email-offer-subject = Tickets are reserved for you: { $show }
+email-offer-subject = We’re holding tickets for you: { $show }
 email-offer-head = We have tickets for you
 email-offer-text = You joined the waiting list for this event, and matching tickets are now available.
 email-offer-by = Buy them for { $amount } by { $when }. After that, we’ll offer them to the next person.
 email-offer-button = Go to checkout
 email-offer-decline = If you no longer want the tickets, please open the link and decline the offer.
 email-offer-secret = Don’t forward this email: the link gives access to your offer and your other tickets for this event. If you didn’t join this waiting list, you can ignore this email.
-email-offer-short = Tickets for { $show } are reserved for you until { $when }: { $link }
+email-offer-short = We’re holding tickets for { $show } for you until { $when }: { $link }
