@@ -140,14 +140,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
     sample.view = describe(&[], Some("show"));
     fill_about(&mut sample.details.about);
     for why in ["no-picture", "large", "small", "quota"] {
-        let wrong = [
-            ("picture", why),
-            ("ageMin", "number"),
-            ("address", "text"),
-            ("email", "email"),
-            ("phone", "phone"),
-            ("termsUrl", "link"),
-        ];
+        let wrong = [("picture", why), ("ageMin", "number"), ("pictureText", "text")];
         copy_sample(samples, "event-bare", &format!("office-about-{why}")).view = describe(&wrong, None);
     }
 }

@@ -105,7 +105,8 @@ fn add_confirmations(samples: &mut Vec<Sample>) {
     sample.details.performance = Some(PerformanceNav { show: show(), is_canceled: false, dates });
     sample.details.organiser.change.fields = vec![("why".to_owned(), "The singer is ill.".to_owned())];
     add_variant(samples, "office-confirm", "move").organiser.change.new_start = Some(moment(SATURDAY + 7 * DAY));
-    add_variant(samples, "office-confirm-move", "by-email").channels.mail = true;
+    let details = add_variant(samples, "office-confirm-move", "by-email");
+    (details.channels.mail, details.ticket.passes.returns_until) = (true, Some(moment(SATURDAY - DAY)));
     add_variant(samples, "office-confirm", "prices").organiser.change.new_prices =
         vec![("Stalls".to_owned(), euros(95), euros(9))];
 }
