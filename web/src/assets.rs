@@ -19,10 +19,17 @@ static WHOLE_SHEET: LazyLock<(Vec<u8>, String)> = LazyLock::new(|| {
         Files::iter().filter(|path| path.starts_with(SHEET_PARTS) && path.ends_with(".css")).collect();
     parts.sort();
     let parts: Vec<_> = parts.iter().filter_map(|path| Files::get(path)).map(|file| file.data).collect();
-    let bytes = parts.join(&b'\n');
+    let bytes = strip_comments(&String::from_utf8_lossy(&parts.join(&b'\n'))).into_bytes();
     let etag = format!("\"{}\"", hex(&Sha256::digest(&bytes)[..8]));
     (bytes, etag)
 });
+
+/// Removes CSS comments, which are a fifth of the compressed sheet. No string in the sheet may contain `/*`.
+fn strip_comments(css: &str) -> String {
+    let mut pieces = css.split("*/");
+    let rest = pieces.next_back().unwrap_or_default();
+    pieces.map(|piece| piece.split_once("/*").map_or(piece, |(rules, _)| rules)).chain([rest]).collect()
+}
 
 /// A static asset.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -96,7 +103,8 @@ mod tests {
     fn files_have_types_and_hashes() {
         let style = asset("style.css").expect("the style sheet");
         assert_eq!(style.content_type, "text/css; charset=utf-8");
-        assert!(style.bytes.starts_with(b"/* Vestibule"));
+        assert!(style.bytes.trim_ascii_start().starts_with(b":root"));
+        assert_eq!(strip_comments("a{} /* one /* two */b{}/**/ c{}"), "a{} b{} c{}");
         assert_eq!(style.etag.len(), 18);
         assert_ne!(asset("icon.svg").expect("the icon").etag, style.etag);
         assert_eq!(asset("js/page.js").expect("a script").content_type, "text/javascript; charset=utf-8");

@@ -140,7 +140,11 @@ async fn box_office_refunds_seat_changes_email_and_shares_link() {
     // Refunds one seat, and takes it back.
     let own = world.organizer().await;
     office.submit(&format!("{path}/refund"), &[]).await;
-    assert!(office.page.status == 422 && office.page.contains("You haven’t selected anything."), "{}", office.page.html);
+    assert!(
+        office.page.status == 422 && office.page.contains("You haven’t selected anything."),
+        "{}",
+        office.page.html
+    );
     office.submit(&format!("{path}/refund"), &[("seat", "Stalls-A-1"), ("reason", "ill")]).await;
     // Refunds cannot be undone, so they need confirmation.
     for text in ["Confirm refund", "€50", "Stalls A 1"] {
@@ -216,7 +220,11 @@ async fn bulk_refund_reports_result_per_order() {
     let ticked: Vec<(&str, &str)> =
         ids.iter().map(|id| ("order", id.as_str())).chain([("reason", "no show")]).collect();
     office.submit("/organiser/orders/refunds", &[]).await;
-    assert!(office.page.status == 422 && office.page.contains("You haven’t selected anything."), "{}", office.page.html);
+    assert!(
+        office.page.status == 422 && office.page.contains("You haven’t selected anything."),
+        "{}",
+        office.page.html
+    );
     office.submit("/organiser/orders/refunds", &ticked).await;
     for text in ["b1@example.org", "€100", "Nothing to refund"] {
         assert!(office.page.contains(text), "{text}: {}", office.page.html);

@@ -645,7 +645,7 @@ async fn hashed_assets_are_cached_as_immutable() {
         let answer = world.plain("GET", &path).header("accept-encoding", gzip).send().await;
         assert_eq!((answer.header("content-type"), answer.header("cache-control")), ("text/css; charset=utf-8", cache));
         assert_eq!(answer.header("content-encoding"), gzip);
-        assert_eq!(answer.body.len() < 22_000, gzip == "gzip");
+        assert_eq!(answer.body.len() < 17_000, gzip == "gzip");
     }
     for path in ["Cargo.toml", "../Cargo.toml", "js", ""] {
         let answer = world.plain("GET", &format!("/assets/{hash}/{path}")).send().await;
