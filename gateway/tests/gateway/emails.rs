@@ -283,7 +283,7 @@ async fn announcement_needs_confirmation() {
     office.open(&page).await;
     assert_eq!(office.submit(&page, &[("subject", "Parking"), ("text", "Dear {nmae}")]).await.status, 422);
     let typed = [("subject", "Parking for {show}"), ("text", "Dear {name},\r\n\r\nthe \"car park\" is closed.")];
-    assert_contains_all(&office.submit(&page, &typed).await.html, &["Send this to 1 order?"]);
+    assert_contains_all(&office.submit(&page, &typed).await.html, &["Email the ticket holders of 1 order?"]);
     let [] = fixture.expect_emails().await;
     let sure = office.fill(&page, &[("sure", "1")]);
     for _double_click in 0..2 {

@@ -21,8 +21,8 @@ office-count = { $count ->
    *[other] { $count } Bestellungen
 }
 office-count-cut = Angezeigt werden die neuesten { $count } Bestellungen. Ältere finden Sie über die Filter.
-office-export-xlsx = Export (Excel)
-office-export-csv = Export (CSV)
+office-export-xlsx = Excel-Export
+office-export-csv = CSV-Export
 office-next = Nächste Seite
 office-first = Erste Seite
 office-state = Status
@@ -91,7 +91,7 @@ form-error-refundable = So viel lässt sich bei dieser Bestellung nicht erstatte
 office-has = Karten
 office-has-nothing = Diese Bestellung enthält keine gültigen Karten.
 office-happened = Verlauf
-office-fact-came_in = Aus der Warteschlange eingelassen, Position { $place }
+office-fact-came_in = Aus der Warteschlange zugelassen, Position { $place }
 office-fact-ordered = Bestellung aufgegeben
 office-fact-ordered_via = Bestellung mit dem Zugangscode für { $channel } aufgegeben
 office-fact-paid = Zahlung über { $amount } eingegangen

@@ -3,7 +3,7 @@
 org-part-change = Preise und Termin
 form-move = Termin verschieben
 form-move-lead = Bevor sich etwas ändert, sehen Sie, wer betroffen ist.
-form-move-text = Die Karten bleiben gültig und zeigen den neuen Termin. Wer nicht kommen kann, braucht eine Erstattung von Ihnen.
+form-move-text = Die Karten bleiben gültig und zeigen den neuen Termin. Wer nicht kommen kann, dem müssen Sie die Karten erstatten.
 form-starts = Neuer Termin ({ $zone })
 form-why = Grund (optional)
 form-why-hint = Ihre Besucher sehen diesen Text.
@@ -59,7 +59,7 @@ bulk-refund-returned = Erstattet
 bulk-refund-outstanding = Ausstehend
 bulk-refund-under-way = Offene Erstattungen
 bulk-refund-failed = Fehlgeschlagen
-bulk-refund-by-hand = Ihr Zahlungsdienst kann keine Erstattungen senden. Bitte erstatten Sie diese Bestellungen manuell.
+bulk-refund-by-hand = Ihr Zahlungsanbieter kann keine Erstattungen senden. Bitte erstatten Sie diese Bestellungen manuell.
 bulk-refund-again = Die Erstattungen laufen weiter, auch wenn Sie diese Seite schließen. Sie wird in { $time } aktualisiert.
 bulk-refund-stop = Nicht mehr aktualisieren
 bulk-refund-told = Wer seine Karten öffnet, sieht die Absage. Es wird keine E-Mail verschickt.
@@ -68,11 +68,11 @@ bulk-refund-failures = { $count ->
     [one] { $count } Erstattung ist fehlgeschlagen
    *[other] { $count } Erstattungen sind fehlgeschlagen
 }
-bulk-refund-failures-text = Der Zahlungsdienst hat diese Erstattungen abgelehnt. Wir versuchen es mindestens einmal am Tag erneut. Schlägt eine dauerhaft fehl, wenden Sie sich an den Käufer.
+bulk-refund-failures-text = Der Zahlungsanbieter hat diese Erstattungen abgelehnt. Wir versuchen es mindestens einmal am Tag erneut. Schlägt eine dauerhaft fehl, wenden Sie sich an den Kunden.
 
 ## Was das Publikum liest
 
-org-part-about = Veranstaltung
+org-part-about = Veranstaltungsdetails
 form-look = Im Shop ansehen
 form-show = Diese Angaben gelten für alle Termine.
 form-title = Titel
@@ -88,11 +88,11 @@ form-pictureText-hint = Beschreibt das Bild für Menschen, die einen Screenreade
 form-lengthMinutes = Dauer
 form-lengthMinutes-hint = In Minuten, mit Pause.
 form-intervalMinutes = Pause
-form-intervalMinutes-hint = In Minuten. 0 heißt keine.
+form-intervalMinutes-hint = In Minuten. Ohne Pause geben Sie 0 ein.
 form-doorsMinutes = Einlass
 form-doorsMinutes-hint = Minuten vor Beginn.
 form-ageMin = Mindestalter
-form-ageMin-hint = 0 heißt für jedes Alter.
+form-ageMin-hint = Ohne Altersbeschränkung geben Sie 0 ein.
 form-show-button = Veranstaltung speichern
 form-done-show = Veranstaltung gespeichert.
 form-elsewhere = Für alle Veranstaltungen, unter Einstellungen:
@@ -122,7 +122,7 @@ form-accessibilityUrl = Link zur Erklärung zur Barrierefreiheit
 form-seller-button = Angaben speichern
 form-done-seller = Angaben gespeichert.
 settings-payments = Zahlungen
-settings-payments-lead = Bankverbindung und Zahlungsdienst finden Sie unter Finanzen.
+settings-payments-lead = Bankverbindung und Zahlungsanbieter finden Sie unter Finanzen.
 settings-payments-link = Zahlungseinstellungen öffnen
 
 ## Was nicht stimmt

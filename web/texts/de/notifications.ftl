@@ -41,9 +41,9 @@ mails-colour-button = Branding bearbeiten
 mails-sender = Die E-Mails werden im Namen Ihrer Organisation gesendet. Antworten gehen an die E-Mail für Kundenfragen unter „Organisation“.
 mails-all = E-Mails
 mail-stalled = E-Mails verzögern sich.
-mail-stalled-next = Karten und andere E-Mails werden gesendet, sobald der Versand wieder läuft. Bitte informieren Sie Ihre Systemadministration.
+mail-stalled-next = Karten und andere E-Mails werden gesendet, sobald der Versand wieder läuft. Bitte informieren Sie Ihren Administrator.
 mail-unsent = Der E-Mail-Versand ist noch nicht eingerichtet.
-mail-unsent-next = Bitte wenden Sie sich an Ihre Systemadministration.
+mail-unsent-next = Bitte wenden Sie sich an Ihren Administrator.
 mail-kind-turn = Sie sind dran
 mail-when-turn = Wenn jemand an der Reihe ist und benachrichtigt werden möchte
 mail-kind-transfer = Bankverbindung
@@ -66,7 +66,7 @@ mail-in-de = Deutsch
 mail-subject = Betreff
 mail-text = Nachricht
 mail-placeholders = Platzhalter:
-mail-is-name = Name des Käufers
+mail-is-name = Name des Kunden
 mail-is-order = Bestellnummer
 mail-is-show = Veranstaltung
 mail-is-date = Datum und Uhrzeit
@@ -94,8 +94,8 @@ messages-lead = { $count ->
 messages-no-adverts = Unbezahlte Bestellungen und abgemeldete Empfänger sind ausgenommen. Senden Sie nur Informationen zur Veranstaltung, keine Werbung.
 messages-next = Nachricht prüfen
 messages-sure = { $count ->
-    [one] An { $count } Bestellung senden?
-   *[other] An { $count } Bestellungen senden?
+    [one] An die Besucher aus { $count } Bestellung senden?
+   *[other] An die Besucher aus { $count } Bestellungen senden?
 }
 messages-sure-next = Das lässt sich nicht rückgängig machen.
 messages-send = E-Mail senden
@@ -104,12 +104,12 @@ messages-sent = Gesendete Nachrichten
 messages-none-left = Sie haben das Limit von 20 Nachrichten für diesen Termin erreicht.
 form-done-message = Ihre Nachricht ist unterwegs.
 form-move-mailed = Wir senden den neuen Termin sofort per E-Mail an alle Besucher, auch bei unbezahlten Bestellungen.
-form-sure-mailed = Wir senden allen Käufern eine E-Mail mit Ihrem Grund. Wenn Sie die Besucherliste brauchen, laden Sie sie vorher herunter, denn danach ist sie leer.
-bulk-refund-mailed = Alle Käufer erhalten die Absage per E-Mail.
+form-sure-mailed = Wir senden allen Kunden eine E-Mail mit Ihrem Grund. Wenn Sie die Besucherliste brauchen, laden Sie sie vorher herunter, denn danach ist sie leer.
+bulk-refund-mailed = Alle Kunden erhalten die Absage per E-Mail.
 office-resend = Karten erneut senden
 office-resent = Die Karten sind unterwegs an { $email }.
 office-bounced = Unsere E-Mail an { $email } war unzustellbar.
-office-bounced-next = Prüfen Sie die E-Mail-Adresse mit dem Käufer, korrigieren Sie sie und senden Sie die Karten erneut. Der Mailserver meldet:
+office-bounced-next = Prüfen Sie die E-Mail-Adresse mit dem Kunden, korrigieren Sie sie und senden Sie die Karten erneut. Der Mailserver meldet:
 office-note-bounced = E-Mail an { $before } unzustellbar
 office-note-resent = Karten erneut an { $before } gesendet
 

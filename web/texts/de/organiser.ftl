@@ -4,7 +4,7 @@ sign-in = Anmelden
 sign-in-head = Anmelden
 sign-in-lead = Mit diesem Link melden Sie sich auf diesem Gerät an. Er gilt nur einmal.
 sign-in-over = Dieser Link ist abgelaufen oder wurde schon benutzt
-sign-in-how = Einen Anmeldelink bekommen Sie von Ihrer Administration. Dieser Befehl erstellt ihn:
+sign-in-how = Einen Anmeldelink erhalten Sie von Ihrem Administrator. Dieser Befehl erstellt ihn:
 
 ## Navigation
 
@@ -58,7 +58,7 @@ org-closed = Verkauf beendet
 ## Eine Vorstellung im Verkauf
 
 org-live = Dashboard
-org-seats-sold = Verkaufte Tickets
+org-seats-sold = Verkaufte Karten
 org-seats-of = von { $seats } im Verkauf
 org-reserved = Reserviert
 org-reserved-hint = im Warenkorb oder noch unbezahlt
@@ -69,11 +69,11 @@ org-orders = { $count ->
 org-waiting = In der Warteschlange
 org-waiting-hint = warten auf ihren Aufruf
 org-let-in = Zugelassen
-org-let-in-max = letzte Minute, Limit { $max }
+org-let-in-max = in der letzten Minute (Limit { $max })
 org-let-in-course = In der letzten Minute zugelassen: { $count }. Das Limit ist { $max }.
 org-limit = Limit: { $max }
-org-inside = Aktive Käufer
-org-inside-max = Limit { $max }
+org-inside = Kunden im Shop
+org-inside-max = von höchstens { $max }
 org-full-at = Voraussichtlich ausverkauft
 org-full-pace = beim aktuellen Tempo
 org-full = { $seats } im Verkauf
@@ -99,13 +99,13 @@ org-pause = Warteschlange pausieren
 org-pause-sale = Verkauf pausieren
 org-resume = Warteschlange fortsetzen
 org-resume-sale = Verkauf fortsetzen
-org-pause-hint = Während einer Pause verliert niemand seinen Platz, und aktive Käufer können ihre Bestellung abschließen.
+org-pause-hint = Während einer Pause verliert niemand seinen Platz, und Kunden im Shop können ihre Bestellung abschließen.
 org-close = Verkauf beenden
 org-close-soon = Der Verkauf startet dann nicht und wird im Shop als beendet angezeigt.
 org-close-now = Verkaufsstart absagen
 org-rate = Zulassungen pro Minute
 org-rate-chart = Zulassungen pro Minute
-org-inside-at-once = Maximal aktive Käufer
+org-inside-at-once = Maximale Kundenzahl im Shop
 org-set-pace = Limits speichern
 org-tell = Mitteilung an die Warteschlange
 org-message = Nachricht an alle Wartenden
@@ -115,7 +115,7 @@ org-published = Ihre Veranstaltung wurde veröffentlicht.
 org-published-next = Sie steht jetzt im Shop, und der Verkauf startet automatisch.
 org-published-open = Sie steht jetzt im Shop, und der Verkauf läuft.
 org-replaced = Dieser Eintrag wurde ersetzt.
-org-replaced-next = Hier verkaufte Tickets bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
+org-replaced-next = Hier verkaufte Karten bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
 org-replaced-see = Neuen Eintrag ansehen
 org-replaced-for-good = Dieser Verkauf ist endgültig beendet.
 org-did-pause = Die Warteschlange ist pausiert.
@@ -152,10 +152,10 @@ terms-rush-others = { $count ->
    *[other] Er teilt sie mit { $count } Terminen, die sie schon vorher genutzt haben.
 }
 terms-rush-moves = Seine Seite erhält dafür eine neue URL. Die alte URL und Ihre Zugangscodes gelten weiter.
-terms-rush-live = Das ist nicht mehr möglich, weil schon Käufer da sind.
+terms-rush-live = Das ist nicht mehr möglich, weil bereits Kunden im Shop oder in der Warteschlange waren.
 terms-rush-not-selling = Das geht nicht, solange der Verkauf pausiert oder beendet ist.
 terms-rush-other-plan = Das geht nicht, weil sich der Saalplan seit der Veröffentlichung geändert hat.
-terms-rush-none-left = Zurzeit ist keine eigene Kapazität frei. Ihre Systemadministration kann weitere hinzufügen.
+terms-rush-none-left = Zurzeit ist keine eigene Kapazität frei. Ihr Administrator kann weitere hinzufügen.
 terms-rush-begin = Eigene Kapazität nutzen
 terms-rush-stop = Eigene Kapazität freigeben
 terms-rush-moved = Dieser Termin hat jetzt eigene Kapazität.

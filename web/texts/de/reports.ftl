@@ -26,8 +26,8 @@ report-net = Nettoumsatz
 report-other = Erstattungen und sonstige Zahlungen
 report-total = Summe
 report-everybody = Freier Verkauf
-report-xlsx = Excel exportieren
-report-csv = CSV exportieren
+report-xlsx = Excel-Export
+report-csv = CSV-Export
 report-nothing = Noch keine Verkäufe.
 
 ## Wer kommt
@@ -41,11 +41,11 @@ guests-free = Frei
 guests-others = Reserviert oder gesperrt
 guests-here = Eingecheckt
 guests-seats = Plätze
-guests-quantity = Tickets
+guests-quantity = Karten
 guests-none = Noch keine Besucher
 guests-held-for = Gesperrt für
 guests-not-booked = Noch nicht mit dem Zugangscode gebucht
-guests-earlier = Dieser Termin ersetzt einen früheren Eintrag, dessen Tickets weiterhin gelten.
+guests-earlier = Dieser Termin ersetzt einen früheren Eintrag, dessen Karten weiterhin gelten.
 guests-earlier-see = Dessen Besucherliste ansehen
 
 ## Gesperrte Plätze
@@ -83,11 +83,11 @@ blocked-submit = Plätze sperren
 blocked-release = Freigeben
 blocked-release-these = Plätze freigeben
 blocked-sold-before = Im früheren Eintrag verkauft
-blocked-sold-before-next = Diese Plätze wurden im Eintrag verkauft, den dieser Termin ersetzt. Um einen Platz freizugeben, erstatten Sie zuerst dort das Ticket.
+blocked-sold-before-next = Diese Plätze wurden im Eintrag verkauft, den dieser Termin ersetzt. Um einen Platz freizugeben, erstatten Sie zuerst dort die Karte.
 blocked-sold-before-orders = Bestellungen ansehen
 blocked-code = Zugangscode:
 blocked-code-for = Zugangscode für { $name }:
-blocked-code-how = Mit dem Code oder Link sind diese Plätze buchbar, solange der Verkauf läuft. Es gelten die regulären Preise und Ticketlimits. Die Warteschlange gilt auch mit Code, bis der freie Verkauf ausverkauft ist.
+blocked-code-how = Mit dem Code oder Link sind diese Plätze buchbar, solange der Verkauf läuft. Es gelten die regulären Preise und Kartenlimits. Die Warteschlange gilt auch mit Code, bis der freie Verkauf ausverkauft ist.
 blocked-code-link = Buchungslink, gültig bis { $when }
 blocked-code-make = Code und Link anzeigen
 blocked-picked = Ausgewählte Plätze: { $count }
@@ -113,10 +113,10 @@ stats-incomplete = Einige Termine sind gerade nicht verfügbar. Laden Sie die Se
 stats-percent = { $percent } %
 stats-sold-of = { $percent } % von { $all } im Verkauf
 stats-sales = Verkauf
-stats-for-sale = Tickets im Verkauf
+stats-for-sale = Karten im Verkauf
 stats-for-seats = { $count ->
-    [one] für { $count } Ticket
-   *[other] für { $count } Tickets
+    [one] für { $count } Karte
+   *[other] für { $count } Karten
 }
 stats-of-queued = { $percent } % der Warteschlange
 stats-of-ordered = { $percent } % der Bestellungen
@@ -134,16 +134,16 @@ stats-where = Abbrüche
 stats-lost-queued = Warteschlange verlassen
 stats-lost-called = Aufruf verpasst
 stats-lost-entered = Ohne Auswahl gegangen
-stats-lost-chose = Warenkorb abgebrochen
+stats-lost-chose = Warenkorb nicht bestellt
 stats-lost-ordered = Zahlung nicht abgeschlossen
-stats-most = meiste Abbrüche
+stats-most = die meisten Abbrüche
 stats-sideways = Wischen Sie zur Seite, um alle { $count } Termine zu sehen.
 stats-still = Noch aktiv
-stats-still-queued = Noch wartend
+stats-still-queued = Noch in der Warteschlange
 stats-no-turn = Nicht aufgerufen
 stats-still-called = Gerade aufgerufen
 stats-still-entered = Gerade in der Platzwahl
-stats-still-chose = Im Checkout
+stats-still-chose = An der Kasse
 stats-still-ordered = Zahlung ausstehend
 stats-nobody = Noch hat niemand die Warteschlange betreten.
 stats-no-order = Noch keine Bestellungen.
@@ -164,5 +164,5 @@ stats-days = { $count ->
     [one] { $count } Tag
    *[other] { $count } Tage
 }
-stats-how-fast = Sperrungen und erstattete Tickets zählen nicht als verkauft. Zeiten sind aufgerundet.
+stats-how-fast = Sperrungen und erstattete Karten zählen nicht als verkauft. Zeiten sind aufgerundet.
 stats-dash = Ein Strich bedeutet, dass ein Wert noch nicht erreicht ist oder nicht zutrifft.

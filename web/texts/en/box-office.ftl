@@ -21,8 +21,8 @@ office-count = { $count ->
    *[other] { $count } orders
 }
 office-count-cut = Showing the newest { $count } orders. Use the filters to find older ones.
-office-export-xlsx = Export (Excel)
-office-export-csv = Export (CSV)
+office-export-xlsx = Export Excel
+office-export-csv = Export CSV
 office-next = Next page
 office-first = First page
 office-state = Status

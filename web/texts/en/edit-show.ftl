@@ -6,7 +6,7 @@ form-move-lead = You’ll see who is affected before anything changes.
 form-move-text = Tickets stay valid and show the new date. You’ll need to refund anyone who can’t attend.
 form-starts = New date and time ({ $zone })
 form-why = Reason (optional)
-form-why-hint = Buyers will see this.
+form-why-hint = Customers will see this.
 form-alongside = Keep both performances
 form-move-button = Review change
 confirm-move-head = Reschedule this performance?
@@ -17,7 +17,7 @@ confirm-move-orders = { $count ->
     [one] This affects { $count } paid order.
    *[other] This affects { $count } paid orders.
 }
-confirm-move-unmailed = Email isn’t set up, so you’ll need to tell your buyers yourself.
+confirm-move-unmailed = Email isn’t set up, so you’ll need to tell your customers yourself.
 confirm-move-transfers = Any bank transfer deadlines are adjusted to the new date.
 confirm-move-button = Reschedule performance
 form-done-move = We’ve rescheduled this performance. Tickets now show the new date.
@@ -39,10 +39,10 @@ form-cancel-text = { $count ->
 }
 form-cancel-final = This cannot be undone.
 form-reason = Reason for cancelling
-form-reason-hint = Buyers will see this on their tickets and on the event page.
+form-reason-hint = Customers will see this on their tickets and on the event page.
 form-cancel-button = Review cancellation
 form-sure = Cancel the performance on { $when }?
-form-sure-tell = Email isn’t set up, so you’ll need to tell your buyers yourself. Download the attendee list first, as it will be empty afterwards.
+form-sure-tell = Email isn’t set up, so you’ll need to tell your customers yourself. Download the attendee list first, as it will be empty afterwards.
 form-sure-guests = Open attendee list
 form-sure-yes = Cancel and refund all orders
 form-sure-no = Keep performance
@@ -62,13 +62,13 @@ bulk-refund-failed = Failed
 bulk-refund-by-hand = Your payment provider can’t send refunds, so you’ll need to refund these orders manually.
 bulk-refund-again = Refunds continue if you close this page. Next update in { $time }.
 bulk-refund-stop = Stop updating
-bulk-refund-told = Buyers see the cancellation when they open their tickets. No email is sent.
+bulk-refund-told = Customers see the cancellation when they open their tickets. No email is sent.
 bulk-refund-orders = View orders
 bulk-refund-failures = { $count ->
     [one] { $count } refund failed
    *[other] { $count } refunds failed
 }
-bulk-refund-failures-text = The payment provider declined these refunds. We’ll retry at least once a day. If one keeps failing, contact the buyer.
+bulk-refund-failures-text = The payment provider declined these refunds. We’ll retry at least once a day. If one keeps failing, contact the customer.
 
 ## Public event details
 
@@ -88,11 +88,11 @@ form-pictureText-hint = Describes the image for people who use a screen reader.
 form-lengthMinutes = Running time
 form-lengthMinutes-hint = Minutes, including the interval.
 form-intervalMinutes = Interval
-form-intervalMinutes-hint = Minutes. 0 if there is none.
+form-intervalMinutes-hint = Minutes. Enter 0 for no interval.
 form-doorsMinutes = Doors open
 form-doorsMinutes-hint = Minutes before the start.
 form-ageMin = Minimum age
-form-ageMin-hint = 0 for all ages.
+form-ageMin-hint = Enter 0 for all ages.
 form-show-button = Save event
 form-done-show = Event saved.
 form-elsewhere = Shared by all your events, under Settings:
@@ -110,7 +110,7 @@ venues-add = Add venue
 venues-none = No venues yet
 venues-none-next = Add a venue with its seating plan, then use it for any event.
 form-seller = Contact details and policies
-settings-seller-lead = Buyers see these details in the shop and in emails.
+settings-seller-lead = Customers see these details in the shop and in emails.
 form-email = Support email
 form-phone = Phone
 form-returns = Refund policy

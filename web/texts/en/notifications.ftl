@@ -30,7 +30,7 @@ form-error-own-email = Enter an email address such as name@example.com.
 notifications-mail = Emails
 notifications-webhooks = Webhooks
 mails-head = Emails
-mails-lead = Buyers get these emails automatically, in the language of their order. You can edit each subject and introduction.
+mails-lead = Customers get these emails automatically, in the language of their order. You can edit each subject and introduction.
 mails-which = Email
 mails-words = Template
 mails-own = Custom: { $languages }
@@ -45,9 +45,9 @@ mail-stalled-next = Tickets and other emails will go out once sending resumes. P
 mail-unsent = Email isn’t set up yet.
 mail-unsent-next = Contact your system administrator.
 mail-kind-turn = Your turn
-mail-when-turn = When a buyer who asked to be notified reaches the front of the queue
+mail-when-turn = When a customer who asked to be notified reaches the front of the queue
 mail-kind-transfer = Bank details
-mail-when-transfer = When a buyer chooses to pay by bank transfer
+mail-when-transfer = When a customer chooses to pay by bank transfer
 mail-kind-lapsed = Order expired
 mail-when-lapsed = When a bank transfer doesn’t arrive in time
 mail-kind-tickets = Order confirmation
@@ -66,7 +66,7 @@ mail-in-de = German
 mail-subject = Subject
 mail-text = Message
 mail-placeholders = Placeholders:
-mail-is-name = buyer’s name
+mail-is-name = customer’s name
 mail-is-order = order number
 mail-is-show = event
 mail-is-date = date and time
@@ -94,8 +94,8 @@ messages-lead = { $count ->
 messages-no-adverts = Orders awaiting payment and anyone who has unsubscribed aren’t included. Use this for event information only, not for marketing.
 messages-next = Review message
 messages-sure = { $count ->
-    [one] Send this to { $count } order?
-   *[other] Send this to { $count } orders?
+    [one] Email the ticket holders of { $count } order?
+   *[other] Email the ticket holders of { $count } orders?
 }
 messages-sure-next = This cannot be undone.
 messages-send = Send email
@@ -103,13 +103,13 @@ messages-edit = Edit
 messages-sent = Sent messages
 messages-none-left = You’ve reached the limit of 20 messages for this performance.
 form-done-message = Your message is on its way.
-form-move-mailed = We’ll email the new date to all ticket holders straight away, and to buyers who haven’t paid yet.
-form-sure-mailed = We’ll email every buyer with your reason. If you need the attendee list, download it first, as it will be empty afterwards.
-bulk-refund-mailed = Every buyer gets an email about the cancellation.
+form-move-mailed = We’ll email the new date to all ticket holders straight away, and to customers who haven’t paid yet.
+form-sure-mailed = We’ll email every customer with your reason. If you need the attendee list, download it first, as it will be empty afterwards.
+bulk-refund-mailed = Every customer gets an email about the cancellation.
 office-resend = Resend tickets
 office-resent = The tickets are on their way to { $email }.
 office-bounced = Our email to { $email } bounced.
-office-bounced-next = Check the email address with the buyer, correct it and resend the tickets. The mail server replied:
+office-bounced-next = Check the email address with the customer, correct it and resend the tickets. The mail server replied:
 office-note-bounced = Email to { $before } bounced
 office-note-resent = Tickets resent to { $before }
 
@@ -178,7 +178,7 @@ webhook-done-saved = Changes saved.
 webhook-done-tested = The test was delivered.
 webhook-done-failed = The test failed. See the delivery below for details.
 webhook-done-pending = The test is still in progress. Reload this page in a moment.
-webhook-done-sending = We are sending it now. Reload this page in a moment to see the result.
+webhook-done-sending = We’re sending it now. Reload this page in a moment to see the result.
 webhook-done-dropped = Pending events discarded.
 
 ## Operators

@@ -69,11 +69,11 @@ org-orders = { $count ->
 org-waiting = In the queue
 org-waiting-hint = waiting for their turn
 org-let-in = Admitted
-org-let-in-max = last minute, limit { $max }
+org-let-in-max = in the last minute (limit { $max })
 org-let-in-course = Customers admitted in the last minute: { $count }. The limit is { $max }.
 org-limit = Limit: { $max }
 org-inside = Active shoppers
-org-inside-max = limit { $max }
+org-inside-max = out of { $max } allowed
 org-full-at = Sell-out forecast
 org-full-pace = at the current rate
 org-full = { $seats } on sale
@@ -145,14 +145,14 @@ terms-each-hint = Changes don’t affect seats that are already in a basket.
 terms-choose = Seat selection time limit (minutes)
 terms-save = Save changes
 terms-rush = High-demand on-sale
-terms-rush-off = If you expect 10,000 buyers or more, give this performance dedicated server capacity so that other events can’t slow it down.
+terms-rush-off = If you expect 10,000 customers or more, give this performance dedicated server capacity so that other events can’t slow it down.
 terms-rush-on = This performance has dedicated capacity until { $when }.
 terms-rush-others = { $count ->
     [one] It shares this with one performance that was there first.
    *[other] It shares this with { $count } performances that were there first.
 }
 terms-rush-moves = Its page will get a new URL. The old URL and your access codes will still work.
-terms-rush-live = This is no longer available, because buyers have already arrived.
+terms-rush-live = This is no longer available, because customers have already arrived.
 terms-rush-not-selling = This isn’t available while the performance is paused or off sale.
 terms-rush-other-plan = This isn’t available, because the seating plan has changed since you published.
 terms-rush-none-left = No dedicated capacity is available right now. Your system administrator can add more.

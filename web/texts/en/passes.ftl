@@ -77,8 +77,8 @@ return-confirm = { $count ->
 ## For organisers
 
 terms-returns = Returns
-terms-returns-on = Buyers can return tickets until the deadline.
-terms-returns-off = Buyers cannot return tickets.
+terms-returns-on = Customers can return tickets until the deadline.
+terms-returns-off = Customers cannot return tickets.
 terms-returns-how = Returned tickets are refunded in full and go to the waiting list or back on sale. You’ll need to refund bank transfers manually.
 terms-returns-until = Return deadline ({ $zone })
 terms-returns-waitlist = Only while someone on the waiting list wants the ticket’s price band
@@ -93,7 +93,7 @@ guests-sent = { $count } transferred: admit by code only
 office-passes = Transfers and check-ins
 office-pass-inside = Checked in at { $door }, { $when }.
 office-pass-left = Checked in, and checked out again.
-office-note-returned = Returned by the buyer
+office-note-returned = Returned by the customer
 
 ## Emails, in plain text
 

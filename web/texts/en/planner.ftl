@@ -37,7 +37,7 @@ edit-conflict = Someone else has changed this since you opened the page
 plan-show-head = Event details
 plan-title = Title
 plan-category = Category
-plan-category-hint = Buyers can filter events by category.
+plan-category-hint = Customers can filter events by category.
 plan-city = City
 plan-description = Description
 plan-known = You are adding dates to { $title }.
@@ -115,7 +115,7 @@ plan-unpriced-later = Set prices later
 plan-if-sold = Gross potential
 plan-sold-out = Total
 plan-buyers-see = All-in pricing
-plan-buyers-see-price = Buyers see the same price from the event page to checkout. No fees are added.
+plan-buyers-see-price = Customers see the same price from the event page to checkout. No fees are added.
 plan-venue-first = Choose a venue first. Its price bands will then appear here.
 plan-next-schedule = Next: on sale
 
@@ -137,20 +137,20 @@ plan-next-limits = Next: limits
 
 plan-limits-head = Limits and queue
 plan-limits-lead = These defaults suit most events. You can change them at any time.
-plan-each = Buyer limits
-plan-each-seats = Maximum tickets per buyer
-plan-each-seats-hint = Across all of a buyer’s orders for one performance.
+plan-each = Customer limits
+plan-each-seats = Maximum tickets per customer
+plan-each-seats-hint = Across all of a customer’s orders for one performance.
 plan-pay = Basket time limit (minutes)
-plan-pay-hint = How long seats are held for checkout. Buyers can ask for more time.
+plan-pay-hint = How long seats are held for checkout. Customers can ask for more time.
 plan-no-single = Prevent single-seat gaps
 plan-rush = Use dedicated capacity
-plan-rush-hint = If you expect 10,000 buyers or more, this event can get dedicated server capacity, subject to availability. Turn it on before the first buyer arrives.
-plan-rate = Admission rate (per minute)
-plan-rate-hint = How many buyers move from the queue into the shop.
+plan-rush-hint = If you expect 10,000 customers or more, this event can get dedicated server capacity, subject to availability. Turn it on before the first customer arrives.
+plan-rate = Admission rate per minute
+plan-rate-hint = How many customers move from the queue into the shop.
 plan-inside = Maximum active shoppers
 plan-inside-hint = A lower number means less competition for the same seats.
 plan-claim = Time to claim turn (minutes)
-plan-claim-hint = After that, the turn passes to the next buyer.
+plan-claim-hint = After that, the turn passes to the next customer.
 plan-next-review = Next: review
 
 plan-ready = Review and publish
@@ -170,24 +170,24 @@ plan-change = Edit
 plan-full-brings = Gross potential: { $total }
 plan-by-hand = Manual start
 plan-up-to = { $max ->
-    [one] { $max } ticket per buyer
-   *[other] Up to { $max } tickets per buyer
+    [one] { $max } ticket per customer
+   *[other] Up to { $max } tickets per customer
 }
 plan-meet = What happens next
-plan-meet-join = Buyers can join the queue from { $when }.
-plan-meet-join-now = Buyers can join the queue straight away.
-plan-meet-join-open = Buyers can join the queue when tickets go on sale.
+plan-meet-join = Customers can join the queue from { $when }.
+plan-meet-join-now = Customers can join the queue straight away.
+plan-meet-join-open = Customers can join the queue when tickets go on sale.
 plan-meet-draw = { $when }: everyone in the queue gets a random place.
-plan-meet-fifo = { $when }: buyers are admitted in the order they joined.
+plan-meet-fifo = { $when }: customers are admitted in the order they joined.
 plan-meet-lots = Those who joined in the first minute get a random place.
 plan-meet-passthrough = { $when }: everyone can choose seats.
 plan-meet-by-hand = Tickets go on sale when you start sales on the dashboard.
 plan-meet-at-once = Tickets go on sale as soon as you publish.
 plan-meet-undrawn = Nobody will be waiting yet, so the queue will be first come, first served.
-plan-meet-pace = Up to { $rate } buyers are admitted per minute, and { $inside } can choose seats at the same time.
+plan-meet-pace = Up to { $rate } customers are admitted per minute, and { $inside } can choose seats at the same time.
 plan-meet-buy = { $max ->
-    [one] Each buyer can order { $max } ticket
-   *[other] Each buyer can order up to { $max } tickets
+    [one] Each customer can order { $max } ticket
+   *[other] Each customer can order up to { $max } tickets
 } and has { $span } to pay.
 plan-meet-price = Tickets cost { $price }, including fees.
 plan-meet-prices = Tickets cost { $from } to { $to }, including fees.
@@ -198,11 +198,11 @@ plan-meet-dates = { $count ->
    *[other] All { $count } dates go
 } on sale together, and the same off-sale rule applies to each.
 plan-transfers = Accept bank transfers
-plan-transfers-hint = Applies to all dates. Buyers get 7 days to pay, until 2 days before the performance. You can change this under Sales settings.
+plan-transfers-hint = Applies to all dates. Customers get 7 days to pay, until 2 days before the performance. You can change this under Sales settings.
 plan-at-once = Your event will appear in the shop straight away.
 plan-at-once-next = You can change dates, prices and sales settings later, but not the seating plan.
 plan-opening-passed = The on-sale time has passed: { $when }
-plan-opening-passed-next = You can go on sale now, or choose a later time so that buyers can join the queue first.
+plan-opening-passed-next = You can go on sale now, or choose a later time so that customers can join the queue first.
 plan-opening-other = Choose another time
 plan-other = This venue already has a performance at that time. Replace it?
 plan-other-plan = Another performance at that time uses a different seating plan. Is it in the same venue?

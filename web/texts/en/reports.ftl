@@ -165,4 +165,4 @@ stats-days = { $count ->
    *[other] { $count } days
 }
 stats-how-fast = Holds and refunded tickets don’t count as sold. Times are rounded up.
-stats-dash = A dash means that a figure hasn’t been reached or doesn’t apply.
+stats-dash = A dash means not reached yet, or not applicable.

@@ -49,10 +49,10 @@ waitlist-decline-button = Yes, decline
 # The organiser's page
 
 org-part-waitlist = Waiting list
-waitlist-org-open = Buyers can join if no available seats match their request.
-waitlist-org-not-open = The waiting list is on, but buyers can’t join yet: tickets aren’t on sale, or people are still in the queue.
+waitlist-org-open = Customers can join if no available seats match their request.
+waitlist-org-not-open = The waiting list is on, but customers can’t join yet: tickets aren’t on sale, or people are still in the queue.
 waitlist-org-off = The waiting list is off.
-waitlist-org-no-mail = Buyers won’t be emailed about their offers.
+waitlist-org-no-mail = Customers won’t be emailed about their offers.
 waitlist-org-waiting = Waiting
 waitlist-org-seats = Tickets requested
 waitlist-org-offered = Open offers
@@ -60,9 +60,9 @@ waitlist-org-demand = Demand by price band
 waitlist-org-empty = Nobody is waiting.
 waitlist-org-settings = Settings
 waitlist-org-enabled = Turn on the waiting list
-waitlist-org-enabled-hint = Released seats are held for the first matching request. If you turn this off, buyers stay on the list but get no offers.
+waitlist-org-enabled-hint = Released seats are held for the first matching request. If you turn this off, customers stay on the list but get no offers.
 waitlist-org-open-early = Open before the performance sells out
-waitlist-org-open-early-hint = Buyers can then join while others wait in the queue, and get released seats before them.
+waitlist-org-open-early-hint = Customers can then join while others wait in the queue, and get released seats before them.
 form-offer-seconds = Time to accept an offer
 form-offer-seconds-hint = After this time, the seats go to the next person. Changing it doesn’t affect open offers.
 form-done-waitlist = Waiting list settings saved.
