@@ -26,9 +26,7 @@ static WHOLE_SHEET: LazyLock<(Vec<u8>, String)> = LazyLock::new(|| {
 
 /// Removes CSS comments, which are a fifth of the compressed sheet. No string in the sheet may contain `/*`.
 fn strip_comments(css: &str) -> String {
-    let mut pieces = css.split("*/");
-    let rest = pieces.next_back().unwrap_or_default();
-    pieces.map(|piece| piece.split_once("/*").map_or(piece, |(rules, _)| rules)).chain([rest]).collect()
+    css.split("*/").map(|piece| piece.split_once("/*").map_or(piece, |(rules, _)| rules)).collect()
 }
 
 /// A static asset.

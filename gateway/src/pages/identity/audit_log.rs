@@ -17,7 +17,9 @@ use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{Actor, AuditEntry, OrderId, OrganisationId, ShowtimeId, Timestamp, plain};
+use vestibule_engine::{
+    Actor, AuditEntry, EventId, OrderId, OrganisationId, ShowtimeId, Timestamp, UserId, VenueId, plain,
+};
 use vestibule_web::views::{AuditChange, AuditEntryRow, Forms, Topic};
 use vestibule_web::{Language, Words};
 
@@ -241,7 +243,19 @@ async fn resolve_subject(
             Some(format!("/organiser/showtimes/{id}/report")),
         );
     }
-    if let Ok(user) = id.parse::<vestibule_engine::UserId>()
+    if let Ok(event) = id.parse::<EventId>()
+        && let Ok(cached_event) = app.ctx.cached_event(event).await
+        && cached_event.event.organisation == organisation
+    {
+        return (cached_event.event.details.title.clone(), None);
+    }
+    if let Ok(venue) = id.parse::<VenueId>()
+        && let Ok(venues) = app.catalogue.list_own_venues(caller).await
+        && let Some(details) = venues.into_iter().find(|details| details.venue == venue)
+    {
+        return (details.name, None);
+    }
+    if let Ok(user) = id.parse::<UserId>()
         && let Ok(mut team) = app.organisations.get_team(caller).await
         && let Some(member) = team.members.remove(&user)
     {
