@@ -139,7 +139,7 @@ async fn back_after_paying_shows_that_tickets_were_bought() {
     let with_errors = ann.fill(&order, &[("card", "tok_ok")]);
     // Browsers cache a page with validation errors, so its text must still be true after payment.
     let page = ann.submit(&order, &[("email", "ann"), ("card", "tok_ok")]).await.expect(422, "checkout");
-    assert!(page.contains("There is a problem") && !page.contains("been charged"), "{}", page.html);
+    assert!(page.contains("Please check your details") && !page.contains("been charged"), "{}", page.html);
     ann.submit(&order, &TYPED).await.expect(200, "paid");
     let tickets = ann.path.clone();
     for back in [format!("{}?pay=1", sale.path), sale.path.clone()] {

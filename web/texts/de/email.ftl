@@ -188,4 +188,4 @@ email-role-door = Einlass
 email-role-staff = Kasse
 email-role-finance = Buchhaltung
 email-role-organizer = Veranstaltungsleitung
-email-role-admin = Verwaltung
+email-role-admin = Admin

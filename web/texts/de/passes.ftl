@@ -49,7 +49,7 @@ received-forwarded-head = Sie haben diese Karte weitergegeben
 received-taken-back-head = Diese Karte wurde zurückgeholt
 received-taken-back-text = Die Karte wurde zurückgeholt, bevor Sie sie angenommen haben. Wird sie Ihnen noch einmal gesendet, erhalten Sie einen neuen Link.
 received-void-head = Diese Karte gilt nicht mehr
-received-void-text = Eine Erstattung geht an die Person, die die Karte gekauft hat.
+received-void-text = Eine Erstattung geht an die Person, die bestellt hat.
 
 ## Karten zurückgeben
 
