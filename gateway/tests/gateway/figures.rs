@@ -70,7 +70,7 @@ async fn refunded_refund_due_and_unallocated_are_separate_everywhere() {
 
     let world = shop.world.another_gateway().with_public_url(ORIGIN);
     let mut staff = signed_in(&world, ORGANISATION).await;
-    assert!(staff.open(&format!("/organiser{path}")).await.contains("Net sales</dt><dd>€50<"));
+    assert!(staff.open(&format!("/organiser{path}")).await.contains("Net sales</dt><dd>€50.00<"));
     let report = staff.open(&format!("/organiser{path}/report")).await;
     for (name, amount) in [("Refunded", 50), ("Refunds due", 12), ("Unallocated", 20), ("Net sales", 50)] {
         assert!(report.contains(&format!("{name}</dt><dd>€{amount}.00<")), "{name}: {}", report.html);

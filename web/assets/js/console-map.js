@@ -6,7 +6,6 @@ import { SeatFeed } from "./live.js";
 import { backoffDelay } from "./backoff.js";
 import { showBands } from "./band-legend.js";
 import { SeatMap } from "./seat-map.js";
-import { forOrganisers } from "./seat-painter.js";
 
 const element = /** @type {HTMLElement} */ (one(".map"));
 const { showtime = "", venue: venueId = "", stage = "" } = element.dataset;
@@ -16,7 +15,7 @@ let failures = 0;
 async function begin() {
   const venue = await fetchVenue(venueId, showtime, []);
   if (!venue) return void setTimeout(begin, backoffDelay(++failures, 5) * 1000);
-  const map = new SeatMap(element, venue, { stage, head: 10, look: forOrganisers, clear: true });
+  const map = new SeatMap(element, venue, { stage, head: 10, clear: true });
   map.show(null);
   showBands(venue.categories);
   const { mark, version } = venue;

@@ -11,7 +11,7 @@
 // each frame. Colours come from the style sheet, so light and dark mode need no code.
 
 import { MapLabels } from "./map-labels.js";
-import { SeatPainter, css, forBuyers } from "./seat-painter.js";
+import { SeatPainter, css } from "./seat-painter.js";
 import { TileLayer } from "./tile-layer.js";
 
 /** @typedef {import("./venue.js").Venue} Venue */
@@ -28,18 +28,18 @@ export class SeatMap {
   /**
    * @param {HTMLElement} element with a canvas in it
    * @param {Venue} venue
-   * @param {{stage?: string, captions?: Map<string, string>, head?: number, look?: typeof forBuyers, clear?: boolean}} [options] `stage`: the
+   * @param {{stage?: string, captions?: Map<string, string>, head?: number, clear?: boolean}} [options] `stage`: the
    *   stage's label; `captions`: the text above a section instead of its name, such as its price; `head`: pixels at the top
-   *   that controls cover; `look`: which seats stand out; `clear`: names that would lie over seats are left out
+   *   that controls cover; `clear`: names that would lie over seats are left out
    */
-  constructor(element, venue, { stage = "", captions = new Map(), head = 60, look = forBuyers, clear = false } = {}) {
+  constructor(element, venue, { stage = "", captions = new Map(), head = 60, clear = false } = {}) {
     this.element = element;
     this.venue = venue;
     this.head = head;
     this.canvas = /** @type {HTMLCanvasElement} */ (element.querySelector("canvas"));
     this.ctx = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d")); // an opaque canvas is black until it is painted
     this.names = new MapLabels(this, stage, captions, clear);
-    this.painter = new SeatPainter(venue, look);
+    this.painter = new SeatPainter(venue);
     /** @type {Set<number>} */
     this.mine = new Set();
     /** @type {number[]} */

@@ -8,7 +8,7 @@ import { BLOCKED, COMPANION, FREE, HELD, RESTRICTED, SOLD, WHEELCHAIR } from "./
 /** @typedef {{background: Colour, ink?: Colour, edge: Colour, categories: Colour[], lit: Colour, face: string}} Palette */
 
 /** The shapes of seats; `CUT` removes a stripe, for a restricted view. A seat that the visitor's code opens is a diamond. */
-const DISC = 0, SQUARE = 1, ROUNDED_SQUARE = 2, RING = 3, DOT = 4, CROSS = 5, HIGHLIGHT = 6, DIAMOND = 7, CUT = 8;
+const DISC = 0, SQUARE = 1, ROUNDED_SQUARE = 2, RING = 3, DOT = 4, CROSS = 5, DIAMOND = 6, CUT = 8;
 const DIAMOND_REACH = 1.22; // of its corners, in radii
 
 const FAINT = 0.16; // the opacity of seats whose category is not highlighted
@@ -18,10 +18,9 @@ const LABEL_FROM = 8.5; // radius in CSS pixels from which seats show their numb
 /** A shape: how much of each pixel it covers, from 0 to 255, around its centre. @typedef {{side: number, alpha: Uint8Array}} Stamp */
 
 export class SeatPainter {
-  /** @param {Venue} venue @param {typeof forBuyers} [look] chooses the shape of a seat */
-  constructor(venue, look = forBuyers) {
+  /** @param {Venue} venue */
+  constructor(venue) {
     this.venue = venue;
-    this.look = look;
     /** @type {Set<number> | null} */
     this.only = null; // the highlighted categories; null for all
     /** @type {Map<number, Stamp>} */
@@ -77,15 +76,14 @@ export class SeatPainter {
     venue.grid.within(part[0], part[1], part[2], part[3], (seat) => {
       const [x, y] = [venue.x[seat] * scale - left, venue.y[seat] * scale - top];
       if (x < -around || y < -around || x > side + around || y > side + around) return;
-      const usual = this.look(venue.state[seat], venue.flags[seat]);
+      const usual = shapeOf(venue.state[seat], venue.flags[seat]);
       const shape = (usual & 7) === DISC && venue.opened.has(seat) ? DIAMOND : usual;
       const category = venue.category[seat];
       const isFaint = this.only !== null && !this.only.has(category);
       const colours = isFaint ? this.faint : this.strong;
       const plain = isFaint ? this.faintEdge : shape === DIAMOND ? this.ink : this.edge;
       const colour = (shape & 7) < RING ? colours[category % colours.length] : plain;
-      if (shape === HIGHLIGHT) this.stamp(pixels, side, DISC, x, y, this.edge, isSmall); // its frame
-      this.stamp(pixels, side, shape, x, y, shape === HIGHLIGHT ? pack(this.palette.lit) : colour, isSmall);
+      this.stamp(pixels, side, shape, x, y, colour, isSmall);
       if (hasLabels && !isFaint && (shape === DISC || shape === ROUNDED_SQUARE || shape === DIAMOND)) labelled.push(seat);
     });
     ctx.putImageData(this.image, 0, 0);
@@ -136,13 +134,8 @@ export class SeatPainter {
   }
 }
 
-/** Highlights sold seats. @param {number} state */
-export function forOrganisers(state) {
-  return state === SOLD ? DISC : state === HELD ? HIGHLIGHT : state === BLOCKED ? CROSS : DOT;
-}
-
-/** Highlights free seats. @param {number} state @param {number} flags */
-export function forBuyers(state, flags) {
+/** The shape of a seat. Free seats stand out. @param {number} state @param {number} flags */
+function shapeOf(state, flags) {
   if (state === HELD) return RING;
   if (state === SOLD) return DOT;
   if (state === BLOCKED) return CROSS;
@@ -177,7 +170,6 @@ function cut(shape, radius, shiftX, shiftY) {
           break;
         }
         case DIAMOND: cover = inside((radius * DIAMOND_REACH - awayX - awayY) * Math.SQRT1_2); break;
-        case HIGHLIGHT: cover = inside(radius * 0.72 - away); break;
         case RING: cover = inside(Math.max(1, radius * 0.28) / 2 - Math.abs(away - radius * 0.7)); break;
         case DOT: cover = inside(Math.max(0.5, radius * 0.28) - away); break;
         // Two diagonal strokes.
