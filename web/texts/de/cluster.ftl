@@ -74,14 +74,14 @@ cluster-moving = { $count ->
 
 ## Zahlen
 
-cluster-lag = Größter Rückstand
+cluster-lag = Replikationsrückstand
 cluster-lag-of = { $count ->
     [one] Eintrag, auf dem langsamsten Knoten
    *[other] Einträge, auf dem langsamsten Knoten
 }
-cluster-apart = Uhrenabweichung
+cluster-apart = Zeitabweichung
 cluster-apart-of = größter Abstand zwischen Knoten
-cluster-write = Schreibdauer
+cluster-write = Schreiblatenz
 cluster-write-of = auf der langsamsten Festplatte
 cluster-ms = { $count } ms
 
@@ -95,7 +95,7 @@ cluster-leads = Geführte Gruppen
 cluster-disk = Festplatte
 cluster-disk-of = Festplatte von Knoten { $node }
 cluster-free = { $count } GB frei
-cluster-clock = Uhrabweichung
+cluster-clock = Zeitversatz
 cluster-version = Version
 cluster-do = Aktionen
 cluster-well = In Ordnung

@@ -3,10 +3,10 @@
 org-part-change = Preise und Termin
 form-move = Termin verschieben
 form-move-lead = Bevor sich etwas ändert, sehen Sie, wer betroffen ist.
-form-move-text = Die Karten bleiben gültig und zeigen den neuen Termin. Wer nicht kommen kann, dem müssen Sie die Karten erstatten.
+form-move-text = Die Karten bleiben gültig und zeigen den neuen Termin. Kann jemand nicht kommen, müssen Sie die Karten erstatten.
 form-starts = Neuer Termin ({ $zone })
 form-why = Grund (optional)
-form-why-hint = Ihre Besucher sehen diesen Text.
+form-why-hint = Ihre Kunden sehen diesen Text.
 form-alongside = Beide Termine finden statt
 form-move-button = Änderung prüfen
 confirm-move-head = Diesen Termin verschieben?
@@ -17,7 +17,7 @@ confirm-move-orders = { $count ->
     [one] Das betrifft { $count } bezahlte Bestellung.
    *[other] Das betrifft { $count } bezahlte Bestellungen.
 }
-confirm-move-unmailed = Der E-Mail-Versand ist nicht eingerichtet. Bitte informieren Sie Ihre Besucher selbst.
+confirm-move-unmailed = Der E-Mail-Versand ist nicht eingerichtet. Bitte informieren Sie Ihre Kunden selbst.
 confirm-move-transfers = Zahlungsfristen für Überweisungen werden an den neuen Termin angepasst.
 confirm-move-button = Termin verschieben
 form-done-move = Wir haben den Termin verschoben. Die Karten zeigen jetzt das neue Datum.
@@ -42,7 +42,7 @@ form-reason = Grund der Absage
 form-reason-hint = Er steht auf den Karten und auf der Seite der Veranstaltung.
 form-cancel-button = Absage prüfen
 form-sure = Termin am { $when } absagen?
-form-sure-tell = Der E-Mail-Versand ist nicht eingerichtet. Bitte informieren Sie Ihre Besucher selbst. Laden Sie vorher die Besucherliste herunter, denn danach ist sie leer.
+form-sure-tell = Der E-Mail-Versand ist nicht eingerichtet. Bitte informieren Sie Ihre Kunden selbst. Laden Sie vorher die Besucherliste herunter, denn danach ist sie leer.
 form-sure-guests = Besucherliste öffnen
 form-sure-yes = Absagen und alles erstatten
 form-sure-no = Termin beibehalten
@@ -62,7 +62,7 @@ bulk-refund-failed = Fehlgeschlagen
 bulk-refund-by-hand = Ihr Zahlungsanbieter kann keine Erstattungen senden. Bitte erstatten Sie diese Bestellungen manuell.
 bulk-refund-again = Die Erstattungen laufen weiter, auch wenn Sie diese Seite schließen. Sie wird in { $time } aktualisiert.
 bulk-refund-stop = Nicht mehr aktualisieren
-bulk-refund-told = Wer seine Karten öffnet, sieht die Absage. Es wird keine E-Mail verschickt.
+bulk-refund-told = Kunden sehen die Absage, wenn sie ihre Karten öffnen. Es wird keine E-Mail verschickt.
 bulk-refund-orders = Bestellungen ansehen
 bulk-refund-failures = { $count ->
     [one] { $count } Erstattung ist fehlgeschlagen
@@ -123,7 +123,7 @@ form-seller-button = Angaben speichern
 form-done-seller = Angaben gespeichert.
 settings-payments = Zahlungen
 settings-payments-lead = Bankverbindung und Zahlungsanbieter finden Sie unter Finanzen.
-settings-payments-link = Zahlungseinstellungen öffnen
+settings-payments-link = Bankverbindung bearbeiten
 
 ## Was nicht stimmt
 

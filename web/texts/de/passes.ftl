@@ -78,8 +78,8 @@ return-confirm = { $count ->
 
 terms-returns = Rückgabe
 terms-returns-on = Karten können bis zum Ende der Frist zurückgegeben werden.
-terms-returns-off = Karten können nicht zurückgegeben werden.
-terms-returns-how = Zurückgegebene Karten werden voll erstattet und gehen an die Warteliste oder zurück in den Verkauf. Überweisungen erstatten Sie manuell.
+terms-returns-off = Die Rückgabe ist deaktiviert.
+terms-returns-how = Bei einer Rückgabe werden die Karten voll erstattet und gehen an die Warteliste oder zurück in den Verkauf. Überweisungen erstatten Sie manuell.
 terms-returns-until = Ende der Rückgabefrist ({ $zone })
 terms-returns-waitlist = Nur solange jemand auf der Warteliste die Preiskategorie der Karte sucht
 terms-returns-allow = Rückgabe erlauben

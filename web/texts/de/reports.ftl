@@ -46,7 +46,7 @@ guests-none = Noch keine Besucher
 guests-held-for = Gesperrt für
 guests-not-booked = Noch nicht mit dem Zugangscode gebucht
 guests-earlier = Dieser Termin ersetzt einen früheren Eintrag, dessen Karten weiterhin gelten.
-guests-earlier-see = Dessen Besucherliste ansehen
+guests-earlier-see = Frühere Besucherliste ansehen
 
 ## Gesperrte Plätze
 
@@ -71,7 +71,7 @@ blocked-none = Es sind keine nummerierten Plätze gesperrt.
 blocked-by-plan = Sperrungen des Veranstaltungsorts
 blocked-form = Neue Sperrung
 blocked-words = Plätze
-blocked-words-hint = Eine Reihe pro Zeile: Parkett 7 1–12, 15. Auch ganze Reihen und Bereiche sind möglich: Parkett 7, Parkett 7–9, Balkon.
+blocked-words-hint = Eine Reihe pro Zeile: Parkett H 7–12, 15. Auch ganze Reihen und Bereiche sind möglich: Parkett H, Parkett H–K, Balkon.
 blocked-wrong = Diese Plätze stehen nicht im Saalplan: { $line }.
 blocked-wrong-area = Stehplätze sperren Sie in den Feldern unter dem Namen ihres Bereichs.
 blocked-reason = Gesperrt für
@@ -95,7 +95,7 @@ area-now = { $taken } verkauft oder reserviert, { $free } frei
 area-capacity = Kapazität
 area-blocked = Gesperrt
 area-save = Bereich speichern
-area-saved = Der Stehbereich wurde geändert.
+area-saved = Der Stehplatzbereich wurde geändert.
 area-wrong = Nichts wurde geändert. Kapazität minus Sperrungen muss mindestens { $taken } ergeben: So viele Plätze sind verkauft oder reserviert. Geben Sie ganze Zahlen bis zu einer Million ein.
 area-theirs = Jemand anderes hat das inzwischen geändert: Kapazität { $capacity }, { $kept } gesperrt. Speichern Sie erneut, damit Ihre Zahlen gelten.
 

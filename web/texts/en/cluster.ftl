@@ -20,7 +20,7 @@ cluster-spare = { $count ->
 }
 cluster-at = Updated { $time }
 cluster-old = These figures are out of date
-cluster-old-next = The gateway is not responding. We keep trying; if nothing changes, reload the page.
+cluster-old-next = The gateway is not responding. We’ll keep trying. If nothing changes, reload the page.
 cluster-renews = This page refreshes automatically.
 cluster-still = This page does not refresh automatically. Reload it to see the current status.
 

@@ -122,8 +122,8 @@ form-accessibilityUrl = Accessibility statement URL
 form-seller-button = Save details
 form-done-seller = Details saved.
 settings-payments = Payments
-settings-payments-lead = Your bank account and payment provider are under Finance.
-settings-payments-link = Manage payment settings
+settings-payments-lead = Your bank account and payment provider are managed under Finance.
+settings-payments-link = Edit bank account
 
 ## Validation errors
 

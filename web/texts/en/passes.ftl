@@ -78,8 +78,8 @@ return-confirm = { $count ->
 
 terms-returns = Returns
 terms-returns-on = Customers can return tickets until the deadline.
-terms-returns-off = Customers cannot return tickets.
-terms-returns-how = Returned tickets are refunded in full and go to the waiting list or back on sale. You’ll need to refund bank transfers manually.
+terms-returns-off = Returns are disabled.
+terms-returns-how = A returned ticket is refunded in full and goes to the waiting list or back on sale. You’ll need to refund bank transfers manually.
 terms-returns-until = Return deadline ({ $zone })
 terms-returns-waitlist = Only while someone on the waiting list wants the ticket’s price band
 terms-returns-allow = Allow returns

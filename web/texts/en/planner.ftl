@@ -70,8 +70,8 @@ plan-restricted = { $count ->
    *[other] { $count } seats with a restricted view
 }
 plan-blocked = { $count ->
-    [one] { $count } seat is held and not for sale
-   *[other] { $count } seats are held and not for sale
+    [one] { $count } seat is on hold
+   *[other] { $count } seats are on hold
 }
 plan-notes = Import notes
 plan-fix = Errors in the file
