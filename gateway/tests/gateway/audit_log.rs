@@ -35,6 +35,7 @@ async fn entries_name_the_exact_action_with_amounts_and_changed_values() {
     // The sale began at 09:00 UTC.
     assert_contains_all(&page.html, &["Ended sales", "Hamlet, Sat 26 December 2026", "20 November 2026, 18:0"]);
     assert!(!page.contains("60161331"), "the account number is masked");
+    assert!(!page.contains("venue_") && !page.contains("event_"), "subjects are named: {}", page.html);
 
     let latest = fixture.read("/audit-log").await["items"][0].take();
     assert_eq!((&latest["action"], &latest["subjects"]), (&json!("queue"), &json!([fixture.showtime])));
