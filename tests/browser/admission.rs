@@ -89,3 +89,17 @@ fn waiting_page_shows_a_cancellation() {
     assert!(bob.wait_for("main[data-stand='canceled']").contains("A storm"));
     axe::check(&bob, "a cancelled date");
 }
+
+#[test]
+fn empty_queue_is_skipped_only_from_the_event_page() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &[]);
+    let window = driver.window(LAPTOP.0, LAPTOP.1);
+    window.open(&sale_url(&cluster, &showtime));
+    assert_eq!(window.wait_for("form[data-joins-from] button"), "Choose seats");
+    window.click("main a[href^='/events/']");
+    window.click("a.button.main[href^='/showtimes/']");
+    window.wait_for("#best");
+}

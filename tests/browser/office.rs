@@ -30,6 +30,8 @@ fn order_search_and_seat_refund_are_keyboard_operable() {
     axe::check(&office, "orders");
     focus_and_press(&office, "#q", 'b');
     office.send_keys("uyer@".chars().chain([ENTER]));
+    // The unfiltered list has the order too, so wait for the results.
+    office.wait_for("a.clear-filters");
     office.wait_for("tbody a[href^='/organiser/orders/order_']");
     office.screenshot("office-orders-desktop");
     focus_and_press(&office, "tbody a[href^='/organiser/orders/order_']", ENTER);
@@ -37,7 +39,8 @@ fn order_search_and_seat_refund_are_keyboard_operable() {
     office.screenshot("office-order-desktop");
     axe::check(&office, "order");
     focus_and_press(&office, "input[name=seat]", SPACE);
-    focus_and_press(&office, "form[action$='/refund'] button.main", ENTER);
+    // The first button refunds the ticked seats, and the second the whole order.
+    focus_and_press(&office, "form[action$='/refund'] .actions button:first-child", ENTER);
     // The page asks for confirmation.
     office.wait_for("form[action$='/refund'] button.bad");
     axe::check(&office, "what goes back");
