@@ -102,7 +102,10 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
         let bare = response;
         let id = request_id.to_str().unwrap_or_default();
         let page = match reader {
-            Some((uri, headers)) => pages::problem::render_error_page(app, &problem, &uri, &headers, id).await,
+            // This future is large. Without the box, every request would copy that many bytes.
+            Some((uri, headers)) => {
+                Box::pin(pages::problem::render_error_page(app, &problem, &uri, &headers, id)).await
+            }
             None => None,
         };
         response = page.unwrap_or_else(|| problem.render(id));
