@@ -89,6 +89,7 @@ in-room-queue-next-open = Die Website öffnet
 in-room-queue-next-turn-text = Sie haben { $claim } Zeit, um die Website zu öffnen.
 in-room-queue-slow = Es geht langsam voran, weil die Website nur wenige Besucher gleichzeitig aufnehmen kann.
 in-room-queue-still-why = Es geht weiter, sobald jemand die Website verlässt.
+in-room-queue-on-hold = Die Warteschlange steht gerade still
 in-room-queue-stands = Die Website ist gerade ausgelastet. Es geht weiter, sobald jemand sie verlässt.
 in-room-queue-kept = Ihre Position bleibt erhalten, auch wenn Sie die Seite schließen. Sobald Sie an der Reihe sind, haben Sie { $claim } Zeit, um fortzufahren.
 in-room-queue-come-in = Verbleibende Zeit: { $time }

@@ -89,6 +89,7 @@ in-room-queue-next-open = The site opens
 in-room-queue-next-turn-text = You’ll have { $claim } to continue to the site.
 in-room-queue-slow = The queue is moving slowly, because the site has room for only a few visitors at a time.
 in-room-queue-still-why = It will move as soon as someone leaves the site.
+in-room-queue-on-hold = The queue is on hold
 in-room-queue-stands = The site is full right now. The queue will move as soon as someone leaves.
 in-room-queue-kept = You won’t lose your place if you close this page. When it’s your turn, you’ll have { $claim } to continue.
 in-room-queue-come-in = Continue within { $time }
