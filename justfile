@@ -32,6 +32,7 @@ fmt-check:
 types:
     tsc --noEmit --project web
     mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py docs/pictures/*.py
+    mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports benches/*.py
 
 # Lints everything; a warning is a failure. It also compiles `tests/compat`, which checks the exported Rust items.
 clippy:

@@ -21,9 +21,9 @@ def webhooks(sale: Sale, orders: int) -> None:
     sale.call(f"/webhook-endpoints/{made['endpointId']}/flow-control", {"ordering": "order"})
     sale.buy_many(orders)
     sale.start_relay()
-    completed = lambda: sum(event["type"] == "orders.completed" for _, event in endpoint.events)
-    wait_for("all orders", lambda: completed() >= orders, timeout=600)
-    events, last = list(endpoint.events), {}
+    wait_for("all orders", lambda: sum(it["type"] == "orders.completed" for _, it in endpoint.events) >= orders, timeout=600)
+    events = list(endpoint.events)
+    last: dict[str, int] = {}
     for _, event in events:
         if order := event["data"].get("orderId"):
             assert last.get(order, 0) < event["sequence"], f"{order} is out of order"
