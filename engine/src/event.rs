@@ -530,7 +530,7 @@ pub enum Event {
         /// The notification.
         news: crate::News,
     },
-    /// `orders.tickets.requested`: an order's tickets should be sent again.
+    /// `orders.tickets.requested`: an order's tickets, or its bank details if it is unpaid, should be sent again.
     TicketsRequested {
         /// The order.
         order: OrderId,

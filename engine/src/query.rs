@@ -284,6 +284,15 @@ pub enum ShardQuery {
         /// The maximum number of orders to return. The answer may have fewer although more follow.
         limit: u32,
     },
+    /// How many recipients each of a showtime's messages has had so far: [`ShardAnswer::MessageRecipients`].
+    MessageRecipients(ShowtimeId),
+    /// The refund that brought an order's refunds, paid or due, to a total: [`ShardAnswer::RefundReaching`].
+    RefundReaching {
+        /// The order.
+        order: OrderId,
+        /// The total, in minor units.
+        total: i64,
+    },
 }
 
 /// A filter for orders. All conditions must hold.
@@ -465,6 +474,10 @@ pub enum ShardAnswer {
     ShopData(Vec<(OrderId, ShopData)>),
     /// The answer to [`ShardQuery::OrderChanges`]. `None` below level 4, where changes are not tracked.
     OrderChanges(Option<OrderChanges>),
+    /// The answer to [`ShardQuery::MessageRecipients`], the oldest first. A message sent below level 4 has no count.
+    MessageRecipients(Vec<Option<u64>>),
+    /// The answer to [`ShardQuery::RefundReaching`]. `None` unless the order's notes have exactly one such refund.
+    RefundReaching(Option<crate::Money>),
 }
 
 /// A showtime's sales, grouped by order date.

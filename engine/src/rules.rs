@@ -127,6 +127,12 @@ pub struct Rules {
     pub keeps_account_details: bool,
     /// The email about a change of an account's credentials says what has changed.
     pub names_security_changes: bool,
+    /// An order that awaits a bank transfer gets the organiser's messages, and its bank details can be sent again.
+    pub emails_unpaid_transfers: bool,
+    /// The recipients of each message from an organiser are counted.
+    pub counts_message_recipients: bool,
+    /// The limit per email address also applies when the address of an unpaid order changes.
+    pub limits_changed_addresses: bool,
 }
 
 impl Rules {
@@ -176,6 +182,9 @@ impl Rules {
             tracks_order_changes: is_fourth,
             keeps_account_details: is_fourth,
             names_security_changes: is_fourth,
+            emails_unpaid_transfers: is_fourth,
+            counts_message_recipients: is_fourth,
+            limits_changed_addresses: is_fourth,
         }
     }
 

@@ -103,7 +103,7 @@ fn mail() -> Vec<Call> {
         call(
             "writeToHolders",
             "POST /showtimes/{showtime}/messages",
-            "Emails all current ticket holders. Limited to 20 messages per showtime.",
+            "Emails all ticket holders, and buyers whose bank transfer is awaited. Limited to 20 messages per showtime.",
         )
         .about(
             "For essential information about this showtime only. \
@@ -113,7 +113,8 @@ fn mail() -> Vec<Call> {
         .takes::<WordingInput>(wording())
         .returns_empty(202, "Queued for delivery")
         .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::AtCapacity]),
-        call("resendTickets", "POST /orders/{order}/resend", "Sends the tickets of a paid order again.")
+        call("resendTickets", "POST /orders/{order}/resend", "Resends an order's tickets or bank details.")
+            .about("A paid order gets its tickets, and an order that awaits a bank transfer gets the bank details.")
             .takes_idempotency_key()
             .returns_empty(202, "Queued for delivery")
             .errors(&[Code::NotRelayed, Code::WrongOrderState]),

@@ -308,7 +308,8 @@ fn box_office() -> Vec<Call> {
             .takes_idempotency_key()
             .takes::<OrderChange>(json!({"email": "ann@example.org"}))
             .returns::<OrderBody>(200, "The updated order")
-            .errors(&[Code::OutOfBounds, Code::WrongOrderState]),
+            .about("If the order awaits a bank transfer, the bank details are sent to the new address.")
+            .errors(&[Code::OutOfBounds, Code::WrongOrderState, Code::AddressLimit]),
         call("linkOrder", "POST /orders/{order}/link", "Creates a link that opens an order's tickets on any device.")
             .returns::<LinkBody>(200, "The link")
             .errors(&[Code::WrongOrderState]),

@@ -26,4 +26,16 @@ impl ClusterCalls {
             None => Ok(Vec::new()),
         }
     }
+
+    /// The amount of the refund that brought an order's refunds to `total`, if it is known (linearizable read).
+    pub async fn refund_reaching(
+        &self,
+        order: OrderId,
+        total: i64,
+    ) -> Result<Option<vestibule_engine::Money>, CallError> {
+        match self.query_without_fallback(order.group(), ShardQuery::RefundReaching { order, total }).await? {
+            ShardAnswer::RefundReaching(amount) => Ok(amount),
+            _ => Err(CallError::Upgrading),
+        }
+    }
 }

@@ -85,6 +85,13 @@ impl ClusterCalls {
         }
     }
 
+    /// The number of recipients of each of those messages. Empty if the node is too old for the query.
+    pub async fn message_recipients(&self, showtime: ShowtimeId) -> Result<Vec<Option<u64>>, CallError> {
+        let query = ShardQuery::MessageRecipients(showtime);
+        let answer = self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await?;
+        Ok(if let Some(ShardAnswer::MessageRecipients(counts)) = answer { counts } else { Vec::new() })
+    }
+
     /// An organisation's settings by name (linearizable read). Older nodes store no settings.
     pub async fn settings(&self, organisation: OrganisationId) -> Result<BTreeMap<String, Setting>, CallError> {
         let query = DirectoryQuery::Settings(organisation);

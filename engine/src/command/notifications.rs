@@ -82,7 +82,7 @@ pub const SUBJECT_LEN_MAX: usize = 150;
 /// The maximum length of a message body, in characters.
 pub const MESSAGE_LEN_MAX: usize = 5_000;
 
-/// Sends an organiser's announcement to all current ticket holders.
+/// Sends an organiser's announcement to all current ticket holders and, from level 4, to orders that await a transfer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WriteToHolders {
     /// The showtime.
@@ -106,7 +106,8 @@ pub enum News {
     CalledOff,
 }
 
-/// Requests that the tickets of a paid order be sent again.
+/// Requests that the tickets of a paid order be sent again or, from level 4, the bank details of an order that awaits a
+/// transfer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ResendTickets {
     /// The order.

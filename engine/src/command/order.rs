@@ -152,7 +152,8 @@ pub struct RecordRefund {
 }
 
 /// Changes the email address of an order. The gateway checks that the caller works for the organisation; the group does
-/// not. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
+/// not. From level 4, an unpaid order must fit the new address's limit. Returns
+/// [`Outcome::Ordered`](crate::Outcome::Ordered).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReaddressOrder {
     /// The order.

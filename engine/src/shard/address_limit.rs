@@ -42,6 +42,15 @@ impl Shard {
         if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }
     }
 
+    /// Refuses to move an unpaid order to an address that has no room for its places.
+    pub(super) fn check_address_change(&self, order: &OrderView, email: &str) -> Result<(), Refusal> {
+        let is_limited = self.state.rules().limits_changed_addresses && order.state == OrderState::PendingPayment;
+        if !is_limited || mailbox(&order.email) == mailbox(email) {
+            return Ok(());
+        }
+        self.check_address_limit(order.showtime, email, places_of(order))
+    }
+
     /// Updates the place count for an order's email address. The order must exist.
     pub(super) fn update_address_count(&mut self, order: OrderId, change: impl FnOnce(u32) -> u32) {
         let order = self.orders.get(order.counter()).expect("the caller found the order");

@@ -1,7 +1,7 @@
 //! Order history: the changes that organisers made to an order, with their reasons.
 
 use super::Shard;
-use crate::{OrderChanged, OrderId, OrderNote};
+use crate::{Money, OrderChanged, OrderId, OrderNote};
 
 /// The maximum number of notes per order. The oldest are dropped first.
 const NOTES_MAX: usize = 20;
@@ -32,5 +32,19 @@ impl Shard {
     /// The notes of an order, the oldest first.
     pub(super) fn order_notes(&self, order: OrderId) -> Vec<OrderNote> {
         self.order(order).ok().and_then(|_| self.notes.get(order.counter())).cloned().unwrap_or_default()
+    }
+
+    /// The amount of the refund that brought an order's refunds to `total`, unless it is unknown or ambiguous.
+    pub(super) fn refund_reaching(&self, id: OrderId, total: i64) -> Option<Money> {
+        let order = self.order(id).ok()?;
+        let mut reached = order.refunded.amount.saturating_add(order.refund_due.amount);
+        let mut found = Vec::new();
+        for note in self.notes.get(id.counter())?.iter().rev() {
+            if let OrderChanged::Refunded { amount, .. } = note.change {
+                found.extend((reached == total).then_some(amount));
+                reached = reached.saturating_sub(amount.amount);
+            }
+        }
+        found.pop().filter(|_| found.is_empty())
     }
 }

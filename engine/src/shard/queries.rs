@@ -66,6 +66,10 @@ impl Shard {
             }
             ShardQuery::Addressee(id) => ShardAnswer::Addressee(self.addressee(*id).map(Box::new)),
             ShardQuery::Messages(id) => ShardAnswer::Messages(self.notifications.messages_of(*id).cloned().collect()),
+            ShardQuery::MessageRecipients(id) => ShardAnswer::MessageRecipients(self.notifications.recipients_of(*id)),
+            &ShardQuery::RefundReaching { order, total } => {
+                ShardAnswer::RefundReaching(self.refund_reaching(order, total))
+            }
             ShardQuery::SoldByChannel(id) => return self.sold_by_channel(*id),
             &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.has_cached_reply(request)),
             ShardQuery::AreaSizes(id) => {

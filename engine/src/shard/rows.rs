@@ -214,7 +214,9 @@ impl Shard {
             TABLE_PICTURES => self.pictures.load(row)?,
             TABLE_PAYMENT_HISTORY | TABLE_POLLS | TABLE_REMINDERS => self.transactions.load(table, row)?,
             _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
-            notifications::TABLE_CONTACT_TIMES => self.notifications.load(table, row)?,
+            notifications::TABLE_CONTACT_TIMES | notifications::TABLE_RECIPIENTS => {
+                self.notifications.load(table, row)?
+            }
             _ if notifications::TABLES.contains(&table) => self.notifications.load(table, row)?,
             crate::identity::account_store::TABLE_ACCOUNT_DETAILS => self.identity.load(table, row)?,
             _ if identity::TABLES.contains(&table) => self.identity.load(table, row)?,

@@ -7,7 +7,9 @@ use crate::{OrderChanged, Outcome, ReaddressOrder, Refusal};
 impl Shard {
     pub(crate) fn readdress_order(&mut self, args: &ReaddressOrder, events: &mut Events) -> Result<Outcome, Refusal> {
         check_email(&args.email)?;
-        let from = self.order(args.order)?.email.clone();
+        let order = self.order(args.order)?;
+        self.check_address_change(order, &args.email)?;
+        let from = order.email.clone();
 
         if from != args.email {
             self.record_order_change(args.order, OrderChanged::Readdressed { from });

@@ -86,6 +86,17 @@ impl Model {
         orders.map(|order| count_places(&order.places)).sum()
     }
 
+    /// Applies the limit to places that move to another mailbox.
+    pub(super) fn check_email_change(
+        &self,
+        id: ShowtimeId,
+        from: &str,
+        to: &str,
+        places: &Places,
+    ) -> Result<(), Refusal> {
+        if normalise_email(from) == normalise_email(to) { Ok(()) } else { self.check_email_limit(id, to, places) }
+    }
+
     /// Refuses more places for an address than the sale allows.
     pub(super) fn check_email_limit(&self, id: ShowtimeId, email: &str, places: &Places) -> Result<(), Refusal> {
         let (max, taken) = (self.shows[&id].sale.seats_per_buyer_max, self.taken_by_address(id, email));

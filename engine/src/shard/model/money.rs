@@ -204,6 +204,10 @@ impl Model {
     pub(super) fn readdress(&mut self, args: &ReaddressOrder) -> Result<Outcome, Refusal> {
         check_address(&args.email)?;
         let index = self.order_index(args.order)?;
+        let OrderView { showtime, state, email, places, .. } = &self.orders[index];
+        if self.level >= 4 && *state == OrderState::PendingPayment {
+            self.check_email_change(*showtime, email, &args.email, places)?;
+        }
         let from = std::mem::replace(&mut self.orders[index].email, args.email.clone());
         if from != args.email {
             self.note_change(args.order, OrderChanged::Readdressed { from });

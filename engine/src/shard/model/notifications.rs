@@ -17,6 +17,8 @@ pub(crate) struct ModelNotifications {
     /// The earliest time of the next step.
     step_at: Timestamp,
     pub(crate) messages: Vec<HolderMessage>,
+    /// The recipients of each message so far, from level 4.
+    pub(crate) recipients: Vec<Option<u64>>,
     pub(crate) contacts: BTreeMap<UserId, Contact>,
     /// When each buyer last changed their contact, from level 4.
     pub(super) contact_times: BTreeMap<UserId, Timestamp>,
@@ -81,7 +83,9 @@ impl Model {
             ShardCommand::SetStart(args) => self.set_start(args)?,
             ShardCommand::WriteToHolders(args) => self.write_to_holders(args)?,
             ShardCommand::ResendTickets(args) => match self.orders[self.order_index(args.order)?].clone() {
-                OrderView { state: OrderState::Completed, showtime, order, email, .. } => {
+                OrderView { state, showtime, order, email, .. }
+                    if state == OrderState::Completed || self.is_emailed_while_unpaid(order, state) =>
+                {
                     self.note_change(order, OrderChanged::Resent { to: email });
                     self.emit_for(showtime, Event::TicketsRequested { order });
                 }
@@ -108,6 +112,11 @@ impl Model {
             _ => return Ok(None),
         }
         Ok(Some(Outcome::Done))
+    }
+
+    fn is_emailed_while_unpaid(&self, order: OrderId, state: OrderState) -> bool {
+        let awaits_transfer = self.payment_history.get(&order).is_some_and(|it| it.awaits_transfer);
+        self.level >= 4 && state == OrderState::PendingPayment && awaits_transfer
     }
 
     fn put_contact(&mut self, args: &PutContact) -> Result<(), Refusal> {
@@ -160,6 +169,8 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "messages to ticket holders".into() });
         }
         messages.push(message);
+        let count = (self.level >= 4).then_some(0);
+        self.show_mut(args.showtime).notifications.recipients.push(count);
         self.begin_announcement(args.showtime, News::Message(index));
         Ok(())
     }
@@ -198,9 +209,13 @@ impl Model {
             if state == OrderState::Completed
                 || was_sent_home
                 || (state, news) == (OrderState::PendingPayment, News::Moved)
+                || matches!(news, News::Message(_)) && self.is_emailed_while_unpaid(order, state)
             {
                 self.emit_for(id, Event::BuyerInformed { order, news });
-                self.inform_recipients(order, news);
+                let others = self.inform_recipients(order, news);
+                if let News::Message(index) = news {
+                    post.recipients[index as usize] = post.recipients[index as usize].map(|count| count + 1 + others);
+                }
             }
         }
         post.announcements.retain(|(_, left)| !left.is_empty());

@@ -191,15 +191,18 @@ impl Model {
         }
     }
 
-    pub(super) fn inform_recipients(&mut self, id: OrderId, news: News) {
+    pub(super) fn inform_recipients(&mut self, id: OrderId, news: News) -> u64 {
+        let mut count = 0;
         let order = self.orders[self.order_index(id).unwrap()].clone();
         for spot in self.spots(&order) {
             if !self.passes.void.contains(&(id, spot)) || self.require_not_cancelled(order.showtime).is_err() {
                 for transfer in self.recipients(id, spot) {
                     self.emit_for(order.showtime, Event::RecipientInformed { order: id, transfer, news });
+                    count += 1;
                 }
             }
         }
+        count
     }
 
     /// Erases the address of every transfer that `is_meant` selects, and returns their number.

@@ -60,6 +60,11 @@ impl Notifications {
     pub(crate) fn messages_of(&self, id: ShowtimeId) -> impl Iterator<Item = &HolderMessage> {
         self.messages.with_prefix(&[id.0]).map(|(_, message)| message)
     }
+
+    /// The number of recipients of each of a showtime's messages, the oldest first.
+    pub(crate) fn recipients_of(&self, id: ShowtimeId) -> Vec<Option<u64>> {
+        self.messages.with_prefix(&[id.0]).map(|(key, _)| self.recipients.get(key).copied()).collect()
+    }
 }
 
 impl Shard {
@@ -99,6 +104,9 @@ impl Shard {
         schedule.add(News::Message(index as u32), showtime.orders.len(), now);
         let message = HolderMessage { at: now, subject: args.subject.clone(), text: args.text.clone() };
         self.notifications.messages.insert([id.0, index as u64], message);
+        if self.state.rules().counts_message_recipients {
+            self.notifications.recipients.insert([id.0, index as u64], 0);
+        }
         self.update_notifications(id, |post| post.schedules.insert([id.0], schedule));
         Ok(Outcome::Done)
     }
@@ -116,8 +124,14 @@ impl Shard {
     }
 
     /// Emits the first announcement for its next batch of orders, newest first. Rescheduling is also announced to
-    /// unpaid orders, and a message about a cancelled showtime also goes to refunded orders.
-    pub(super) fn announce_next_batch(&self, id: ShowtimeId, schedule: &mut NotificationSchedule, events: &mut Events) {
+    /// unpaid orders. A message also goes to orders that await a bank transfer and, if the showtime is cancelled, to
+    /// refunded orders.
+    pub(super) fn announce_next_batch(
+        &mut self,
+        id: ShowtimeId,
+        schedule: &mut NotificationSchedule,
+        events: &mut Events,
+    ) {
         // The start time is irrelevant once the showtime is cancelled.
         let is_cancelled = self.showtimes[&id].require_not_cancelled().is_err();
         if is_cancelled {
@@ -125,18 +139,26 @@ impl Shard {
         }
         let Some(Announcement { news, left: before }) = schedule.announcements.pop_front() else { return };
         let left = before.saturating_sub(self.state.bounds.notified_per_step);
+        let mut recipients = 0;
         for &counter in self.showtimes[&id].orders[left as usize..before as usize].iter().rev() {
             let order = self.orders.get(counter).expect("a showtime lists orders that exist");
             let is_concerned = match order.state {
                 OrderState::Completed => true,
-                OrderState::PendingPayment => news == News::Moved,
+                OrderState::PendingPayment => {
+                    news == News::Moved || matches!(news, News::Message(_)) && self.is_emailed_while_unpaid(order)
+                }
                 OrderState::RefundDue | OrderState::Refunded => is_cancelled,
                 _ => false,
             };
             if is_concerned {
                 events.push(id, Event::BuyerInformed { order: order.order, news });
-                self.inform_recipients(order, news, is_cancelled, events);
+                recipients += 1 + self.inform_recipients(order, news, is_cancelled, events);
             }
+        }
+        if let News::Message(index) = news
+            && let Some(count) = self.notifications.recipients.get_mut([id.0, u64::from(index)])
+        {
+            *count = count.saturating_add(recipients);
         }
         if left > 0 {
             schedule.announcements.push_front(Announcement { news, left });

@@ -22,6 +22,7 @@ const TABLE_CONTACTS: u8 = 0x48;
 const TABLE_LANGUAGES: u8 = 0x49;
 pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_SCHEDULES..=TABLE_LANGUAGES;
 pub(super) const TABLE_CONTACT_TIMES: u8 = 0x8f;
+pub(super) const TABLE_RECIPIENTS: u8 = 0x90;
 
 const DAY: Millis = Millis::from_secs(24 * 60 * 60);
 /// The delay between two batches of a showtime's announcements or contact removals.
@@ -33,6 +34,8 @@ pub(super) struct Notifications {
     schedules: StoredMap<1, NotificationSchedule>,
     /// Announcements by showtime and index.
     messages: StoredMap<2, HolderMessage>,
+    /// The number of recipients of each announcement sent from level 4, by showtime and index.
+    recipients: StoredMap<2, u64>,
     /// Contact details by showtime and user id.
     contacts: StoredMap<3, Contact>,
     /// When each contact with an email address was given, so that a repeated erasure leaves later ones.
@@ -64,6 +67,7 @@ impl Notifications {
         self.contacts.write_all(TABLE_CONTACTS, rows);
         self.languages.write_all(TABLE_LANGUAGES, &[], rows);
         self.contact_times.write_all(TABLE_CONTACT_TIMES, rows);
+        self.recipients.write_all(TABLE_RECIPIENTS, rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -72,6 +76,7 @@ impl Notifications {
         self.contacts.write_dirty(TABLE_CONTACTS, rows);
         self.languages.write_dirty(TABLE_LANGUAGES, &[], rows);
         self.contact_times.write_dirty(TABLE_CONTACT_TIMES, rows);
+        self.recipients.write_dirty(TABLE_RECIPIENTS, rows);
     }
 
     pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
@@ -80,6 +85,7 @@ impl Notifications {
             TABLE_MESSAGES => self.messages.load(row),
             TABLE_CONTACTS => self.contacts.load(row),
             TABLE_CONTACT_TIMES => self.contact_times.load(row),
+            TABLE_RECIPIENTS => self.recipients.load(row),
             _ => row.key_parts().and_then(|[page]| self.languages.load_page(page, row)),
         }
     }
@@ -118,6 +124,9 @@ impl Shard {
         }
         if self.notifications.contact_times.keys().any(|key| !contacts.contains_key(key)) {
             return Err("a contact time has no contact".into());
+        }
+        if self.notifications.recipients.keys().any(|key| !messages.contains_key(key)) {
+            return Err("a recipient count has no message".into());
         }
         for (&[id], schedule) in schedules.iter() {
             let orders = self.showtimes[&ShowtimeId(id)].orders.len() as u64;

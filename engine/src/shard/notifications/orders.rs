@@ -5,7 +5,7 @@ use crate::shard::Shard;
 use crate::shard::relays::check_response_text;
 use crate::{
     Addressee, AskErrand, ERASED_ADDRESS, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState,
-    Outcome, Refusal, RelayJob, ResendTickets, SetLanguage,
+    OrderView, Outcome, Refusal, RelayJob, ResendTickets, SetLanguage,
 };
 
 pub(crate) fn check_language(language: LanguageCode) -> Result<(), Refusal> {
@@ -24,9 +24,16 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
+    /// Whether an order awaits a bank transfer, and the rules let it have emails on request.
+    pub(super) fn is_emailed_while_unpaid(&self, order: &OrderView) -> bool {
+        self.state.rules().emails_unpaid_transfers
+            && order.state == OrderState::PendingPayment
+            && self.transactions.of(order.order).is_some_and(|history| history.awaits_transfer)
+    }
+
     pub(crate) fn resend_tickets(&mut self, args: &ResendTickets, events: &mut Events) -> Result<Outcome, Refusal> {
         let order = self.order(args.order)?;
-        if order.state != OrderState::Completed {
+        if order.state != OrderState::Completed && !self.is_emailed_while_unpaid(order) {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
 

@@ -127,13 +127,23 @@ impl Shard {
     }
 
     /// Passes an announcement on to the recipients of an order's passes. Void passes count only for a cancelled showtime.
-    pub(crate) fn inform_recipients(&self, order: &OrderView, news: News, is_cancelled: bool, events: &mut Events) {
-        let Some(all) = self.passes.lines.get(order.order.counter()) else { return };
+    /// Returns the number of events.
+    pub(crate) fn inform_recipients(
+        &self,
+        order: &OrderView,
+        news: News,
+        is_cancelled: bool,
+        events: &mut Events,
+    ) -> u64 {
+        let Some(all) = self.passes.lines.get(order.order.counter()) else { return 0 };
+        let mut count = 0;
         for line in all.lines.iter().filter(|line| is_cancelled || !line.is_void) {
             for &PassTransfer { number: transfer, .. } in all.live_transfers(line.spot) {
                 events.push(order.showtime, Event::RecipientInformed { order: order.order, transfer, news });
+                count += 1;
             }
         }
+        count
     }
 
     /// The transfers to an address, by ascending order number.

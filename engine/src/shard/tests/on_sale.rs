@@ -191,6 +191,24 @@ fn buyer_limit_applies_per_email_address() {
 }
 
 #[test]
+fn unpaid_order_must_fit_its_new_address_from_level_4() {
+    check(expect![[r#"
+        0s org raise 4                       => done
+        0s org sale passthrough perbuyer=3   => created 1
+        0s org addresses count               => done
+        1s ann hold A1 A2                    => h1 of ann: A1 A2, 10000 until 301s
+        1s ann order h1 ann@b.example        => o1 pendingPayment until 601s: A1 A2, 10000
+        1s bob hold A3 A4                    => h2 of bob: A3 A4, 10000 until 301s
+        1s bob order h2 bob@b.example        => o2 pendingPayment until 601s: A3 A4, 10000
+        2s org readdress o2 Ann+2@b.example  => refused: the seat limit per email address is 3, with 2 already ordered
+        2s org readdress o2 bob+2@b.example  => o2 pendingPayment until 601s: A3 A4, 10000
+        2s org readdress o2 robert@b.example => o2 pendingPayment until 601s: A3 A4, 10000
+        3s bob pay o2 p1 ok 10000            => o2 completed: A3 A4, 10000, captured 10000
+        3s org readdress o2 ann@b.example    => o2 completed: A3 A4, 10000, captured 10000
+    "#]]);
+}
+
+#[test]
 fn accidental_close_preserves_admissions() {
     check(expect![[r#"
         0s org raise 3                                        => done

@@ -16,6 +16,10 @@ impl MachineAndModel {
                 ShardQuery::Messages(showtime),
                 ShardAnswer::Messages(show.notifications.messages.clone()),
             )?;
+            self.compare_query(
+                ShardQuery::MessageRecipients(showtime),
+                ShardAnswer::MessageRecipients(show.notifications.recipients.clone()),
+            )?;
             for (from, to) in [(0, u64::MAX), (2, 3), (u64::MAX, 1)] {
                 let wanted = Reachable { tickets: model.reachable(showtime, from, to), next: None };
                 self.compare_query(ShardQuery::Reachable { showtime, from, to }, ShardAnswer::Reachable(wanted))?;
