@@ -113,7 +113,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     if on_sale.is_some() {
         let (client, token) = (Client::new([&url], Settings::default(), entropy_seed())?, Token::new(token.clone()));
         let cluster = vestibule_relay::calls(security::cluster(&nodes_at)?);
-        if let Err(error) = create_sold_out_show(&client, &token, &cluster, args.sale.hold_seconds).await {
+        if let Err(error) = create_sold_out_show(&client, &token, &cluster, args.extra_hold_seconds()).await {
             tracing::warn!(event = "demo_sold_out_show_failed", %error, "failed to create the demo's sold-out show");
         }
         if let Err(error) = create_room(&client, &token, &url).await {
@@ -216,7 +216,7 @@ async fn seed_sales(
     let client = Client::new([url], Settings::default(), entropy_seed())?;
     let organiser = Token::new(token.clone());
     let on_sale = put_on_sale(&client, &organiser, &args.sale).await?;
-    create_extra_shows(&client, &organiser, args.sale.hold_seconds).await?;
+    create_extra_shows(&client, &organiser, args.extra_hold_seconds()).await?;
     state.showtime = Some(on_sale.showtime_id.clone());
     save_state(root, state)?;
     Ok((token, Some(on_sale)))

@@ -20,8 +20,7 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
         category: "festival",
         performers: &["Night Trams", "Low Tide", "The Second Encore"],
         venue: Venue {
-            name: Some("Harbour Arena"),
-            plan: plan::arena(ARENA_SEATS)?,
+            plan: rename(&plan::arena(ARENA_SEATS)?, "Harbour Arena")?,
             areas: &[],
             city: "Hamburg",
             country: "DE",
@@ -43,12 +42,11 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
         category: "concert",
         performers: &["Half Past Late"],
         venue: Venue {
-            name: Some("The Old Playhouse"),
-            plan: plan::theatre(),
+            plan: rename(&plan::theatre(), "The Old Playhouse")?,
             areas: &standing,
-            city: "London",
-            country: "GB",
-            time_zone: "Europe/London",
+            city: "Dublin",
+            country: "IE",
+            time_zone: "Europe/Dublin",
         },
         in_days: 20,
         top_price: 42,
@@ -58,4 +56,23 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
         create_show(client, token, &show).await?;
     }
     Ok(())
+}
+
+/// Replaces the name in a seating plan, which is also the venue's name.
+fn rename(plan: &str, name: &str) -> serde_json::Result<String> {
+    let mut plan: serde_json::Map<String, serde_json::Value> = serde_json::from_str(plan)?;
+    plan.insert("name".to_owned(), name.into());
+    serde_json::to_string(&plan)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn renamed_plan_keeps_its_seats() {
+        let renamed = rename(&plan::arena(100).unwrap(), "Harbour Arena").unwrap();
+        let map = plan::import(renamed.as_bytes()).unwrap();
+        assert_eq!((map.name.as_str(), map.seats().count()), ("Harbour Arena", 100));
+    }
 }

@@ -39,7 +39,6 @@ pub(crate) async fn create_sold_out_show(
         category: "theatre",
         performers: &["The Back Room Readers"],
         venue: Venue {
-            name: None,
             plan: plan::lay_out("The Back Room", &seats.collect::<Vec<_>>()),
             areas: &[],
             city: "Vienna",

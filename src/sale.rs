@@ -46,9 +46,7 @@ pub(crate) struct Show<'a> {
 
 /// The venue of a [`Show`].
 pub(crate) struct Venue<'a> {
-    /// Defaults to the name in the plan.
-    pub(crate) name: Option<&'a str>,
-    /// A venue plan, as JSON.
+    /// A venue plan, as JSON. It includes the venue's name.
     pub(crate) plan: String,
     /// Areas in addition to those of the plan.
     pub(crate) areas: &'a [NewArea],
@@ -71,7 +69,7 @@ pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs)
                       songs that started it all.",
         category: "concert",
         performers: &["The Early Birds"],
-        venue: Venue { name: None, plan, areas: &[], city: "Vienna", country: "AT", time_zone: "Europe/Vienna" },
+        venue: Venue { plan, areas: &[], city: "Vienna", country: "AT", time_zone: "Europe/Vienna" },
         in_days: 30,
         top_price: 89,
         sale: Sale {
@@ -108,7 +106,7 @@ pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>)
     let venue = &show.venue;
     let map = plan::import(venue.plan.as_bytes())?;
     let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&venue.plan)?;
-    let name = venue.name.unwrap_or(&map.name);
+    let name = map.name.as_str();
     let new = NewVenue { name, city: venue.city, country: venue.country, plan: &raw, areas: venue.areas };
     let made = match client.create_venue_in_zone(token, &new, venue.time_zone, &client.new_key()).await {
         // Gateways and clusters at level 1 do not support time zones.

@@ -7,6 +7,9 @@ use clap::Args;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
+/// How long the demo's further events hold seats by default: as long as ticket shops usually do.
+const EXTRA_HOLD_SECONDS: u32 = 600;
+
 #[derive(Debug, Clone, Args)]
 pub(crate) struct DemoArgs {
     #[command(flatten)]
@@ -37,7 +40,18 @@ pub(crate) struct DemoArgs {
     pub(crate) relay: RelayFile,
     #[command(flatten)]
     pub(crate) sale: SaleArgs,
+    /// Whether `--hold-seconds` was given.
+    #[arg(skip)]
+    pub(crate) has_hold_seconds: bool,
     /// Print one line of JSON when the showtime is on sale, and nothing else on standard output.
     #[arg(long)]
     pub(crate) json: bool,
+}
+
+impl DemoArgs {
+    /// The hold time of every event except the first, which keeps a short default because `rush` waits for abandoned
+    /// holds to expire.
+    pub(crate) fn extra_hold_seconds(&self) -> u32 {
+        if self.has_hold_seconds { self.sale.hold_seconds } else { EXTRA_HOLD_SECONDS }
+    }
 }

@@ -65,7 +65,11 @@ impl Invocation {
             let end = args.iter().position(|arg| arg == "--").unwrap_or(args.len());
             args.splice(end..end, file.arguments(&path, |arg| is_given(matches, arg))?);
         }
-        let cli = Cli::from_arg_matches(&command().try_get_matches_from(args)?)?;
+        let matches = command().try_get_matches_from(args)?;
+        let mut cli = Cli::from_arg_matches(&matches)?;
+        if let (Some(crate::cli::Command::Demo(demo)), Some((_, given))) = (&mut cli.command, matches.subcommand()) {
+            demo.has_hold_seconds = given.value_source("hold_seconds") != Some(ValueSource::DefaultValue);
+        }
         if cli.command.is_some() {
             return Ok(cli);
         }

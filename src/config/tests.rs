@@ -110,3 +110,14 @@ fn errors_name_the_line_and_quote_no_secret() {
         assert!(error.contains(expected) && !error.contains("hush"), "{text}: {error}");
     }
 }
+
+#[test]
+fn further_demo_events_hold_seats_for_ten_minutes_unless_configured() {
+    let hold_seconds = |text: &str, line: &str| match parse(text, line) {
+        Subcommand::Demo(args) => (args.sale.hold_seconds, args.extra_hold_seconds()),
+        other => panic!("{other:?}"),
+    };
+    assert_eq!(hold_seconds("", "demo"), (120, 600));
+    assert_eq!(hold_seconds("", "demo --hold-seconds 120"), (120, 120));
+    assert_eq!(hold_seconds("[demo]\nhold_seconds = 5", "demo"), (5, 5));
+}
