@@ -35,6 +35,7 @@ fn row(spot: Spot, line: Option<&OrderLine>, sent: Option<&PassTransfer>, layout
 pub(super) fn holder_row(pass: &OrderPass, layout: &Layout) -> PassRow {
     let mut row = row(pass.pass.spot, pass.line.as_ref(), pass.sent.as_ref(), layout);
     row.id.clone_from(&pass.pass.id);
+    row.number.clone_from(&pass.number);
     row.can_send = pass.pass.code.is_some() && row.is_valid && !row.is_used;
     row
 }

@@ -61,20 +61,20 @@ fn thumbnail(picture: Option<&Picture>) -> Option<Vec<u8>> {
 }
 
 impl BookingDetails {
-    /// The order number and the ticket's position in the order, such as `Order 1-0001 · Ticket 1 of 2`.
-    pub(crate) fn ticket_caption(&self, index: usize) -> String {
-        let (index, count) = ((index + 1).to_string(), self.tickets.len().to_string());
-        let number = self.number.as_deref().unwrap_or_default();
-        self.words().say("email-ticket-caption", &[("order", number), ("index", &index), ("count", &count)])
-    }
-
     /// Renders the valid tickets, one per page. Each takes a few milliseconds, so call this on a blocking thread.
     pub fn pdf(&self) -> Result<File, ComposeError> {
         let words = self.words();
         let ticket = |(index, ticket): (usize, &Ticket)| {
-            let facts = [("pass-name", &self.name), ("price", &ticket.price), ("order", &self.number)];
+            let number = Some(ticket.number.clone());
+            let facts = [
+                ("pass-name", &self.name),
+                ("price", &ticket.price),
+                ("order", &self.number),
+                ("pass-number", &number),
+            ];
+            let (index, count) = ((index + 1).to_string(), self.tickets.len().to_string());
             vestibule_documents::Ticket {
-                count: self.ticket_caption(index),
+                count: words.say("pass-count", &[("index", &index), ("count", &count)]),
                 place: ticket
                     .accessibility_label
                     .iter()

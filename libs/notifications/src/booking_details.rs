@@ -1,7 +1,7 @@
 //! The localised data that an email or a ticket shows. Rendering it needs no further cluster calls.
 
 use crate::organisation::OrganisationSettings;
-use crate::passes::{Pass, Spot};
+use crate::passes::{OrderPass, Pass, Spot};
 use crate::reader::{ShowtimeInfo, ShowtimeSeats};
 use crate::seats;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ pub struct BookingDetails {
     /// The human-readable order number.
     pub(crate) number: Option<String>,
     /// The order total, if the order is paid.
-    pub(crate) paid: Option<String>,
+    pub(crate) paid: Option<views::Money>,
     /// The valid tickets.
     pub(crate) tickets: Vec<Ticket>,
     /// Whether the order has further valid tickets, which the buyer has sent to other people.
@@ -55,6 +55,7 @@ pub(crate) struct Show {
 
 #[derive(Debug, Clone)]
 pub(crate) struct Ticket {
+    pub(crate) number: String,
     pub(crate) place: String,
     /// The label of a wheelchair space or companion seat.
     pub(crate) accessibility_label: Option<String>,
@@ -90,7 +91,11 @@ impl Show {
 
 /// Formats an amount for a language.
 pub(crate) fn format_money(amount: Money, language: Language) -> String {
-    Words::of(language).money(&views::Money { amount: amount.amount, currency: amount.currency.to_string() })
+    Words::of(language).money(&money_view(amount))
+}
+
+pub(crate) fn money_view(amount: Money) -> views::Money {
+    views::Money { amount: amount.amount, currency: amount.currency.to_string() }
 }
 
 /// The name and category of a seat or standing place.
@@ -118,7 +123,7 @@ pub(crate) fn place_names(places: &Places, seating: &ShowtimeSeats, words: Words
 
 /// Returns an order's valid tickets, sorted as on the order page.
 pub(crate) fn tickets(
-    mut passes: Vec<Pass>,
+    mut passes: Vec<OrderPass>,
     bought: &BoughtView,
     seating: &ShowtimeSeats,
     info: &ShowtimeInfo,
@@ -126,17 +131,18 @@ pub(crate) fn tickets(
 ) -> Vec<Ticket> {
     let (ShowtimeSeats { map, index, .. }, words) = (seating, Words::of(language));
     let seat_of = |pass: &Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };
-    passes.sort_by_cached_key(|pass| seat_of(pass).map(|seat| seats::listed_at(map, index, seat)));
-    let ticket = |pass: Pass| {
+    passes.sort_by_cached_key(|it| seat_of(&it.pass).map(|seat| seats::listed_at(map, index, seat)));
+    let ticket = |OrderPass { pass, number, .. }| {
         let (place, category) = place_of(pass.spot, seating, words)?;
         let kind = seat_of(&pass).and_then(|seat| seats::kind_of(map, index, seat));
         let mark = kind
             .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));
         let price = info.terms.prices_of(bought.order.hold).get(usize::from(category.0));
         Some(Ticket {
+            number,
             place,
             accessibility_label: mark,
-            price: price.map(|price| format_money(*price, language)),
+            price: price.map(|price| words.money_column(&money_view(*price))),
             code: pass.code?,
         })
     };
@@ -148,17 +154,18 @@ impl BookingDetails {
     pub fn sample(organisation: Arc<OrganisationSettings>, language: Language, now: Timestamp, link: String) -> Self {
         const DAY: u64 = 24 * 60 * 60 * 1_000;
         let (words, starts_at) = (Words::of(language), Timestamp((now.0 / DAY + 30) * DAY + DAY / 48 * 39));
-        let euros = |amount| words.money(&views::Money { amount, currency: "EUR".to_owned() });
-        let ticket = |seat: &str| {
+        let euros = |amount| views::Money { amount, currency: "EUR".to_owned() };
+        let ticket = |position: u32, seat: &str| {
             let name = views::SeatName {
                 section: words.word("email-sample-section"),
                 row: "H".to_owned(),
                 seat: seat.to_owned(),
             };
             Ticket {
+                number: format!("1-0001-{position}"),
                 place: words.seat(&name),
                 accessibility_label: None,
-                price: Some(euros(4_500)),
+                price: Some(words.money_column(&euros(4_500))),
                 code: format!("SAMPLE TICKET {seat}"),
             }
         };
@@ -179,7 +186,7 @@ impl BookingDetails {
         };
         let (name, number, paid) =
             (Some(words.word("email-sample-name")), Some("1-0001".to_owned()), Some(euros(9_000)));
-        let tickets = vec![ticket("7"), ticket("8")];
+        let tickets = vec![ticket(1, "7"), ticket(2, "8")];
         Self { organisation, language, now, show, name, number, paid, tickets, has_sent_tickets: false, link }
     }
 

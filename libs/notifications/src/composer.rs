@@ -3,7 +3,7 @@
 //! Events contain no names or addresses. A delayed email therefore goes to the order's current address, and an outdated
 //! one is not sent at all.
 
-use crate::booking_details::{self, BookingDetails, Show, format_money};
+use crate::booking_details::{self, BookingDetails, Show, money_view};
 use crate::email::{Email, EmailReason};
 use crate::email_template::{EmailKind, EmailTemplate};
 use crate::error::ComposeError;
@@ -114,7 +114,6 @@ impl Composer {
             false => keys.0.of_buyer(bought, lines_if_supported(self.cluster(), order.order).await?.as_ref())?,
         };
         let has_sent_tickets = passes.iter().any(|it| it.is_valid() && it.sent.is_some());
-        let passes = passes.into_iter().map(|it| it.pass).collect();
         let had_tickets = order.state == OrderState::Completed || bought.refunded != Default::default();
         Ok(BookingDetails {
             organisation: reader.organisation(seating.house).await?,
@@ -123,7 +122,7 @@ impl Composer {
             show,
             name: bought.name.clone(),
             number: Some(order_number(order.order)),
-            paid: had_tickets.then(|| format_money(order.total, language)),
+            paid: had_tickets.then(|| money_view(order.total)),
             tickets: booking_details::tickets(passes, bought, &seating, &info, language),
             has_sent_tickets,
             link: self.url(&format!("/t/{}?lang={}", keys.1.code(order.order, link), language.code())),

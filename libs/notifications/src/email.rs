@@ -145,7 +145,7 @@ fn order_summary(booking: &BookingDetails) -> Vec<(String, String)> {
     let Some(paid) = &booking.paid else { return Vec::new() };
     let tickets = booking.tickets.iter().filter(|_| booking.tickets.len() <= ATTACHED_TICKETS_MAX);
     let lines = tickets.filter_map(|ticket| Some((ticket.place.clone(), ticket.price.clone()?)));
-    lines.chain([(booking.words().word("email-paid"), paid.clone())]).collect()
+    lines.chain([(booking.words().word("email-paid"), booking.words().money_column(paid))]).collect()
 }
 
 /// Splits text into paragraphs of lines.
@@ -319,7 +319,9 @@ impl Email {
         to: String,
         payment_code: Option<String>,
     ) -> Result<Self, ComposeError> {
-        let captions = (0..view.tickets.len()).map(|index| booking.ticket_caption(index)).collect();
+        let label = booking.words().word("pass-number");
+        let tickets = booking.tickets.iter().take(view.tickets.len());
+        let captions = tickets.map(|ticket| format!("{label} {}", ticket.number)).collect();
         let images = InlineImages { logo: None, artwork: booking.show.artwork.clone(), payment_code, captions };
         Self::render(view, &booking.organisation, images, to, booking.now)
     }
@@ -361,7 +363,7 @@ impl Email {
         to: String,
     ) -> Result<Self, ComposeError> {
         let (words, soon) = (booking.words(), |millis| Timestamp(booking.now.0 + millis));
-        let amount = booking.paid.clone().unwrap_or_default();
+        let amount = booking.paid.as_ref().map(|paid| words.money(paid)).unwrap_or_default();
         let back = Repayment { amount: amount.clone(), route: RepaymentRoute::Provider, is_total: false };
         let occasion = match kind {
             EmailKind::Tickets => EmailReason::Tickets(None),

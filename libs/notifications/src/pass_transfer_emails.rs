@@ -60,7 +60,7 @@ impl Composer {
             (reader.showtime_seats(lines.showtime).await?, reader.showtime_info(lines.showtime).await?);
         let (keys, show) = (reader.keys().await?, Show::new(&info, format!("{order}@{}", self.host())));
         let passes = keys.0.of_lines(lines, PassHolder::Recipient(transfer.number))?;
-        let passes = passes.into_iter().filter(|_| !show.is_canceled).map(|it| it.pass).collect();
+        let passes = passes.into_iter().filter(|_| !show.is_canceled).collect();
         let path = received_pass_path(order, transfer.spot, &keys.1.transfer_token(order, transfer));
         let booking = BookingDetails {
             organisation: reader.organisation(seating.house).await?,

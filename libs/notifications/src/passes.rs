@@ -2,6 +2,7 @@
 //! `docs/api.md` specifies the format for scanner authors.
 
 use crate::error::ComposeError;
+use crate::links::order_number;
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -71,6 +72,9 @@ pub struct Pass {
 pub struct OrderPass {
     /// The pass.
     pub pass: Pass,
+    /// The ticket number: the order number and the line's position, such as `1-0042-2`. Refunds and transfers do not
+    /// change it.
+    pub number: String,
     /// Its order line; `None` while the cluster is being upgraded.
     pub line: Option<OrderLine>,
     /// The viewer's pending or accepted transfer of the pass.
@@ -129,19 +133,20 @@ impl PassKeys {
 
     /// Returns the passes that a viewer may see, the valid ones first. A recipient sees only the pass of their transfer.
     pub fn of_lines(&self, all: &OrderLines, viewer: PassHolder) -> Result<Vec<OrderPass>, ComposeError> {
-        let is_visible = |line: &&OrderLine| match viewer {
+        let is_visible = |(line, _): &(&OrderLine, usize)| match viewer {
             PassHolder::Buyer => true,
             PassHolder::Recipient(number) => all.transfers.get(number as usize).is_some_and(|it| it.spot == line.spot),
         };
-        let pass = |line: &OrderLine| {
+        let pass = |(line, position): (&OrderLine, usize)| {
             let (spot, generation) = (Spot::from(line.spot), line.generation);
             let code = line.shows_code_to(viewer).then(|| self.code(all.showtime, all.order, spot, generation));
             let pass = Pass { id: pass_id(all.order, spot), spot, generation, code: code.transpose()? };
             let sent = all.transfers.iter().rfind(|it| it.spot == line.spot && it.from == viewer);
             let sent = sent.filter(|it| it.state != PassTransferState::Cancelled).cloned();
-            Ok(OrderPass { pass, line: Some(line.clone()), sent })
+            Ok(OrderPass { pass, number: ticket_number(all.order, position), line: Some(line.clone()), sent })
         };
-        let mut passes = all.lines.iter().filter(is_visible).map(pass).collect::<Result<Vec<_>, ComposeError>>()?;
+        let mut passes =
+            all.lines.iter().zip(1..).filter(is_visible).map(pass).collect::<Result<Vec<_>, ComposeError>>()?;
         passes.sort_by_key(|pass| !pass.is_valid());
         Ok(passes)
     }
@@ -151,7 +156,13 @@ impl PassKeys {
         match lines {
             Some(lines) => self.of_lines(lines, PassHolder::Buyer),
             None => {
-                Ok(self.of_order(bought)?.into_iter().map(|pass| OrderPass { pass, line: None, sent: None }).collect())
+                let numbered = |(pass, position)| OrderPass {
+                    pass,
+                    number: ticket_number(bought.order.order, position),
+                    line: None,
+                    sent: None,
+                };
+                Ok(self.of_order(bought)?.into_iter().zip(1..).map(numbered).collect())
             }
         }
     }
@@ -203,6 +214,10 @@ pub async fn stored_pass_keys(
 fn spots(places: &Places) -> impl Iterator<Item = Spot> {
     let in_area = |&(area, count): &(AreaId, u32)| (0..count).map(move |spot| Spot::InArea(area, spot as u16));
     places.seats.iter().copied().map(Spot::Seat).chain(places.areas.iter().flat_map(in_area))
+}
+
+fn ticket_number(order: OrderId, position: usize) -> String {
+    format!("{}-{position}", order_number(order))
 }
 
 pub(crate) fn pass_id(order: OrderId, spot: Spot) -> String {

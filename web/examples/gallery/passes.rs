@@ -10,6 +10,7 @@ use vestibule_web::views::{
 
 fn row(seat: &str) -> PassRow {
     let mut row = PassRow::default();
+    row.number = format!("8-0001-{seat}");
     row.seat = Some(SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: seat.to_owned() });
     (row.id, row.price) = (format!("pass_{seat}"), Some(euros(95)));
     (row.is_valid, row.can_send) = (true, true);

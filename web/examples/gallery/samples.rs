@@ -178,6 +178,10 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     waitlist::add_all(&mut samples);
     rooms::add_all(&mut samples);
     settings::add_all(&mut samples);
+    // Without a number, pages would show the order's id.
+    for ticket in samples.iter_mut().map(|sample| &mut sample.details.ticket).filter(|it| it.number.is_empty()) {
+        ticket.number = "1-0042".to_owned();
+    }
     samples
 }
 

@@ -78,7 +78,6 @@ email-open-place = Karten auswählen
 email-place-secret = Geben Sie den Link nicht weiter: Wer ihn hat, kann Ihren Platz übernehmen. Wenn Sie sich nicht angestellt haben, ignorieren Sie diese E-Mail.
 email-attached = Ein PDF zum Ausdrucken finden Sie im Anhang.
 email-code = QR-Code für { $seat }. Falls er nicht lädt, wählen Sie „Karten ansehen“.
-email-ticket-caption = Bestellung { $order } · Karte { $index } von { $count }
 email-payment-code = Mit Ihrer Banking-App scannen
 email-summary = Bestellübersicht
 email-paid = Bezahlt

@@ -13,6 +13,7 @@ pass-name = Name
 pass-when = Termin
 pass-place = Freie Platzwahl
 pass-code = Einlasscode für { $seat }
+pass-number = Kartennummer
 pass-count = Karte { $index } von { $count }
 pass-used = Eingelöst
 pass-void = Nicht mehr gültig

@@ -78,7 +78,6 @@ email-open-place = Choose tickets
 email-place-secret = Don’t share this link: anyone who has it can take your place. If you didn’t join this queue, ignore this email.
 email-attached = A printable PDF is attached.
 email-code = QR code for { $seat }. If it doesn’t load, select “View tickets”.
-email-ticket-caption = Order { $order } · Ticket { $index } of { $count }
 email-payment-code = Scan with your banking app
 email-summary = Order summary
 email-paid = Total paid

@@ -13,6 +13,7 @@ pass-name = Name
 pass-when = Date
 pass-place = General admission
 pass-code = Entry code for { $seat }
+pass-number = Ticket number
 pass-count = Ticket { $index } of { $count }
 pass-used = Used
 pass-void = No longer valid

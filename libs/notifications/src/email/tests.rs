@@ -73,8 +73,8 @@ fn turn_email_states_a_countdown_and_no_street_address() {
 #[test]
 fn ticket_email_has_a_receipt_and_captioned_codes() {
     let email = Email::sample(EmailKind::Tickets, sample_booking(Language::English), None, String::new()).unwrap();
-    assert!(email.text.contains("7: €45") && email.text.contains("Total paid: €90"), "{}", email.text);
-    assert!(email.html.contains("Order 1-0001 · Ticket 2 of 2"), "{}", email.html);
+    assert!(email.text.contains("7: €45.00") && email.text.contains("Total paid: €90.00"), "{}", email.text);
+    assert!(email.html.contains("Ticket number 1-0001-2"), "{}", email.html);
     let calendar = sample_booking(Language::English).calendar().bytes;
     assert!(String::from_utf8(calendar).unwrap().contains("URL:https://tickets.example/tickets\r\n"));
 }

@@ -68,6 +68,8 @@ impl ReceivedCard {
 pub struct PassRow {
     /// The pass's id.
     pub id: String,
+    /// The ticket number.
+    pub number: String,
     /// The seat, or `None` for a standing place.
     pub seat: Option<SeatName>,
     /// The area of a standing place.
