@@ -12,6 +12,7 @@ mod organiser;
 mod scanner;
 mod scripts;
 mod seats;
+mod settings;
 mod simulator;
 #[path = "../support/mod.rs"]
 mod support;

@@ -365,6 +365,7 @@ mod tests {
             (details.brand, details.is_branding_page) = Default::default();
             details.waitlist = Default::default();
             details.suspended_keys.clear();
+            details.organiser.planner.venue_dates.clear();
             (details.performance, details.organiser.change, details.organiser.settings) = Default::default();
             (details.organiser.planner.labels, details.organiser.planner.has_bank_account) = Default::default();
             (details.room, details.rooms, details.room_exit) = Default::default();

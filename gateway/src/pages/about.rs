@@ -49,6 +49,13 @@ impl Visit {
         self.details.about.changes.insert(showtime.id().to_string(), change);
     }
 
+    /// Tells a page with a seat map which section is behind the stage.
+    pub(super) fn add_stage_layout(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
+        let of = ProfileOf::Venue(showtime.info.venue);
+        let section = cached_event.and_then(|event| event.text(of, crate::services::BEHIND_STAGE_FIELD));
+        self.details.about.behind_stage = section.map(str::to_owned);
+    }
+
     pub(super) fn add_picture(&mut self, cached_event: &CachedEvent) {
         let (event, of) = (cached_event.event.event, ProfileOf::Event(cached_event.event.event));
         if let Some(name) = cached_event.text(of, PICTURE_FIELD).and_then(PictureName::parse) {

@@ -187,6 +187,7 @@ fn render_page<'a>(
                 (View::Checkout(checkout), None)
             }
             _ if held.is_some() || context.can_choose_seats() => {
+                visit.add_stage_layout(&context.showtime, context.cached_event.as_deref());
                 let form = refused.as_ref().map(|refused| refused.form);
                 let ticket = context.standing.ticket.as_ref();
                 visit.details.session.ticket =

@@ -54,7 +54,7 @@ pub(crate) use bank_transfers::statement_matching::{
 pub(crate) use bank_transfers::transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
 pub(crate) use catalogue::events::EventChange;
 pub(crate) use catalogue::profiles::{
-    ACCOUNTING_FIELDS, BANK_ACCOUNT_FIELDS, EVENT_PROFILE_FIELDS, PICTURE_FIELD, ProfileFieldKind,
+    ACCOUNTING_FIELDS, BANK_ACCOUNT_FIELDS, BEHIND_STAGE_FIELD, EVENT_PROFILE_FIELDS, PICTURE_FIELD, ProfileFieldKind,
     SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, VenueChange,
 };
 pub(crate) use catalogue::venues::{NewVenue, VenueFile, decode_body_text, parse_venue_file};

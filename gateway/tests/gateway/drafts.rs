@@ -422,7 +422,7 @@ async fn prices_default_to_venue_currency() {
     let id = draft(&world, &token, json!({"draft": true, "venueId": ids[0]})).await;
     let mut ann = signed_in(&world, ORGANISATION).await;
     let page = ann.open(&format!("/organiser/drafts/{id}/house")).await.expect(200, "planner");
-    assert!(page.contains("version 1") && page.contains("version 2") && page.contains("15 seats"), "{}", page.html);
+    assert!(page.html.matches(", added ").count() == 2 && page.contains("15 seats"), "{}", page.html);
     let prices = format!("/organiser/drafts/{id}/prices");
     let page = ann.open(&prices).await.expect(200, "planner");
     assert!(page.contains("data-currency=\"GBP\" data-unit=\"100\" selected"), "{}", page.html);

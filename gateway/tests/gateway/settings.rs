@@ -89,6 +89,47 @@ async fn venue_is_created_without_an_event_and_its_plan_is_labelled() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn venues_with_the_same_name_are_listed_with_their_dates() {
+    let world = World::new().with_public_url(ORIGIN);
+    let (mut staff, form) = (signed_in(&world, ORGANISATION).await, "/organiser/settings/venues/new");
+    for (name, seats) in [("Studio", "40"), ("Studio", "44"), ("Attic", "20")] {
+        staff.open(form).await;
+        staff.submit(form, &[("name", name), ("seats", seats), ("zone", "Europe/London")]).await;
+    }
+    let page = staff.open("/organiser/settings/venues").await;
+    assert!(page.html.matches(">added ").count() == 2 && !page.contains("version 1"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn section_behind_the_stage_reaches_every_seat_map() {
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = open_sale(&world).await;
+    let venue = read(&world, &format!("/showtimes/{showtime}")).await["venueId"].as_str().unwrap().to_owned();
+    let (mut staff, form) = (signed_in(&world, ORGANISATION).await, format!("/organiser/settings/venues/{venue}"));
+    let stage_on_top = "y=\"-52\"";
+    assert!(staff.open(&form).await.contains(stage_on_top));
+    let page = staff.submit(&form, &[("behindStage", "Circle")]).await;
+    assert!(page.contains("value=\"Circle\" selected") && !page.contains(stage_on_top), "{}", page.html);
+
+    let marker = "data-behind-stage=\"Circle\"";
+    for path in [format!("/organiser/showtimes/{showtime}"), format!("/organiser/showtimes/{showtime}/seats")] {
+        assert!(staff.open(&path).await.contains(marker), "{path}");
+    }
+    assert!(Browser::new(&world).open(&format!("/showtimes/{showtime}")).await.contains(marker));
+
+    staff.open(&form).await;
+    assert!(staff.submit(&form, &[("behindStage", "")]).await.contains(stage_on_top));
+}
+
+#[tokio::test(start_paused = true)]
+async fn ticket_numbers_follow_the_order_number() {
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = open_sale(&world).await;
+    let page = buyer(&world, &showtime, &["Stalls-A-1", "Stalls-A-2"]).await.page;
+    assert!(page.contains("-0001-1</dd>") && page.contains("-0001-2</dd>"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
 async fn rescheduling_is_confirmed_with_its_consequences() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;

@@ -56,7 +56,7 @@ function show(venue) {
 let failures = 0;
 
 async function begin() {
-  const venue = await fetchVenue(venueId, showtime);
+  const venue = await fetchVenue(venueId, showtime, [], element.dataset.behindStage);
   if (venue) return show(venue);
   announce(text("loading-failed"));
   setTimeout(begin, backoffDelay(++failures, 5) * 1000);

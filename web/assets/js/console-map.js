@@ -13,7 +13,7 @@ const { showtime = "", venue: venueId = "", stage = "" } = element.dataset;
 let failures = 0;
 
 async function begin() {
-  const venue = await fetchVenue(venueId, showtime, []);
+  const venue = await fetchVenue(venueId, showtime, [], element.dataset.behindStage);
   if (!venue) return void setTimeout(begin, backoffDelay(++failures, 5) * 1000);
   const map = new SeatMap(element, venue, { stage, head: 10, clear: true });
   map.show(null);

@@ -41,13 +41,13 @@ export class MapLabels {
     for (const section of this.map.venue.sections) this.drawSection(section);
   }
 
-  /** Draws the stage centred above the seats, because plan coordinates start at the stage. */
+  /** Draws the stage centred above the auditorium, because plan coordinates start at the stage. */
   drawStage() {
     const { map, size } = this;
-    const { grid, sections } = map.venue;
+    const { auditorium, grid, sections } = map.venue;
     const isSmall = sections.length < SECTIONS_FEW;
-    const { left, right } = isSmall && sections[0].top <= grid.top + grid.pitch ? sections[0] : grid;
-    const [x, front] = map.toScreen((left + right) / 2, grid.top);
+    const { left, right } = isSmall && Math.abs(sections[0].top - auditorium.top) <= grid.pitch ? sections[0] : auditorium;
+    const [x, front] = map.toScreen((left + right) / 2, auditorium.top);
     // In a large venue the names of the first sections stand between stage and seats.
     const y = front - (isSmall ? Math.max(8, 1.8 * map.seatSize) : Math.max(size + 8, 2.6 * map.seatSize));
     const width = (right - left) * map.view.scale;
@@ -63,7 +63,7 @@ export class MapLabels {
     const { sections } = map.venue;
     const isSmall = sections.length < SECTIONS_FEW;
     // In a small venue the label of the stage is above the first section.
-    if (this.stage && section === sections[0] && isSmall) return;
+    if (this.stage && isSmall && section === sections.find((other) => other.top >= map.venue.auditorium.top)) return;
     const [left, front] = map.toScreen(section.left, section.front);
     // At a small scale, a name is taller than the space between two rows, so it is placed clear of the first row.
     const above = front - Math.max(1.45 * map.seatSize, 0.5 * map.seatSize + 0.5 * size);

@@ -290,7 +290,7 @@ let failures = 0;
 
 /** Loads the seats, and follows their changes. */
 async function begin() {
-  [venue] = await Promise.all([fetchVenue(venueId, showtime, openedOn(document)), basket.read()]);
+  [venue] = await Promise.all([fetchVenue(venueId, showtime, openedOn(document), mapElement.dataset.behindStage), basket.read()]);
   if (!venue) {
     announce(text("loading-failed"));
     return void setTimeout(begin, backoffDelay(++failures, 5) * 1000);

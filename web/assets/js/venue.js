@@ -12,6 +12,9 @@ const STATES = ["available", "held", "sold", "blocked"];
 /** The flags of a seat. */
 export const WHEELCHAIR = 1, COMPANION = 2, RESTRICTED = 4, STEP_FREE = 8, AISLE_AFTER = 16;
 
+const STAGE_SEATS = 8; // the least depth of the stage between two sections, in distances between seats
+const STAGE_SHARE = 0.1; // its share of a large venue's depth, so that its label fits in the overview
+
 const MAP_COMPACT = "application/vnd.vestibule.seatmap.compact+json, application/json;q=0.5";
 
 /**
@@ -31,6 +34,7 @@ const MAP_COMPACT = "application/vnd.vestibule.seatmap.compact+json, application
  * @property {ArrayLike<number>} flags
  * @property {ArrayLike<number>} number the number on a seat
  * @property {Map<number, string>} numbers labels that are not plain numbers, by seat
+ * @property {string} [behindStage] the name of the section that is drawn behind the stage
  */
 
 export class Venue {
@@ -56,6 +60,9 @@ export class Venue {
     let row = 0;
     /** @type {Section[]} */
     this.sections = plan.sections.map(({ name, rows }) => this.measure(name, row, (row += rows.length)));
+    /** The box around the seats in front of the stage. @type {{left: number, right: number, top: number}} */
+    this.auditorium = this.grid;
+    this.moveBehindStage(this.sections.find((section) => section.name === plan.behindStage));
     /** @type {Section[]} */
     this.sectionOfRow = this.sections.flatMap((section) => Array(section.endRow - section.firstRow).fill(section));
     this.sectionsByName = new Map(this.sections.map((section) => [section.name, section]));
@@ -83,6 +90,22 @@ export class Venue {
       if (Math.abs(this.x[seat] - middle) < this.grid.pitch * 3) front = Math.min(front, this.y[seat]);
     }
     return { name, firstRow, endRow, ...box, front: front === Infinity ? box.top : front };
+  }
+
+  /** Turns a section round and centres it behind the stage. @param {Section | undefined} section */
+  moveBehindStage(section) {
+    const others = this.sections.filter((other) => other !== section && other.left <= other.right);
+    if (!section || !others.length) return;
+    const [left, top] = [Math.min(...others.map((box) => box.left)), Math.min(...others.map((box) => box.top))];
+    const right = Math.max(...others.map((box) => box.right));
+    const gap = Math.max(STAGE_SEATS * this.grid.pitch, STAGE_SHARE * (this.grid.bottom - this.grid.top));
+    for (let seat = this.rowStart[section.firstRow]; seat < this.rowStart[section.endRow]; seat += 1) {
+      this.x[seat] = (left + right + section.left + section.right) / 2 - this.x[seat];
+      this.y[seat] = top - gap - (this.y[seat] - section.top);
+    }
+    this.grid = new Grid(this.x, this.y);
+    this.auditorium = { left, right, top };
+    Object.assign(section, this.measure(section.name, section.firstRow, section.endRow));
   }
 
   // Names --------------------------------------------------------------------------------------------------------
@@ -191,15 +214,17 @@ export class Venue {
  * @param {string} venueId
  * @param {string} showtime
  * @param {Iterable<number>} [opened] blocked seats that this visitor's code opens
+ * @param {string} [behindStage] the name of the section that is drawn behind the stage
  * @returns {Promise<Venue | null>} null if a request failed
  */
-export async function fetchVenue(venueId, showtime, opened) {
+export async function fetchVenue(venueId, showtime, opened, behindStage) {
   const [map, seats] = await Promise.all([
     get(`/venues/${venueId}/seatmap`, MAP_COMPACT),
     get(`/showtimes/${showtime}/seats`, SEATS_COMPACT),
   ]);
   if (!map.ok || !seats.ok) return null;
-  const venue = new Venue("perUnit" in map.body ? fromCompact(map.body) : fromFull(map.body), opened);
+  const plan = "perUnit" in map.body ? fromCompact(map.body) : fromFull(map.body);
+  const venue = new Venue({ ...plan, behindStage }, opened);
   venue.applyUpdate(seats.body);
   return venue;
 }

@@ -2,6 +2,7 @@
 
 use super::details::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
+use std::collections::BTreeMap;
 use vestibule_web::View;
 use vestibule_web::views::{
     Forms, NotificationsPage, PerformanceNav, PlanLabels, PlanStep, PlannerFieldError, SettingsPage, ShowtimeListPage,
@@ -33,6 +34,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     labels.rows = ('A'..='T').zip((5..).step_by(10)).map(|(name, y)| (name.to_string(), [5, y])).collect();
     labels.bands = vec!["Premium".to_owned(), "Stalls".to_owned()];
     add_variant(samples, "plan-venue-taken", "labelled").organiser.planner.labels = labels.clone();
+    let created_at = vestibule_web::views::Moment { millis: 1_790_000_000_000, zone: Some("Europe/Dublin".to_owned()) };
+    let venue_dates = BTreeMap::from([("venue_3".to_owned(), created_at)]);
+    add_variant(samples, "plan-venue", "dated").organiser.planner.venue_dates = venue_dates.clone();
     add_variant(samples, "plan-review", "transfers").organiser.planner.has_bank_account = true;
 
     let [choose, invalid, taken] =
@@ -50,8 +54,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("seller", "", organisation(forms(&[], Some("seller")))),
         ("accounting", "", organisation(forms(&[], Some("accounting")))),
         ("wrong", "", organisation(forms(&wrong, None))),
-        ("venues", "/venues", SettingsPage::Venues { venues: choose.venues }),
-        ("no-venues", "/venues", SettingsPage::Venues { venues: Vec::new() }),
+        ("venues", "/venues", SettingsPage::Venues { venues: choose.venues, venue_dates }),
+        ("no-venues", "/venues", SettingsPage::Venues { venues: Vec::new(), venue_dates: BTreeMap::new() }),
         (
             "new-venue",
             "/venues/new",

@@ -114,6 +114,15 @@ await test("the overview of a stadium has all seats, and the stage in the middle
   equal([text, Math.round((left + right) / 2), bottom < map.toScreen(0, 0)[1]], ["Stage", 160, true]);
 });
 
+await test("the stage is drawn between a section behind it and the others", () => {
+  const map = phoneMap(oneRow(["Stalls", "Choir"], 10, "Choir"));
+  map.resize();
+  const { x, y } = map.venue;
+  const [{ text, top, bottom }] = map.names.written;
+  equal([text, map.toScreen(0, y[10])[1] < top, bottom < map.toScreen(0, y[0])[1]], ["Stage", true, true]);
+  equal([x[10], x[19]], [x[9], x[0]], "the choir faces the stalls");
+});
+
 await test("revealed seats are in view and their rows are labelled", () => {
   const map = phoneMap(stadium(60_000));
   map.reveal([31_420, 31_421]);

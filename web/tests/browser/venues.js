@@ -29,13 +29,14 @@ export function stadium(seats) {
  * Sections of one row each, side by side.
  * @param {string[]} names
  * @param {number} seats in each
+ * @param {string} [behindStage] the section that is drawn behind the stage
  */
-export function oneRow(names, seats) {
+export function oneRow(names, seats, behindStage) {
   const all = Array.from({ length: names.length * seats }, (_, seat) => seat);
   const none = all.map(() => 0);
   const sections = names.map((name) => ({ name, rows: ["A"], seats: [seats] }));
   const number = all.map((seat) => (seat % seats) + 1);
-  const venue = new Venue({ version: 1, categories: ["Best"], sections, x: all.map((seat) => seat * 52), y: none, category: none, flags: none, number, numbers: new Map() });
+  const venue = new Venue({ version: 1, categories: ["Best"], sections, x: all.map((seat) => seat * 52), y: none, category: none, flags: none, number, numbers: new Map(), behindStage });
   venue.state.fill(0);
   return venue;
 }

@@ -93,6 +93,7 @@ async fn render_page(
         return visit.redirect(&path, None, None);
     }
     let cached_event = load_event(&app, &showtime).await;
+    visit.add_stage_layout(&showtime, cached_event.as_deref());
     // Read from the leader: organisers who control a sale need current statistics.
     let status = with_retry(|| showtime.status_now()).await?;
     let figures = with_retry(|| sale_stats(&app, caller, &showtime, cached_event.as_deref(), &status)).await?;

@@ -301,6 +301,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         return visit.redirect(&path, None, None);
     }
     let cached_event = load_event(&app, &showtime).await;
+    visit.add_stage_layout(&showtime, cached_event.as_deref());
     let show = show(&showtime, cached_event.as_deref());
     let zone = show.starts_at.zone.clone();
     let layout = &showtime.layout;

@@ -3,9 +3,9 @@
 use super::change::field_of;
 use super::edited_fields::{RejectedForm, edited_value, form_state};
 use super::fields::FieldErrors;
-use super::planner::drawing::{draw_seat_map, label_seat_map};
+use super::planner::drawing::draw_venue;
 use super::planner::local_time::ZONES;
-use super::planner::venue::{choices, find_or_create, new_venue_fields, parse_new_venue, summarise};
+use super::planner::venue::{choices, creation_dates, find_or_create, new_venue_fields, parse_new_venue, summarise};
 use super::profile_form::parse_profile_form;
 use super::settings::render_settings_page;
 use crate::http::extract::{Id, Query};
@@ -25,7 +25,9 @@ const PATH: &str = "/organiser/settings/venues";
 /// `GET /organiser/settings/venues`
 pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let venues = with_retry(|| visit.app.catalogue.list_own_venues(caller)).await?;
-    let page = SettingsPage::Venues { venues: choices(&visit.app, &venues).await };
+    let listed = choices(&visit.app, &venues).await;
+    let venue_dates = creation_dates(&visit.app, &venues, &listed).await;
+    let page = SettingsPage::Venues { venues: listed, venue_dates };
     render_settings_page(caller, visit, PATH.to_owned(), false, page).await
 }
 
@@ -102,13 +104,13 @@ async fn render_venue(
     for &(name, _) in VENUE_PROFILE_FIELDS {
         saved.insert(name.to_owned(), profile.get(name).cloned().unwrap_or_default());
     }
-    let (taken, drawing) = (Some(summarise(&layout)), draw_seat_map(&layout.map));
+    let (taken, (drawing, labels)) = (Some(summarise(&layout)), draw_venue(&layout.map, &profile));
     let is_refused = refused.is_some();
     let page = SettingsPage::Venue {
         id: id.to_string(),
         forms: form_state(saved, refused, done),
         now: Box::new(VenueStep { taken, drawing, zones: ZONES.clone(), ..plan }),
-        labels: label_seat_map(&layout.map),
+        labels,
     };
     render_settings_page(caller, visit, format!("{PATH}/{id}"), is_refused, page).await
 }

@@ -23,6 +23,10 @@ use vestibule_payments::bank::payee;
 /// The event profile field that stores the [`PictureName`].
 pub(crate) const PICTURE_FIELD: &str = "picture";
 
+/// The venue profile field that names the section that is drawn behind the stage. The stored coordinates do not change,
+/// because the engine offers the seats at the top of a plan as the best ones.
+pub(crate) const BEHIND_STAGE_FIELD: &str = "behindStage";
+
 /// The validation rule for a profile field.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum ProfileFieldKind {
@@ -52,8 +56,11 @@ pub(crate) const EVENT_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
     ("ageMin", ProfileFieldKind::Number(99)),
     ("pictureText", ProfileFieldKind::Line),
 ];
-pub(crate) const VENUE_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] =
-    &[("address", ProfileFieldKind::Line), ("access", ProfileFieldKind::Lines)];
+pub(crate) const VENUE_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
+    ("address", ProfileFieldKind::Line),
+    ("access", ProfileFieldKind::Lines),
+    (BEHIND_STAGE_FIELD, ProfileFieldKind::Line),
+];
 pub(crate) const SELLER_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
     ("email", ProfileFieldKind::Email),
     ("phone", ProfileFieldKind::Phone),

@@ -11,10 +11,18 @@ use serde::Deserialize;
 use serde_json::Error;
 use serde_json::value::RawValue;
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::sync::Arc;
+use vestibule_cluster::Consistency;
 use vestibule_engine::plan::{self, Answers, ExtraArea, PlanProblems, Question};
-use vestibule_engine::{CreateVenue, DescribeVenue, DirectoryCommand, Outcome, SeatMap, VenueDetails, VenueId};
+use vestibule_engine::{
+    ChangeProfile, CreateVenue, DescribeVenue, DirectoryCommand, Outcome, Profile, ProfileOf, SeatMap, Timestamp,
+    VenueDetails, VenueId,
+};
 use vestibule_seatlist::CategoryPrice;
+
+/// The venue profile field that stores when the venue was created, in Unix milliseconds.
+const CREATED_AT_FIELD: &str = "createdAt";
 
 /// The result of parsing a seating plan or seat list.
 #[derive(Default)]
@@ -152,7 +160,27 @@ impl CatalogueService {
                 other => return Err(unexpected(&other)),
             }
         }
+        if !written.replayed {
+            let texts = Profile::from([(CREATED_AT_FIELD.to_owned(), self.ctx.clock.now().0.to_string())]);
+            let change = ChangeProfile { by, of: ProfileOf::Venue(written.value.0), texts };
+            // The time is only a label in lists, and clusters at an old level cannot store it.
+            let _ =
+                self.ctx.cluster.directory(step(request, "created at"), DirectoryCommand::ChangeProfile(change)).await;
+        }
         Ok(written)
+    }
+
+    /// When these venues were created, as far as that was recorded.
+    pub(crate) async fn get_venue_creation_times(
+        &self,
+        venues: &[VenueId],
+    ) -> Result<BTreeMap<VenueId, Timestamp>, ServiceError> {
+        let wanted = venues.iter().copied().map(ProfileOf::Venue).collect();
+        let profiles = self.ctx.cluster.profiles(wanted, Consistency::Linearizable).await?;
+        let created_at = |&venue: &VenueId| {
+            Some((venue, Timestamp(profiles.get(&ProfileOf::Venue(venue))?.get(CREATED_AT_FIELD)?.parse().ok()?)))
+        };
+        Ok(venues.iter().filter_map(created_at).collect())
     }
 
     /// The venues of the caller's organisation.

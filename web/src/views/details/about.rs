@@ -42,6 +42,8 @@ pub struct About {
     pub facts: Facts,
     /// The venue's location and accessibility, if the event has only one venue.
     pub way: VenueAccess,
+    /// The section that the seat map draws behind the stage.
+    pub behind_stage: Option<String>,
     /// The page's absolute URL, for link previews.
     pub url: Option<String>,
 }

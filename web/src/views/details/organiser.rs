@@ -278,6 +278,8 @@ pub struct PlannerDetails {
     pub inherits_blocks: Option<bool>,
     /// Venue step: the labels of the seating plan.
     pub labels: super::PlanLabels,
+    /// Venue step: when venues with the same name were created, by venue id.
+    pub venue_dates: BTreeMap<String, Moment>,
     /// Review step: whether the organisation has a bank account, so that it can offer bank transfers.
     pub has_bank_account: bool,
 }

@@ -23,6 +23,8 @@ pub enum SettingsPage {
     Venues {
         /// The venues, oldest first.
         venues: Vec<VenueChoice>,
+        /// When venues with the same name were created, by venue id.
+        venue_dates: BTreeMap<String, Moment>,
     },
     /// The form that creates a venue.
     NewVenue {
@@ -62,12 +64,14 @@ impl SettingsPage {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct PlanLabels {
-    /// Each section's name, with the middle of its top edge.
+    /// Each section's name, with the point that it is centred above.
     pub sections: Vec<(String, [i64; 2])>,
     /// Each row's name, with the position of its leftmost seat.
     pub rows: Vec<(String, [i64; 2])>,
     /// The names of the price bands, in the order of the drawing's paths.
     pub bands: Vec<String>,
+    /// How far the stage is moved down, to make room for a section behind it.
+    pub stage_offset: i64,
 }
 
 /// The performance that a back office page is about, and the event's other dates.

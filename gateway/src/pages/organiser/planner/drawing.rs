@@ -1,11 +1,13 @@
 //! Draws a preview of a seating plan, so that organisers can check it. It is rendered on the server and needs no
 //! JavaScript.
 
+use crate::services::BEHIND_STAGE_FIELD;
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
+use std::ops::Range;
 use vestibule_engine::plan::PlanProblems;
-use vestibule_engine::{SEAT_BLOCKED, SeatMap};
+use vestibule_engine::{Profile, SEAT_BLOCKED, SeatMap, Section};
 use vestibule_web::views::{Drawing, PlanLabels};
 
 /// If a venue has more seats, only some of them are drawn.
@@ -16,8 +18,13 @@ const ROW_LABELS_MAX: usize = 150;
 const PITCH: f64 = 10.0;
 /// The largest width and height of a drawing.
 const SIDE_MAX: f64 = 100_000.0;
+/// The depth of the stage between two sections, in distances between seats. `venue.js` has the same minimum.
+const STAGE_DEPTH: f64 = 8.0;
+/// A section's name may touch seats whose centres are up to this far above its point.
+const LABEL_HEIGHT: i64 = 25;
 
 /// A seat that is drawn.
+#[derive(Clone)]
 struct Dot {
     x: f64,
     y: f64,
@@ -35,32 +42,75 @@ fn dots_of(map: &SeatMap) -> Vec<Dot> {
     dots.collect()
 }
 
-/// Draws a venue, marking the seats that are not for sale.
-pub(in crate::pages::organiser) fn draw_seat_map(map: &SeatMap) -> Option<Drawing> {
-    draw(&dots_of(map))
+/// Draws and labels a venue, marking the seats that are not for sale.
+pub(in crate::pages::organiser) fn draw_venue(map: &SeatMap, profile: &Profile) -> (Option<Drawing>, PlanLabels) {
+    let mut dots = dots_of(map);
+    let behind = profile.get(BEHIND_STAGE_FIELD).and_then(|name| section_ranges(map).find(|(it, _)| it.name == *name));
+    let depth = behind.and_then(|(_, seats)| move_behind_stage(&mut dots, seats));
+    let Some(projection) = Projection::of(&dots) else { return (None, PlanLabels::default()) };
+    let points: Vec<[i64; 2]> = dots.iter().map(|dot| projection.apply(dot.x, dot.y)).collect();
+    let mut labels = label(map, &points);
+    labels.stage_offset = (depth.unwrap_or_default() * projection.scale).round() as i64;
+    (draw(&dots), labels)
 }
 
-/// Names the sections, rows and price bands in the drawing of a venue.
-pub(in crate::pages::organiser) fn label_seat_map(map: &SeatMap) -> PlanLabels {
+/// Each section with the positions of its seats among all seats.
+fn section_ranges(map: &SeatMap) -> impl Iterator<Item = (&Section, Range<usize>)> {
+    map.sections.iter().scan(0, |end, section| {
+        let start = *end;
+        *end += section.rows.iter().map(|row| row.seats.len()).sum::<usize>();
+        Some((section, start..*end))
+    })
+}
+
+/// Turns a section round and centres it behind the stage. Returns the distance from its back row to the front of the
+/// other sections, or `None` if it is empty or the only one.
+fn move_behind_stage(dots: &mut [Dot], seats: Range<usize>) -> Option<f64> {
+    let gap = STAGE_DEPTH * pitch(dots);
+    let own = Projection::of(&dots[seats.clone()])?;
+    let others = Projection::of(&[&dots[..seats.start], &dots[seats.end..]].concat())?;
+    for dot in &mut dots[seats] {
+        dot.x = f64::midpoint(others.left, others.right) + f64::midpoint(own.left, own.right) - dot.x;
+        dot.y = others.top - gap - (dot.y - own.top);
+    }
+    Some(gap + own.bottom - own.top)
+}
+
+/// Names the sections, rows and price bands of a venue whose seats are drawn at `points`.
+fn label(map: &SeatMap, points: &[[i64; 2]]) -> PlanLabels {
     let mut labels = PlanLabels::default();
-    let Some(projection) = Projection::of(&dots_of(map)) else { return labels };
     labels.bands = map.categories.iter().map(|category| category.name.clone()).collect();
-    for section in &map.sections {
-        let seats = || section.rows.iter().flat_map(|row| &row.seats);
-        let sides = seats().map(|seat| seat.x).min().zip(seats().map(|seat| seat.x).max());
-        if let Some(((left, right), top)) = sides.zip(seats().map(|seat| seat.y).min()) {
-            let middle = f64::midpoint(left.into(), right.into());
-            labels.sections.push((section.name.clone(), projection.apply(middle, top.into())));
+    let occupied = points.iter().map(|&[x, y]| (y, x)).collect();
+    for (section, seats) in section_ranges(map) {
+        let mut points = &points[seats];
+        labels.sections.extend(place_name(&section.name, points, &occupied).map(|at| (section.name.clone(), at)));
+        for row in &section.rows {
+            let (own, rest) = points.split_at(row.seats.len());
+            labels.rows.extend(own.iter().min().map(|&leftmost| (row.name.clone(), leftmost)));
+            points = rest;
         }
-        labels.rows.extend(section.rows.iter().filter_map(|row| {
-            let first = row.seats.iter().min_by_key(|seat| seat.x)?;
-            Some((row.name.clone(), projection.apply(first.x.into(), first.y.into())))
-        }));
     }
     if labels.rows.len() > ROW_LABELS_MAX {
         labels.rows.clear();
     }
     labels
+}
+
+/// Places a section's name above its seats, or else below them. Returns `None` if it would touch a seat in both places.
+/// `occupied` has the `(y, x)` of all seats.
+fn place_name(name: &str, seats: &[[i64; 2]], occupied: &BTreeSet<(i64, i64)>) -> Option<[i64; 2]> {
+    let xs = || seats.iter().map(|[x, _]| *x);
+    let middle = i64::midpoint(xs().min()?, xs().max()?);
+    // A generous estimate of half the text's width, plus the radius of a seat.
+    let half = name.chars().map(|letter| if letter.is_ascii() { 5 } else { 7 }).sum::<i64>() + 5;
+    // Rows may be curved, so only the seats in line with the name count, if there are any.
+    let is_in_line = |x: i64| (x - middle).abs() <= half;
+    let has_gap = !xs().any(is_in_line);
+    let ys = || seats.iter().filter(|[x, _]| has_gap || is_in_line(*x)).map(|[_, y]| *y);
+    let is_free = |&at: &i64| {
+        (at - LABEL_HEIGHT..at).all(|y| occupied.range((y, middle - half)..=(y, middle + half)).next().is_none())
+    };
+    [ys().min()?, ys().max()? + LABEL_HEIGHT + 1].into_iter().find(is_free).map(|y| [middle, y])
 }
 
 /// Draws as much of an invalid seating plan as possible, marking the seats with errors.
@@ -159,11 +209,47 @@ mod tests {
     use super::*;
     use vestibule_engine::plan;
 
+    fn seats_in(drawing: &Drawing) -> Vec<[i64; 2]> {
+        let dots = drawing.seats.iter().flat_map(|path| path.split('M').skip(1));
+        let sides = dots.map(|dot| dot.trim_end_matches("h0").split_once(' ').unwrap());
+        sides.map(|(x, y)| [x, y].map(|side| side.parse().unwrap())).collect()
+    }
+
+    #[test]
+    fn section_names_are_clear_of_seats() {
+        for plan in [plan::theatre(), plan::arena(6_000).unwrap()] {
+            let map = plan::import(plan.as_bytes()).unwrap();
+            let (drawing, labels) = draw_venue(&map, &Profile::new());
+            assert_eq!(labels.sections.len(), map.sections.len());
+            let seats = seats_in(&drawing.unwrap());
+            for (name, [x, y]) in labels.sections {
+                let touches =
+                    |seat: &[i64; 2]| (seat[0] - x).abs() < 5 * name.len() as i64 && (y - 24..y).contains(&seat[1]);
+                assert!(!seats.iter().any(touches), "{name}");
+            }
+        }
+    }
+
+    #[test]
+    fn section_behind_the_stage_faces_the_others() {
+        let map = plan::import(plan::theatre().as_bytes()).unwrap();
+        let behind = |name: &str| draw_venue(&map, &Profile::from([(BEHIND_STAGE_FIELD.to_owned(), name.to_owned())]));
+        let (drawing, labels) = behind("Balcony");
+        let seats = seats_in(&drawing.unwrap());
+        let stage = labels.stage_offset - 70..labels.stage_offset;
+        let balcony = section_ranges(&map).last().unwrap().1.len();
+        assert_eq!(seats.iter().filter(|[_, y]| *y < stage.start).count(), balcony);
+        assert!(!seats.iter().any(|[_, y]| stage.contains(y)));
+        let y_of = |row: &str| labels.rows.iter().rfind(|(name, _)| name == row).unwrap().1[1];
+        assert!(y_of("H") < y_of("A"));
+        assert_eq!(behind("Gods"), draw_venue(&map, &Profile::new()));
+    }
+
     #[test]
     fn drawing_has_all_seats_and_marks_errors() {
         let theatre = plan::theatre();
         let map = plan::import(theatre.as_bytes()).unwrap();
-        let drawing = draw_seat_map(&map).unwrap();
+        let drawing = draw_venue(&map, &Profile::new()).0.unwrap();
         assert_eq!(drawing.seats.iter().map(|path| path.matches('M').count()).sum::<usize>(), 1_204);
         assert!(drawing.width > 300 && drawing.height > 300 && drawing.marks.is_empty());
 

@@ -26,8 +26,14 @@ impl PlannerContext {
         if let PlanStep::House(step) = &mut step_view {
             step.venues = venue::choices(&self.app, &self.venues).await;
             if let Some(layout) = self.layout.as_ref().filter(|_| step.taken.is_some()) {
-                visit.details.organiser.planner.labels = drawing::label_seat_map(&layout.map);
+                let mut profile = vestibule_engine::Profile::new();
+                if let Some(venue) = self.outline.venue {
+                    (_, profile) = self.app.catalogue.get_own_venue(self.caller, venue).await?;
+                }
+                (step.drawing, visit.details.organiser.planner.labels) = drawing::draw_venue(&layout.map, &profile);
             }
+            visit.details.organiser.planner.venue_dates =
+                venue::creation_dates(&self.app, &self.venues, &step.venues).await;
         }
         if let PlanStep::Review(_) = step_view {
             visit.details.organiser.planner.has_draw = self.outline.sale.lots_until().is_some();

@@ -7,6 +7,7 @@ use crate::cache::Layout;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{FieldErrors, parse_number_field, submitted_or_saved};
+use crate::pages::view_models::moment;
 use crate::services::{AppState, NewVenue, VenueFile, parse_venue_file};
 use crate::tokens::Caller;
 use bytes::Bytes;
@@ -21,12 +22,12 @@ use vestibule_engine::{
 use vestibule_seatlist::CategoryPrice;
 use vestibule_web::minor_digits;
 use vestibule_web::views::{
-    ChosenVenue, Drawing, PlanNote, PlannerDetails, PlannerFieldError, VenueChoice, VenuePart, VenueStep,
+    ChosenVenue, Drawing, Moment, PlanNote, PlannerDetails, PlannerFieldError, VenueChoice, VenuePart, VenueStep,
 };
 
 /// Maximum number of seats in a generated layout.
 const SEATS_MAX: u32 = 20_000;
-/// Maximum number of venues whose seat count is shown.
+/// Maximum number of venues whose seat count or creation time is shown.
 const COUNTED_MAX: usize = 20;
 /// How many warnings about a file are saved.
 const NOTES_MAX: usize = 20;
@@ -309,7 +310,7 @@ pub(super) fn seats_by_category(map: &SeatMap) -> Vec<u64> {
     (0..map.categories.len()).map(|at| counts.get(&(at as u16)).copied().unwrap_or_default()).collect()
 }
 
-/// The venues that can be chosen. Those with the same name are numbered.
+/// The venues that can be chosen. Those with the same name are numbered, in case they have no [`creation_dates`].
 pub(in crate::pages::organiser) async fn choices(app: &AppState, venues: &[VenueDetails]) -> Vec<VenueChoice> {
     let seats = count_seats(app, venues).await;
     let choice = |(at, venue): (usize, &VenueDetails)| {
@@ -327,10 +328,25 @@ pub(in crate::pages::organiser) async fn choices(app: &AppState, venues: &[Venue
     venues.iter().enumerate().map(choice).collect()
 }
 
+/// When the venues that share their name with another were created, by venue id. `choices` is in the order of `venues`.
+pub(in crate::pages::organiser) async fn creation_dates(
+    app: &AppState,
+    venues: &[VenueDetails],
+    choices: &[VenueChoice],
+) -> BTreeMap<String, Moment> {
+    let namesakes = venues.iter().zip(choices).filter(|(_, choice)| choice.number.is_some());
+    let ids: Vec<VenueId> = namesakes.rev().take(COUNTED_MAX).map(|(venue, _)| venue.venue).collect();
+    // If this fails, the page numbers the venues instead.
+    let times = app.catalogue.get_venue_creation_times(&ids).await.unwrap_or_default();
+    let date = |venue: &VenueDetails| {
+        Some((venue.venue.to_string(), moment(*times.get(&venue.venue)?, venue.time_zone.as_deref())))
+    };
+    venues.iter().filter_map(date).collect()
+}
+
 pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueStep) -> VenueStep {
     // Errors in the last file are more important than the chosen venue.
     let is_refused = !seen.notes.is_empty();
-    let map = context.layout.as_ref().filter(|_| !is_refused).map(|layout| &layout.map);
     let kept = context
         .outline
         .notes
@@ -340,12 +356,12 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
     let zone = context.outline.effective_time_zone(&context.venues).unwrap_or_default().to_owned();
     VenueStep {
         notes: if is_refused { seen.notes } else { kept.collect() },
-        drawing: seen.drawing.or_else(|| drawing::draw_seat_map(map?)),
+        drawing: seen.drawing,
         taken,
         way: submitted_or_saved(form, "house", || {
             context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()
         }),
-        // `choices` fills in the venues later, because it must load each one to count its seats.
+        // `render_page` adds the list of venues and the drawing of the chosen one, which need further queries.
         ..new_venue_fields(form, context.outline.event.city.clone(), zone)
     }
 }
