@@ -5,6 +5,7 @@
 
 use super::effects::{self, Effects};
 use std::fmt::Display;
+use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{Currency, Money, OrderView, Timestamp};
 
 const PREFIX: char = '@';
@@ -50,12 +51,12 @@ pub(crate) fn text_of(subject: &str) -> Option<&str> {
     subject.strip_prefix(PREFIX)
 }
 
-/// The notes of a request, as subjects.
+/// The notes of a request, and the ids of what it created, as subjects.
 pub(crate) fn subjects(effects: &Effects) -> Vec<String> {
     let amounts = effects.amounts.iter().map(|(&(field, currency), &amount)| {
         Note { field, before: "", after: &money_text(Money { amount, currency }), label: "" }.encode()
     });
-    effects.notes.iter().cloned().chain(amounts).collect()
+    effects.notes.iter().cloned().chain(amounts).chain(effects.created.iter().cloned()).collect()
 }
 
 fn add(note: &Note<'_>) {
@@ -70,6 +71,11 @@ fn add(note: &Note<'_>) {
 /// Names the exact action, where one route's action covers several.
 pub(crate) fn action(name: &str) {
     add(&Note { field: ACTION, before: "", after: name, label: "" });
+}
+
+/// Names what the request created, where the command's outcome does not.
+pub(crate) fn created(id: impl Display) {
+    effects::update(|effects| effects.created.extend([id.to_string()]));
 }
 
 /// Notes a value before and after, unless they are equal.
@@ -111,12 +117,21 @@ pub(crate) fn amount(field: &'static str, money: Money) {
     });
 }
 
-/// Adds the amount by which an order's refunds, paid or due, have grown.
-pub(crate) fn refund(before: &OrderView, after: &OrderView) {
+/// Adds the amount of the refund whose outcome is `after`, or nothing if it cannot be determined.
+///
+/// The difference from `before` may include concurrent refunds, so the order's group is asked.
+pub(crate) async fn refund(cluster: &ClusterCalls, before: &OrderView, after: &OrderView) {
     let returned = |order: &OrderView| order.refunded.amount.saturating_add(order.refund_due.amount);
     let more = returned(after).saturating_sub(returned(before));
-    if more > 0 {
-        amount("refund", Money { amount: more, currency: after.total.currency });
+    if more <= 0 {
+        return;
+    }
+    let own = match cluster.refund_reaching(after.order, returned(after)).await {
+        Err(CallError::Upgrading) => Some(Money { amount: more, currency: after.total.currency }),
+        found => found.ok().flatten(),
+    };
+    if let Some(own) = own.filter(|own| own.amount > 0) {
+        amount("refund", own);
     }
 }
 

@@ -14,10 +14,28 @@ pub(crate) struct Effects {
     pub(crate) has_unknown_outcome: bool,
     /// The orders that the commands changed.
     pub(crate) orders: BTreeSet<OrderId>,
+    /// The ids of what the commands created, which the request's path cannot name.
+    pub(super) created: BTreeSet<String>,
     /// The encoded audit notes.
     pub(super) notes: Vec<String>,
     /// The totals that become audit notes, by field and currency.
     pub(super) amounts: BTreeMap<(&'static str, Currency), i64>,
+}
+
+impl Effects {
+    fn add_subjects(&mut self, outcome: &Outcome) {
+        match outcome {
+            Outcome::Ordered { order } => self.orders.extend([order.order]),
+            Outcome::VenueCreated { venue, .. } => self.created.extend([venue.to_string()]),
+            Outcome::EventStored { event, .. } => self.created.extend([event.to_string()]),
+            Outcome::DraftStored { draft, .. } => self.created.extend([draft.to_string()]),
+            Outcome::ShowtimeStored { showtime } => self.created.extend([showtime.showtime.to_string()]),
+            Outcome::DraftPublished { showtimes } => {
+                self.created.extend(showtimes.iter().map(|it| it.showtime.to_string()))
+            }
+            _ => {}
+        }
+    }
 }
 
 tokio::task_local!(static EFFECTS: RefCell<Effects>);
@@ -37,7 +55,7 @@ pub(crate) fn record(result: Result<&Applied, &CallError>) {
     let _ = EFFECTS.try_with(|effects| match (result, &mut *effects.borrow_mut()) {
         (Ok(Applied { result: Ok(outcome), replayed: false, .. }), effects) => {
             effects.has_changed = true;
-            effects.orders.extend(if let Outcome::Ordered { order } = outcome { Some(order.order) } else { None });
+            effects.add_subjects(outcome);
         }
         (Err(CallError::Command(_, ProposeError::UnknownOutcome(_))), effects) => effects.has_unknown_outcome = true,
         _ => {}

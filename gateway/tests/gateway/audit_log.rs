@@ -2,7 +2,7 @@
 
 use crate::support::browser::signed_in;
 use crate::support::eur;
-use crate::support::notifications::{RelayFixture, assert_contains_all};
+use crate::support::notifications::{Receiver, RelayFixture, assert_contains_all};
 use crate::support::shop::ORGANISATION;
 use serde_json::{Value, json};
 
@@ -72,4 +72,45 @@ async fn older_entries_keep_the_filter() {
     assert_eq!(page.html.matches("Changed prices").count(), 50);
     let older = page.link("/organiser/log?category=events&before=");
     assert_eq!(office.open(&older).await.html.matches("Changed prices").count(), 10);
+}
+
+#[tokio::test(start_paused = true)]
+async fn entries_name_what_they_created() {
+    let fixture = RelayFixture::open().await;
+    let room = json!({"name": "Merchandise", "returnUrls": ["https://shop.example/"]});
+    let room = fixture.staff("POST", "/rooms", room).await.expect(http::StatusCode::CREATED);
+    let receiver = Receiver::start().await;
+    let endpoint = fixture.endpoint(&receiver.url("/hook"), &["waitlist.*"]).await;
+
+    let log = fixture.read("/audit-log").await;
+    let subjects = |action: &str| {
+        let entry = log["items"].as_array().unwrap().iter().find(|entry| entry["action"] == action);
+        entry.unwrap_or_else(|| panic!("no {action} in {log}"))["subjects"].clone()
+    };
+    assert_eq!(subjects("room"), json!([room["roomId"]]));
+    assert_eq!(subjects("webhook"), json!([endpoint.id]));
+    assert_eq!(subjects("publish"), json!([fixture.showtime]));
+    for kind in ["venue", "event"] {
+        assert!(subjects(kind)[0].as_str().is_some_and(|id| id.starts_with(kind)), "{log}");
+    }
+    let mut office = signed_in(&fixture.world, ORGANISATION).await;
+    assert_contains_all(&office.open("/organiser/log").await.html, &["Merchandise"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn concurrent_refunds_each_log_their_own_amount() {
+    let fixture = RelayFixture::open().await;
+    let order = fixture.sold("A-1").await;
+    // Both requests read the order before either refund is applied.
+    *fixture.world.cluster.latency.lock() = std::time::Duration::from_millis(10);
+    tokio::join!(
+        fixture.refund(&order, json!({"amount": eur(1_000)})),
+        fixture.refund(&order, json!({"amount": eur(500)}))
+    );
+
+    let log = fixture.read("/audit-log").await;
+    let refunds = log["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "refund");
+    let mut details: Vec<_> = refunds.map(|entry| entry["detail"][0].as_str().unwrap()).collect();
+    details.sort_unstable();
+    assert_eq!(details, ["refund||1000 EUR", "refund||500 EUR"]);
 }

@@ -629,3 +629,19 @@ fn sales_are_reported_by_day_channel_and_category() {
         14s org show sales                 => day 0 everybody category 0: 1, day 0 press category 0: 1, day 1 everybody category 2: 3, day 0 everybody returned 3000
     "#]]);
 }
+
+#[test]
+fn refund_is_found_by_the_total_that_it_reached() {
+    let mut world = World::new();
+    super::commands::script(
+        &mut world,
+        "0s org raise 4; 0s org sale passthrough; 1s ann hold A1 A2 A3; 1s ann order h1; 1s ann pay o1 p1 ok 15000; \
+         2s org refund o1 A1; 2s org refund o1",
+    );
+    let amounts = [5_000, 10_000, 15_000].map(|total| {
+        let query = ShardQuery::RefundReaching { order: OrderId::new(GROUP, 1), total };
+        let ShardAnswer::RefundReaching(found) = world.shard.query(&query) else { panic!() };
+        found.map(|money| money.amount)
+    });
+    assert_eq!(amounts, [Some(5_000), None, Some(10_000)]);
+}

@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{
-    Actor, AuditEntry, EventId, OrderId, OrganisationId, ShowtimeId, Timestamp, UserId, VenueId, plain,
+    Actor, AuditEntry, EventId, OrderId, OrganisationId, RoomId, ShowtimeId, Timestamp, UserId, VenueId, plain,
 };
 use vestibule_web::views::{AuditChange, AuditEntryRow, Forms, Topic};
 use vestibule_web::{Language, Words};
@@ -254,6 +254,11 @@ async fn resolve_subject(
         && let Some(details) = venues.into_iter().find(|details| details.venue == venue)
     {
         return (details.name, None);
+    }
+    if let Ok(room) = id.parse::<RoomId>()
+        && let Ok(room) = app.rooms.get_room(caller, room).await
+    {
+        return (room.record.settings.name.clone(), None);
     }
     if let Ok(user) = id.parse::<UserId>()
         && let Ok(mut team) = app.organisations.get_team(caller).await

@@ -19,7 +19,8 @@ use vestibule_engine::{
 };
 use vestibule_notifications::sinks::WEBHOOKS;
 use vestibule_notifications::{
-    DisabledReason, ENDPOINTS_MAX, Endpoint, SECRET_OVERLAP, WebhookFlow, matches_event_type, parse_endpoint_name,
+    DisabledReason, ENDPOINTS_MAX, Endpoint, SECRET_OVERLAP, WebhookFlow, endpoint_name, matches_event_type,
+    parse_endpoint_name,
 };
 
 /// The maximum number of attempts in an endpoint's delivery log.
@@ -121,6 +122,7 @@ impl NotificationService {
         };
         let applied = self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), made.stored(organisation.id)).await?;
         let written = applied.into_write_result(None, |_| Ok(made))?;
+        audit_notes::created(endpoint_name(id));
         wait_for_relay_cache_expiry().await;
         Ok(written)
     }

@@ -111,7 +111,7 @@ impl PassService {
             ShardCommand::RefundPasses(RefundPasses { order: id, spots: parse_pass_ids(id, pass_ids)?, reason });
         let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
         let written = self.start_refund(applied)?;
-        audit_notes::refund(&before, &written.value);
+        audit_notes::refund(&self.ctx.cluster, &before, &written.value).await;
         Ok(written.map(|order| OrderWithShowtime { order, name, showtime }))
     }
 

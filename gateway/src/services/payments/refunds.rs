@@ -111,8 +111,8 @@ impl PaymentService {
             return Err(refund_error(refusal.clone(), &showtime.layout, applied.replayed));
         }
         let written = applied.into_write_result(Some(&showtime.layout), extract_order)?;
-        audit_notes::refund(&before, &written.value);
         self.expedite_refund(&written.value);
+        audit_notes::refund(&self.ctx.cluster, &before, &written.value).await;
         Ok(written.map(|order| OrderWithShowtime { order, name, showtime }))
     }
 }

@@ -6,6 +6,7 @@
 use super::room::Room;
 use super::service::RoomService;
 use super::settings::{changed_settings, new_room, new_run, queue_patch};
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_room, no_such_ticket};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -36,6 +37,7 @@ impl RoomService {
         let id = RoomId(step(request, "room").0 as u64);
         let (secret, draw_secret) = (RoomSecret(self.generate_secret()), self.generate_secret());
         let change = RoomChange::Create { settings, secret, sale, draw_secret };
+        audit_notes::created(id);
         let replayed = self.send_change(request, (organisation, id), change).await?;
         self.reload(id, replayed).await
     }
