@@ -249,6 +249,7 @@ fn page_details(old: Details) -> PageDetails {
                 finances: old.office.books,
                 payer_ibans: Vec::new(),
                 payee: Vec::new(),
+                is_over_email_limit: false,
             },
             guest_list: GuestListDetails {
                 marks: old.office.guests,
@@ -257,6 +258,7 @@ fn page_details(old: Details) -> PageDetails {
                 replaced_showtimes: old.earlier,
             },
             audit_log: Default::default(),
+            message_recipients: Vec::new(),
             check_in: Default::default(),
             report: ReportDetails { revenue: old.books, ..ReportDetails::default() },
             finance: Default::default(),

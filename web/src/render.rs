@@ -189,6 +189,9 @@ fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
         View::Evenings(_) => Serde(&details.statistics).into(),
         View::ChangeShow(_) => Serde(&details.change).into(),
         View::Planner(_) => Serde(&details.planner).into(),
+        View::Post(crate::views::NotificationsPage::Messages { .. }) => {
+            context! { recipients => Serde(&details.message_recipients) }
+        }
         _ => Value::UNDEFINED,
     }
 }

@@ -6,6 +6,7 @@ use super::visit::{Visit, with_retry};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use axum::response::Response;
+use vestibule_api::Code;
 use vestibule_engine::OrderId;
 
 /// `POST /orders/{order}/email`
@@ -21,6 +22,9 @@ pub(super) async fn correct(Id(id): Id<OrderId>, mut visit: Visit, form: Form) -
     match problem.member("field").and_then(|field| field.as_str()) {
         Some("email") => form_state.rejected = Some(email.to_owned()),
         Some("order") => form_state.is_refused = true,
+        _ if problem.code() == Code::AddressLimit => {
+            (form_state.rejected, form_state.is_over_limit) = (Some(email.to_owned()), true);
+        }
         _ => return Err(problem),
     }
     visit.path = order_path(id);

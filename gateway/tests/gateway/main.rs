@@ -84,6 +84,7 @@ mod throughput;
 mod tokens;
 mod transfer_deadlines;
 mod transfers;
+mod unpaid_emails;
 mod venue_files;
 mod waitlist;
 mod webhooks;

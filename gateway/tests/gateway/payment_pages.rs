@@ -8,7 +8,7 @@ use serde_json::json;
 use vestibule_fakes::{Fake, RefundFate, Service, Trouble};
 
 /// Orders a seat in the stalls with this payment method. Returns the browser and the order's id.
-async fn ordered<'a>(shop: &'a Shop, seat: &str, way: &str) -> (Browser<'a>, String) {
+pub(crate) async fn ordered<'a>(shop: &'a Shop, seat: &str, way: &str) -> (Browser<'a>, String) {
     let (mut browser, path) = (Browser::new(&shop.world), format!("/showtimes/{}", shop.showtime));
     browser.open(&path).await;
     browser.submit(&format!("{path}/hold"), &[("seats", &format!("Stalls-{seat}"))]).await.expect(200, "seats");
@@ -219,11 +219,19 @@ async fn buyer_corrects_the_email_of_an_unpaid_order() {
 async fn email_correction_cannot_evade_the_limit_per_address() {
     let (shop, _fake) = with_transfers().await;
     let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;
-    let sale = format!("/showtimes/{}/sale", shop.showtime);
-    shop.staff("PATCH", &sale, json!({"limitByAddress": true})).await.expect(StatusCode::OK);
-    let page = ann.submit(&format!("/orders/{order}/email"), &[("email", "bob@example.org")]).await;
-    assert!(page.status == 422 && !page.contains("name=\"email\""), "{}", page.html);
-    assert_eq!(shop.read(&format!("/orders/{order}")).await["email"], "ann@example.org");
+    let (other, full) = (shop.order("A-2").await, json!({"email": "bob@example.org"}));
+    shop.staff("PATCH", &format!("/orders/{}", other.id), full.clone()).await.expect(StatusCode::OK);
+    let limit = json!({"limitByAddress": true, "maxSeatsPerBuyer": 1, "maxSeatsPerHold": 1});
+    shop.staff("PATCH", &format!("/showtimes/{}/sale", shop.showtime), limit).await.expect(StatusCode::OK);
+    let (action, read) = (format!("/orders/{order}/email"), format!("/orders/{order}"));
+
+    let page = ann.submit(&action, &[("email", "bob+2@example.org")]).await;
+    assert!(page.status == 422 && page.contains("over the ticket limit"), "{}", page.html);
+    shop.staff("PATCH", &read, full).await.expect_problem(422, "address_limit");
+    assert_eq!(shop.read(&read).await["email"], "ann@example.org");
+
+    assert_text(ann.submit(&action, &[("email", "anna@example.org")]).await, "We’ve changed your email");
+    assert_eq!(shop.read(&read).await["email"], "anna@example.org");
 }
 
 #[tokio::test(start_paused = true)]

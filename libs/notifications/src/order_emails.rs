@@ -75,7 +75,7 @@ impl Composer {
                 });
                 Some(EmailReason::Canceled { back: facts.repayment(issued.unwrap_or_else(|| facts.money_held())) })
             }
-            News::Message(index) if show.is_canceled || is_concerned => {
+            News::Message(index) if show.is_canceled || is_concerned || facts.is_unpaid() => {
                 let message = self.reader().message(order.showtime, index).await?;
                 Some(EmailReason::Message(EmailTemplate::clone(&message)))
             }
@@ -115,6 +115,9 @@ impl OrderFacts<'_> {
         match *event {
             Event::OrderCompleted { .. } => {
                 self.booking.has_tickets().then(|| EmailReason::Tickets(self.unused_part_payment()))
+            }
+            Event::TicketsRequested { .. } if self.is_unpaid() && !show.is_canceled => {
+                self.pending_transfer().map(EmailReason::Transfer)
             }
             Event::TicketsRequested { .. } => self.booking.has_tickets().then_some(EmailReason::Tickets(None)),
             Event::TransferAwaited { .. } => self.pending_transfer().map(EmailReason::Transfer),

@@ -19,7 +19,7 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     cancel-order bank statement statement-undo reversal sync resolve-payment seller mail webhook entry erase \
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
-    webhook-secret webhook-delete webhook-test webhook-resend own-refund something-new";
+    webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details something-new";
 /// Each change as `action|field|before|after|label`.
 const CHANGES: [&str; 16] = [
     "prices|price|€48|€52.50|Stalls",

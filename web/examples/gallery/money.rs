@@ -100,6 +100,8 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     (email.is_offered, email.is_saved) = (true, true);
     let email = &mut copy_sample(samples, &to_pay, "email-wrong").details.pay.email_form;
     (email.is_offered, email.rejected) = (true, Some("ann.example.org".to_owned()));
+    let email = &mut copy_sample(samples, &to_pay, "email-limit").details.pay.email_form;
+    (email.is_offered, email.is_over_limit, email.rejected) = (true, true, Some("bob@example.org".to_owned()));
     copy_sample(samples, &to_pay, "email-refused").details.pay.email_form.is_refused = true;
     let expired = find_order_sample(samples, |state| *state == OrderState::Expired);
     copy_sample(samples, &expired, "may-arrive").details.pay.may_arrive = true;

@@ -59,6 +59,11 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         after: 1,
     };
     details.organiser.order.notes = vec![note("resent"), note("bounced")];
+    let unpaid = samples.iter().find(|it| !it.details.organiser.order.payee.is_empty()).map(|it| it.name.clone());
+    let details = add_variant(samples, &unpaid.expect("an order awaits a transfer"), "resent");
+    (details.channels, details.organiser.order.is_resent) = (enabled_channels(true, false), true);
+    (details.organiser.order.notes, details.organiser.order.is_over_email_limit) =
+        (vec![note("resent-bank-details")], true);
     add_email_pages(samples);
     add_webhook_pages(samples);
     add_operator_pages(samples);
@@ -114,6 +119,7 @@ fn add_email_pages(samples: &mut Vec<Sample>) {
         let forms = forms(&words, &[], (left == 0).then_some("message"));
         add(samples, name, NotificationsPage::Messages { show: show(), forms, orders: 412, asks, sent, left });
     }
+    add_variant(samples, "post-messages", "counted").organiser.message_recipients = vec![Some(418)];
     let mail = MailRow {
         id: "1-2".to_owned(),
         from: "Theatre Royal".to_owned(),

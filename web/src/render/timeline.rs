@@ -24,6 +24,7 @@ impl TimelineEntry<'_> {
             (Some(OrderHistoryEvent::WentBack { .. }), _) | (_, Some("refunded")) => Some("refund"),
             (_, Some("readdressed" | "renamed" | "named")) => Some("readdress"),
             (_, Some("resent")) => Some("resend"),
+            (_, Some("resent-bank-details")) => Some("resend-bank-details"),
             _ => None,
         }
     }

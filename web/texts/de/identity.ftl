@@ -372,6 +372,7 @@ audit-area = Stehplatzbereich geändert
 audit-readdress = Name oder E-Mail-Adresse des Kunden geändert
 audit-link = Kartenlink erstellt
 audit-resend = Karten erneut gesendet
+audit-resend-bank-details = Bankdaten erneut gesendet
 audit-refund = Erstattung veranlasst
 audit-own-refund = Manuelle Erstattung erfasst
 audit-transfer = Überweisung erfasst

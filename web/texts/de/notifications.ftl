@@ -91,16 +91,20 @@ messages-lead = { $count ->
     [one] Wir senden die E-Mail an die Besucher aus { $count } Bestellung.
    *[other] Wir senden die E-Mail an die Besucher aus { $count } Bestellungen.
 }
-messages-no-adverts = Unbezahlte Bestellungen und abgemeldete Empfänger sind ausgenommen. Senden Sie nur Informationen zur Veranstaltung, keine Werbung.
+messages-no-adverts = Sie geht auch an Bestellungen mit offener Überweisung, aber nicht an abgemeldete Empfänger. Senden Sie nur Informationen zur Veranstaltung, keine Werbung.
 messages-next = Nachricht prüfen
 messages-sure = { $count ->
     [one] An die Besucher aus { $count } Bestellung senden?
    *[other] An die Besucher aus { $count } Bestellungen senden?
 }
-messages-sure-next = Das lässt sich nicht rückgängig machen.
+messages-sure-next = Bestellungen mit offener Überweisung erhalten die E-Mail ebenfalls. Das lässt sich nicht rückgängig machen.
 messages-send = E-Mail senden
 messages-edit = Bearbeiten
 messages-sent = Gesendete Nachrichten
+messages-recipients = { $count ->
+    [one] { $count } Empfänger
+   *[other] { $count } Empfänger
+}
 messages-none-left = Sie haben das Limit von 20 Nachrichten für diesen Termin erreicht.
 form-done-message = Ihre Nachricht ist unterwegs.
 form-move-mailed = Wir senden den neuen Termin sofort per E-Mail an alle Besucher, auch bei unbezahlten Bestellungen.
@@ -108,6 +112,9 @@ form-sure-mailed = Wir senden allen Kunden eine E-Mail mit Ihrem Grund. Wenn Sie
 bulk-refund-mailed = Alle Kunden erhalten die Absage per E-Mail.
 office-resend = Karten erneut senden
 office-resent = Die Karten sind unterwegs an { $email }.
+office-resend-bank-details = Bankdaten erneut senden
+office-resent-bank-details = Die Bankdaten sind unterwegs an { $email }.
+office-note-resent-bank-details = Bankdaten erneut an { $before } gesendet
 office-bounced = Unsere E-Mail an { $email } war unzustellbar.
 office-bounced-next = Prüfen Sie die E-Mail-Adresse mit dem Kunden, korrigieren Sie sie und senden Sie die Karten erneut. Der Mailserver meldet:
 office-note-bounced = E-Mail an { $before } unzustellbar

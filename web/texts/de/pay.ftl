@@ -79,6 +79,7 @@ order-email-hint = Links in früheren E-Mails zu dieser Bestellung werden ungül
 order-email-save = E-Mail-Adresse speichern
 order-email-saved = Wir haben die E-Mail-Adresse dieser Bestellung geändert.
 order-email-refused = Um die E-Mail-Adresse dieser Bestellung zu ändern, wenden Sie sich bitte an den Veranstalter.
+order-email-limit = Mit dieser Bestellung würde diese E-Mail-Adresse das Kartenlimit überschreiten.
 unpaid-order = Ihre Bestellung über { $amount } ist noch nicht bezahlt.
 unpaid-for = Noch { $time } reserviert.
 unpaid-until = Zahlbar bis { $when }.

@@ -372,6 +372,7 @@ audit-area = Changed a standing area
 audit-readdress = Changed the customer’s name or email
 audit-link = Created a ticket link
 audit-resend = Resent tickets
+audit-resend-bank-details = Resent bank details
 audit-refund = Issued a refund
 audit-own-refund = Recorded a manual refund
 audit-transfer = Recorded a bank transfer

@@ -91,16 +91,20 @@ messages-lead = { $count ->
     [one] We’ll email the ticket holders of { $count } order.
    *[other] We’ll email the ticket holders of { $count } orders.
 }
-messages-no-adverts = Orders awaiting payment and anyone who has unsubscribed aren’t included. Use this for event information only, not for marketing.
+messages-no-adverts = It also goes to orders awaiting a bank transfer, but not to anyone who has unsubscribed. Use this for event information only, not for marketing.
 messages-next = Review message
 messages-sure = { $count ->
     [one] Email the ticket holders of { $count } order?
    *[other] Email the ticket holders of { $count } orders?
 }
-messages-sure-next = This cannot be undone.
+messages-sure-next = Orders awaiting a bank transfer will get it too. This cannot be undone.
 messages-send = Send email
 messages-edit = Edit
 messages-sent = Sent messages
+messages-recipients = { $count ->
+    [one] { $count } recipient
+   *[other] { $count } recipients
+}
 messages-none-left = You’ve reached the limit of 20 messages for this performance.
 form-done-message = Your message is on its way.
 form-move-mailed = We’ll email the new date to all ticket holders straight away, and to customers who haven’t paid yet.
@@ -108,6 +112,9 @@ form-sure-mailed = We’ll email every customer with your reason. If you need th
 bulk-refund-mailed = Every customer gets an email about the cancellation.
 office-resend = Resend tickets
 office-resent = The tickets are on their way to { $email }.
+office-resend-bank-details = Resend bank details
+office-resent-bank-details = The bank details are on their way to { $email }.
+office-note-resent-bank-details = Bank details resent to { $before }
 office-bounced = Our email to { $email } bounced.
 office-bounced-next = Check the email address with the customer, correct it and resend the tickets. The mail server replied:
 office-note-bounced = Email to { $before } bounced

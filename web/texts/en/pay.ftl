@@ -79,6 +79,7 @@ order-email-hint = Links in earlier emails about this order will stop working.
 order-email-save = Save email
 order-email-saved = We’ve changed your email for this order.
 order-email-refused = To change the email for this order, please contact the organiser.
+order-email-limit = This order would take that email address over the ticket limit.
 unpaid-order = Your { $amount } order is awaiting payment.
 unpaid-for = Seats held for { $time }.
 unpaid-until = Due by { $when }.

@@ -286,7 +286,9 @@ pub(super) fn render_order(
         let field =
             |field: &str, value: String| FormField { problem: (wrong == field).then(|| error(field, &value)), value };
         let (email, called) = (field("email", email), field("name", called));
-        let is_beside = email.problem.is_some() || called.problem.is_some();
+        let is_over_limit = extras.refused.as_ref().is_some_and(|problem| problem.code() == Code::AddressLimit);
+        visit.details.organiser.order.is_over_email_limit = is_over_limit;
+        let is_beside = email.problem.is_some() || called.problem.is_some() || is_over_limit;
         let is_gone = |problem: &Problem| {
             let has_refund = order.refunded.amount + order.refund_due.amount > 0 || refunded != Places::default();
             has_refund && matches!(problem.code(), Code::NotInOrder | Code::WrongOrderState | Code::MoreThanDue)
@@ -297,7 +299,7 @@ pub(super) fn render_order(
         (visit.details.organiser.order.bounce, visit.details.channels) =
             (last_bounce(&notes, &order.email), app.notifications.cached_relay_capabilities(id.group()).await);
         visit.details.organiser.order.notes =
-            notes.into_iter().filter_map(|note| note_view(note, &history, &at)).collect();
+            notes.into_iter().filter_map(|note| note_view(note, &order, &history, &at)).collect();
         let is_beside = is_beside || visit.details.organiser.order.is_refunded_before;
         let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
         visit.details.form.version = field_fingerprints(&fields(&order.email, name.as_deref()));
@@ -361,9 +363,18 @@ fn offered_refund(order: &OrderView) -> Option<Money> {
     (order.state == OrderState::Completed && has_places).then(|| refundable_amount(order))
 }
 
+/// Whether an order awaited payment at this time.
+fn was_unpaid(order: &OrderView, at: Timestamp) -> bool {
+    let paid = order.payments.iter().filter(|it| !it.refund && it.outcome == PaymentOutcome::Succeeded && it.at <= at);
+    let has_no_later_entry = order.payments.iter().all(|it| it.at <= at);
+    paid.map(|it| it.amount.amount).fold(0, i64::saturating_add) < order.total.amount
+        || order.state == OrderState::PendingPayment && has_no_later_entry
+}
+
 /// Converts a note and positions it in the history: after the purchase, and before any refund that it caused.
 fn note_view(
     note: OrderNote,
+    order: &OrderView,
     history: &[OrderHistoryEntry],
     at: &dyn Fn(Timestamp) -> Moment,
 ) -> Option<OrderNoteView> {
@@ -375,6 +386,7 @@ fn note_view(
         OrderChanged::Readdressed { from } => ("readdressed", None, from),
         OrderChanged::Renamed { from: Some(from) } => ("renamed", None, from),
         OrderChanged::Renamed { from: None } => ("named", None, String::new()),
+        OrderChanged::Resent { to } if was_unpaid(order, note.at) => ("resent-bank-details", None, to),
         OrderChanged::Resent { to } => ("resent", None, to),
         OrderChanged::Bounced { address, .. } => ("bounced", None, address),
         _ => return None,

@@ -252,7 +252,12 @@ impl BackOfficeService {
             let command = ShardCommand::ReaddressOrder(ReaddressOrder { order: id, email });
             let applied =
                 self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
-            changed = Some(applied.into_write_result(None, extract_order)?);
+            let written = applied.into_write_result(None, extract_order)?;
+            // An earlier attempt may have changed the address and then failed.
+            if written.value.email != before.order.email || written.replayed {
+                self.ctx.resend_bank_details(caller, &written.value, key).await?;
+            }
+            changed = Some(written);
         }
         if let Some(name) = &name {
             let command = ShardCommand::RenameOrder(RenameOrder { order: id, name: name.clone() });

@@ -7,7 +7,7 @@ use crate::common::validation;
 use crate::services::context::orders::extract_order;
 use crate::services::context::write_result::IntoWriteResult;
 use crate::tokens::Caller;
-use vestibule_engine::{OrderChanged, OrderId, OrderState, OrderView, ReaddressOrder, ShardCommand};
+use vestibule_engine::{OrderChanged, OrderId, OrderState, OrderView, ReaddressOrder, Rules, ShardCommand};
 
 /// How often an order's address may change before only the box office can change it. This keeps a buyer from pushing
 /// older entries out of the order's history.
@@ -16,9 +16,14 @@ const CORRECTIONS_MAX: usize = 3;
 impl CheckoutService {
     /// Whether the buyer may correct the order's email address.
     ///
-    /// `ReaddressOrder` does not check the limit of tickets per address, so only staff may use it in a sale with one.
+    /// Below level 4, `ReaddressOrder` ignores the limit of tickets per address, so only staff may use it in a sale with one.
     pub(crate) async fn can_correct_email(&self, order: &OrderView) -> Result<bool, ServiceError> {
-        if order.state != OrderState::PendingPayment || self.ctx.cluster.counts_addresses(order.showtime).await? {
+        if order.state != OrderState::PendingPayment {
+            return Ok(false);
+        }
+        if self.ctx.cluster.counts_addresses(order.showtime).await?
+            && !self.ctx.cluster.level().await?.is_some_and(|level| Rules::at(level).limits_changed_addresses)
+        {
             return Ok(false);
         }
         let notes = self.ctx.cluster.order_notes(order.order).await?;
@@ -47,7 +52,10 @@ impl CheckoutService {
         let written = applied.into_write_result(None, extract_order)?;
         // An earlier attempt may have changed the address and then failed.
         if is_new || written.replayed {
-            return Ok(self.renew_ticket_link(caller, id, &key.step("link")).await?.index);
+            let index = self.renew_ticket_link(caller, id, &key.step("link")).await?.index;
+            // This comes last, so that the email has the new link.
+            self.ctx.resend_bank_details(caller, &written.value, key).await?;
+            return Ok(index);
         }
         Ok(written.index)
     }

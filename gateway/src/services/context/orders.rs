@@ -1,14 +1,18 @@
-//! Lookups of orders and of a buyer's holdings.
+//! Lookups of orders and of a buyer's holdings, and steps that several services take on an order.
 
 use super::service::Context;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_order};
+use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use futures::future::BoxFuture;
 use futures::stream::{self, StreamExt};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use vestibule_engine::{BoughtView, BuyerHoldings, GroupId, OrderId, OrderView, Outcome, Places, ShopData};
+use vestibule_engine::{
+    BoughtView, BuyerHoldings, GroupId, OrderId, OrderState, OrderView, Outcome, Places, ResendTickets, ShardCommand,
+    ShopData,
+};
 
 /// An order with its showtime, which provides seat labels and prices.
 pub(crate) struct OrderWithShowtime {
@@ -106,6 +110,22 @@ impl Context {
             all.extend(answer?);
         }
         Ok(all)
+    }
+
+    /// Sends the bank details to an order's new email address, if the order awaits a transfer.
+    pub(in crate::services) async fn resend_bank_details(
+        &self,
+        caller: Caller,
+        order: &OrderView,
+        key: &IdempotencyKey,
+    ) -> Result<(), ServiceError> {
+        if order.state == OrderState::PendingPayment {
+            let request = key.step("bank-details").request_id(&*self.ids, caller.user);
+            let command = ShardCommand::ResendTickets(ResendTickets { order: order.order });
+            // A refusal means that no transfer is awaited.
+            self.cluster.shard(order.order.group(), request, command).await?;
+        }
+        Ok(())
     }
 
     pub(in crate::services) fn find_order(&self, id: OrderId) -> BoxFuture<'_, Result<Box<BoughtView>, ServiceError>> {

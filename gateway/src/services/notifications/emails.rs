@@ -10,8 +10,8 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    DirectoryCommand, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, RelayJob, ResendTickets,
-    SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeId, Timestamp, WriteToHolders,
+    DirectoryCommand, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, OrderState, RelayJob,
+    ResendTickets, SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeId, Timestamp, WriteToHolders,
 };
 use vestibule_notifications::{
     BookingDetails, Email, EmailKind, EmailTemplate, OrganisationSettings, invalid_placeholder, parse_colour,
@@ -215,14 +215,41 @@ impl NotificationService {
         Ok(self.ctx.cluster.messages(id).await?)
     }
 
-    /// Enqueues another ticket email for an order of the caller's organisation.
+    /// The number of recipients of each of those announcements, where it is known.
+    pub(crate) async fn count_announcement_recipients(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Vec<Option<u64>>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        let mut counts = self.ctx.cluster.message_recipients(id).await?;
+        let messages = self.ctx.cluster.messages(id).await?;
+        // Each message also went to the sales that this one replaced, after any messages of their own.
+        for old in self.ctx.list_replaced_showtimes(id).await? {
+            let (theirs, their_counts) =
+                (self.ctx.cluster.messages(old.id()).await?, self.ctx.cluster.message_recipients(old.id()).await?);
+            let mut copies: Vec<_> = theirs.into_iter().zip(their_counts).collect();
+            for (message, count) in messages.iter().zip(&mut counts).rev() {
+                let copy = copies.iter().rposition(|(it, _)| it.subject == message.subject && it.text == message.text);
+                if let Some(position) = copy {
+                    *count = count.zip(copies.remove(position).1).map(|(own, more)| own.saturating_add(more));
+                }
+            }
+        }
+        Ok(counts)
+    }
+
+    /// Enqueues another email with the tickets, or the bank details if it is unpaid, for an order of the caller's
+    /// organisation.
     pub(crate) async fn resend_tickets(
         &self,
         caller: Caller,
         order: OrderId,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
-        self.ctx.get_organisation_order(caller, order).await?;
+        if self.ctx.get_organisation_order(caller, order).await?.0.order.state == OrderState::PendingPayment {
+            audit_notes::action("resend-bank-details");
+        }
         self.require_email_relay(order.group()).await?;
         let command = ShardCommand::ResendTickets(ResendTickets { order });
         self.ctx

@@ -26,6 +26,8 @@ pub struct OrganiserDetails {
     pub statement: StatementDetails,
     /// For the audit log.
     pub audit_log: super::AuditLogDetails,
+    /// For the messages page: the number of recipients of each sent message, newest first, where it is known.
+    pub message_recipients: Vec<Option<u64>>,
     /// For the guest list.
     pub guest_list: GuestListDetails,
     /// For the check-in page and the scanner.
@@ -161,6 +163,8 @@ pub struct OrderDetails {
     pub bounce: Option<String>,
     /// Whether the tickets were just sent again.
     pub is_resent: bool,
+    /// Whether a new email address was refused because it has too many tickets.
+    pub is_over_email_limit: bool,
     /// Whether a refund was skipped because of an earlier one.
     pub is_refunded_before: bool,
     /// The order's transactions and balances.

@@ -66,8 +66,10 @@ pub struct OrderEmailForm {
     pub is_offered: bool,
     /// Whether the address was changed just now.
     pub is_saved: bool,
-    /// The submitted text, if it is not an email address.
+    /// The submitted text, if it was not accepted.
     pub rejected: Option<String>,
+    /// Whether that text is an address with too many tickets.
+    pub is_over_limit: bool,
     /// Whether the form was refused because only the box office can change the address.
     pub is_refused: bool,
 }

@@ -162,6 +162,12 @@ fn readdress_order() -> Entry {
             vec![
                 row!(ReaddressOrder, "OutOfBounds", |args| args.email = "nobody".into()),
                 row!(ReaddressOrder, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9)),
+                row!(
+                    ReaddressOrder,
+                    "AddressLimit",
+                    "5s org addresses count; 5s ann order h1 c@d.example; 5s org update perbuyer=2",
+                    |_args| {}
+                ),
             ]
         },
         weight: 4,

@@ -100,6 +100,9 @@ async fn render_page(
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let messages = with_retry(|| app.notifications.list_announcements(caller, id)).await?;
+    let mut recipients = with_retry(|| app.notifications.count_announcement_recipients(caller, id)).await?;
+    recipients.resize(messages.len(), None);
+    visit.details.organiser.message_recipients = recipients.into_iter().rev().collect();
     let counts = with_retry(|| app.sales.get_refund_progress(caller, id)).await?;
     visit.add_schedule_change(&showtime, Some(&cached_event));
     let cancelled_orders =
