@@ -74,6 +74,7 @@ plan-blocked = { $count ->
    *[other] { $count } Plätze sind gesperrt
 }
 plan-notes = Hinweise zum Import
+plan-note-concessions = Ermäßigte Preise (Spalte „{ $column }“) wurden nicht importiert. Alle Plätze werden zum vollen Preis verkauft.
 plan-fix = Fehler in der Datei
 plan-other-venue = Anderen Saalplan verwenden
 plan-from-file = Saalplan hochladen
@@ -179,7 +180,7 @@ plan-meet = So läuft der Verkauf ab
 plan-meet-join = Die Warteschlange öffnet am { $when }.
 plan-meet-join-now = Die Warteschlange öffnet sofort.
 plan-meet-join-open = Die Warteschlange öffnet mit dem Verkaufsstart.
-plan-meet-draw = { $when }: Unter allen, die da sind, wird die Reihenfolge ausgelost.
+plan-meet-draw = { $when }: Unter allen Wartenden wird die Reihenfolge ausgelost.
 plan-meet-fifo = { $when }: Der Verkauf startet in der Reihenfolge der Ankunft.
 plan-meet-lots = Unter allen aus der ersten Minute entscheidet das Los.
 plan-meet-passthrough = { $when }: Alle können Plätze wählen.
