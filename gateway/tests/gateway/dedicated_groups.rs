@@ -136,7 +136,7 @@ async fn live_sale_is_not_moved() {
     let terms = format!("/organiser/showtimes/{live}/sale");
     assert!(ann.open(&terms).await.contains("Its page will get a new URL"));
     hold(&world, &live, json!({"seats": ["Stalls-A-1"]})).await.1.expect(StatusCode::CREATED);
-    assert!(ann.submit(&format!("{terms}/rush"), &[("rush", "yes")]).await.contains("customers have already arrived"));
+    assert!(ann.submit(&format!("{terms}/rush"), &[("rush", "yes")]).await.contains("customers have already joined"));
     choose(&world, &token, &live, true, "move").await.expect_problem(409, "cannot_move");
     hold(&world, &live, json!({"seats": ["Stalls-A-2"]})).await.1.expect(StatusCode::CREATED);
 }

@@ -59,7 +59,7 @@ async fn buyer_returns_a_ticket_after_confirming_the_refund() {
     assert_contains_all(&email.text, &["Your return is confirmed", "We’re refunding €50", "seat\u{a0}2"]);
     (*fixture).until(&order, "refunded", eur(5_000)).await;
     let history = staff.open(&format!("/organiser/orders/{}?lang=de", order.id)).await;
-    assert!(history.contains("Rückgabe durch") && !history.contains("Returned by the customer"));
+    assert!(history.contains("Vom Kunden zurückgegeben") && !history.contains("Returned by the customer"));
 }
 
 #[tokio::test(start_paused = true)]

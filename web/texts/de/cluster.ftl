@@ -59,9 +59,9 @@ cluster-trouble-certificate_ends = { $days ->
 }
 cluster-trouble-certificate_ends-next = Erneuern Sie es mit vestibule ctl certs; ein Neustart ist nicht nötig. Ohne gültiges Zertifikat führt der Knoten keine Gruppe, und neue Verbindungen zu ihm scheitern.
 cluster-trouble-authority_ends = { $days ->
-    [0] Das Zertifikat der Zertifizierungsstelle des Clusters ist abgelaufen
-    [one] Das Zertifikat der Zertifizierungsstelle des Clusters läuft innerhalb eines Tages ab
-   *[other] Das Zertifikat der Zertifizierungsstelle des Clusters läuft in { $days } Tagen ab
+    [0] Das CA-Zertifikat des Clusters ist abgelaufen
+    [one] Das CA-Zertifikat des Clusters läuft innerhalb eines Tages ab
+   *[other] Das CA-Zertifikat des Clusters läuft in { $days } Tagen ab
 }
 cluster-trouble-authority_ends-next = Erneuern Sie es mit vestibule ctl certs und verteilen Sie es an alle Knoten und Gateways.
 cluster-trouble-versions = Es laufen verschiedene Versionen
@@ -74,7 +74,7 @@ cluster-moving = { $count ->
 
 ## Zahlen
 
-cluster-lag = Replikationsrückstand
+cluster-lag = Replikations-Lag
 cluster-lag-of = { $count ->
     [one] Eintrag, auf dem langsamsten Knoten
    *[other] Einträge, auf dem langsamsten Knoten
@@ -125,7 +125,7 @@ cluster-advice = Empfehlungen
 cluster-moves = Zuletzt verschobene Gruppen
 cluster-groups = Gruppen
 cluster-group-head = Gruppe
-cluster-directory = das Verzeichnis
+cluster-directory = Verzeichnis
 cluster-part-leads = Leader
 cluster-part-follows = Follower
 cluster-part-silent = keine Antwort

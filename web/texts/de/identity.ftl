@@ -173,7 +173,7 @@ factor-kept = Ich habe die Codes gespeichert
 choose-organisation = Ihre Organisationen
 choose-organisation-open = Öffnen
 choose-organisation-lead = Melden Sie sich mit Ihrem eigenen Konto an, um Ihre Organisation zu verwalten.
-choose-organisation-operators = Noch kein Team? Ihr Administrator kann einen Anmeldelink erstellen:
+choose-organisation-operators = Noch kein Team? Ihr Systemadministrator kann einen Anmeldelink erstellen:
 
 ## The account
 
@@ -389,7 +389,7 @@ audit-mail-template = E-Mail-Vorlage geändert
 audit-mail-test = Test-E-Mail gesendet
 audit-webhook = Webhook geändert
 audit-webhook-add = Webhook hinzugefügt
-audit-webhook-secret = Secret eines Webhooks erneuert
+audit-webhook-secret = Signaturschlüssel eines Webhooks erneuert
 audit-webhook-delete = Webhook gelöscht
 audit-webhook-test = Webhook getestet
 audit-webhook-resend = Webhook-Zustellung erneut gesendet
@@ -403,9 +403,9 @@ audit-field-opens = Verkaufsstart
 audit-field-closes = Verkaufsende
 audit-field-rate = Zulassungen pro Minute
 audit-field-active = Maximale Kundenzahl im Shop
-audit-field-hold = Zeitlimit des Warenkorbs in Sekunden
+audit-field-hold = Reservierungszeit im Warenkorb (Sekunden)
 audit-field-per-order = Karten pro Bestellung
-audit-field-per-buyer = Karten pro Kunde
+audit-field-per-buyer = Karten pro Person
 audit-field-holder = Kontoinhaber
 audit-field-iban = IBAN
 

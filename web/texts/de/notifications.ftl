@@ -41,9 +41,9 @@ mails-colour-button = Branding bearbeiten
 mails-sender = Die E-Mails werden im Namen Ihrer Organisation gesendet. Antworten gehen an die E-Mail für Kundenfragen unter „Organisation“.
 mails-all = E-Mails
 mail-stalled = E-Mails verzögern sich.
-mail-stalled-next = Karten und andere E-Mails werden gesendet, sobald der Versand wieder läuft. Bitte informieren Sie Ihren Administrator.
+mail-stalled-next = Karten und andere E-Mails werden gesendet, sobald der Versand wieder läuft. Bitte informieren Sie Ihren Systemadministrator.
 mail-unsent = Der E-Mail-Versand ist noch nicht eingerichtet.
-mail-unsent-next = Bitte wenden Sie sich an Ihren Administrator.
+mail-unsent-next = Bitte wenden Sie sich an Ihren Systemadministrator.
 mail-kind-turn = Sie sind dran
 mail-when-turn = Wenn jemand an der Reihe ist und benachrichtigt werden möchte
 mail-kind-transfer = Bankverbindung
@@ -198,20 +198,20 @@ deliveries-head = { $count ->
 deliveries-head-well = Alles wird zugestellt
 deliveries-head-late = Zustellungen verspäten sich
 deliveries-head-none = Es lief noch kein Relay
-deliveries-start = E-Mails, Webhooks und Ereignisse für Broker sendet
+deliveries-start = Den Versand von E-Mails, Webhooks und Broker-Ereignissen übernimmt
 deliveries-late = Ereignisse warten auf { $sinks }. Entweder bedient sie kein Relay, oder der Empfänger ist langsam.
 deliveries-silent = { $count ->
     [one] Eine Gruppe hat nicht geantwortet und fehlt in diesen Zahlen.
    *[other] { $count } Gruppen haben nicht geantwortet und fehlen in diesen Zahlen.
 }
-deliveries-sink = Senke
+deliveries-sink = Ziel
 deliveries-delay = Verzögerung
 deliveries-dead-lettered = Unzustellbar
 deliveries-given-up = Aufgegeben
 deliveries-do = Aktionen
 deliveries-why = Grund
-deliveries-dead-letters = Unzustellbares
-deliveries-dead-letters-hint = Jede Zeile ist eine fehlgeschlagene Zustellung mit denen, die dahinter warten. Je Senke werden bis zu 50 Zeilen gezeigt.
+deliveries-dead-letters = Fehlgeschlagene Zustellungen
+deliveries-dead-letters-hint = Jede Zeile ist eine fehlgeschlagene Zustellung mit denen, die dahinter warten. Je Ziel werden bis zu 50 Zeilen gezeigt.
 deliveries-retry = Jetzt wiederholen
 deliveries-retry-all = Alle wiederholen
 deliveries-drop = Verwerfen
@@ -219,11 +219,11 @@ deliveries-drop-all = Alle verwerfen
 deliveries-skip = Nur die erste verwerfen
 deliveries-drop-lost = Verworfene Zustellungen werden nie gesendet.
 deliveries-drop-sure = { $count } endgültig verwerfen
-deliveries-remove = Senke entfernen
-deliveries-remove-lost = Entfernen Sie eine Senke nur, wenn kein Relay sie mehr bedienen soll. Ausstehende Zustellungen werden nie gesendet.
+deliveries-remove = Ziel entfernen
+deliveries-remove-lost = Entfernen Sie ein Ziel nur, wenn kein Relay es mehr bedienen soll. Ausstehende Zustellungen werden nie gesendet.
 deliveries-done-retried = Wir wiederholen die Zustellung. Laden Sie die Seite gleich noch einmal.
 deliveries-done-dropped = Verworfen: { $count }.
-deliveries-done-removed = Senke entfernt.
+deliveries-done-removed = Ziel entfernt.
 
 ## The mailbox of the demo
 

@@ -4,7 +4,7 @@ sign-in = Anmelden
 sign-in-head = Anmelden
 sign-in-lead = Mit diesem Link melden Sie sich auf diesem Gerät an. Er gilt nur einmal.
 sign-in-over = Dieser Link ist abgelaufen oder wurde schon benutzt
-sign-in-how = Einen Anmeldelink erhalten Sie von Ihrem Administrator. Dieser Befehl erstellt ihn:
+sign-in-how = Einen Anmeldelink erhalten Sie von Ihrem Systemadministrator. Dieser Befehl erstellt ihn:
 
 ## Navigation
 
@@ -148,14 +148,14 @@ terms-rush = Verkaufsstart mit hoher Nachfrage
 terms-rush-off = Wenn Sie 10.000 Personen oder mehr erwarten, kann dieser Termin eigene Serverkapazität erhalten. Andere Veranstaltungen bremsen ihn dann nicht.
 terms-rush-on = Dieser Termin hat eigene Kapazität bis { $when }.
 terms-rush-others = { $count ->
-    [one] Er teilt sie mit einem Termin, der sie schon vorher genutzt hat.
-   *[other] Er teilt sie mit { $count } Terminen, die sie schon vorher genutzt haben.
+    [one] Er teilt sie mit einem anderen Termin.
+   *[other] Er teilt sie mit { $count } anderen Terminen.
 }
 terms-rush-moves = Seine Seite erhält dafür eine neue URL. Die alte URL und Ihre Zugangscodes gelten weiter.
 terms-rush-live = Das ist nicht mehr möglich, weil bereits Kunden im Shop oder in der Warteschlange waren.
 terms-rush-not-selling = Das geht nicht, solange der Verkauf pausiert oder beendet ist.
 terms-rush-other-plan = Das geht nicht, weil sich der Saalplan seit der Veröffentlichung geändert hat.
-terms-rush-none-left = Zurzeit ist keine eigene Kapazität frei. Ihr Administrator kann weitere hinzufügen.
+terms-rush-none-left = Zurzeit ist keine eigene Kapazität frei. Ihr Systemadministrator kann weitere hinzufügen.
 terms-rush-begin = Eigene Kapazität nutzen
 terms-rush-stop = Eigene Kapazität freigeben
 terms-rush-moved = Dieser Termin hat jetzt eigene Kapazität.

@@ -89,11 +89,11 @@ form-done-returns = Rückgabe-Einstellungen gespeichert.
 form-error-returns-until = Bitte wählen Sie einen Zeitpunkt in der Zukunft, spätestens den Beginn des Termins.
 form-move-returns = Das Ende der Rückgabefrist, { $when }, verschiebt sich nicht mit.
 form-move-returns-link = Frist ändern
-guests-sent = { $count } weitergegeben: Einlass nur mit Code
+guests-sent = { $count } weitergegeben: Einlass nur mit QR-Code
 office-passes = Weitergabe und Einlass
-office-pass-inside = Eingelassen: { $door }, { $when }.
-office-pass-left = Eingelassen und wieder ausgecheckt.
-office-note-returned = Rückgabe durch die Käuferin oder den Käufer
+office-pass-inside = Eingecheckt: { $door }, { $when }.
+office-pass-left = Ausgecheckt.
+office-note-returned = Vom Kunden zurückgegeben
 
 ## E-Mails, als reiner Text
 

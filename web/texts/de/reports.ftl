@@ -21,8 +21,8 @@ report-days = Nach Tag
 report-days-one = Datum
 report-channels = Nach Kontingent
 report-channels-one = Kontingent
-report-revenue = Bruttoumsatz
-report-net = Nettoumsatz
+report-revenue = Umsatz
+report-net = Umsatz nach Erstattungen
 report-other = Erstattungen und sonstige Zahlungen
 report-total = Summe
 report-everybody = Freier Verkauf
@@ -134,7 +134,7 @@ stats-where = Abbrüche
 stats-lost-queued = Warteschlange verlassen
 stats-lost-called = Aufruf verpasst
 stats-lost-entered = Ohne Auswahl gegangen
-stats-lost-chose = Warenkorb nicht bestellt
+stats-lost-chose = Kauf im Warenkorb abgebrochen
 stats-lost-ordered = Zahlung nicht abgeschlossen
 stats-most = die meisten Abbrüche
 stats-sideways = Wischen Sie zur Seite, um alle { $count } Termine zu sehen.
@@ -155,14 +155,14 @@ stats-not-open = Der Verkauf hat noch nicht begonnen.
 stats-within-0 = Verkauft in den ersten 10 Minuten
 stats-within-1 = Verkauft in der ersten Stunde
 stats-within-2 = Verkauft in den ersten 24 Stunden
-stats-until-25 = Zeit bis 25 % verkauft
-stats-until-50 = Zeit bis 50 % verkauft
-stats-until-90 = Zeit bis 90 % verkauft
-stats-until-100 = Zeit bis ausverkauft
+stats-until-25 = 25 % verkauft in
+stats-until-50 = 50 % verkauft in
+stats-until-90 = 90 % verkauft in
+stats-until-100 = Ausverkauft in
 stats-from-opening = ab Verkaufsstart
 stats-days = { $count ->
     [one] { $count } Tag
-   *[other] { $count } Tage
+   *[other] { $count } Tagen
 }
 stats-how-fast = Sperrungen und erstattete Karten zählen nicht als verkauft. Zeiten sind aufgerundet.
 stats-dash = Ein Strich bedeutet, dass ein Wert noch nicht erreicht ist oder nicht zutrifft.

@@ -49,10 +49,10 @@ waitlist-decline-button = Ja, ablehnen
 # The organiser's page
 
 org-part-waitlist = Warteliste
-waitlist-org-open = Käufer können sich eintragen, wenn keine freien Plätze zu ihrem Wunsch passen.
+waitlist-org-open = Kunden können sich eintragen, wenn keine freien Plätze zu ihrem Wunsch passen.
 waitlist-org-not-open = Die Warteliste ist eingeschaltet, nimmt aber gerade keine Einträge an: Der Verkauf läuft nicht, oder es warten noch Personen in der Warteschlange.
 waitlist-org-off = Die Warteliste ist ausgeschaltet.
-waitlist-org-no-mail = Käufer erhalten keine E-Mail zu ihren Angeboten.
+waitlist-org-no-mail = Kunden erhalten keine E-Mail zu ihren Angeboten.
 waitlist-org-waiting = Wartende
 waitlist-org-seats = Gewünschte Karten
 waitlist-org-offered = Offene Angebote
@@ -61,8 +61,8 @@ waitlist-org-empty = Niemand wartet.
 waitlist-org-settings = Einstellungen
 waitlist-org-enabled = Warteliste einschalten
 waitlist-org-enabled-hint = Frei werdende Plätze werden für den ersten passenden Eintrag reserviert. Wenn Sie das ausschalten, behalten Einträge ihre Position, erhalten aber keine Angebote.
-waitlist-org-open-early = Schon vor dem Ausverkauf öffnen
-waitlist-org-open-early-hint = Käufer können sich dann eintragen, während andere in der Warteschlange stehen, und erhalten frei werdende Plätze vor ihnen.
+waitlist-org-open-early = Schon öffnen, bevor der Termin ausverkauft ist
+waitlist-org-open-early-hint = Kunden können sich dann eintragen, während andere in der Warteschlange stehen, und erhalten frei werdende Plätze vor ihnen.
 form-offer-seconds = Frist für ein Angebot
 form-offer-seconds-hint = Danach gehen die Plätze an die nächste Person. Offene Angebote behalten ihre Frist.
 form-done-waitlist = Einstellungen der Warteliste gespeichert.

@@ -59,9 +59,9 @@ cluster-trouble-certificate_ends = { $days ->
 }
 cluster-trouble-certificate_ends-next = Renew it with vestibule ctl certs; no restart is needed. Without a valid certificate the node cannot lead, and new connections to it fail.
 cluster-trouble-authority_ends = { $days ->
-    [0] The certificate of the cluster’s authority has expired
-    [one] The certificate of the cluster’s authority expires within a day
-   *[other] The certificate of the cluster’s authority expires in { $days } days
+    [0] The cluster’s CA certificate has expired
+    [one] The cluster’s CA certificate expires within a day
+   *[other] The cluster’s CA certificate expires in { $days } days
 }
 cluster-trouble-authority_ends-next = Renew it with vestibule ctl certs, and distribute it to all nodes and gateways.
 cluster-trouble-versions = Different versions are running
@@ -125,7 +125,7 @@ cluster-advice = Recommendations
 cluster-moves = Recent group moves
 cluster-groups = Groups
 cluster-group-head = Group
-cluster-directory = the directory
+cluster-directory = directory
 cluster-part-leads = leader
 cluster-part-follows = follower
 cluster-part-silent = no response

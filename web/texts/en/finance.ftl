@@ -47,7 +47,7 @@ finance-more = { $count ->
     [one] { $count } more row is not shown.
    *[other] { $count } more rows are not shown.
 }
-finance-refunds-paused = Refunds are paused because the system was restored from a backup. We’ll send them once your administrator resumes them. Please don’t pay them manually.
+finance-refunds-paused = Refunds are paused because the system was restored from a backup. We’ll send them once your system administrator resumes them. Please don’t pay them manually.
 finance-unmatched = Unmatched payments
 finance-unmatched-text = Your payment provider took these payments, but their records were lost when the system was restored from a backup. The customers have no valid tickets. Refund each payment in your provider’s dashboard and let the customer know.
 finance-unmatched-resolve = Mark as resolved
@@ -81,7 +81,7 @@ finance-provider = Online payments
 finance-provider-is = Connected to the account “{ $name }”.
 finance-provider-test = Test mode: no real money is charged.
 finance-provider-none = No payment provider is connected.
-finance-provider-how = To connect your own Stripe or Mollie account, give your administrator this organisation ID: { $id }
+finance-provider-how = To connect your own Stripe or Mollie account, give your system administrator this organisation ID: { $id }
 finance-file-format = This file is empty or in an unsupported format. Nothing was imported.
 finance-file-date = This file has no date column. Nothing was imported.
 finance-file-amount = This file has no amount column. Nothing was imported.
@@ -225,7 +225,7 @@ ledger-owes-failed = We’ll retry for about a day, after which you’ll need to
 ledger-owes-pending = Your payment provider has accepted the refund. It can take a few days, for example if your balance there is too low.
 ledger-owes-asked = We’re sending the refund to your payment provider.
 ledger-owes-disputed = This payment has a chargeback or a pending external refund. If the customer keeps that money, it counts as the refund. Otherwise the refund will be due again.
-ledger-owes-unanswered = Your payment provider isn’t accepting our requests. We’ll keep trying, but please tell your administrator. After a day you can refund manually, once you’ve checked in the provider’s dashboard that nothing was sent.
+ledger-owes-unanswered = Your payment provider isn’t accepting our requests. We’ll keep trying, but please tell your system administrator. After a day you can refund manually, once you’ve checked in the provider’s dashboard that nothing was sent.
 ledger-owes-part = This payment counts towards the order. If the rest doesn’t arrive in time, you’ll need to refund it.
 ledger-own = Record manual refund
 ledger-own-button = Record refund
@@ -269,4 +269,4 @@ form-done-transfers = We’ve saved your changes. Deadlines of pending orders ha
 org-too-fast = The admission rate is above your payment provider’s limit.
 org-too-fast-next = The queue admits up to { $rate } people a minute, but your provider accepts about { $max } payments a minute across all your events. Lower the rate, or some customers will have to retry their payment.
 form-cancel-transfers = You’ll need to refund bank transfers manually.
-bulk-refund-money = See which refunds you need to pay manually:
+bulk-refund-money = They are listed under

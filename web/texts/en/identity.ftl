@@ -173,7 +173,7 @@ factor-kept = I’ve saved my codes
 choose-organisation = Your organisations
 choose-organisation-open = Open
 choose-organisation-lead = Sign in with your own account to manage your organisation.
-choose-organisation-operators = No team yet? Your administrator can create a sign-in link:
+choose-organisation-operators = No team yet? Your system administrator can create a sign-in link:
 
 ## The account
 
@@ -403,7 +403,7 @@ audit-field-opens = On sale
 audit-field-closes = Off sale
 audit-field-rate = Admission rate per minute
 audit-field-active = Maximum active shoppers
-audit-field-hold = Basket time limit in seconds
+audit-field-hold = Basket time limit (seconds)
 audit-field-per-order = Tickets per order
 audit-field-per-buyer = Tickets per customer
 audit-field-holder = Account holder
@@ -416,7 +416,7 @@ eligibility-head = Presale and access
 eligibility-who = Who can buy tickets
 eligibility-anybody = Everyone
 eligibility-anybody-hint = No account is needed. One person can join the queue from several browsers.
-eligibility-confirmed = Accounts with a confirmed email address
+eligibility-confirmed = Accounts with a verified email address
 eligibility-confirmed-hint = Each email address gets one place in the queue and one ticket limit.
 eligibility-invited = Customers with an access code
 eligibility-invited-hint = Each code can be used by one person.

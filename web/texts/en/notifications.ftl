@@ -198,7 +198,7 @@ deliveries-head = { $count ->
 deliveries-head-well = Everything is being delivered
 deliveries-head-late = Deliveries are delayed
 deliveries-head-none = No relay has run yet
-deliveries-start = Mail, webhooks and events for brokers are sent by
+deliveries-start = Emails, webhooks and events for brokers are sent by
 deliveries-late = Events are waiting for { $sinks }. Either no relay serves them, or the receiver is slow.
 deliveries-silent = { $count ->
     [one] One group didn’t respond and is missing from these figures.

@@ -148,11 +148,11 @@ terms-rush = High-demand on-sale
 terms-rush-off = If you expect 10,000 customers or more, give this performance dedicated server capacity so that other events can’t slow it down.
 terms-rush-on = This performance has dedicated capacity until { $when }.
 terms-rush-others = { $count ->
-    [one] It shares this with one performance that was there first.
-   *[other] It shares this with { $count } performances that were there first.
+    [one] It shares that capacity with one other performance.
+   *[other] It shares that capacity with { $count } other performances.
 }
 terms-rush-moves = Its page will get a new URL. The old URL and your access codes will still work.
-terms-rush-live = This is no longer available, because customers have already arrived.
+terms-rush-live = This is no longer available, because customers have already joined the queue or entered the shop.
 terms-rush-not-selling = This isn’t available while the performance is paused or off sale.
 terms-rush-other-plan = This isn’t available, because the seating plan has changed since you published.
 terms-rush-none-left = No dedicated capacity is available right now. Your system administrator can add more.

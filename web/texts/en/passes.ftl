@@ -89,10 +89,10 @@ form-done-returns = Return settings saved.
 form-error-returns-until = Choose a time in the future, no later than the start of the performance.
 form-move-returns = Rescheduling won’t change the return deadline, { $when }.
 form-move-returns-link = Change deadline
-guests-sent = { $count } transferred: admit by code only
+guests-sent = { $count } transferred: admit by QR code only
 office-passes = Transfers and check-ins
 office-pass-inside = Checked in at { $door }, { $when }.
-office-pass-left = Checked in, and checked out again.
+office-pass-left = Checked out.
 office-note-returned = Returned by the customer
 
 ## Emails, in plain text
