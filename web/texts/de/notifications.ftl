@@ -91,13 +91,13 @@ messages-lead = { $count ->
     [one] Wir senden die E-Mail an die Besucher aus { $count } Bestellung.
    *[other] Wir senden die E-Mail an die Besucher aus { $count } Bestellungen.
 }
-messages-no-adverts = Sie geht auch an Bestellungen mit offener Überweisung, aber nicht an abgemeldete Empfänger. Senden Sie nur Informationen zur Veranstaltung, keine Werbung.
+messages-no-adverts = Sie geht auch an Kunden mit offener Überweisung, aber nicht an abgemeldete Empfänger. Senden Sie nur Informationen zur Veranstaltung, keine Werbung.
 messages-next = Nachricht prüfen
 messages-sure = { $count ->
     [one] An die Besucher aus { $count } Bestellung senden?
    *[other] An die Besucher aus { $count } Bestellungen senden?
 }
-messages-sure-next = Bestellungen mit offener Überweisung erhalten die E-Mail ebenfalls. Das lässt sich nicht rückgängig machen.
+messages-sure-next = Kunden mit offener Überweisung erhalten die E-Mail ebenfalls. Das lässt sich nicht rückgängig machen.
 messages-send = E-Mail senden
 messages-edit = Bearbeiten
 messages-sent = Gesendete Nachrichten
@@ -112,9 +112,9 @@ form-sure-mailed = Wir senden allen Kunden eine E-Mail mit Ihrem Grund. Wenn Sie
 bulk-refund-mailed = Alle Kunden erhalten die Absage per E-Mail.
 office-resend = Karten erneut senden
 office-resent = Die Karten sind unterwegs an { $email }.
-office-resend-bank-details = Bankdaten erneut senden
-office-resent-bank-details = Die Bankdaten sind unterwegs an { $email }.
-office-note-resent-bank-details = Bankdaten erneut an { $before } gesendet
+office-resend-bank-details = Bankverbindung erneut senden
+office-resent-bank-details = Die Bankverbindung ist unterwegs an { $email }.
+office-note-resent-bank-details = Bankverbindung erneut an { $before } gesendet
 office-bounced = Unsere E-Mail an { $email } war unzustellbar.
 office-bounced-next = Prüfen Sie die E-Mail-Adresse mit dem Kunden, korrigieren Sie sie und senden Sie die Karten erneut. Der Mailserver meldet:
 office-note-bounced = E-Mail an { $before } unzustellbar

@@ -91,13 +91,13 @@ messages-lead = { $count ->
     [one] We’ll email the ticket holders of { $count } order.
    *[other] We’ll email the ticket holders of { $count } orders.
 }
-messages-no-adverts = It also goes to orders awaiting a bank transfer, but not to anyone who has unsubscribed. Use this for event information only, not for marketing.
+messages-no-adverts = Customers with a pending bank transfer will get it too, but anyone who has unsubscribed won’t. Use this for event information only, not for marketing.
 messages-next = Review message
 messages-sure = { $count ->
     [one] Email the ticket holders of { $count } order?
    *[other] Email the ticket holders of { $count } orders?
 }
-messages-sure-next = Orders awaiting a bank transfer will get it too. This cannot be undone.
+messages-sure-next = Customers with a pending bank transfer will get it too. This cannot be undone.
 messages-send = Send email
 messages-edit = Edit
 messages-sent = Sent messages
