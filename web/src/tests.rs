@@ -536,6 +536,26 @@ fn queue_page_auto_refreshes_without_scripts_unless_disabled() {
 }
 
 #[test]
+fn standing_page_auto_refreshes_without_scripts_and_cannot_discard_input() {
+    let find = |name: &str| {
+        let sample = samples::all(Language::English).into_iter().find(|sample| sample.name == name);
+        sample.expect("a sample")
+    };
+    let mut standing = find("seats-standing");
+    let refreshing = page(&standing);
+    assert!(refreshing.contains(r#"<noscript><meta http-equiv="refresh" content="30;url=/showtimes/"#));
+    assert!(refreshing.contains(r#"form="area-0-quantity" name="quantity" value="1""#));
+    assert!(refreshing.contains(r#"<div class="row js-only">"#) && refreshing.contains(r#"class="rows js-only""#));
+
+    standing.frame.still = true;
+    let still = page(&standing);
+    assert!(!still.contains("http-equiv") && !still.contains("area-0-quantity") && !still.contains("row js-only"));
+    for name in ["seats-free-choice", "seats-first"] {
+        assert!(!page(&find(name)).contains("http-equiv"), "{name}");
+    }
+}
+
+#[test]
 fn page_path_cannot_link_to_another_host() {
     for path in ["//evil.example/", "/\\evil.example", "https://evil.example", "javascript:alert(1)", ""] {
         let mut frame = Frame::new(Language::English, path, "key-1");

@@ -116,6 +116,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     let full = OpenSection::new("Balcony", 0, Vec::new());
     add("seats-full", View::Seats(Seats { open: Some(full), ..seats(None) }), &still);
     add("seats-free-choice", View::Seats(areas_only()), &still);
+    add("seats-standing", View::Seats(Seats { hold: None, code: Code::Wanted, ..areas_only() }), &still);
     add("seats-taken", View::Seats(seats(Some(hold()))), &|frame| {
         frame.notice = Some(Notice::SeatsTaken { seats: vec!["Stalls-H-11".to_owned(), "Stalls-H-13".to_owned()] });
     });

@@ -9,7 +9,7 @@ draw-fixed-head = { $count ->
     [one] Eine Person nimmt teil
    *[other] { $count } Personen nehmen teil
 }
-draw-fixed-lead = Die Teilnahme ist beendet. Sobald die öffentliche Zufallszahl vorliegt, werden die Positionen vergeben.
+draw-fixed-lead = Eine Teilnahme ist nicht mehr möglich. Sobald die öffentliche Zufallszahl vorliegt, werden die Positionen vergeben.
 draw-drawn-head = { $count ->
     [one] Eine Person hat teilgenommen
    *[other] { $count } Personen haben teilgenommen

@@ -4,7 +4,7 @@ pass-send = Weitergeben
 pass-send-head = Diese Karte weitergeben
 pass-send-how = Wir senden einen Link per E-Mail. Wer die Karte annimmt, erhält sie mit einem neuen Einlasscode.
 pass-send-email = E-Mail-Adresse der anderen Person
-pass-send-warning = Ihr Exemplar dieser Karte wird sofort ungültig, auch als Ausdruck. Bis die Karte angenommen ist, können Sie sie zurückholen.
+pass-send-warning = Ihr bisheriger Einlasscode wird sofort ungültig, auch auf Ausdrucken. Bis die Karte angenommen ist, können Sie sie zurückholen.
 pass-send-button = Karte senden
 pass-sent-pending = An { $email } gesendet. Noch nicht angenommen.
 pass-sent-erased = An eine Person weitergegeben, deren Daten gelöscht wurden.
@@ -65,7 +65,7 @@ return-confirm-head = { $count ->
    *[other] Diese { $count } Karten zurückgeben?
 }
 return-amount = Wir erstatten Ihnen { $amount }.
-return-provider = Der Betrag geht an die ursprüngliche Zahlungsart zurück. Das kann einige Tage dauern.
+return-provider = Der Betrag geht auf Ihr ursprüngliches Zahlungsmittel zurück. Das kann einige Tage dauern.
 return-manual = Der Veranstalter überweist den Betrag. Das kann einige Tage dauern.
 return-no-refund = Es gibt nichts zu erstatten.
 return-final = Zurückgegebene Karten werden sofort ungültig und gehen zurück in den Verkauf. Das lässt sich nicht rückgängig machen.

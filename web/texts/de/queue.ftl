@@ -17,7 +17,7 @@ queue-join = Jetzt anstellen
 
 queue-not_yet-head = Die Warteschlange ist noch nicht geöffnet
 queue-joins-at = Anstellen können Sie sich ab { $when }.
-queue-joins-unknown = Der Veranstalter hat noch keinen Termin genannt. Bitte schauen Sie später wieder vorbei.
+queue-joins-unknown = Wann sie öffnet, steht noch nicht fest. Bitte schauen Sie später wieder vorbei.
 queue-sale-at = Der Verkauf beginnt am { $when }.
 
 queue-before-head = Der Verkauf beginnt bald
@@ -175,7 +175,7 @@ turn-continue = Weiter
 place-head = Auf diesem Gerät fortfahren
 place-text = Ihre Position in der Warteschlange gilt dann auf beiden Geräten.
 place-button = Hier fortfahren
-place-ends = Er gilt bis { $when }.
+place-ends = Der Link gilt bis { $when }.
 
 ## Form results
 

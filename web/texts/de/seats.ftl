@@ -68,7 +68,7 @@ offer-too_few = { $left ->
     [one] Es ist nur noch ein Platz frei
    *[other] Es sind nur noch { $left } Plätze frei
 }
-offer-too_few-next = Gesucht haben Sie { $count }.
+offer-too_few-next = Gewünschte Anzahl: { $count }.
 offer-no_space = Für diesen Termin ist kein Rollstuhlplatz frei
 offer-no_others = Wir finden keine anderen passenden Plätze
 offer-row = { $section }, Reihe{"\u00A0"}{ $row }:
@@ -133,7 +133,7 @@ give-back = { $seat } entfernen
 release = Alle entfernen
 total-fees = Gesamt inkl. Gebühren
 held-for = Reserviert
-held-then = Wir reservieren Ihre Karten { $span } lang, während Sie bezahlen.
+held-then = Ausgewählte Karten bleiben { $span } für Sie reserviert.
 more-time = Verlängern
 more-time-ask = Brauchen Sie mehr Zeit?
 more-time-left = Ihre Karten bleiben noch { $time } reserviert.
@@ -195,7 +195,7 @@ notice-too_many_seats = { $max ->
    *[other] Sie können bis zu { $max } Karten auf einmal wählen.
 }
 notice-too_many_seats-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie weniger.
-notice-buyer_limit = Die Höchstzahl pro Person ist { $max }, und Sie haben schon { $taken }.
+notice-buyer_limit = Das Limit pro Person liegt bei { $max }, und Sie haben schon { $taken }.
 notice-buyer_limit-next = Ihr Warenkorb ist unverändert.
 notice-area_full = { $available ->
     [0] Dort ist kein Platz mehr frei.

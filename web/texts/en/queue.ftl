@@ -175,7 +175,7 @@ turn-continue = Continue
 place-head = Continue on this device
 place-text = Your place in the queue will be available on both devices.
 place-button = Continue here
-place-ends = It expires on { $when }.
+place-ends = The link expires on { $when }.
 
 ## Form results
 

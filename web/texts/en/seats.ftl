@@ -64,7 +64,7 @@ offer-move_together-next = All { $count } of you can sit together here:
 offer-nearest = No adjacent seat is available
 offer-nearest-next = This is the nearest one:
 offer-too_few = { $left ->
-    [0] There are no seats left that match
+    [0] No matching seats are left
     [one] Only one seat is left
    *[other] Only { $left } seats are left
 }
