@@ -39,10 +39,10 @@ queue-next-turn-text = Sie haben { $claim } Zeit, um zu starten, und können { $
    *[other] bis zu { $max } Karten
 } wählen.
 queue-next-seats = Kasse
-queue-here-now = Es warten gerade
+queue-here-now = In der Warteschlange
 queue-for-seats = { $count ->
-    [one] auf { $count } Karte.
-   *[other] auf { $count } Karten.
+    [one] { $count } Karte geht in den Verkauf.
+   *[other] { $count } Karten gehen in den Verkauf.
 }
 queue-not-all = Die Nachfrage ist groß, deshalb können wir keine Karten garantieren.
 queue-cheat = Ist die Auslosung fair?

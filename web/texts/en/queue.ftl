@@ -39,10 +39,10 @@ queue-next-turn-text = You’ll have { $claim } to start, and can choose { $max 
    *[other] up to { $max } tickets
 }.
 queue-next-seats = Checkout
-queue-here-now = Waiting now
+queue-here-now = In the queue
 queue-for-seats = { $count ->
-    [one] for { $count } ticket.
-   *[other] for { $count } tickets.
+    [one] { $count } ticket will go on sale.
+   *[other] { $count } tickets will go on sale.
 }
 queue-not-all = Demand is high, so tickets aren’t guaranteed.
 queue-cheat = Is the draw fair?
