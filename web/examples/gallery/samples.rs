@@ -180,8 +180,15 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     rooms::add_all(&mut samples);
     settings::add_all(&mut samples);
     // Without a number, pages would show the order's id.
-    for ticket in samples.iter_mut().map(|sample| &mut sample.details.ticket).filter(|it| it.number.is_empty()) {
-        ticket.number = "1-0042".to_owned();
+    for Sample { view, details, .. } in &mut samples {
+        if details.ticket.number.is_empty() {
+            details.ticket.number = "1-0042".to_owned();
+        }
+        if let View::FoundOrders(found) = view {
+            let ids = found.rows.iter().map(|row| &row.order).chain(found.outcomes.iter().map(|it| &it.order));
+            let numbers = ids.zip(40..).map(|(id, counter)| (id.clone(), format!("1-00{counter}")));
+            details.organiser.order_list.summary.numbers.extend(numbers);
+        }
     }
     samples
 }
