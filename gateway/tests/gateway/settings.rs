@@ -108,7 +108,7 @@ async fn section_behind_the_stage_reaches_every_seat_map() {
     let (mut staff, form) = (signed_in(&world, ORGANISATION).await, format!("/organiser/settings/venues/{venue}"));
     let stage_on_top = "y=\"-52\"";
     assert!(staff.open(&form).await.contains(stage_on_top));
-    let page = staff.submit(&form, &[("behindStage", "Circle")]).await;
+    let page = staff.submit(&form, &[("name", "Theatre Royal"), ("behindStage", "Circle")]).await;
     assert!(page.contains("value=\"Circle\" selected") && !page.contains(stage_on_top), "{}", page.html);
 
     let marker = "data-behind-stage=\"Circle\"";
@@ -118,7 +118,7 @@ async fn section_behind_the_stage_reaches_every_seat_map() {
     assert!(Browser::new(&world).open(&format!("/showtimes/{showtime}")).await.contains(marker));
 
     staff.open(&form).await;
-    assert!(staff.submit(&form, &[("behindStage", "")]).await.contains(stage_on_top));
+    assert!(staff.submit(&form, &[("name", "Theatre Royal"), ("behindStage", "")]).await.contains(stage_on_top));
 }
 
 #[tokio::test(start_paused = true)]
