@@ -99,7 +99,7 @@ async fn entries_name_what_they_created() {
 
 #[tokio::test(start_paused = true)]
 async fn concurrent_refunds_each_log_their_own_amount() {
-    let fixture = RelayFixture::open().await;
+    let fixture = RelayFixture::without_relay().await;
     let order = fixture.sold("A-1").await;
     // Both requests read the order before either refund is applied.
     *fixture.world.cluster.latency.lock() = std::time::Duration::from_millis(10);

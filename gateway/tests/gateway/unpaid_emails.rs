@@ -2,7 +2,7 @@
 
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all, link_in};
-use crate::support::shop::{ORGANISATION, Order};
+use crate::support::shop::{ORGANISATION, Order, SECOND};
 use http::StatusCode;
 use serde_json::{Value, json};
 
@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 async fn awaiting_transfer() -> (RelayFixture, Order) {
     let fixture = RelayFixture::open().await;
     fixture.offer_transfers(7).await;
+    fixture.world.advance(SECOND).await;
     let order = fixture.order("A-1").await;
     fixture.choose_transfer(&order).await;
     let [_] = fixture.expect_emails().await;
@@ -60,6 +61,7 @@ async fn bank_details_follow_an_address_that_staff_correct() {
 async fn bank_details_follow_an_address_that_the_buyer_corrects() {
     let fixture = RelayFixture::open().await;
     fixture.offer_transfers(7).await;
+    fixture.world.advance(SECOND).await;
     let (mut ann, order) = crate::payment_pages::ordered(&fixture, "A-1", "transfer").await;
     let [_] = fixture.expect_emails().await;
     ann.submit(&format!("/orders/{order}/email"), &[("email", "anna@example.org")]).await;
