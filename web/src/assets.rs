@@ -19,14 +19,22 @@ static WHOLE_SHEET: LazyLock<(Vec<u8>, String)> = LazyLock::new(|| {
         Files::iter().filter(|path| path.starts_with(SHEET_PARTS) && path.ends_with(".css")).collect();
     parts.sort();
     let parts: Vec<_> = parts.iter().filter_map(|path| Files::get(path)).map(|file| file.data).collect();
-    let bytes = strip_comments(&String::from_utf8_lossy(&parts.join(&b'\n'))).into_bytes();
+    let bytes = minify(&String::from_utf8_lossy(&parts.join(&b'\n'))).into_bytes();
     let etag = format!("\"{}\"", hex(&Sha256::digest(&bytes)[..8]));
     (bytes, etag)
 });
 
-/// Removes CSS comments, which are a fifth of the compressed sheet. No string in the sheet may contain `/*`.
-fn strip_comments(css: &str) -> String {
-    css.split("*/").map(|piece| piece.split_once("/*").map_or(piece, |(rules, _)| rules)).collect()
+/// Removes comments and needless white space. No string in the sheet may contain `/*`, or a space next to `{`, `}` or `;`.
+fn minify(css: &str) -> String {
+    let rules: String = css.split("*/").map(|piece| piece.split_once("/*").map_or(piece, |(rules, _)| rules)).collect();
+    let rules = rules.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
+    rules
+        .replace(" {", "{")
+        .replace("{ ", "{")
+        .replace(" }", "}")
+        .replace("} ", "}")
+        .replace("; ", ";")
+        .replace(";}", "}")
 }
 
 /// A static asset.
@@ -102,7 +110,7 @@ mod tests {
         let style = asset("style.css").expect("the style sheet");
         assert_eq!(style.content_type, "text/css; charset=utf-8");
         assert!(style.bytes.trim_ascii_start().starts_with(b":root"));
-        assert_eq!(strip_comments("a{} /* one /* two */b{}/**/ c{}"), "a{} b{} c{}");
+        assert_eq!(minify("a b { c: d; /* one /* two */ e: f; }\n/**/ g {}"), "a b{c: d;e: f}g{}");
         assert_eq!(style.etag.len(), 18);
         assert_ne!(asset("icon.svg").expect("the icon").etag, style.etag);
         assert_eq!(asset("js/page.js").expect("a script").content_type, "text/javascript; charset=utf-8");

@@ -105,7 +105,7 @@ mod tests {
         for (english, wanted) in [
             ("zone 3 (Balcony, left), row 1 (A), seat 15", "Zone 3 (Balcony, left), Reihe 1 (A), Platz 15"),
             ("line 12, column Price", "Zeile 12, Spalte Price"),
-            ("“a is no price” is no price", "„a is no price“ ist kein Preis"),
+            ("“a is not a price” is not a price", "„a is not a price“ ist kein Preis"),
             ("name is a list, and should be a text", "name ist eine Liste und müsste ein Text sein"),
             ("nobody has ever said this", "nobody has ever said this"),
             ("", ""),

@@ -172,13 +172,13 @@ async fn a_preview_takes_plans_too_and_stores_nothing() {
         seen.push(format!("{body}: {}", answer["problems"]));
     }
     expect![[r#"
-        : [{"message":"no line names the columns: there has to be one like “Section; Row; Seat; Category; Price” above the seats","place":"the file","severity":"error"}]
+        : [{"message":"the header line is missing: add one like “Section; Row; Seat; Category; Price” above the seats","place":"the file","severity":"error"}]
         {: [{"message":"EOF while parsing an object at line 1 column 1","place":"line 1, column 1","severity":"error"}]
         []: [{"message":"is a list, and should be an object","place":"the plan","severity":"error"}]
         {"plan": 17}: [{"message":"is a number, and should be an object","place":"the plan","severity":"error"}]
         {"plan": {}, "areas": 5}: [{"message":"invalid type: integer `5`, expected a sequence at line 1 column 1","place":"areas","severity":"error"}]
-        the stalls are to the left: [{"message":"no line names the columns: there has to be one like “Section; Row; Seat; Category; Price” above the seats","place":"the file","severity":"error"}]
-        PK: [{"message":"is no XLSX workbook that can be read: save it as XLSX or CSV, without a password","place":"the file","severity":"error"}]"#]].assert_eq(&seen.join("\n"));
+        the stalls are to the left: [{"message":"the header line is missing: add one like “Section; Row; Seat; Category; Price” above the seats","place":"the file","severity":"error"}]
+        PK: [{"message":"is not a readable XLSX workbook: save it as XLSX or CSV, without a password","place":"the file","severity":"error"}]"#]].assert_eq(&seen.join("\n"));
     world.post("/venues/preview").body(test_venue.to_string()).send().await.expect_problem(401, "token_required");
     preview("x".repeat((16 << 20) + 1)).await.expect_problem(413, "body_too_large");
     world.post("/venues").token(&token).json(test_venue).send().await.expect(StatusCode::CREATED);

@@ -30,7 +30,7 @@ pub enum BadAddress {
     #[error("it does not begin with https://")]
     NotHttps,
     /// The host is not public.
-    #[error("it does not lead to the public internet")]
+    #[error("the address is not on the public internet")]
     NotPublic,
 }
 

@@ -52,7 +52,7 @@ pub struct Answer {
 #[non_exhaustive]
 pub enum OutboundError {
     /// The host in an organiser's URL resolves to a non-public IP address. Nothing was sent.
-    #[error("it does not lead to the public internet")]
+    #[error("the address is not on the public internet")]
     NotPublic,
     /// The connection could not be established or was lost.
     #[error("it cannot be reached: {0}")]

@@ -19,7 +19,7 @@ pub(crate) const HEADER_SEARCH_LINES: usize = 50;
 const TOTALS_WORDS: &str =
     "total totals sum subtotal summe gesamt gesamtsumme zwischensumme insgesamt anzahl totale suma";
 
-const WITH_I_AND_O: &str = "the span includes I or O: if the venue has no such letter, write it like “A-H, J-N”";
+const WITH_I_AND_O: &str = "the range includes I or O: if the venue has no such letter, write it like “A-H, J-N”";
 
 /// A parsed seat list.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -102,7 +102,8 @@ impl SeatListParser {
         let headers =
             first.iter().enumerate().filter_map(|(at, line)| Some((at, Columns::find(line, &first[at + 1..])?)));
         let Some((header, columns)) = headers.min_by_key(|(_, columns)| columns.recognised_count() < 2) else {
-            let reason = "no line names the columns: there has to be one like “Section; Row; Seat; Category; Price” above the seats";
+            let reason =
+                "the header line is missing: add one like “Section; Row; Seat; Category; Price” above the seats";
             return Err(reason.to_owned());
         };
         self.columns = columns;
@@ -148,7 +149,7 @@ impl SeatListParser {
 
     fn finish(mut self) -> SeatList {
         if self.seats.is_empty() && self.problems.is_empty() {
-            self.problems.push("file".into(), "the file".into(), "there is no seat in it".into());
+            self.problems.push("file".into(), "the file".into(), "it contains no seats".into());
         }
         self.warn_possible_counts();
         self.warn_unused_heading();
@@ -171,7 +172,7 @@ impl SeatListParser {
             match self.areas.get(&at) {
                 None => seats.push(seat),
                 Some(_) if seat.flags & SEAT_BLOCKED != 0 => {
-                    self.warn_about_file(&format!("the area “{}” is not for sale, and is left out: to sell it later, take it in and keep its places back in the sale", seat.section))
+                    self.warn_about_file(&format!("the area “{}” is not for sale, and is left out: to sell it later, include it and put its places on hold", seat.section))
                 }
                 Some(&capacity) => areas.push(ExtraArea { name: seat.section, capacity, category: seat.category }),
             }
@@ -326,7 +327,7 @@ impl SeatListParser {
 
     fn add_area(&mut self, line: &Line, field: Field, count: &str, is_named: bool) {
         let Some(capacity) = prices::whole_number(count).filter(|count| (1..=AREA_CAPACITY_MAX).contains(count)) else {
-            let message = format!("places for standing are written like “300 standing”, {AREA_CAPACITY_MAX} at most");
+            let message = format!("write standing places like “300 standing”, {AREA_CAPACITY_MAX} at most");
             return self.problem(line, field, message);
         };
         let Some((category, flags)) = self.category_and_flags(line, is_named) else { return };
@@ -459,7 +460,7 @@ impl SeatListParser {
         let first =
             self.spellings.entry((field, format!("{within}\n{looks}"))).or_insert((name.to_owned(), line.number));
         if first.0 != name {
-            let message = format!("“{name}” is taken for another one than “{}” in line {}", first.0, first.1);
+            let message = format!("“{name}” is treated as a different name from “{}” in line {}", first.0, first.1);
             self.warn(line, field, message);
         }
     }
@@ -473,7 +474,8 @@ impl SeatListParser {
         if let Some(first) = self.lines.get(&key) {
             let reason = format!("seat {number} of this row is in line {first} already");
             if let Some(column) = self.columns.hall_column().filter(|_| self.problems.is_empty()) {
-                let message = format!("a list is of one hall: keep only the lines with the same “{}”", column.title);
+                let message =
+                    format!("a list can cover only one venue: keep only the lines with the same “{}”", column.title);
                 self.problems.push("file".into(), "the file".into(), message);
             }
             return self.problem(line, Field::Seat, reason);
@@ -513,7 +515,7 @@ impl SeatListParser {
         let price = match cell {
             Cell::Empty | Cell::Formula => return None,
             Cell::Number(number) => prices::of_number(*number),
-            Cell::Date(date) => Err(format!("“{date}” is a date, and no price")),
+            Cell::Date(date) => Err(format!("“{date}” is a date, not a price")),
             Cell::Text(text) => prices::price(text),
         };
         match price {

@@ -181,7 +181,7 @@ pub(crate) fn price(text: &str) -> Result<Price, String> {
             Some(at) => {
                 format!("“{text}” may be {digits} or {}.{}: write one of these", &digits[..at], &digits[at..at + 2])
             }
-            None => format!("“{text}” is no price"),
+            None => format!("“{text}” is not a price"),
         }
     })
 }
@@ -192,5 +192,5 @@ pub(crate) fn of_number(number: f64) -> Result<Price, String> {
     let thousandths = (number * 1_000.0 + 1e-4).floor();
     let is_price = (0.0..=PRICE_MAX as f64).contains(&thousandths);
     let price = is_price.then_some(Price { thousandths: thousandths as i64, currency: None });
-    price.ok_or_else(|| format!("“{number}” is no price"))
+    price.ok_or_else(|| format!("“{number}” is not a price"))
 }

@@ -23,19 +23,19 @@ pub(crate) fn name(text: &str) -> Result<&str, String> {
     let text = text.trim();
     if is_date(text) {
         return Err(format!(
-            "“{text}” is a date: the spreadsheet took the name for one. Type it again in a cell of text"
+            "“{text}” was turned into a date by the spreadsheet. Format the cell as text and type it again"
         ));
     }
     if text.starts_with('#') && text.ends_with(['!', '?', 'A'])
         || MISSING_VALUES.contains(&text.to_lowercase().as_str())
     {
-        return Err(format!("“{text}” is what a program writes where it has nothing"));
+        return Err(format!("“{text}” is a placeholder for a missing value"));
     }
     let start = text.char_indices().find(|(_, letter)| *letter == ' ').map_or(0, |(at, _)| at + 1);
     let is_title = PREFIXES.contains(&text[..start].to_lowercase().as_str());
     let text = if is_title { text[start..].trim() } else { text };
     if text.contains("E+") && text.parse::<f64>().is_ok() {
-        return Err(format!("“{text}” is a number that a spreadsheet shortened. Type it again in a cell of text"));
+        return Err(format!("“{text}” was shortened by the spreadsheet. Format the cell as text and type it again"));
     }
     // Spreadsheets turn 1 into 1.0.
     let whole = text
@@ -72,7 +72,7 @@ pub(crate) fn seats(text: &str) -> Result<Seats, String> {
             let between = parts.peek().and_then(|last| expand_ellipsis(&seats.numbers, last));
             seats
                 .numbers
-                .extend(between.ok_or_else(|| format!("“{text}” does not say which seats the dots stand for"))?);
+                .extend(between.ok_or_else(|| format!("“{text}” is not a clear range: list the seats instead"))?);
             continue;
         }
         if let Some(letters) = letters(part) {

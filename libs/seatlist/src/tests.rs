@@ -95,13 +95,13 @@ fn ambiguous_input_is_reported_with_its_location() {
             P | 1 | 1=A 2!48=A 4=A 5!32=A
             P | 2 | 6!32=A
             A costs ?
-            problem line 4, column Reihe: “01. Dez” is a date: the spreadsheet took the name for one. Type it again in a cell of text
-            problem line 5, column Platz: “2026-12-01” is a date: the spreadsheet took the name for one. Type it again in a cell of text
+            problem line 4, column Reihe: “01. Dez” was turned into a date by the spreadsheet. Format the cell as text and type it again
+            problem line 5, column Platz: “2026-12-01” was turned into a date by the spreadsheet. Format the cell as text and type it again
             problem line 6, column Platz: seat 1 of this row is in line 2 already
             problem line 7, column Platz: the seat has no number
             problem line 10, column Platz: “1-5000” would be more than 1000 seats
             warning line 2, column Preis: “1.234” may be 1234 or 1.23: write one of these
-            warning line 3, column Preis: “45,5O” is no price
+            warning line 3, column Preis: “45,5O” is not a price
             warning line 8, column Preis: “A” costs 50.00 here and 45.00 in line 6
             warning line 9, column Kategorie: there is no category: these seats are not for sale
             warning line 11, column Kategorie: there is no category: these seats are not for sale
@@ -116,28 +116,28 @@ fn ambiguous_input_is_reported_with_its_location() {
             Parkett | 1 | 1=A
             PARKETT | 1 | 2=A
             Balkon Süd | 1 | 1=A 2=a
-            problem line 6, column Reihe: “#REF!” is what a program writes where it has nothing
-            problem line 7, column Reihe: “1E+02” is a number that a spreadsheet shortened. Type it again in a cell of text
-            warning line 3, column Block: “PARKETT” is taken for another one than “Parkett” in line 2
-            warning line 5, column Kategorie: “a” is taken for another one than “A” in line 2
+            problem line 6, column Reihe: “#REF!” is a placeholder for a missing value
+            problem line 7, column Reihe: “1E+02” was shortened by the spreadsheet. Format the cell as text and type it again
+            warning line 3, column Block: “PARKETT” is treated as a different name from “Parkett” in line 2
+            warning line 5, column Kategorie: “a” is treated as a different name from “A” in line 2
         "#]],
     );
     check(
         "Parkett;1;1\nParkett;1;2\n",
         expect![[r#"
-        problem the file: no line names the columns: there has to be one like “Section; Row; Seat; Category; Price” above the seats
+        problem the file: the header line is missing: add one like “Section; Row; Seat; Category; Price” above the seats
     "#]],
     );
     check(
         "Reihe;Platz\n",
         expect![[r#"
-        problem the file: there is no seat in it
+        problem the file: it contains no seats
     "#]],
     );
     check(
         "",
         expect![[r#"
-        problem the file: no line names the columns: there has to be one like “Section; Row; Seat; Category; Price” above the seats
+        problem the file: the header line is missing: add one like “Section; Row; Seat; Category; Price” above the seats
     "#]],
     );
 }
@@ -321,7 +321,7 @@ fn parses_xlsx_workbook() {
         Rang | 1 | 1=30.00 2=30.00
         45.50 costs 45.50
         30.00 costs 30.00
-        problem line 6, column Reihe: “2025-12-09” is a date: the spreadsheet took the name for one. Type it again in a cell of text
+        problem line 6, column Reihe: “2025-12-09” was turned into a date by the spreadsheet. Format the cell as text and type it again
     "#]]
     .assert_eq(&transcript(&read(&workbook(&rows.concat(), merged))));
 }
@@ -350,11 +350,11 @@ fn zip_bomb_is_rejected() {
     expect![[r#"
         problem the file: the workbook is too large once it is unpacked
         problem the file: the workbook is too large once it is unpacked
-        problem the file: no line names the columns: there has to be one like “Section; Row; Seat; Category; Price” above the seats
+        problem the file: the header line is missing: add one like “Section; Row; Seat; Category; Price” above the seats
         problem the file: the workbook is broken: Xml attribute error: position 7: attribute key must be directly followed by `=` or space
-        problem the file: is no XLSX workbook that can be read: save it as XLSX or CSV, without a password
-        problem the file: is no XLSX workbook that can be read: save it as XLSX or CSV, without a password
-        problem the file: is no XLSX workbook that can be read: save it as XLSX or CSV, without a password
+        problem the file: is not a readable XLSX workbook: save it as XLSX or CSV, without a password
+        problem the file: is not a readable XLSX workbook: save it as XLSX or CSV, without a password
+        problem the file: is not a readable XLSX workbook: save it as XLSX or CSV, without a password
     "#]]
     .assert_eq(&seen);
 }

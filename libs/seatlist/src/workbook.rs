@@ -17,7 +17,7 @@ const OTHERS_LEN_MAX: u64 = SHEETS_LEN_MAX / 4;
 const FILES_MAX: usize = 1_000;
 /// The maximum number of sheets examined.
 const SHEETS_MAX: usize = 100;
-const NO_WORKBOOK: &str = "is no XLSX workbook that can be read: save it as XLSX or CSV, without a password";
+const NO_WORKBOOK: &str = "is not a readable XLSX workbook: save it as XLSX or CSV, without a password";
 
 type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
 

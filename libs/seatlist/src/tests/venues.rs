@@ -35,7 +35,7 @@ fn all_seat_remarks_are_considered() {
             Rang (gesperrt) | 1 | 1!32=A
             Rollstuhl costs 10.00
             A costs 10.00
-            warning line 4, column Preis: “verkauft” is no price
+            warning line 4, column Preis: “verkauft” is not a price
             warning line 6: “Reihe 1 nur für Abonnenten” is not read: a remark counts only in the line of its seats
             warning question 1: “Rang (gesperrt)” under “Block” is not understood; blocked: Rang (gesperrt) 1 1
         "#]],
@@ -110,9 +110,9 @@ fn spelling_variants_identify_the_same_seat() {
         problem line 4, column Seat: seat 2 of this row is in line 2 already
         problem line 5, column Seat: seat 3 of this row is in line 2 already
         problem line 6, column Seat: seat A1 of this row is in line 2 already
-        warning line 5, column Row: “a” is taken for another one than “A” in line 2
-        warning line 6, column Block: “p” is taken for another one than “P” in line 2
-        warning line 6: “p” is taken for another one than “P” in line 2
+        warning line 5, column Row: “a” is treated as a different name from “A” in line 2
+        warning line 6, column Block: “p” is treated as a different name from “P” in line 2
+        warning line 6: “p” is treated as a different name from “P” in line 2
     "#]],
     );
 }
@@ -133,8 +133,8 @@ fn expands_letter_and_row_ranges() {
         Hall | I | 1=Hall
         Hall | J | 1=Hall
         Hall | A-CC | 1=Hall
-        problem line 6, column Seat: “1,3,...,8” does not say which seats the dots stand for
-        warning line 7, column Row: the span includes I or O: if the venue has no such letter, write it like “A-H, J-N”
+        problem line 6, column Seat: “1,3,...,8” is not a clear range: list the seats instead
+        warning line 7, column Row: the range includes I or O: if the venue has no such letter, write it like “A-H, J-N”
         warning line 8, column Row: this is read as the name of one row: several are written like “A-C” or “1, 2”
     "#]],
     );
@@ -184,7 +184,7 @@ fn parses_standing_areas() {
             39.00 costs 39.00
             59.00 costs 59.00
             problem line 4, column Platz: this area is in line 2 already
-            problem line 5: places for standing are written like “300 standing”, 1000000 at most
+            problem line 5: write standing places like “300 standing”, 1000000 at most
         "#]],
     );
     check(
@@ -192,7 +192,7 @@ fn parses_standing_areas() {
         expect![[r#"
             Seat list
             12000 stand in Wiese
-            warning the file: the area “Turm” is not for sale, and is left out: to sell it later, take it in and keep its places back in the sale
+            warning the file: the area “Turm” is not for sale, and is left out: to sell it later, include it and put its places on hold
         "#]],
     );
 }
@@ -288,7 +288,7 @@ fn remark_in_name_column_creates_no_seat_or_section() {
         expect![[r#"
         Seat list
         Hall | A | 1=Hall
-        problem the file: a list is of one hall: keep only the lines with the same “Hall”
+        problem the file: a list can cover only one venue: keep only the lines with the same “Hall”
         problem line 3, column number: seat 1 of this row is in line 2 already
         warning question 1: “1” under “Hall” is not understood; on sale: Hall A 1
     "#]],
