@@ -374,7 +374,7 @@ mod tests {
             (details.organiser.check_in, details.organiser.audit_log) = Default::default();
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();
-            details.organiser.order.corrections = Default::default();
+            (details.organiser.order.corrections, details.organiser.order.is_over_email_limit) = Default::default();
             (details.organiser.order.payee, details.organiser.order_list.summary) = Default::default();
             (details.organiser.terms.returns, details.organiser.guest_list.sent) = Default::default();
             let old = released_details(details.clone());
