@@ -695,4 +695,22 @@ pub enum Event {
         /// The notice.
         notice: Box<crate::AccountNotice>,
     },
+    /// `showtimes.pricing.changed`: the ticket types, a promo code or the tax terms have changed.
+    PricingChanged,
+    /// `orders.voided`: a counter sale was undone. It follows the events of the refund or the cancellation.
+    SaleVoided {
+        /// The order.
+        order: OrderId,
+    },
+    /// `orders.exchanged`: staff replaced tickets of an order. It follows the events of the seats and the money.
+    SeatsExchanged {
+        /// The order.
+        order: OrderId,
+        /// The old lines.
+        voided: Vec<crate::SpotId>,
+        /// The new lines.
+        added: Vec<crate::SpotId>,
+        /// Positive if the buyer paid it, negative if it is refunded, and zero if it was waived.
+        difference: Money,
+    },
 }

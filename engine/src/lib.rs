@@ -19,6 +19,7 @@
 //! - [`command`], [`outcome`], [`refusal`], [`event`], [`query`]: its inputs and outputs.
 //! - [`sale`] and [`status`]: sale settings and lifecycle states.
 //! - [`pass`]: order lines, check-in, transfers and returns. [`waitlist`]: waitlist entries and settings.
+//! - [`pricing`]: ticket types and promo codes. [`counter`]: counter sales and exchanges. [`tax`]: receipts.
 //! - [`rules`]: versioned rules for rolling upgrades. `bounds`: capacity limits.
 //! - [`ids`], [`money`], [`time`]: basic types. [`seat_map`]: the layout of a venue, imported by [`plan`].
 //! - [`shard`] and [`directory`]: the state machines. [`identity`]: accounts, teams and keys, used by both.
@@ -72,6 +73,7 @@ pub mod codec;
 pub mod command;
 mod compat;
 mod compression;
+pub mod counter;
 pub mod directory;
 pub mod draw;
 mod email_address;
@@ -99,6 +101,7 @@ pub mod pass;
 pub mod plan;
 #[cfg(test)]
 mod precedence;
+pub mod pricing;
 pub mod query;
 mod record_log;
 pub mod refusal;
@@ -111,6 +114,7 @@ pub mod shard;
 pub mod status;
 mod stored_map;
 mod table;
+pub mod tax;
 #[cfg(test)]
 mod test_rng;
 mod text_folding;
@@ -122,6 +126,7 @@ pub mod waitlist;
 
 pub use calls::Calls;
 pub use command::*;
+pub use counter::*;
 pub use directory::Directory;
 pub use email_address::{canonical_email, email_spellings, is_same_email, parse_email_address, without_subaddress};
 pub use envelope::*;
@@ -134,6 +139,7 @@ pub use machine::{Growth, Loader, ShareSeatMap, StateMachine};
 pub use money::*;
 pub use outcome::Outcome;
 pub use pass::*;
+pub use pricing::*;
 pub use query::*;
 pub use refusal::Refusal;
 pub use row::*;
@@ -143,6 +149,7 @@ pub use search::{EventMatcher, EventText, SEARCH_LEN_MAX};
 pub use seat_map::*;
 pub use shard::Shard;
 pub use status::*;
+pub use tax::*;
 pub use text_folding::plain;
 pub use time::*;
 pub use transaction::*;

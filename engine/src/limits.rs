@@ -18,6 +18,8 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "bytes of a passkey" => changes::PASSKEY_LEN_MAX,
         "changes of prices" => crate::PRICE_CHANGES_MAX,
         "contacts" => bounds.contacts_max,
+        "corrections of the invoice" => return Some(crate::INVOICE_CORRECTIONS_MAX.into()),
+        "counter entries of the order" => crate::COUNTER_ENTRIES_MAX,
         "currencies of the order" => order::FOREIGN_MAX,
         "doors" => crate::DOORS_MAX,
         "drafts" => bounds.drafts_max,
@@ -27,6 +29,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "invitation codes" => gates::CODES_MAX,
         "invitations" => roster::INVITATIONS_MAX,
         "issuers" => roster::RETAINED_MAX,
+        "lines of the order" => crate::ORDER_LINES_MAX,
         "links of the order" => crate::LINK_RENEWALS_MAX.into(),
         "members" => roster::MEMBERS_MAX,
         "unsubscribed addresses" => crate::identity::suppression::SUPPRESSIONS_MAX,
@@ -40,6 +43,8 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "people who have passed a gate" => gates::PASSED_MAX,
         "pictures" => bounds.pictures_len_max,
         "pictures of the organisation" => bounds.organisation_pictures_len_max,
+        "promo codes" => crate::PROMO_CODES_MAX,
+        "receipts of the order" => crate::RECEIPTS_MAX,
         "recovery codes" => changes::RECOVERY_MAX,
         "roles of the user" => bounds.roles_max,
         "rooms" => bounds.rooms_max,
@@ -57,6 +62,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "users" => bounds.users_max,
         "venues" => bounds.venues_max,
         "versions of the seat map" => return Some(bounds.seat_map_versions_max.into()),
+        "versions of the tax terms" => crate::TAX_VERSIONS_MAX,
         _ => return None,
     };
     Some(max as u64)

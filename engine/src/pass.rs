@@ -114,7 +114,7 @@ pub struct CheckIn {
     pub nonce: u64,
 }
 
-/// One seat or standing place of an order. Lines are never removed, and their ids are never reused.
+/// One seat or standing place of an order. Lines are never removed, and standing numbers are never reused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct OrderLine {
@@ -122,9 +122,19 @@ pub struct OrderLine {
     pub spot: SpotId,
     /// The price category.
     pub category: CategoryId,
-    /// The price at which it was sold.
+    /// The price at which it was sold, after any discount.
     pub price: Money,
-    /// Starts at 1 and grows with each transfer. Only a code of this generation is valid.
+    /// Its share of a promo code's, a complimentary sale's or an exchange's discount.
+    pub discount: Money,
+    /// The ticket type.
+    pub ticket_type: crate::TicketTypeId,
+    /// The type's current name. Empty for the full price.
+    pub type_name: String,
+    /// What the holder must show at the door. It may be empty.
+    pub condition: String,
+    /// Whether the line is void because it was exchanged, and not refunded.
+    pub is_exchanged: bool,
+    /// Starts at 1 and grows with each transfer, and when an exchanged seat returns to its order. Only a code of this generation is valid.
     pub generation: u16,
     /// The state.
     pub state: LineState,
@@ -161,6 +171,10 @@ pub struct OrderLines {
     pub transfers: Vec<PassTransfer>,
     /// The showtime's return terms, if returns are allowed.
     pub returns: Option<ReturnTerms>,
+    /// The promo code that the order was placed with.
+    pub promo_code: Option<String>,
+    /// The order's sale, exchanges and payouts at the counter.
+    pub counter: crate::CounterHistory,
 }
 
 /// Why a pass cannot be transferred or returned.
@@ -271,6 +285,8 @@ pub struct ScanResult {
     pub verdict: ScanVerdict,
     /// For [`AlreadyUsed`](ScanVerdict::AlreadyUsed) and [`Replaced`](ScanVerdict::Replaced), the current check-in.
     pub earlier: Option<CheckIn>,
+    /// The line's ticket type; the full price if the line is unknown.
+    pub ticket_type: crate::TicketTypeId,
 }
 
 /// An offline check-in that would have been refused online.
@@ -335,6 +351,8 @@ pub struct ListedPass {
     pub state: LineState,
     /// Whether the holder is inside.
     pub is_inside: bool,
+    /// The ticket type.
+    pub ticket_type: crate::TicketTypeId,
 }
 
 /// One page of a showtime's passes, ordered by order and line. Orders that never had passes are left out.
@@ -452,5 +470,14 @@ impl FromIterator<SpotId> for crate::Places {
             }
         }
         places
+    }
+}
+
+impl crate::Places {
+    /// The lines that a new order of these places has, ordered by id.
+    pub fn spots(&self) -> Vec<SpotId> {
+        let standing =
+            |&(area, count): &(AreaId, u32)| (0..count).map(move |index| SpotId::standing(area, index as u16));
+        self.seats.iter().map(|&seat| SpotId::seat(seat)).chain(self.areas.iter().flat_map(standing)).collect()
     }
 }

@@ -293,6 +293,25 @@ pub enum ShardQuery {
         /// The total, in minor units.
         total: i64,
     },
+    /// A showtime's ticket types and tax terms: [`ShardAnswer::PricingOptions`].
+    PricingOptions(ShowtimeId),
+    /// A showtime's promo codes, in alphabetical order: [`ShardAnswer::PromoCodes`].
+    PromoCodes(ShowtimeId),
+    /// The price of a selection: [`ShardAnswer::Quote`].
+    Quote(Box<crate::QuoteRequest>),
+    /// The price of an exchange: [`ShardAnswer::ExchangeQuote`].
+    ExchangeQuote(Box<crate::Exchange>),
+    /// The lines of those orders, among the first [`PRICED_ORDERS_MAX`](crate::PRICED_ORDERS_MAX), that have their own
+    /// line prices. The lines of all others cost the list price: [`ShardAnswer::PricedOrders`].
+    PricedOrders(Vec<OrderId>),
+    /// A showtime's sales by ticket type, promo code and tax rate: [`ShardAnswer::SalesBreakdown`].
+    SalesBreakdown(ShowtimeId),
+    /// One page of an organisation's counter entries: [`ShardAnswer::CounterEntries`].
+    CounterEntries(crate::CounterFilter),
+    /// An order's receipts and credit notes: [`ShardAnswer::OrderReceipts`].
+    OrderReceipts(OrderId),
+    /// One page of an organisation's receipts and credit notes: [`ShardAnswer::Receipts`].
+    Receipts(crate::ReceiptFilter),
 }
 
 /// A filter for orders. All conditions must hold.
@@ -478,6 +497,24 @@ pub enum ShardAnswer {
     MessageRecipients(Vec<Option<u64>>),
     /// The answer to [`ShardQuery::RefundReaching`]. `None` unless the order's notes have exactly one such refund.
     RefundReaching(Option<crate::Money>),
+    /// The answer to [`ShardQuery::PricingOptions`].
+    PricingOptions(Option<Box<crate::PricingOptions>>),
+    /// The answer to [`ShardQuery::PromoCodes`].
+    PromoCodes(Vec<crate::PromoCodeView>),
+    /// The answer to [`ShardQuery::Quote`]: the price, or why an order would be refused.
+    Quote(Result<Box<crate::Quote>, crate::Refusal>),
+    /// The answer to [`ShardQuery::ExchangeQuote`]: the price, or why the exchange would be refused.
+    ExchangeQuote(Result<Box<crate::ExchangeQuote>, crate::Refusal>),
+    /// The answer to [`ShardQuery::PricedOrders`].
+    PricedOrders(Vec<crate::OrderLines>),
+    /// The answer to [`ShardQuery::SalesBreakdown`].
+    SalesBreakdown(Option<Box<crate::SalesBreakdown>>),
+    /// The answer to [`ShardQuery::CounterEntries`].
+    CounterEntries(crate::CounterPage),
+    /// The answer to [`ShardQuery::OrderReceipts`].
+    OrderReceipts(Option<Box<crate::OrderReceipts>>),
+    /// The answer to [`ShardQuery::Receipts`].
+    Receipts(crate::ReceiptPage),
 }
 
 /// A showtime's sales, grouped by order date.

@@ -275,6 +275,26 @@ pub enum Refusal {
     /// Buyers wait in the queue and the showtime has not sold out, so a waitlist entry would overtake them.
     #[error("the waitlist opens once the showtime has sold out")]
     WaitlistNotOpen,
+
+    /// The ticket types or the promo code cannot be ordered.
+    #[error("{0}")]
+    Pricing(crate::PricingRefusal),
+
+    /// The sale cannot be voided, or the seats cannot be exchanged.
+    #[error("{0}")]
+    Counter(crate::CounterRefusal),
+}
+
+impl From<crate::PricingRefusal> for Refusal {
+    fn from(refusal: crate::PricingRefusal) -> Self {
+        Self::Pricing(refusal)
+    }
+}
+
+impl From<crate::CounterRefusal> for Refusal {
+    fn from(refusal: crate::CounterRefusal) -> Self {
+        Self::Counter(refusal)
+    }
 }
 
 impl From<crate::PassRefusal> for Refusal {
@@ -353,10 +373,14 @@ impl Refusal {
             Self::HoldHasOrder => 6000,
             Self::HoldIsOffer => 6005,
             Self::AddressLimit { .. } => 6007,
+            Self::Pricing(crate::PricingRefusal::AmountChanged(_)) => 6023,
+            Self::Pricing(_) => 6008,
             Self::HoldTotalReached => 6010,
             Self::SessionTotalReached => 6015,
             Self::WrongOrderState { .. } => 6020,
-            Self::Pass(_) => 6022,
+            Self::Pass(_) => 6021,
+            Self::Counter(crate::CounterRefusal::DifferenceUnpaid) => 6024,
+            Self::Counter(_) => 6022,
             Self::PaymentInProgress { .. } => 6025,
             Self::PaymentIdReused => 6030,
             Self::MoreThanDue { .. } => 6040,

@@ -201,6 +201,26 @@ pub enum ShardCommand {
     PlaceReferencedOrder(Box<crate::PlaceReferencedOrder>),
     /// See [`SetReturnUrl`](crate::SetReturnUrl).
     SetReturnUrl(crate::SetReturnUrl),
+    /// See [`SetTicketTypes`](crate::SetTicketTypes).
+    SetTicketTypes(crate::SetTicketTypes),
+    /// See [`PutPromoCode`](crate::PutPromoCode).
+    PutPromoCode(crate::PutPromoCode),
+    /// See [`PlacePricedOrder`](crate::PlacePricedOrder).
+    PlacePricedOrder(Box<crate::PlacePricedOrder>),
+    /// See [`HoldAtCounter`](crate::HoldAtCounter).
+    HoldAtCounter(Box<crate::HoldAtCounter>),
+    /// See [`SellAtCounter`](crate::SellAtCounter).
+    SellAtCounter(Box<crate::SellAtCounter>),
+    /// See [`VoidSale`](crate::VoidSale).
+    VoidSale(crate::VoidSale),
+    /// See [`RefundAtCounter`](crate::RefundAtCounter).
+    RefundAtCounter(crate::RefundAtCounter),
+    /// See [`ExchangeSeats`](crate::ExchangeSeats).
+    ExchangeSeats(Box<crate::ExchangeSeats>),
+    /// See [`SetTaxTerms`](crate::SetTaxTerms).
+    SetTaxTerms(Box<crate::SetTaxTerms>),
+    /// See [`SetBillingAddress`](crate::SetBillingAddress).
+    SetBillingAddress(crate::SetBillingAddress),
 }
 
 impl ShardCommand {
@@ -294,6 +314,16 @@ impl ShardCommand {
             | Self::ReturnPasses(_)
             | Self::PutRoomRun(_)
             | Self::PurgeShowtime(_)
+            | Self::SetTicketTypes(_)
+            | Self::PutPromoCode(_)
+            | Self::PlacePricedOrder(_)
+            | Self::HoldAtCounter(_)
+            | Self::SellAtCounter(_)
+            | Self::VoidSale(_)
+            | Self::RefundAtCounter(_)
+            | Self::ExchangeSeats(_)
+            | Self::SetTaxTerms(_)
+            | Self::SetBillingAddress(_)
             | Self::RefundPasses(_) => false,
         }
     }
@@ -375,6 +405,16 @@ impl ShardCommand {
             | Self::ReturnPasses(_)
             | Self::PutRoomRun(_)
             | Self::PurgeShowtime(_)
+            | Self::SetTicketTypes(_)
+            | Self::PutPromoCode(_)
+            | Self::PlacePricedOrder(_)
+            | Self::HoldAtCounter(_)
+            | Self::SellAtCounter(_)
+            | Self::VoidSale(_)
+            | Self::RefundAtCounter(_)
+            | Self::ExchangeSeats(_)
+            | Self::SetTaxTerms(_)
+            | Self::SetBillingAddress(_)
             | Self::RefundPasses(_) => Needs::level(4),
             _ => Needs::level(1),
         }

@@ -105,6 +105,9 @@ impl Event {
             Self::PassesVoided { .. } => "passes.voided",
             Self::OrderRefunded { .. } => "orders.refunded",
             Self::BuyerChanged { .. } => "orders.buyer.changed",
+            Self::PricingChanged => "showtimes.pricing.changed",
+            Self::SaleVoided { .. } => "orders.voided",
+            Self::SeatsExchanged { .. } => "orders.exchanged",
             Self::AccountNotified { .. } => "accounts.notified",
         }
     }

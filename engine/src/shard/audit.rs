@@ -2,7 +2,7 @@
 //!
 //! The total of an order with refunded seats cannot be recomputed, because only the events record which seats they
 //! were. Such an order must have been completed by a payment of exactly its total, or by bank transfers that add up to
-//! the total. Its remaining seats must not cost more than the total.
+//! the total. Its remaining seats must not cost more than the total, unless some were exchanged.
 
 use super::Shard;
 use super::hold::count;
@@ -40,6 +40,9 @@ impl Shard {
         self.audit_waitlists()?;
         self.audit_waitlist_records()?;
         self.audit_passes()?;
+        self.audit_pricing()?;
+        self.audit_receipts()?;
+        self.audit_counter()?;
         self.audit_relays()?;
         self.audit_notifications()?;
         self.audit_purges()?;
@@ -75,7 +78,8 @@ impl Shard {
             for &seat in &hold.places.seats {
                 own(hold.showtime, seat, SeatState::Held)?;
                 let block = showtime.blocks.get(&showtime.seats.block(seat));
-                if block.is_some_and(|block| block.channel.is_none() || block.channel != hold.channel) {
+                let is_foreign = block.is_some_and(|block| block.channel.is_none() || block.channel != hold.channel);
+                if is_foreign && !hold.user.is_counter_customer() {
                     return Err(format!("{id} holds seat {} under a block that is not of its channel", seat.0));
                 }
             }
@@ -99,7 +103,8 @@ impl Shard {
             if hold.held_at > self.state.now {
                 return Err(format!("{id} was held in the future"));
             }
-            if hold.total != showtime.price_of(id, &hold.places) {
+            // The total of an ordered hold is its order's, which is checked below.
+            if hold.order.is_none() && hold.total != showtime.price_of(id, &hold.places) {
                 return Err(format!("the total of {id} is wrong"));
             }
         }
@@ -171,7 +176,7 @@ impl Shard {
             let mut kept = 0;
             if order.state == OrderState::Completed {
                 buyer.taken = buyer.taken.saturating_add(count(&order.places));
-                kept = i128::from(showtime.price_of(order.hold, &order.places).amount);
+                kept = i128::from(self.price_of_order(order).amount);
                 for &seat in &order.places.seats {
                     own(order.showtime, seat, SeatState::Sold)?;
                 }
@@ -185,8 +190,7 @@ impl Shard {
             }
             audit_payments(order, self.older_payments.of(id), &self.state.bounds)
                 .map_err(|reason| format!("{id}: {reason}"))?;
-            self.audit_total(order, showtime.price_of(order.hold, &order.places))
-                .map_err(|reason| format!("{id}: {reason}"))?;
+            self.audit_total(order, self.price_of_order(order)).map_err(|reason| format!("{id}: {reason}"))?;
             let gone = i128::from(order.refunded.amount) + i128::from(order.refund_due.amount);
             // The buyer may have been refunded and kept the seats.
             let least = if order.state == OrderState::Completed { 0 } else { kept };
@@ -292,7 +296,8 @@ impl Shard {
             let mut transactions = self.transactions.of(order.order).into_iter().flat_map(|it| &it.transactions);
             let is_covered = order.captured.amount >= order.total.amount;
             let has_added_up = transactions.any(|it| it.way == BY_TRANSFER && (is_covered || it.is_reversed()));
-            order.total.amount >= price.amount && (has_added_up || older.chain(&order.payments).any(paid))
+            let is_within_total = order.total.amount >= price.amount || self.has_exchanged_lines(order.order);
+            is_within_total && (has_added_up || older.chain(&order.payments).any(paid))
         };
         if fits { Ok(()) } else { Err(format!("its total is not what it cost, {:?}", order.total)) }
     }

@@ -10,7 +10,8 @@ use crate::incremental::{QueryBudget, cost};
 use crate::text_folding::{Words, spellings};
 use crate::{
     BlockView, BoughtView, CategoryId, Money, OrderFilter, OrderId, OrderKey, OrderState, OrderView, PaymentOutcome,
-    QueryStep, RefundProgress, Report, ReturnedOnDay, SalesView, SeatId, ShardAnswer, ShowtimeId, SoldOnDay, Timestamp,
+    QueryStep, RefundProgress, Report, ReturnedOnDay, SalesBreakdown, SalesView, SeatId, ShardAnswer, ShowtimeId,
+    SoldOnDay, TaxTotal, Timestamp,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -137,7 +138,7 @@ impl Shard {
         id: ShowtimeId,
         from: usize,
         mut sums: T,
-        add: fn(&mut T, &Showtime, &OrderView),
+        add: fn(&mut T, &Self, &OrderView),
         answer: fn(Option<&Showtime>, T) -> ShardAnswer,
     ) -> QueryStep<Self> {
         let Some(showtime) = self.showtimes.get(&id) else { return QueryStep::Answer(answer(None, sums)) };
@@ -147,8 +148,9 @@ impl Shard {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.fold_orders(id, index, sums, add, answer)));
             }
             if let Some(order) = self.orders.get(counter) {
-                add(&mut sums, showtime, order);
-                budget.spend(self.orders.read_cost(counter) + order.places.seats.len());
+                add(&mut sums, self, order);
+                let lines = self.passes.lines.get(counter).map_or(0, |_| self.passes.lines.read_cost(counter));
+                budget.spend(self.orders.read_cost(counter) + 2 * lines + order.places.seats.len());
             }
         }
         QueryStep::Answer(answer(Some(showtime), sums))
@@ -158,8 +160,8 @@ impl Shard {
     pub(super) fn report(&self, id: ShowtimeId) -> QueryStep<Self> {
         let sums =
             OrderSums { orders: BTreeMap::new(), captured: 0, refund_due: 0, refunded: 0, revenue: BTreeMap::new() };
-        let add = |sums: &mut OrderSums, showtime: &Showtime, order: &OrderView| {
-            for (category, _, worth) in showtime.sold_places_of(order) {
+        let add = |sums: &mut OrderSums, shard: &Self, order: &OrderView| {
+            for (category, _, worth) in shard.sold_places_of(order) {
                 let sum = sums.revenue.entry(category).or_default();
                 *sum = sum.saturating_add(worth);
             }
@@ -176,7 +178,7 @@ impl Shard {
     /// The seats sold through each channel. Their blocks no longer exist, so the channel name also serves as the
     /// reason.
     pub(super) fn sold_by_channel(&self, id: ShowtimeId) -> QueryStep<Self> {
-        let add = |sold: &mut BTreeMap<String, Vec<SeatId>>, _: &Showtime, order: &OrderView| {
+        let add = |sold: &mut BTreeMap<String, Vec<SeatId>>, _: &Self, order: &OrderView| {
             if let Some(channel) = order.channel.as_ref().filter(|_| order.state == OrderState::Completed) {
                 sold.entry(channel.clone()).or_default().extend(&order.places.seats);
             }
@@ -204,6 +206,45 @@ impl Shard {
         })
     }
 
+    /// The sold places that an order still has, as category, quantity and total price.
+    fn sold_places_of(&self, order: &OrderView) -> Vec<(CategoryId, u32, i64)> {
+        let showtime = &self.showtimes[&order.showtime];
+        if order.state != OrderState::Completed {
+            return Vec::new();
+        }
+        if self.has_line_prices(order.order) {
+            return self.line_prices(order).iter().map(|it| (showtime.category_of(it.0), 1, it.1.price)).collect();
+        }
+        let prices = showtime.prices_of(order.hold);
+        let priced = |(category, count): (CategoryId, u32)| {
+            (category, count, prices[usize::from(category.0)].amount.saturating_mul(count.into()))
+        };
+        showtime.categories_of(&order.places).map(priced).collect()
+    }
+
+    /// A showtime's sales by ticket type, promo code and tax rate.
+    pub(super) fn sales_breakdown(&self, id: ShowtimeId) -> QueryStep<Self> {
+        let add = |sums: &mut SalesBreakdown, shard: &Self, order: &OrderView| {
+            let taxes = shard.receipts.of(order.order).iter().flat_map(|receipt| &receipt.taxes);
+            sums.taxes = TaxTotal::sum(sums.taxes.iter().chain(taxes));
+            let sold = if order.state == OrderState::Completed { shard.line_prices(order) } else { Vec::new() };
+            for (spot, line) in sold {
+                let key = (line.ticket_type, shard.showtimes[&order.showtime].category_of(spot));
+                let by_code =
+                    shard.promo_use(order.order).map(|it| sums.by_promo_code.entry(it.code.clone()).or_default());
+                let at_counter = order.user.is_counter_customer().then_some(&mut sums.at_counter);
+                for sum in [Some(sums.by_type.entry(key).or_default()), by_code, at_counter].into_iter().flatten() {
+                    sum.quantity += 1;
+                    sum.revenue = sum.revenue.saturating_add(line.price);
+                    sum.discount = sum.discount.saturating_add(line.discount);
+                }
+            }
+        };
+        self.fold_orders(id, 0, SalesBreakdown::default(), add, |showtime, sums| {
+            ShardAnswer::SalesBreakdown(showtime.map(|_| Box::new(sums)))
+        })
+    }
+
     /// The progress of refunds to a showtime's buyers.
     pub(super) fn refund_progress(&self, id: ShowtimeId) -> QueryStep<Self> {
         let Some(nothing) = self.showtimes.get(&id).map(Showtime::zero_amount) else {
@@ -211,7 +252,7 @@ impl Shard {
         };
         let (returned, outstanding, failures) = (nothing, nothing, Vec::new());
         let sums = RefundProgress { waiting: 0, under_way: 0, failed: 0, refunded: 0, returned, outstanding, failures };
-        let add = |sums: &mut RefundProgress, _: &Showtime, order: &OrderView| {
+        let add = |sums: &mut RefundProgress, _: &Self, order: &OrderView| {
             sums.returned.amount = sums.returned.amount.saturating_add(order.refunded.amount);
             sums.outstanding.amount =
                 sums.outstanding.amount.saturating_add(net_captured(order) + order.refund_due.amount);
@@ -233,14 +274,14 @@ impl Shard {
 }
 
 impl DaySums {
-    fn add(&mut self, showtime: &Showtime, order: &OrderView) {
+    fn add(&mut self, shard: &Shard, order: &OrderView) {
         let day = self.days.partition_point(|&begins| begins <= order.placed_at).saturating_sub(1);
         let back = order.refunded.amount.saturating_add(order.refund_due.amount);
         if back > 0 {
             let sum = self.returned.entry((day, order.channel.clone())).or_default();
             *sum = sum.saturating_add(back);
         }
-        for (category, quantity, worth) in showtime.sold_places_of(order) {
+        for (category, quantity, worth) in shard.sold_places_of(order) {
             let sums = self.sold.entry((day, order.channel.clone(), category)).or_default();
             *sums = (sums.0 + u64::from(quantity), sums.1.saturating_add(worth));
         }
@@ -264,15 +305,6 @@ impl DaySums {
 }
 
 impl Showtime {
-    /// The sold places that an order still has, as category, quantity and total price.
-    fn sold_places_of(&self, order: &OrderView) -> impl Iterator<Item = (CategoryId, u32, i64)> {
-        let prices = self.prices_of(order.hold);
-        let sold = self.categories_of(&order.places).take_while(|_| order.state == OrderState::Completed);
-        sold.map(|(category, count)| {
-            (category, count, prices[usize::from(category.0)].amount.saturating_mul(count.into()))
-        })
-    }
-
     fn report(&self, sums: OrderSums) -> Report {
         let categories = self.category_counts();
         let revenue = categories.iter().map(|category| Money {

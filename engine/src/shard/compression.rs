@@ -39,6 +39,8 @@ impl Shard {
             || self.refunded_but_kept.compress_below(orders)
             || self.notes.compress_below(orders)
             || self.passes.lines.compress_below(orders)
+            || self.counter.records.compress_below(orders)
+            || self.receipts.issued.compress_below(orders)
             || self.shops.data.compress_below(orders)
             || self.changes.positions.compress_below(orders)
             || self.past_holders.compress_below(holds)

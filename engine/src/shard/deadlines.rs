@@ -39,6 +39,8 @@ pub(crate) enum Due {
     TransferReminder(OrderId),
     /// A temporary showtime is purged, or the next batch of its queue tickets is deleted.
     Purge(ShowtimeId),
+    /// The retention period of an invoice's address ends.
+    Invoice(OrderId),
 }
 
 /// The ordered set of deadlines. Derived from the rest of the state, and rebuilt at load.

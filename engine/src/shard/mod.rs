@@ -3,8 +3,9 @@
 //! `commands` has one file per command. The commands work on [`showtime`] (settings and seat map), [`seating`] (seat
 //! states and best-seat caches), [`queue`] (cursor and queue tickets), [`hold`], [`order`] and [`deadlines`].
 //! [`notifications`] schedules messages to buyers, and [`relays`] tracks outbox delivery. [`identity`] has accounts and
-//! gates. [`passes`] has order lines, check-in, transfers and returns. [`compression`] compresses old data, and [`purge`] deletes the
-//! runs of rooms.
+//! gates. [`passes`] has order lines, check-in, transfers and returns. [`pricing`] has ticket types and promo codes,
+//! [`counter`] has counter sales and exchanges, and [`receipts`] has tax. [`compression`] compresses old data, and
+//! [`purge`] deletes the runs of rooms.
 //!
 //! All due deadlines are processed in time order before and after each command. The result therefore depends only on
 //! the commands and their timestamps, not on how they were batched.
@@ -17,6 +18,7 @@ mod closing;
 mod commands;
 mod compressed_showtime;
 mod compression;
+mod counter;
 mod deadlines;
 mod demand;
 mod due_refunds;
@@ -39,10 +41,12 @@ mod payment_queries;
 mod pictures;
 mod poll_queues;
 mod prices;
+mod pricing;
 mod purge;
 mod queries;
 mod queue;
 mod ranks;
+mod receipts;
 mod relays;
 mod rows;
 pub(crate) mod seating;
@@ -116,6 +120,9 @@ pub struct Shard {
     entries: Table<Entry>,
     waitlist_records: waitlist_entry::WaitlistRecords,
     passes: passes::Passes,
+    pricing: pricing::Pricing,
+    counter: counter::Counter,
+    receipts: receipts::Receipts,
     purges: purge::Purges,
     shops: shop_data::ShopRecords,
     changes: order_changes::ChangeTracker,
@@ -178,6 +185,9 @@ impl Shard {
             entries: Table::default(),
             waitlist_records: waitlist_entry::WaitlistRecords::default(),
             passes: passes::Passes::default(),
+            pricing: pricing::Pricing::default(),
+            counter: counter::Counter::default(),
+            receipts: receipts::Receipts::default(),
             purges: purge::Purges::default(),
             shops: shop_data::ShopRecords::default(),
             changes: order_changes::ChangeTracker::default(),
@@ -291,6 +301,7 @@ impl Shard {
                 Due::Unfreeze(showtime) => self.end_freeze(showtime),
                 Due::RefundBatch(showtime) => self.refund_next_batch(showtime, &mut events),
                 Due::TransferReminder(order) => self.remind_of_transfer(order, &mut events),
+                Due::Invoice(order) => self.expire_invoice(order),
                 Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),
             }

@@ -18,8 +18,8 @@ use super::Shard;
 use super::hold::{Hold, count};
 use crate::group_state::Events;
 use crate::{
-    Event, ForeignMoney, Money, OrderId, OrderState, OrderView, Places, QueueState, Refusal, ShowtimeId, TicketNumber,
-    UserId,
+    Event, ForeignMoney, Money, OrderId, OrderState, OrderView, Outcome, Places, QueueState, Refusal, ShowtimeId,
+    TicketNumber, UserId,
 };
 
 /// The maximum amount that an order can capture in one currency. The limit prevents sums from overflowing.
@@ -102,6 +102,11 @@ impl Shard {
         self.orders.get_mut(id.counter()).expect("the caller found the order")
     }
 
+    /// The reply that shows an order, which must exist.
+    pub(super) fn ordered(&self, id: OrderId) -> Outcome {
+        Outcome::Ordered { order: Box::new(self.order(id).expect("the caller found the order").clone()) }
+    }
+
     /// Reports an order that has just reached the state `Refunded`. `before` is its previous state.
     pub(super) fn report_if_refunded(&self, id: OrderId, before: OrderState, events: &mut Events) {
         let order = self.order(id).expect("the caller found the order");
@@ -123,6 +128,7 @@ impl Shard {
         let (hold_id, pay_by) = (order.hold, order.pay_by);
         self.deadlines.insert(pay_by, super::Due::Order(id));
         let hold = self.free_hold(hold_id);
+        self.count_promo_use(id, false);
         let order = self.order_mut(id);
         order.state = closed_state(order, OrderState::Expired);
         let (showtime, user, places, total) = (order.showtime, order.user, order.places.clone(), order.total);
@@ -181,6 +187,12 @@ impl Shard {
         if !are_free || !order.places.areas.iter().all(fits) {
             return Err("the seats were gone");
         }
+        if !self.can_use_promo_code_again(order) {
+            return Err("the promo code has been used up");
+        }
+        if order.user.is_counter_customer() {
+            return Ok(());
+        }
         let taken = self.taken_by_linked_ids(showtime, order.user);
         if taken.saturating_add(count(&order.places)) > showtime.sale().seats_per_buyer_max {
             return Err("the buyer has as many seats as the sale allows");
@@ -198,6 +210,7 @@ impl Shard {
         showtime.sell(&places);
         showtime.change_taken(user, |taken| taken + count(&places));
         self.update_address_count(id, |taken| taken + count(&places));
+        self.count_promo_use(id, true);
         self.mark_completed(id, events);
         if let Some(ticket) = ticket {
             self.end_bought_admission(showtime_id, user, ticket, events);
@@ -213,6 +226,7 @@ impl Shard {
         if let Some(ticket) = ticket {
             self.showtime_mut(showtime).queue.mark_bought(ticket);
         }
+        self.issue_receipt(id, total.amount, None);
         events.push(showtime, Event::SeatsPurchased { order: id, places: places.clone() });
         events.push(showtime, Event::OrderCompleted { order: id, user, places, total });
     }

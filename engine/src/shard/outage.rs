@@ -79,7 +79,12 @@ impl Shard {
             Due::Order(order) => self.order(order).ok().map(|order| order.showtime),
             Due::Hold(hold) => self.live_hold(hold).map(|hold| hold.showtime),
             Due::Session(showtime, _) | Due::Claims(showtime, _) | Due::RecallClaim(showtime, _) => Some(showtime),
-            Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) | Due::TransferReminder(_) => None,
+            Due::Prequeue(_)
+            | Due::Lottery(_)
+            | Due::Opening(_)
+            | Due::Closing(_)
+            | Due::TransferReminder(_)
+            | Due::Invoice(_) => None,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,
             Due::Purge(_) => None,
         }
@@ -100,7 +105,12 @@ impl Shard {
             Due::RecallClaim(showtime, ticket) => {
                 return self.showtime_mut(showtime).queue.move_recall_deadline(ticket, at);
             }
-            Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) | Due::TransferReminder(_) => return,
+            Due::Prequeue(_)
+            | Due::Lottery(_)
+            | Due::Opening(_)
+            | Due::Closing(_)
+            | Due::TransferReminder(_)
+            | Due::Invoice(_) => return,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;
             }

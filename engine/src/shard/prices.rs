@@ -3,7 +3,7 @@
 
 use super::check_prices;
 use super::showtime::Showtime;
-use crate::{CategoryId, EarlierPrices, HoldId, Money, Places, SeatState, ShowtimeTerms};
+use crate::{CategoryId, EarlierPrices, HoldId, Money, Places, SeatId, SeatState, ShowtimeTerms, SpotId};
 
 impl Showtime {
     pub(crate) fn earlier_prices(&self) -> &[EarlierPrices] {
@@ -20,6 +20,14 @@ impl Showtime {
         let seats = places.seats.iter().map(|&seat| (CategoryId(self.seats.category(seat) as u16), 1));
         seats
             .chain(places.areas.iter().map(|&(area, count)| (self.seat_map.areas[usize::from(area.0)].category, count)))
+    }
+
+    /// The category of a line, which must exist.
+    pub(crate) fn category_of(&self, spot: SpotId) -> CategoryId {
+        match spot.as_standing() {
+            Some((area, _)) => self.seat_map.areas[usize::from(area.0)].category,
+            None => CategoryId(self.seats.category(SeatId(spot.0)) as u16),
+        }
     }
 
     /// The total price of `places` in a hold. Corrupt rows may list any number of places, so the sum saturates and the

@@ -110,6 +110,18 @@ impl Shard {
             }
             ShardQuery::OrderLines(id) => ShardAnswer::OrderLines(self.order_lines(*id).map(Box::new)),
             &ShardQuery::Passes { showtime, from } => ShardAnswer::Passes(self.pass_page(showtime, from)),
+            ShardQuery::PricingOptions(id) => ShardAnswer::PricingOptions(self.pricing_options(*id).map(Box::new)),
+            ShardQuery::PromoCodes(id) => ShardAnswer::PromoCodes(self.promo_codes(*id)),
+            ShardQuery::Quote(request) => ShardAnswer::Quote(self.answer_quote(request).map(Box::new)),
+            ShardQuery::ExchangeQuote(it) => ShardAnswer::ExchangeQuote(self.answer_exchange_quote(it).map(Box::new)),
+            ShardQuery::PricedOrders(orders) => {
+                let priced = orders.iter().take(crate::PRICED_ORDERS_MAX).filter(|&&id| self.has_line_prices(id));
+                ShardAnswer::PricedOrders(priced.filter_map(|&id| self.order_lines(id)).collect())
+            }
+            ShardQuery::SalesBreakdown(id) => return self.sales_breakdown(*id),
+            ShardQuery::CounterEntries(filter) => ShardAnswer::CounterEntries(self.counter_page(filter)),
+            ShardQuery::OrderReceipts(id) => ShardAnswer::OrderReceipts(self.order_receipts(*id).map(Box::new)),
+            ShardQuery::Receipts(filter) => ShardAnswer::Receipts(self.receipt_page(filter)),
             ShardQuery::Arrivals(id) => ShardAnswer::Arrivals(self.arrivals(*id).map(Box::new)),
             ShardQuery::ReturnTerms(id) => ShardAnswer::ReturnTerms(self.return_terms(*id)),
             ShardQuery::WaitlistStatus(id) => ShardAnswer::WaitlistStatus(self.waitlist_status(*id)),

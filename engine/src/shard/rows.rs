@@ -9,7 +9,10 @@ use super::shop_data::TABLE_SHOP_DATA;
 use super::showtime::Showtime;
 use super::showtime::rows::{ShowtimeLoader, TABLE_SEAT_MAP, TABLE_SETTINGS, TABLE_TICKETS, parse_key};
 use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS, TABLE_REMINDERS};
-use super::{Counters, Due, Shard, identity, notifications, order_changes, passes, relays, waitlist_entry};
+use super::{
+    Counters, Due, Shard, counter, identity, notifications, order_changes, passes, pricing, receipts, relays,
+    waitlist_entry,
+};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId, Timestamp};
@@ -106,6 +109,9 @@ impl Shard {
         self.notifications.write_all(rows);
         self.identity.write_all(rows);
         self.passes.write_all(rows);
+        self.pricing.write_all(rows);
+        self.counter.write_all(rows);
+        self.receipts.write_all(rows);
         self.shops.write_all(rows);
         self.changes.write_all(rows);
         self.waitlist_records.write_all(rows);
@@ -136,6 +142,9 @@ impl Shard {
         self.notifications.write_dirty(rows);
         self.identity.write_dirty(rows);
         self.passes.write_dirty(rows);
+        self.pricing.write_dirty(rows);
+        self.counter.write_dirty(rows);
+        self.receipts.write_dirty(rows);
         self.shops.write_dirty(rows);
         self.changes.write_dirty(rows);
         self.waitlist_records.write_dirty(rows);
@@ -222,6 +231,9 @@ impl Shard {
             _ if identity::TABLES.contains(&table) => self.identity.load(table, row)?,
             _ if passes::TABLES.contains(&table) => self.passes.load(table, row)?,
             _ if waitlist_entry::TABLES.contains(&table) => self.waitlist_records.load(table, row)?,
+            _ if pricing::TABLES.contains(&table) => self.pricing.load(table, row)?,
+            _ if receipts::TABLES.contains(&table) => self.receipts.load(table, row)?,
+            counter::TABLE_COUNTER => self.counter.load(row)?,
             TABLE_SHOP_DATA => self.shops.load(row)?,
             _ if order_changes::TABLES.contains(&table) => self.changes.load(table, row)?,
             TABLE_NOTES => {
@@ -315,13 +327,15 @@ impl Shard {
         self.deadlines = self.compute_deadlines();
         self.audit_holds().map_err(corrupt_state)?;
         self.audit_passes().and_then(|()| self.audit_waitlist_records()).map_err(corrupt_state)?;
+        self.audit_pricing().and_then(|()| self.audit_receipts()).map_err(corrupt_state)?;
+        self.load_counter_index().map_err(corrupt_state)?;
         self.audit_waitlists().map_err(corrupt_state)
     }
 
     /// Computes all deadlines from the state.
     pub(super) fn compute_deadlines(&self) -> Deadlines {
-        let mut deadlines =
-            Deadlines::from_all(self.notifications.deadlines().chain(self.purges.deadlines()).collect());
+        let stored = self.notifications.deadlines().chain(self.purges.deadlines());
+        let mut deadlines = Deadlines::from_all(stored.chain(self.receipts.deadlines(self.state.group)).collect());
         for (counter, &at) in self.transactions.reminders.iter() {
             deadlines.insert(at, Due::TransferReminder(OrderId::new(self.state.group, counter)));
         }

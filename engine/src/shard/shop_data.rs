@@ -31,7 +31,8 @@ fn hash_of_reference(reference: &str) -> u64 {
     fingerprint(&[reference.as_bytes()]) as u64
 }
 
-fn check_line(rules: Rules, field: &str, text: &str, len_max: usize) -> Result<(), Refusal> {
+/// Checks a single line of text, which must not be empty.
+pub(super) fn check_line(rules: Rules, field: &str, text: &str, len_max: usize) -> Result<(), Refusal> {
     check_user_text(rules, field, text, 1, len_max)?;
     match text.contains(char::is_control) {
         true => Err(Refusal::out_of_bounds(field, "it has a control character")),
@@ -54,6 +55,12 @@ impl ShopRecords {
 
     pub(super) fn index_buyer(&mut self, order: &OrderView) {
         self.keys.insert((hash_of_user(order.user), order.order.counter()));
+    }
+
+    /// Attaches a reference to an order that was just placed.
+    pub(super) fn set_reference(&mut self, order: OrderId, reference: &str) {
+        self.data.insert(order.counter(), ShopData { reference: Some(reference.to_owned()), return_url: None });
+        self.keys.insert((hash_of_reference(reference), order.counter()));
     }
 
     pub(super) fn reference_of(&self, order: OrderId) -> Option<&str> {
@@ -93,8 +100,7 @@ impl Shard {
         if let Some(name) = &args.name {
             self.names.insert(counter, name.clone());
         }
-        self.shops.data.insert(counter, ShopData { reference: Some(args.reference.clone()), return_url: None });
-        self.shops.keys.insert((hash_of_reference(&args.reference), counter));
+        self.shops.set_reference(OrderId::new(self.state.group, counter), &args.reference);
         Ok(outcome)
     }
 

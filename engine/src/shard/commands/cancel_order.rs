@@ -16,6 +16,7 @@ impl Shard {
 
         let hold_id = order.hold;
         let hold = self.free_hold(hold_id);
+        self.count_promo_use(args.order, false);
         if self.state.rules().ends_are_final {
             self.transactions.change(args.order, |payment_history| payment_history.was_canceled = true);
         }

@@ -5,11 +5,11 @@ use super::leave_queue::standing_of;
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::hold::{apply_place_changes, count, sorted_union};
-use crate::{ChangeHold, Event, Method, Outcome, Places, Refusal, SeatChoice, SeatId};
+use crate::{ChangeHold, Event, HoldId, Method, Outcome, Places, Refusal, SeatChoice, SeatId};
 
 impl Shard {
     pub(crate) fn change_hold(&mut self, args: &ChangeHold, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_change(args)?;
+        check_change(&args.add, &args.remove)?;
         let hold = self.hold_of(args.hold, args.user)?;
         let (id, channel) = (hold.showtime, hold.channel.as_deref());
         let showtime = self.showtime(id)?;
@@ -75,39 +75,39 @@ impl Shard {
         }
 
         if (&added, &removed) != (&Places::default(), &Places::default()) {
-            self.apply_hold_change(args, added, removed, events);
+            self.apply_hold_change(args.hold, added, removed, events);
         }
         let hold = self.live_hold(args.hold).expect("validation found the hold");
         Ok(Outcome::Held { hold: Box::new(hold.view(args.hold)) })
     }
 
     /// Applies a validated change to a hold.
-    fn apply_hold_change(&mut self, args: &ChangeHold, added: Places, removed: Places, events: &mut Events) {
-        let hold = self.live_hold(args.hold).expect("the caller found the hold");
-        let (id, places) = (hold.showtime, apply_place_changes(&hold.places, &added, &removed));
+    pub(crate) fn apply_hold_change(&mut self, hold_id: HoldId, added: Places, removed: Places, events: &mut Events) {
+        let hold = self.live_hold(hold_id).expect("the caller found the hold");
+        let (id, user, places) = (hold.showtime, hold.user, apply_place_changes(&hold.places, &added, &removed));
         let showtime = self.showtime_mut(id);
         showtime.release(&removed);
         showtime.hold(&added);
-        showtime.change_taken(args.user, |taken| taken - count(&removed) + count(&added));
-        let total = showtime.price_of(args.hold, &places);
-        let hold = self.holds.get_mut(args.hold.counter()).expect("the caller found the hold");
+        showtime.change_taken(user, |taken| taken - count(&removed) + count(&added));
+        let total = showtime.price_of(hold_id, &places);
+        let hold = self.holds.get_mut(hold_id.counter()).expect("the caller found the hold");
         (hold.places, hold.total) = (places, total);
         if removed != Places::default() {
             self.freed.insert(id);
         }
 
         let back = removed.seats.clone();
-        events.push(id, Event::HoldChanged { hold: args.hold, user: args.user, added, removed });
+        events.push(id, Event::HoldChanged { hold: hold_id, user, added, removed });
         self.emit_blocked_again(id, &back, events);
     }
 }
 
 /// Validates the parts of a change that do not depend on the hold.
-fn check_change(args: &ChangeHold) -> Result<(), Refusal> {
-    for (part, choice) in [("add", &args.add), ("remove", &args.remove)] {
+pub(crate) fn check_change(add: &Option<SeatChoice>, remove: &Option<SeatChoice>) -> Result<(), Refusal> {
+    for (part, choice) in [("add", add), ("remove", remove)] {
         choice.as_ref().map_or(Ok(()), |choice| check_choice(choice).map_err(|refusal| prefix_field(part, refusal)))?;
     }
-    let is_twice = match (&args.add, &args.remove) {
+    let is_twice = match (add, remove) {
         (None, None) => return Err(Refusal::out_of_bounds("add", "nothing is to be added, and nothing removed")),
         (_, Some(SeatChoice::Best(_))) => {
             return Err(Refusal::out_of_bounds("remove.best", "say which seats are to be given back"));
@@ -130,7 +130,7 @@ fn prefix_field(part: &str, refusal: Refusal) -> Refusal {
 }
 
 /// Splits a hold's places into those removed and those kept.
-fn split_removed_places(places: &Places, choice: Option<&SeatChoice>) -> Result<(Places, Places), Refusal> {
+pub(crate) fn split_removed_places(places: &Places, choice: Option<&SeatChoice>) -> Result<(Places, Places), Refusal> {
     let (mut removed, mut kept) = (Places::default(), places.clone());
     match choice {
         Some(SeatChoice::Named(seats)) => {

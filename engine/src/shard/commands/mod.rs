@@ -7,7 +7,7 @@ pub(crate) mod begin_payment;
 mod block_seats;
 mod cancel_order;
 mod cancel_showtime;
-mod change_hold;
+pub(super) mod change_hold;
 mod claim_admission;
 mod count_addresses;
 pub(crate) mod create_showtime;
@@ -138,6 +138,16 @@ impl Shard {
             ShardCommand::RefundPasses(args) => self.refund_passes(args, events),
             ShardCommand::PutRoomRun(args) => self.put_room_run(args, events),
             ShardCommand::PurgeShowtime(args) => self.purge_showtime(args),
+            ShardCommand::SetTicketTypes(args) => self.set_ticket_types(args, events),
+            ShardCommand::PutPromoCode(args) => self.put_promo_code(args, events),
+            ShardCommand::PlacePricedOrder(args) => self.place_priced_order(args, events),
+            ShardCommand::HoldAtCounter(args) => self.hold_at_counter(args, events),
+            ShardCommand::SellAtCounter(args) => self.sell_at_counter(args, events),
+            ShardCommand::VoidSale(args) => self.void_sale(args, events),
+            ShardCommand::RefundAtCounter(args) => self.refund_at_counter(args, events),
+            ShardCommand::ExchangeSeats(args) => self.exchange_seats(args, events),
+            ShardCommand::SetTaxTerms(args) => self.set_tax_terms(args, events),
+            ShardCommand::SetBillingAddress(args) => self.set_billing_address(args),
         }
     }
 }

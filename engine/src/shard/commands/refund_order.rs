@@ -5,7 +5,8 @@ use crate::shard::Shard;
 use crate::shard::hold::{apply_place_changes, count, sorted_union};
 use crate::shard::order::{closed_state, net_captured};
 use crate::{
-    Event, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RefundOrder, RefundPart, Refusal, SpotId,
+    Event, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RECEIPTS_MAX, RefundOrder, RefundPart,
+    Refusal, SpotId,
 };
 
 /// A validated refund.
@@ -17,6 +18,10 @@ pub(crate) struct Refund {
     /// Whether the buyer keeps the places.
     keeps_places: bool,
     pub(crate) amount: Money,
+    /// The lines of `part`, if the caller named them or the order has line prices.
+    spots: Option<Vec<SpotId>>,
+    /// The lines of `charged` with their prices, if the order has line prices.
+    tickets: Vec<(SpotId, i64)>,
 }
 
 impl Shard {
@@ -36,11 +41,8 @@ impl Shard {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
         let left = net_captured(order);
-        let charged = self.unrefunded_places(order, &part);
-        let price = match args.part {
-            OrderPart::Amount(amount) => amount,
-            _ => self.showtime(order.showtime)?.price_of(order.hold, &charged),
-        };
+        let refund = self.refund_of_places(order, part, None)?;
+        let price = if let OrderPart::Amount(amount) = args.part { amount } else { refund.amount };
         let keeps_places = args.keeps_places || matches!(args.part, OrderPart::Amount(_));
         let amount = Money { amount: price.amount.min(left), ..price };
         let is_too_much = matches!(args.part, OrderPart::Amount(_)) && price.amount > left;
@@ -48,47 +50,61 @@ impl Shard {
             return Err(Refusal::MoreThanDue { due: left });
         }
         // The price of a place is never refunded twice, whatever the request.
-        if keeps_places && charged != part && args.part != OrderPart::Whole {
+        if keeps_places && refund.charged != refund.part && args.part != OrderPart::Whole {
             return Err(Refusal::MoreThanDue { due: amount.amount });
         }
-        Ok(Refund { part, charged, keeps_places, amount })
+        if keeps_places && self.receipts.of(args.order).len() >= RECEIPTS_MAX {
+            return Err(Refusal::AtCapacity { what: "receipts of the order".into() });
+        }
+        Ok(Refund { keeps_places, amount, ..refund })
     }
 
     pub(crate) fn refund_part(&mut self, args: &RefundPart, events: &mut Events) -> Result<Outcome, Refusal> {
         let refund = self.refund_of(args)?;
 
         let amount = refund.amount;
-        let outcome = self.apply_refund(args.order, refund, None, &args.reason, events);
+        let outcome = self.apply_refund(args.order, refund, &args.reason, events);
         self.report_withdrawal(args.order, amount, events);
         Ok(outcome)
     }
 
-    /// Prices the refund for places that a completed order gives up.
-    pub(crate) fn refund_of_places(&self, order: &OrderView, part: Places) -> Result<Refund, Refusal> {
-        let charged = self.unrefunded_places(order, &part);
-        let price = self.showtime(order.showtime)?.price_of(order.hold, &charged);
-        let amount = Money { amount: price.amount.min(net_captured(order)), ..price };
-        Ok(Refund { part, charged, keeps_places: false, amount })
+    /// Prices the refund for places that a completed order gives up. `exact` names their lines.
+    pub(crate) fn refund_of_places(
+        &self,
+        order: &OrderView,
+        part: Places,
+        exact: Option<&[SpotId]>,
+    ) -> Result<Refund, Refusal> {
+        let (charged, price, spots, tickets) = match self.lines_to_refund(order.order, &part, exact) {
+            Some(lines) => {
+                let tickets: Vec<_> =
+                    lines.iter().filter(|it| !it.1.is_refunded).map(|it| (it.0, it.1.price)).collect();
+                let (charged, price) = (tickets.iter().map(|it| it.0).collect(), tickets.iter().map(|it| it.1).sum());
+                (charged, price, Some(lines.iter().map(|it| it.0).collect()), tickets)
+            }
+            None => {
+                let charged = self.unrefunded_places(order, &part);
+                let price = self.showtime(order.showtime)?.price_of(order.hold, &charged).amount;
+                (charged, price, exact.map(<[SpotId]>::to_vec), Vec::new())
+            }
+        };
+        let amount = Money { amount: net_captured(order).min(price), ..order.total };
+        Ok(Refund { part, charged, keeps_places: false, amount, spots, tickets })
     }
 
-    /// Makes a refund due. `spots` names the lines, if the caller has chosen them.
-    pub(crate) fn apply_refund(
-        &mut self,
-        id: OrderId,
-        refund: Refund,
-        spots: Option<&[SpotId]>,
-        reason: &str,
-        events: &mut Events,
-    ) -> Outcome {
-        let Refund { part, charged, keeps_places, amount } = refund;
+    /// Makes a refund due.
+    pub(crate) fn apply_refund(&mut self, id: OrderId, refund: Refund, reason: &str, events: &mut Events) -> Outcome {
+        let Refund { part, charged, keeps_places, amount, spots, tickets } = refund;
+        self.issue_credit_note(id, amount.amount, &tickets);
         let stored = self.free_text_to_store(id, reason);
         self.record_order_change(id, crate::OrderChanged::Refunded { amount, reason: stored });
         let free = apply_place_changes(&part, &Places::default(), &charged);
         if keeps_places {
             self.update_refunded_but_kept(id, &charged, &Places::default());
+            spots.iter().for_each(|spots| self.mark_refunded_but_kept(id, spots));
         } else {
             self.update_refunded_but_kept(id, &Places::default(), &free);
-            self.take_back(id, part, spots, reason, events);
+            self.take_back(id, part, spots.as_deref(), reason, events);
         }
         let order = self.order_mut(id);
         order.refund_due.amount += amount.amount;
@@ -138,7 +154,7 @@ impl Shard {
     }
 
     /// Puts places of an order on sale again.
-    pub(super) fn take_back(
+    pub(crate) fn take_back(
         &mut self,
         id: OrderId,
         back: Places,

@@ -53,6 +53,7 @@ impl Shard {
         events.push(showtime, Event::EntryReversed { order: id, id: args.id, kind: entry.kind, amount });
         if is_refund {
             self.undo_refund(id, index, args.id, amount);
+            self.reverse_counter_entry(id, args.id);
         } else {
             if amount.amount > due {
                 self.withdraw_purchase(id, args.pay_by, events)?;
@@ -71,12 +72,17 @@ impl Shard {
     /// Invalidates the tickets of a completed order, so that all its money is unallocated.
     fn withdraw_purchase(&mut self, id: OrderId, pay_by: Timestamp, events: &mut Events) -> Result<(), Refusal> {
         let order = self.order(id)?;
-        let is_whole = net_captured(order) == order.total.amount
-            && self.showtime(order.showtime)?.price_of(order.hold, &order.places) == order.total;
+        let (kept, places) = (net_captured(order), order.places.clone());
+        let is_whole = kept == order.total.amount && self.price_of_order(order) == order.total;
+        if !self.receipts.of(id).is_empty() {
+            let lines = self.line_prices(order);
+            let tickets: Vec<_> = lines.iter().filter(|it| !it.1.is_refunded).map(|it| (it.0, it.1.price)).collect();
+            self.issue_credit_note(id, kept, &tickets);
+        }
         if is_whole {
             self.reopen_order(id, pay_by, events);
         } else {
-            self.take_back(id, order.places.clone(), None, REASON, events);
+            self.take_back(id, places, None, REASON, events);
             self.refunded_but_kept.remove(id.counter());
             let order = self.order_mut(id);
             order.state = OrderState::RefundDue;

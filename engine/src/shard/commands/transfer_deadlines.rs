@@ -31,7 +31,7 @@ impl Shard {
     }
 
     /// Moves the deadline of a pending order, its hold and its reminder.
-    pub(super) fn move_transfer_deadline(&mut self, id: OrderId, pay_by: Timestamp) {
+    pub(crate) fn move_transfer_deadline(&mut self, id: OrderId, pay_by: Timestamp) {
         let before = self.order_mut(id).pay_by;
         self.deadlines.replace(Some(before), Some(pay_by), Due::Order(id));
         self.set_expiry(Due::Order(id), pay_by, Millis(0));

@@ -34,6 +34,10 @@ pub(crate) fn check_terms(terms: Option<TransferTerms>) -> Result<(), Refusal> {
     }
 }
 
+fn succeeded(args: &RecordOwnRefund) -> RecordRefund {
+    RecordRefund { order: args.order, refund: args.refund, outcome: PaymentOutcome::Succeeded, amount: args.amount }
+}
+
 impl Shard {
     pub(crate) fn offer_transfer(&mut self, args: &OfferTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
         check_terms(args.terms)?;
@@ -141,40 +145,52 @@ impl Shard {
         Ok(outcome)
     }
 
+    /// Refuses a manual refund while a provider may still pay the same money.
+    pub(crate) fn check_no_provider_refund(&self, id: OrderId) -> Result<(), Refusal> {
+        let blocks = |open: &&Transaction| {
+            open.state == TransactionState::Pending || open.begun_at + PROVIDER_REFUND_TIMEOUT > self.state.now
+        };
+        match self.open_refund_of(id).filter(blocks) {
+            Some(open) => Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at }),
+            None => Ok(()),
+        }
+    }
+
+    /// Validates a manual refund. Returns the reply if it is recorded already.
+    pub(crate) fn check_own_refund(&self, args: &RecordOwnRefund) -> Result<Option<Outcome>, Refusal> {
+        check_amount(args.amount, 1)?;
+        check_payment_method(&args.way)?;
+        check_memo(self.state.rules(), &args.memo)?;
+        let (id, order) = (args.order, self.order(args.order)?);
+        let known = self.transactions.get(id, args.refund);
+        if known.is_some_and(|it| {
+            (it.kind, it.state, it.amount) == (TransactionKind::Refund, TransactionState::Done, args.amount)
+        }) {
+            return Ok(Some(Outcome::PaymentKnown { payment: args.refund, order: Box::new(order.clone()) }));
+        }
+        self.check_no_provider_refund(id)?;
+        if known.is_some() || self.known_payment(order, args.refund).is_some() {
+            return Err(Refusal::PaymentIdReused);
+        }
+        self.check_refund(&succeeded(args))?;
+        self.check_transaction_limit(id, args.refund).map(|()| None)
+    }
+
     pub(crate) fn record_own_refund(
         &mut self,
         args: &RecordOwnRefund,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        check_amount(args.amount, 1)?;
-        check_payment_method(&args.way)?;
-        check_memo(self.state.rules(), &args.memo)?;
-        let (id, now, order) = (args.order, self.state.now, self.order(args.order)?);
-        let known = self.transactions.get(id, args.refund);
-        if known.is_some_and(|it| {
-            (it.kind, it.state, it.amount) == (TransactionKind::Refund, TransactionState::Done, args.amount)
-        }) {
-            return Ok(Outcome::PaymentKnown { payment: args.refund, order: Box::new(order.clone()) });
+        if let Some(known) = self.check_own_refund(args)? {
+            return Ok(known);
         }
-        let open = self.open_refund_of(id).cloned();
-        if let Some(open) = &open
-            && (open.state == TransactionState::Pending || open.begun_at + PROVIDER_REFUND_TIMEOUT > now)
-        {
-            return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
-        }
-        if known.is_some() || self.known_payment(order, args.refund).is_some() {
-            return Err(Refusal::PaymentIdReused);
-        }
-        let paid =
-            RecordRefund { order: id, refund: args.refund, outcome: PaymentOutcome::Succeeded, amount: args.amount };
-        self.check_refund(&paid)?;
-        self.check_transaction_limit(id, args.refund)?;
 
+        let (id, now, open) = (args.order, self.state.now, self.open_refund_of(args.order).cloned());
         if let Some(open) = open {
             self.put_transaction(id, Transaction { state: TransactionState::Ended, ..open });
             self.drop_planned_refund(id);
         }
-        let outcome = self.record_refund(&paid, events)?;
+        let outcome = self.record_refund(&succeeded(args), events)?;
         let booked = Transaction {
             state: TransactionState::Done,
             moved_at: Some(args.at.min(now)),

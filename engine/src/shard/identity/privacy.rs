@@ -172,6 +172,8 @@ impl Shard {
             it.email != ERASED_ADDRESS
                 || self.names.get(counter).is_some()
                 || self.shops.data.get(counter).is_some()
+                || self.counter.has_reason(it.order)
+                || self.has_unused_billing_address(it.order)
                 || self.state.rules().erases_mentions && self.has_free_text(it.order)
         };
         let found: Vec<OrderId> =
@@ -194,6 +196,8 @@ impl Shard {
         self.move_address(id, ERASED_ADDRESS);
         self.names.remove(id.counter());
         self.shops.erase(id);
+        self.counter.erase_reason(id);
+        self.erase_unused_billing_address(id);
         self.change_order_notes(id, |notes| notes.retain(|note| matches!(note.change, OrderChanged::Refunded { .. })));
         if self.state.rules().erases_memos {
             self.erase_free_text(id, Timestamp(u64::MAX));

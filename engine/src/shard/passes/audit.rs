@@ -2,6 +2,7 @@
 
 use super::{StoredLine, StoredLines};
 use crate::shard::Shard;
+use crate::shard::order::CAPTURED_MAX;
 use crate::{OrderView, PassHolder, PassTransferState, Places, ShowtimeId, TRANSFERS_PER_PASS_MAX};
 use std::collections::BTreeMap;
 
@@ -40,6 +41,22 @@ impl Shard {
         }
         if all.lines.iter().any(|line| line.inside.is_some() && line.check_ins == 0) {
             return Err("have a holder who is inside without a check-in");
+        }
+        let types = self.pricing.types_of(order.showtime).len();
+        let is_valid = |line: &StoredLine| match line.price {
+            Some(it) => {
+                let are_amounts = [it.price, it.discount].iter().all(|amount| (0..=CAPTURED_MAX).contains(amount));
+                are_amounts && usize::from(it.ticket_type.0) <= types && (line.is_void || !line.is_exchanged)
+            }
+            None => !line.is_exchanged && line.exchanges == 0 && all.promo.is_none(),
+        };
+        if !all.lines.iter().all(|line| line.price.is_some() == all.is_priced() && is_valid(line)) {
+            return Err("have invalid prices");
+        }
+        let is_kept = |line: &&StoredLine| !line.is_void && line.price.is_some_and(|price| price.is_refunded);
+        let kept: Places = all.lines.iter().filter(is_kept).map(|line| line.spot).collect();
+        if all.is_priced() && kept != self.refunded_but_kept.get(order.order.counter()).cloned().unwrap_or_default() {
+            return Err("do not match the places that were refunded but kept");
         }
         if all.transfers.iter().zip(0..).any(|(it, number)| it.number != number || all.line(it.spot).is_none()) {
             return Err("do not match its transfers");

@@ -6,6 +6,7 @@ use crate::shard::Shard;
 use crate::{
     Arrivals, CheckIn, DOOR_LEN_MAX, DOORS_MAX, DoorCounts, Event, LineState, OrderView, Outcome, PassTransferState,
     RecordScans, Refusal, SCANS_MAX, Scan, ScanAction, ScanConflict, ScanResult, ScanVerdict, SeatState, ShowtimeId,
+    TicketTypeId,
 };
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
@@ -36,7 +37,7 @@ impl Attendance {
 }
 
 const fn result(verdict: ScanVerdict) -> ScanResult {
-    ScanResult { verdict, earlier: None }
+    ScanResult { verdict, earlier: None, ticket_type: TicketTypeId::FULL_PRICE }
 }
 
 /// What a scan does.
@@ -60,7 +61,13 @@ impl Shard {
             return Err(Refusal::AtCapacity { what: "doors".into() });
         }
 
-        let results = args.scans.iter().map(|scan| self.record_scan(args.showtime, &args.door, scan, events));
+        let results = args.scans.iter().map(|scan| {
+            let result = self.record_scan(args.showtime, &args.door, scan, events);
+            let is_here = self.order(scan.order).is_ok_and(|order| order.showtime == args.showtime);
+            let line =
+                self.passes.lines.get(scan.order.counter()).filter(|_| is_here).and_then(|it| it.line(scan.spot));
+            ScanResult { ticket_type: line.map(StoredLine::ticket_type).unwrap_or_default(), ..result }
+        });
         Ok(Outcome::Scanned { results: results.collect() })
     }
 
@@ -121,13 +128,13 @@ impl Shard {
         }
         if let Some(verdict) = self.invalid_because(order, &all, line, scan) {
             let earlier = line.inside.clone().filter(|_| verdict == ScanVerdict::Replaced);
-            return Decision::Refuse(ScanResult { verdict, earlier });
+            return Decision::Refuse(ScanResult { earlier, ..result(verdict) });
         }
         match (scan.action, &line.inside) {
             (ScanAction::In, None) | (ScanAction::Out | ScanAction::Undo(None), Some(_)) => Decision::Record,
             (ScanAction::Undo(Some(nonce)), _) if is_inside_by(nonce) => Decision::Record,
             (ScanAction::In, earlier) => {
-                Decision::Refuse(ScanResult { verdict: ScanVerdict::AlreadyUsed, earlier: earlier.clone() })
+                Decision::Refuse(ScanResult { earlier: earlier.clone(), ..result(ScanVerdict::AlreadyUsed) })
             }
             _ => refuse(ScanVerdict::NotInside),
         }

@@ -1,10 +1,12 @@
-//! Order lines, and the commands on their passes: `check_in`, `transfers` and `returns`.
+//! Order lines, and the commands on their passes: `check_in`, `transfers` and `returns`. `prices` has
+//! what each line cost.
 //!
-//! An order's lines are stored once one of them is scanned, transferred or refunded by id. Until then they are derived
+//! An order's lines are stored once one of them is scanned, transferred, priced or refunded by id. Until then they are derived
 //! from its places: the standing places that it still has are numbered from 0, and the refunded ones follow.
 
 mod audit;
 mod check_in;
+mod prices;
 mod returns;
 mod transfers;
 
@@ -15,11 +17,12 @@ use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use crate::table::Table;
 use crate::{
-    AreaId, CheckIn, Event, LineState, ListedPass, News, OrderId, OrderLine, OrderLines, OrderState, OrderView,
+    AreaId, CheckIn, Event, LineState, ListedPass, Money, News, OrderId, OrderLine, OrderLines, OrderState, OrderView,
     PassHolder, PassPage, PassTransfer, PassTransferState, Places, ReturnTerms, ScanAction, ScanConflict, ShowtimeId,
-    SpotId,
+    SpotId, TicketTypeId,
 };
 use check_in::Attendance;
+use prices::{LinePrice, PromoUse};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -49,6 +52,7 @@ pub(super) struct StoredLines {
     /// Ordered by id.
     lines: Vec<StoredLine>,
     transfers: Vec<PassTransfer>,
+    promo: Option<PromoUse>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -60,6 +64,23 @@ struct StoredLine {
     inside: Option<CheckIn>,
     /// The nonces and actions of the latest recorded scans, oldest first.
     scans: Vec<(u64, ScanAction)>,
+    /// `None` if the line costs the list price of the order's hold.
+    price: Option<LinePrice>,
+    /// Whether the line is void because of an exchange.
+    is_exchanged: bool,
+    /// How often the line was exchanged.
+    exchanges: u8,
+}
+
+impl StoredLine {
+    fn new(spot: SpotId, is_void: bool) -> Self {
+        let (check_ins, inside, scans, price, is_exchanged, exchanges) = Default::default();
+        Self { spot, is_void, check_ins, inside, scans, price, is_exchanged, exchanges }
+    }
+
+    fn ticket_type(&self) -> TicketTypeId {
+        self.price.map_or(TicketTypeId::FULL_PRICE, |price| price.ticket_type)
+    }
 }
 
 impl StoredLines {
@@ -77,7 +98,8 @@ impl StoredLines {
     }
 
     fn generation(&self, spot: SpotId) -> u16 {
-        1 + self.transfers_of(spot).count() as u16
+        let returns = self.line(spot).map_or(0, |line| line.exchanges.saturating_sub(line.is_exchanged.into()));
+        1 + u16::from(returns) + self.transfers_of(spot).count() as u16
     }
 
     fn latest(&self, spot: SpotId, state: PassTransferState) -> Option<&PassTransfer> {
@@ -128,6 +150,24 @@ fn count_in(places: &Places, area: AreaId) -> u32 {
     places.areas.iter().find(|it| it.0 == area).map_or(0, |it| it.1)
 }
 
+/// The lines of places that are refunded. `exact` names them. Without it, an area gives up its highest numbers, but used
+/// and transferred passes later, and lines whose own price was refunded last.
+fn choose_lines(all: &StoredLines, places: &Places, exact: Option<&[SpotId]>) -> BTreeSet<SpotId> {
+    let choose = |&(area, count): &(AreaId, u32)| {
+        let is_there = |line: &&StoredLine| !line.is_void && line.spot.as_standing().is_some_and(|it| it.0 == area);
+        let mut lines: Vec<_> = all.lines.iter().filter(is_there).collect();
+        lines.sort_by_key(|it| {
+            let is_refunded = it.price.is_some_and(|price| price.is_refunded);
+            (is_refunded, it.check_ins > 0, all.live_transfers(it.spot).next().is_some(), Reverse(it.spot))
+        });
+        lines.into_iter().take(count as usize).map(|line| line.spot)
+    };
+    match exact {
+        Some(spots) => spots.iter().copied().collect(),
+        None => places.seats.iter().map(|&it| SpotId::seat(it)).chain(places.areas.iter().flat_map(choose)).collect(),
+    }
+}
+
 impl Shard {
     /// An order's stored lines, or else the lines derived from its places.
     fn lines_of(&self, order: &OrderView) -> Cow<'_, StoredLines> {
@@ -143,10 +183,10 @@ impl Shard {
                 (first..first.saturating_add(count)).map(move |index| SpotId::standing(area, index as u16))
             });
             let spots = places.seats.iter().map(|&seat| SpotId::seat(seat)).chain(standing);
-            lines.extend(spots.map(|spot| StoredLine { spot, is_void, check_ins: 0, inside: None, scans: Vec::new() }));
+            lines.extend(spots.map(|spot| StoredLine::new(spot, is_void)));
         }
         lines.sort_by_key(|line| line.spot);
-        Cow::Owned(StoredLines { lines, transfers: Vec::new() })
+        Cow::Owned(StoredLines { lines, transfers: Vec::new(), promo: None })
     }
 
     /// Returns an order's lines for modification, and stores them first if necessary. The order must exist.
@@ -169,6 +209,10 @@ impl Shard {
         match () {
             () if line.is_void => LineState::Void,
             () if order.state != OrderState::Completed => LineState::Unpaid,
+            () if all.is_priced() => match line.price.is_some_and(|price| price.is_refunded) {
+                true => LineState::RefundedButKept,
+                false => LineState::Valid,
+            },
             () if self.refunded_but_kept.get(order.order.counter()).is_some_and(is_refunded) => {
                 LineState::RefundedButKept
             }
@@ -180,11 +224,17 @@ impl Shard {
         let order = self.order(id).ok()?;
         let (showtime, all) = (self.showtimes.get(&order.showtime)?, self.lines_of(order));
         let view = |line: &StoredLine| {
-            let (category, _) = showtime.categories_of(&Places::from_iter([line.spot])).next()?;
-            Some(OrderLine {
+            let LinePrice { ticket_type, price, discount, .. } = self.line_price(order, &all, line);
+            let named = ticket_type.find_in(self.pricing.types_of(order.showtime));
+            OrderLine {
                 spot: line.spot,
-                category,
-                price: *showtime.prices_of(order.hold).get(usize::from(category.0))?,
+                category: showtime.category_of(line.spot),
+                price: Money { amount: price, ..order.total },
+                discount: Money { amount: discount, ..order.total },
+                ticket_type,
+                type_name: named.map(|it| it.name.clone()).unwrap_or_default(),
+                condition: named.map(|it| it.condition.clone()).unwrap_or_default(),
+                is_exchanged: line.is_exchanged,
                 generation: all.generation(line.spot),
                 state: self.line_state(order, &all, line),
                 holder: all.holder(line.spot),
@@ -192,14 +242,16 @@ impl Shard {
                 is_used: line.check_ins > 0,
                 inside: line.inside.clone(),
                 return_refusal: self.check_return(order, &all, line.spot).err(),
-            })
+            }
         };
         Some(OrderLines {
             order: id,
             showtime: order.showtime,
-            lines: all.lines.iter().filter_map(view).collect(),
+            lines: all.lines.iter().map(view).collect(),
             transfers: all.transfers.clone(),
             returns: self.return_terms(order.showtime),
+            promo_code: all.promo.as_ref().map(|it| it.code.clone()),
+            counter: self.counter_history(order),
         })
     }
 
@@ -220,6 +272,7 @@ impl Shard {
                     generation: all.generation(line.spot),
                     state: self.line_state(order, &all, line),
                     is_inside: line.inside.is_some(),
+                    ticket_type: line.ticket_type(),
                 }));
             }
             budget.spend(3 * self.orders.read_cost(counter) + cost::COPY * all.lines.len());
@@ -231,8 +284,7 @@ impl Shard {
         Some(page)
     }
 
-    /// Voids the lines of places that an order is about to lose. `exact` names the lines. Without it, an area loses its
-    /// highest numbers, but used and transferred passes last.
+    /// Voids the lines of places that an order is about to lose. See [`choose_lines`].
     pub(super) fn void_lines(&mut self, id: OrderId, places: &Places, exact: Option<&[SpotId]>, events: &mut Events) {
         let order = self.order(id).expect("the caller found the order");
         let (showtime, is_reported) = (order.showtime, self.state.rules().tracks_order_changes);
@@ -252,18 +304,7 @@ impl Shard {
         }
         let is_cancelled = self.showtimes[&showtime].require_not_cancelled().is_err();
         let all = self.lines_mut(id);
-        let choose = |&(area, count): &(AreaId, u32)| {
-            let is_there = |line: &&StoredLine| !line.is_void && line.spot.as_standing().is_some_and(|it| it.0 == area);
-            let mut lines: Vec<_> = all.lines.iter().filter(is_there).collect();
-            lines.sort_by_key(|it| (it.check_ins > 0, all.live_transfers(it.spot).next().is_some(), Reverse(it.spot)));
-            lines.into_iter().take(count as usize).map(|line| line.spot)
-        };
-        let spots: BTreeSet<SpotId> = match exact {
-            Some(spots) => spots.iter().copied().collect(),
-            None => {
-                places.seats.iter().map(|&it| SpotId::seat(it)).chain(places.areas.iter().flat_map(choose)).collect()
-            }
-        };
+        let spots = choose_lines(all, places, exact);
         report(&spots, events);
         for spot in spots {
             all.line_mut(spot).is_void = true;

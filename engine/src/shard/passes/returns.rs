@@ -35,12 +35,15 @@ impl Shard {
         self.passes.return_terms.get(&[id.0]).copied()
     }
 
+    /// Refuses a pass whose guest an offline door has admitted.
+    pub(super) fn check_no_conflict(&self, order: &OrderView, spot: SpotId) -> Result<(), PassRefusal> {
+        let mut conflicts = self.passes.conflicts.with_prefix(&[order.showtime.0, order.order.0, u64::from(spot.0)]);
+        if conflicts.next().is_some() { Err(PassRefusal::Used) } else { Ok(()) }
+    }
+
     pub(super) fn check_return(&self, order: &OrderView, all: &StoredLines, spot: SpotId) -> Result<(), PassRefusal> {
         self.check_disposable(order, all, spot, PassHolder::Buyer)?;
-        // A conflict is a guest whom an offline door has admitted.
-        if self.passes.conflicts.with_prefix(&[order.showtime.0, order.order.0, u64::from(spot.0)]).next().is_some() {
-            return Err(PassRefusal::Used);
-        }
+        self.check_no_conflict(order, spot)?;
         let terms = self.return_terms(order.showtime).ok_or(PassRefusal::ReturnsNotAllowed)?;
         // The showtime may have been moved to before the deadline.
         let until = self.notifications.start_of(order.showtime).map_or(terms.until, |start| start.min(terms.until));
@@ -94,8 +97,8 @@ impl Shard {
         reason: &str,
         events: &mut Events,
     ) -> Result<(Outcome, Money), Refusal> {
-        let refund = self.refund_of_places(self.order(id)?, spots.iter().copied().collect())?;
+        let refund = self.refund_of_places(self.order(id)?, spots.iter().copied().collect(), Some(spots))?;
         let amount = refund.amount;
-        Ok((self.apply_refund(id, refund, Some(spots), reason, events), amount))
+        Ok((self.apply_refund(id, refund, reason, events), amount))
     }
 }

@@ -1,0 +1,148 @@
+//! `ExchangeSeats`: replaces tickets of a completed order with the places of a counter hold, in one step.
+
+use super::sales::check_customer;
+use super::{NewEntry, negated};
+use crate::group_state::Events;
+use crate::shard::Shard;
+use crate::shard::hold::{apply_place_changes, count};
+use crate::shard::order::{CAPTURED_MAX, capture, net_captured};
+use crate::shard::pricing::{PricedFor, check_selection, require_amount, set_discount};
+use crate::{
+    CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats, Money,
+    ORDER_LINES_MAX, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome, PaymentView, Places, Quote, Refusal,
+    SEATS_PER_HOLD_MAX, Settlement, SpotId, Tender, TicketSelection,
+};
+use std::collections::BTreeSet;
+
+/// The reason of an exchange's released seats and refund.
+const REASON: &str = "the seats were exchanged";
+
+/// A validated exchange.
+struct CheckedExchange {
+    quote: ExchangeQuote,
+    /// The old lines with their prices, ordered by id.
+    old: Vec<(SpotId, i64)>,
+}
+
+impl Shard {
+    pub(crate) fn answer_exchange_quote(&self, exchange: &Exchange) -> Result<ExchangeQuote, Refusal> {
+        self.quote_exchange(exchange).map(|checked| checked.quote)
+    }
+
+    fn quote_exchange(&self, args: &Exchange) -> Result<CheckedExchange, Refusal> {
+        check_customer(args.customer)?;
+        check_selection(&args.types, None)?;
+        if !(1..=SEATS_PER_HOLD_MAX as usize).contains(&args.spots.len()) {
+            let reason = format!("{} is not between 1 and {SEATS_PER_HOLD_MAX}", args.spots.len());
+            return Err(Refusal::out_of_bounds("spots", reason));
+        }
+        let hold = self.hold_of(args.hold, args.customer)?;
+        let order =
+            self.order(args.order).ok().filter(|it| it.showtime == hold.showtime).ok_or(Refusal::NoSuchOrder)?;
+        self.showtime(order.showtime)?.require_not_cancelled()?;
+        if hold.order.is_some() {
+            return Err(Refusal::HoldHasOrder);
+        }
+        let selection = TicketSelection { types: args.types.clone(), promo_code: None };
+        let mut new = self.quote(args.hold, hold, &selection, PricedFor::Counter)?;
+        if order.state != OrderState::Completed {
+            return Err(Refusal::WrongOrderState { state: order.state });
+        }
+        let spots: Vec<SpotId> = args.spots.iter().copied().collect::<BTreeSet<_>>().into_iter().collect();
+        let prices = self.check_exchange(order, &spots, &hold.places)?;
+
+        let inherited = prices.iter().map(|it| it.1.discount).sum::<i64>().min(new.total.amount);
+        set_discount(&mut new, inherited);
+        let old = Money { amount: prices.iter().map(|it| it.1.price).sum(), ..order.total };
+        let difference = Money { amount: (new.total.amount - old.amount).max(-net_captured(order)), ..old };
+        let quote = ExchangeQuote { new, old, difference };
+        Ok(CheckedExchange { quote, old: prices.iter().map(|it| (it.0, it.1.price)).collect() })
+    }
+
+    pub(crate) fn exchange_seats(&mut self, args: &ExchangeSeats, events: &mut Events) -> Result<Outcome, Refusal> {
+        let CheckedExchange { quote, old } = self.quote_exchange(&args.exchange)?;
+        let ExchangeQuote { mut new, old: old_price, mut difference } = quote;
+        require_amount(args.expected_difference, difference)?;
+        let tender = match args.settlement {
+            Settlement::Refund if difference.amount > 0 => return Err(CounterRefusal::DifferenceUnpaid.into()),
+            Settlement::Refund => None,
+            Settlement::Now(tender) => Some(tender).filter(|_| difference.amount != 0),
+            Settlement::Waive => {
+                let discount = new.total.amount + new.discount.amount - old_price.amount;
+                set_discount(&mut new, discount);
+                difference.amount = 0;
+                None
+            }
+        };
+        let (id, payment, order) = (args.exchange.order, args.payment_id, self.order(args.exchange.order)?);
+        if tender.is_some() {
+            self.check_new_transaction(order, payment, difference.amount < 0)?;
+        }
+        if difference.amount > CAPTURED_MAX - order.captured.amount {
+            return Err(Refusal::AtCapacity { what: "amounts of the order".into() });
+        }
+        if self.line_count(order) + new.lines.len() > ORDER_LINES_MAX {
+            return Err(Refusal::AtCapacity { what: "lines of the order".into() });
+        }
+        self.check_entry_limit(id)?;
+
+        let (showtime, credited) = (order.showtime, old_price.amount.min(net_captured(order)));
+        let voided: Vec<SpotId> = old.iter().map(|it| it.0).collect();
+        self.issue_credit_note(id, credited, &old);
+        self.release_unordered_hold(args.exchange.hold, events);
+        let added = self.swap_places(id, &voided, &new, events);
+        self.settle_difference(id, payment, difference, tender, events);
+        // Money that was taken before the showtime had tax terms gets no receipt later.
+        if credited == 0 || !self.receipts.of(id).is_empty() {
+            self.issue_receipt(id, credited + difference.amount, Some(&added));
+        }
+        let method = tender.map_or(CounterMethod::NoPayment, CounterMethod::Tender);
+        let amount = if tender.is_some() { difference } else { Money::zero(difference.currency) };
+        let (kind, tickets) = (CounterEntryKind::Exchange, added.len() as i32 - voided.len() as i32);
+        self.append_entry(id, NewEntry { clerk: args.clerk, kind, method, amount, tickets, payment });
+        events.push(showtime, Event::SeatsExchanged { order: id, voided, added, difference });
+        Ok(self.ordered(id))
+    }
+
+    /// Sells the quoted places, which are free, to an order, and takes back the lines `voided`. Returns the new lines.
+    fn swap_places(&mut self, id: OrderId, voided: &[SpotId], new: &Quote, events: &mut Events) -> Vec<SpotId> {
+        let added = self.add_exchanged_lines(id, voided, &new.lines);
+        let places: Places = added.iter().copied().collect();
+        let order = self.order_mut(id);
+        order.places = apply_place_changes(&order.places, &places, &Places::default());
+        let (showtime_id, user) = (order.showtime, order.user);
+        let showtime = self.showtime_mut(showtime_id);
+        showtime.hold(&places);
+        showtime.sell(&places);
+        showtime.change_taken(user, |taken| taken + count(&places));
+        self.update_address_count(id, |taken| taken + count(&places));
+        events.push(showtime_id, Event::SeatsPurchased { order: id, places });
+        self.take_back(id, voided.iter().copied().collect(), Some(voided), REASON, events);
+        added
+    }
+
+    /// Takes a positive difference, or makes a negative one due and pays it out if a tender is given.
+    fn settle_difference(
+        &mut self,
+        id: OrderId,
+        payment: PaymentId,
+        difference: Money,
+        tender: Option<Tender>,
+        events: &mut Events,
+    ) {
+        let (showtime, at) = (self.order_mut(id).showtime, self.state.now);
+        if let (Some(tender), 1..) = (tender, difference.amount) {
+            let outcome = PaymentOutcome::Succeeded;
+            self.append_payment(id, None, PaymentView { payment, outcome, amount: difference, at, refund: false });
+            capture(self.order_mut(id), difference, true);
+            self.put_counter_payment(id, payment, difference, tender);
+            events.push(showtime, Event::PaymentSucceeded { order: id, payment, amount: difference });
+        } else if difference.amount < 0 {
+            let amount = negated(difference);
+            self.order_mut(id).refund_due.amount += amount.amount;
+            events.push(showtime, Event::RefundDue { order: id, amount, reason: REASON.to_owned() });
+            self.plan_refund(id, None);
+            tender.into_iter().for_each(|tender| self.pay_out(id, payment, amount, tender, events));
+        }
+    }
+}

@@ -1,0 +1,230 @@
+//! The counter: `sales` holds, sells and voids, and `exchange` swaps seats. This module keeps the entries of the cash-up,
+//! and pays out refunds.
+
+mod exchange;
+mod sales;
+
+use super::Shard;
+use crate::group_state::Events;
+use crate::incremental::{QueryBudget, cost};
+use crate::row::{CorruptRow, Row, RowWriter};
+use crate::table::Table;
+use crate::{
+    BlockView, COUNTER_ENTRIES_MAX, CounterCursor, CounterEntry, CounterEntryKind, CounterFilter, CounterHistory,
+    CounterMethod, CounterPage, Money, OrderId, OrderView, OrganisationId, Outcome, PaymentId, RecordOwnRefund,
+    RefundAtCounter, Refusal, Tender, Transaction, TransactionKind, TransactionState, UserId,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::ops::Bound;
+
+pub(super) const TABLE_COUNTER: u8 = 0xa6;
+
+type EntryIndex = BTreeSet<(OrganisationId, CounterCursor)>;
+
+#[derive(Debug, Default)]
+pub(super) struct Counter {
+    /// By order counter.
+    pub(super) records: Table<CounterRecord>,
+    /// All entries, by organisation and time. Derived.
+    index: EntryIndex,
+}
+
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(super) struct CounterRecord {
+    entries: Vec<CounterEntry>,
+    /// The reason for complimentary tickets.
+    reason: String,
+    /// The blocks that the sale lifted, and that voiding it restores.
+    lifted: Vec<BlockView>,
+}
+
+/// The part of a [`CounterEntry`] that its command decides.
+#[derive(Clone, Copy)]
+struct NewEntry {
+    clerk: UserId,
+    kind: CounterEntryKind,
+    method: CounterMethod,
+    amount: Money,
+    tickets: i32,
+    payment: PaymentId,
+}
+
+fn negated(money: Money) -> Money {
+    Money { amount: -money.amount, ..money }
+}
+
+impl Counter {
+    fn entries_of(&self, order: OrderId) -> &[CounterEntry] {
+        self.records.get(order.counter()).map_or(&[], |record| &record.entries)
+    }
+
+    pub(super) fn has_reason(&self, order: OrderId) -> bool {
+        self.records.get(order.counter()).is_some_and(|record| !record.reason.is_empty())
+    }
+
+    pub(super) fn erase_reason(&mut self, order: OrderId) {
+        self.records.get_mut(order.counter()).into_iter().for_each(|record| record.reason.clear());
+    }
+
+    pub(super) fn write_all(&self, rows: &mut RowWriter) {
+        self.records.write_all(TABLE_COUNTER, &[], rows);
+    }
+
+    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
+        self.records.write_dirty(TABLE_COUNTER, &[], rows);
+    }
+
+    pub(super) fn load(&mut self, row: &Row) -> Result<(), CorruptRow> {
+        row.key_parts().and_then(|[page]| self.records.load_page(page, row))
+    }
+}
+
+impl Shard {
+    pub(super) fn refund_at_counter(
+        &mut self,
+        args: &RefundAtCounter,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let RefundAtCounter { order, clerk, refund_id: payment, amount, tender, .. } = *args;
+        let refund = self.own_refund(order, payment, amount, tender, &args.memo);
+        if let Some(known) = self.check_own_refund(&refund)? {
+            return Ok(known);
+        }
+        self.check_entry_limit(order)?;
+
+        let outcome = self.record_own_refund(&refund, events)?;
+        let (kind, method) = (CounterEntryKind::Refund, CounterMethod::Tender(tender));
+        self.append_entry(order, NewEntry { clerk, kind, method, amount: negated(amount), tickets: 0, payment });
+        Ok(outcome)
+    }
+
+    /// Cancels the cash-up entry of a refund that was reversed, if it was paid out at the counter.
+    pub(super) fn reverse_counter_entry(&mut self, order: OrderId, refund: PaymentId) {
+        let is_payout = |it: &&CounterEntry| it.payment == refund && matches!(it.method, CounterMethod::Tender(_));
+        if let Some(&CounterEntry { clerk, method, amount, .. }) = self.counter.entries_of(order).iter().find(is_payout)
+        {
+            let (kind, amount) = (CounterEntryKind::Reversal, negated(amount));
+            self.append_entry(order, NewEntry { clerk, kind, method, amount, tickets: 0, payment: refund });
+        }
+    }
+
+    fn own_refund(&self, order: OrderId, refund: PaymentId, amount: Money, by: Tender, memo: &str) -> RecordOwnRefund {
+        RecordOwnRefund { order, refund, amount, way: by.way().to_owned(), memo: memo.to_owned(), at: self.state.now }
+    }
+
+    fn check_entry_limit(&self, order: OrderId) -> Result<(), Refusal> {
+        match self.counter.entries_of(order).len() < COUNTER_ENTRIES_MAX {
+            true => Ok(()),
+            false => Err(Refusal::AtCapacity { what: "counter entries of the order".into() }),
+        }
+    }
+
+    /// Checks that an order can record a payment or payout under a new id, whatever it owes now.
+    fn check_new_transaction(&self, order: &OrderView, id: PaymentId, is_refund: bool) -> Result<(), Refusal> {
+        if is_refund {
+            self.check_no_provider_refund(order.order)?;
+        }
+        let is_pending = self.pending_payments.get(order.order.counter()).is_some_and(|begun| begun.payment == id);
+        let is_entered = self.counter.entries_of(order.order).iter().any(|entry| entry.payment == id);
+        let is_known = self.known_payment(order, id).is_some() || self.transactions.get(order.order, id).is_some();
+        if is_pending || is_entered || is_known {
+            return Err(Refusal::PaymentIdReused);
+        }
+        if self.is_at_success_limit(order, is_refund) {
+            let what = if is_refund { "refunds of the order" } else { "payments of the order" };
+            return Err(Refusal::AtCapacity { what: what.into() });
+        }
+        self.check_transaction_limit(order.order, id)
+    }
+
+    /// Stores the transaction of a payment that was taken at the counter.
+    fn put_counter_payment(&mut self, order: OrderId, id: PaymentId, amount: Money, tender: Tender) {
+        let taken = Transaction::new(id, TransactionKind::Payment, tender.way(), amount, self.state.now);
+        let moved_at = Some(self.state.now);
+        self.put_transaction(order, Transaction { state: TransactionState::Done, moved_at, ..taken });
+    }
+
+    /// Pays out a refund that has just become due. The caller has run [`Self::check_new_transaction`].
+    fn pay_out(&mut self, order: OrderId, id: PaymentId, amount: Money, tender: Tender, events: &mut Events) {
+        let refund = self.own_refund(order, id, amount, tender, "");
+        self.record_own_refund(&refund, events).expect("the amount is due, and the id is new");
+    }
+
+    fn append_entry(&mut self, order: OrderId, entry: NewEntry) -> &mut CounterRecord {
+        let NewEntry { clerk, kind, method, amount, tickets, payment } = entry;
+        let (showtime, at) = (self.order(order).expect("the caller found the order").showtime, self.state.now);
+        let cursor = CounterCursor { at, order: order.counter(), index: self.counter.entries_of(order).len() as u32 };
+        self.counter.index.insert((self.showtimes[&showtime].organisation(), cursor));
+        if cursor.index == 0 {
+            self.counter.records.insert(cursor.order, CounterRecord::default());
+        }
+        let record = self.counter.records.get_mut(cursor.order).expect("the record was just inserted");
+        record.entries.push(CounterEntry { at, clerk, order, showtime, kind, method, amount, tickets, payment });
+        record
+    }
+
+    pub(super) fn counter_history(&self, order: &OrderView) -> CounterHistory {
+        let Some(record) = self.counter.records.get(order.order.counter()) else { return CounterHistory::default() };
+        let voidable_until = self.check_void(order).ok().map(|sale| sale.at + crate::VOID_PERIOD);
+        CounterHistory { entries: record.entries.clone(), reason: record.reason.clone(), voidable_until }
+    }
+
+    /// One page of the cash-up. It ends with the query's first step.
+    pub(super) fn counter_page(&self, filter: &CounterFilter) -> CounterPage {
+        let first = CounterCursor { at: filter.from, order: 0, index: 0 };
+        let start = Bound::Excluded((filter.organisation, filter.after.map_or(first, |after| after.max(first))));
+        let (mut page, mut budget) = (CounterPage::default(), QueryBudget::new(&self.state.bounds));
+        let all = self.counter.index.range((start, Bound::Unbounded));
+        for &(_, cursor) in all.take_while(|it| it.0 == filter.organisation && it.1.at < filter.until) {
+            let record = self.counter.records.get(cursor.order);
+            page.entries.extend(record.and_then(|it| it.entries.get(cursor.index as usize)).cloned());
+            budget.spend(self.counter.records.read_cost(cursor.order) + cost::COPY);
+            if budget.is_spent() {
+                page.next = Some(cursor);
+                break;
+            }
+        }
+        page
+    }
+
+    /// Rebuilds the index, and verifies that each entry of cash or card matches a transaction of its order.
+    fn compute_counter_index(&self) -> Result<EntryIndex, String> {
+        let mut index = EntryIndex::new();
+        for (counter, record) in self.counter.records.iter() {
+            let order = self.orders.get(counter).filter(|_| !record.entries.is_empty());
+            let order = order.ok_or_else(|| format!("the counter record of order {counter} has no order or entry"))?;
+            let showtime = &self.showtimes[&order.showtime];
+            if !record.lifted.iter().flat_map(|block| &block.seats).all(|&seat| showtime.seats.contains(seat)) {
+                return Err(format!("{} lifted the block of an unknown seat", order.order));
+            }
+            for (entry, number) in record.entries.iter().zip(0..) {
+                let is_booked = match entry.method {
+                    CounterMethod::Tender(tender) if entry.amount.amount != 0 => {
+                        let booked = self.transactions.get(order.order, entry.payment);
+                        let amount = entry.amount.amount.checked_abs();
+                        booked.is_some_and(|it| it.way == tender.way() && Some(it.amount.amount) == amount)
+                    }
+                    _ => true,
+                };
+                if !is_booked || (entry.order, entry.showtime) != (order.order, order.showtime) {
+                    return Err(format!("a counter entry does not match the transactions of {}", order.order));
+                }
+                index.insert((showtime.organisation(), CounterCursor { at: entry.at, order: counter, index: number }));
+            }
+        }
+        Ok(index)
+    }
+
+    pub(super) fn load_counter_index(&mut self) -> Result<(), String> {
+        self.counter.index = self.compute_counter_index()?;
+        Ok(())
+    }
+
+    pub(super) fn audit_counter(&self) -> Result<(), String> {
+        match self.counter.index == self.compute_counter_index()? {
+            true => Ok(()),
+            false => Err("the index of counter entries is wrong".into()),
+        }
+    }
+}

@@ -1,0 +1,196 @@
+//! The prices of order lines. An order has its own line prices once it has a ticket type, a promo code, a receipt or an
+//! exchange. Until then, its lines cost the list prices of its hold.
+
+use super::{StoredLine, StoredLines, choose_lines};
+use crate::shard::Shard;
+use crate::shard::hold::apply_place_changes;
+use crate::{
+    CounterRefusal, LineState, Money, OrderId, OrderState, OrderView, PassHolder, Places, Quote, QuotedLine, Refusal,
+    SpotId, TicketTypeId,
+};
+use serde::{Deserialize, Serialize};
+
+/// What a line was sold for, in minor units.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct LinePrice {
+    pub(crate) ticket_type: TicketTypeId,
+    /// The price after the discount.
+    pub(crate) price: i64,
+    pub(crate) discount: i64,
+    /// Whether the price was refunded while the pass stayed valid.
+    pub(crate) is_refunded: bool,
+}
+
+impl From<&QuotedLine> for LinePrice {
+    fn from(line: &QuotedLine) -> Self {
+        Self { ticket_type: line.ticket_type, price: line.price, discount: line.discount, is_refunded: false }
+    }
+}
+
+/// An order's promo code.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct PromoUse {
+    pub(crate) code: String,
+    /// Whether the order counts among the code's uses.
+    pub(crate) is_counted: bool,
+}
+
+impl StoredLines {
+    /// Whether the lines have their own prices. Either all do, or none.
+    pub(super) fn is_priced(&self) -> bool {
+        self.lines.first().is_some_and(|line| line.price.is_some())
+    }
+}
+
+impl Shard {
+    fn priced_lines(&self, id: OrderId) -> Option<&StoredLines> {
+        self.passes.lines.get(id.counter()).filter(|all| all.is_priced())
+    }
+
+    pub(crate) fn has_line_prices(&self, id: OrderId) -> bool {
+        self.priced_lines(id).is_some()
+    }
+
+    pub(super) fn line_price(&self, order: &OrderView, all: &StoredLines, line: &StoredLine) -> LinePrice {
+        line.price.unwrap_or_else(|| {
+            let showtime = &self.showtimes[&order.showtime];
+            let price = showtime.prices_of(order.hold)[usize::from(showtime.category_of(line.spot).0)].amount;
+            let is_refunded = self.line_state(order, all, line) == LineState::RefundedButKept;
+            LinePrice { price, is_refunded, ..LinePrice::default() }
+        })
+    }
+
+    /// The lines that are not void, with their prices.
+    pub(crate) fn line_prices(&self, order: &OrderView) -> Vec<(SpotId, LinePrice)> {
+        let all = self.lines_of(order);
+        all.lines.iter().filter(|it| !it.is_void).map(|it| (it.spot, self.line_price(order, &all, it))).collect()
+    }
+
+    /// The price of all places that an order has. The sum saturates, so that an audit detects corrupt rows.
+    pub(crate) fn price_of_order(&self, order: &OrderView) -> Money {
+        let Some(all) = self.priced_lines(order.order) else {
+            return self.showtimes[&order.showtime].price_of(order.hold, &order.places);
+        };
+        let prices = all.lines.iter().filter(|line| !line.is_void).filter_map(|line| line.price);
+        Money { amount: prices.fold(0, |sum, it| sum.saturating_add(it.price)), ..order.total }
+    }
+
+    /// Gives an order's lines their own prices, unless they have them.
+    pub(crate) fn store_line_prices(&mut self, id: OrderId) {
+        if self.has_line_prices(id) {
+            return;
+        }
+        let order = self.order(id).expect("the caller found the order");
+        let all = self.lines_of(order);
+        let prices: Vec<LinePrice> = all.lines.iter().map(|line| self.line_price(order, &all, line)).collect();
+        self.lines_mut(id).lines.iter_mut().zip(prices).for_each(|(line, price)| line.price = Some(price));
+    }
+
+    /// Stores the lines of an order that was just placed, and counts the use of its promo code.
+    pub(crate) fn store_quote(&mut self, id: OrderId, quote: &Quote) {
+        let all = self.lines_mut(id);
+        all.lines.iter_mut().zip(&quote.lines).for_each(|(line, quoted)| line.price = Some(quoted.into()));
+        let used = quote.promo.as_ref().filter(|_| quote.uses_promo);
+        all.promo = used.map(|promo| PromoUse { code: promo.code.clone(), is_counted: false });
+        self.count_promo_use(id, true);
+    }
+
+    pub(crate) fn promo_use(&self, id: OrderId) -> Option<&PromoUse> {
+        self.passes.lines.get(id.counter())?.promo.as_ref()
+    }
+
+    pub(crate) fn mark_promo_use(&mut self, id: OrderId, is_counted: bool) {
+        self.lines_mut(id).promo.iter_mut().for_each(|it| it.is_counted = is_counted);
+    }
+
+    pub(crate) fn promo_uses(&self) -> impl Iterator<Item = (&OrderView, &PromoUse)> {
+        self.passes.lines.iter().filter_map(|(counter, all)| Some((self.orders.get(counter)?, all.promo.as_ref()?)))
+    }
+
+    /// The lines that a refund of `places` covers, if the order has line prices. `exact` names them.
+    pub(crate) fn lines_to_refund(
+        &self,
+        id: OrderId,
+        places: &Places,
+        exact: Option<&[SpotId]>,
+    ) -> Option<Vec<(SpotId, LinePrice)>> {
+        let all = self.priced_lines(id)?;
+        Some(choose_lines(all, places, exact).into_iter().filter_map(|it| Some((it, all.line(it)?.price?))).collect())
+    }
+
+    pub(crate) fn mark_refunded_but_kept(&mut self, id: OrderId, spots: &[SpotId]) {
+        let all = self.lines_mut(id);
+        spots.iter().for_each(|&spot| all.line_mut(spot).price.iter_mut().for_each(|it| it.is_refunded = true));
+    }
+
+    /// Whether an exchange has changed the order's lines, so that they need not add up to its total.
+    pub(crate) fn has_exchanged_lines(&self, id: OrderId) -> bool {
+        self.priced_lines(id).is_some_and(|all| all.lines.iter().any(|line| line.exchanges > 0))
+    }
+
+    /// The number of an order's lines, including void ones.
+    pub(crate) fn line_count(&self, order: &OrderView) -> usize {
+        self.lines_of(order).lines.len()
+    }
+
+    /// Checks that the buyer still has these passes, unused.
+    pub(crate) fn check_unused(&self, order: &OrderView, spots: &[SpotId]) -> Result<(), Refusal> {
+        let all = self.lines_of(order);
+        for &spot in spots {
+            self.check_disposable(order, &all, spot, PassHolder::Buyer)?;
+            self.check_no_conflict(order, spot)?;
+        }
+        Ok(())
+    }
+
+    /// Checks that a completed order can exchange the lines `old` for the places `new`. Returns the old lines' prices.
+    pub(crate) fn check_exchange(
+        &self,
+        order: &OrderView,
+        old: &[SpotId],
+        new: &Places,
+    ) -> Result<Vec<(SpotId, LinePrice)>, Refusal> {
+        debug_assert_eq!(order.state, OrderState::Completed);
+        self.check_unused(order, old)?;
+        let mut prices = self.line_prices(order);
+        prices.retain(|(spot, _)| old.contains(spot));
+        if prices.iter().any(|(_, price)| price.is_refunded) {
+            return Err(CounterRefusal::TicketRefunded.into());
+        }
+        let all = self.lines_of(order);
+        if new.seats.iter().filter_map(|&seat| all.line(SpotId::seat(seat))).any(|line| !line.is_exchanged) {
+            return Err(CounterRefusal::SeatRefundedBefore.into());
+        }
+        Ok(prices)
+    }
+
+    /// Adds the new lines of an exchange, and marks the lines `old`, which the caller then voids. Returns the new lines'
+    /// ids. A seat that returns to the order gets the next generation, so that its earlier code stays invalid.
+    pub(crate) fn add_exchanged_lines(&mut self, id: OrderId, old: &[SpotId], new: &[QuotedLine]) -> Vec<SpotId> {
+        self.store_line_prices(id);
+        let (all, mut added, mut returned) = (self.lines_mut(id), Vec::new(), Vec::new());
+        for &spot in old {
+            let line = all.line_mut(spot);
+            (line.is_exchanged, line.exchanges) = (true, line.exchanges + 1);
+        }
+        for quoted in new {
+            let spot = quoted.spot.as_standing().map_or(quoted.spot, |(area, _)| {
+                let is_there = |line: &&StoredLine| line.spot.as_standing().is_some_and(|it| it.0 == area);
+                SpotId::standing(area, all.lines.iter().filter(is_there).count() as u16)
+            });
+            match all.lines.binary_search_by_key(&spot, |line| line.spot) {
+                Ok(_) => returned.push(spot),
+                Err(index) => all.lines.insert(index, StoredLine::new(spot, false)),
+            }
+            let line = all.line_mut(spot);
+            (line.is_void, line.is_exchanged, line.price) = (false, false, Some(quoted.into()));
+            added.push(spot);
+        }
+        if !returned.is_empty() {
+            let before = self.refunded.remove(id.counter()).unwrap_or_default();
+            let after = apply_place_changes(&before, &Places::default(), &returned.into_iter().collect());
+            self.refunded.insert(id.counter(), after);
+        }
+        added
+    }
+}

@@ -1,0 +1,162 @@
+//! `SetTicketTypes` and `PlacePricedOrder`. `promo_codes` counts the uses of codes, and `quote` prices a selection.
+
+mod promo_codes;
+mod quote;
+
+use super::Shard;
+use super::commands::place_named_order::check_name;
+use super::shop_data::check_line;
+use crate::group_state::Events;
+use crate::row::{CorruptRow, Row, RowWriter};
+use crate::stored_map::StoredMap;
+use crate::{
+    EXTERNAL_REFERENCE_LEN_MAX, Event, Money, Outcome, PRICE_MAX, PlacePricedOrder, PricingOptions, PricingRefusal,
+    PromoCodeView, Refusal, Rules, SetTicketTypes, ShowtimeId, TICKET_TYPE_CONDITION_LEN_MAX, TICKET_TYPE_NAME_LEN_MAX,
+    TICKET_TYPES_MAX, TaxRate, TicketType,
+};
+pub(super) use quote::{PricedFor, check_selection, set_discount};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+const TABLE_TICKET_TYPES: u8 = 0xa0;
+const TABLE_PROMO_CODES: u8 = 0xa1;
+pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_TICKET_TYPES..=TABLE_PROMO_CODES;
+
+#[derive(Debug, Default)]
+pub(super) struct Pricing {
+    types: StoredMap<1, TicketTypes>,
+    /// By showtime and hash of the code.
+    promo_codes: StoredMap<2, PromoCodeView>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct TicketTypes {
+    version: u64,
+    types: Vec<TicketType>,
+}
+
+impl Pricing {
+    pub(super) fn types_of(&self, id: ShowtimeId) -> &[TicketType] {
+        self.types.get(&[id.0]).map_or(&[], |stored| &stored.types)
+    }
+
+    fn version_of(&self, id: ShowtimeId) -> u64 {
+        self.types.get(&[id.0]).map_or(0, |stored| stored.version)
+    }
+
+    pub(super) fn write_all(&self, rows: &mut RowWriter) {
+        self.types.write_all(TABLE_TICKET_TYPES, rows);
+        self.promo_codes.write_all(TABLE_PROMO_CODES, rows);
+    }
+
+    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
+        self.types.write_dirty(TABLE_TICKET_TYPES, rows);
+        self.promo_codes.write_dirty(TABLE_PROMO_CODES, rows);
+    }
+
+    pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
+        if table == TABLE_TICKET_TYPES { self.types.load(row) } else { self.promo_codes.load(row) }
+    }
+}
+
+pub(super) fn check_tax_rate(field: &str, rate: TaxRate) -> Result<(), Refusal> {
+    if rate > TaxRate::MAX { Err(Refusal::out_of_bounds(field, "it is more than 100 %")) } else { Ok(()) }
+}
+
+/// Refuses an amount other than the one that the caller saw.
+pub(super) fn require_amount(expected: Money, actual: Money) -> Result<(), PricingRefusal> {
+    if expected == actual { Ok(()) } else { Err(PricingRefusal::AmountChanged(actual)) }
+}
+
+/// Checks the bounds that do not depend on the showtime.
+fn check_types(rules: Rules, types: &[TicketType]) -> Result<(), Refusal> {
+    if types.len() > TICKET_TYPES_MAX {
+        return Err(Refusal::out_of_bounds("types", format!("{} are more than {TICKET_TYPES_MAX}", types.len())));
+    }
+    let mut names = BTreeSet::new();
+    for it in types {
+        check_line(rules, "name", &it.name, TICKET_TYPE_NAME_LEN_MAX)?;
+        if !it.condition.is_empty() {
+            check_line(rules, "condition", &it.condition, TICKET_TYPE_CONDITION_LEN_MAX)?;
+        }
+        if !it.is_retired && !names.insert(it.name.to_ascii_lowercase()) {
+            return Err(Refusal::out_of_bounds("name", "two ticket types have this name"));
+        }
+        if let Some(price) = it.prices.iter().flatten().find(|price| !(0..=PRICE_MAX).contains(*price)) {
+            return Err(Refusal::out_of_bounds("prices", format!("{price} is not between 0 and {PRICE_MAX}")));
+        }
+        if it.per_order_max == Some(0) {
+            return Err(Refusal::out_of_bounds("maxPerOrder", "it is 0"));
+        }
+        it.tax_rate.into_iter().try_for_each(|rate| check_tax_rate("taxRate", rate))?;
+    }
+    Ok(())
+}
+
+impl Shard {
+    pub(super) fn set_ticket_types(&mut self, args: &SetTicketTypes, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_types(self.state.rules(), &args.types)?;
+        let id = args.showtime;
+        let categories = self.seated_showtime(id)?.prices().len();
+        if args.types.iter().any(|it| it.prices.len() != categories) {
+            return Err(Refusal::out_of_bounds("prices", format!("the seat map has {categories} categories")));
+        }
+        let (before, version) = (self.pricing.types_of(id), self.pricing.version_of(id));
+        if before == args.types {
+            return Ok(Outcome::Done);
+        }
+        if args.version != version {
+            return Err(Refusal::VersionMismatch { expected: args.version, actual: version });
+        }
+        if args.types.len() < before.len() {
+            return Err(Refusal::InUse);
+        }
+
+        self.pricing.types.insert([id.0], TicketTypes { version: version + 1, types: args.types.clone() });
+        events.push(id, Event::PricingChanged);
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn place_priced_order(
+        &mut self,
+        args: &PlacePricedOrder,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let rules = self.state.rules();
+        args.name.iter().try_for_each(|name| check_name(rules, name))?;
+        args.reference
+            .iter()
+            .try_for_each(|it| check_line(rules, "externalReference", it, EXTERNAL_REFERENCE_LEN_MAX))?;
+        check_selection(&args.selection.types, args.selection.promo_code.as_deref())?;
+        let hold = self.check_order(&args.order)?;
+        let quote = self.quote(args.order.hold, hold, &args.selection, PricedFor::Buyer)?;
+        require_amount(args.expected_total, quote.total)?;
+
+        let id = self.insert_order(&args.order, quote.total, events)?;
+        self.store_quote(id, &quote);
+        args.name.iter().for_each(|name| self.names.insert(id.counter(), name.clone()));
+        args.reference.iter().for_each(|reference| self.shops.set_reference(id, reference));
+        Ok(self.ordered(id))
+    }
+
+    pub(super) fn pricing_options(&self, id: ShowtimeId) -> Option<PricingOptions> {
+        self.showtimes.contains_key(&id).then(|| PricingOptions {
+            version: self.pricing.version_of(id),
+            types: self.pricing.types_of(id).to_vec(),
+            has_promo_codes: self.pricing.promo_codes.with_prefix(&[id.0]).next().is_some(),
+            tax: self.receipts.terms_of(id).cloned(),
+        })
+    }
+
+    pub(super) fn audit_pricing(&self) -> Result<(), String> {
+        for (&[id], stored) in self.pricing.types.iter() {
+            let id = ShowtimeId(id);
+            let categories = self.seated_showtime(id).map_err(|_| format!("{id} has ticket types and is missing"))?;
+            let fits = stored.types.iter().all(|it| it.prices.len() == categories.prices().len());
+            if !fits || stored.version == u64::MAX || check_types(self.state.rules(), &stored.types).is_err() {
+                return Err(format!("the ticket types of {id} are invalid"));
+            }
+        }
+        self.audit_promo_codes()
+    }
+}

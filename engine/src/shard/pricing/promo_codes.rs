@@ -1,0 +1,126 @@
+//! `PutPromoCode`, and the count of each code's uses.
+
+use crate::group_state::Events;
+use crate::shard::Shard;
+use crate::{
+    Event, OrderId, OrderView, Outcome, PRICE_MAX, PROMO_CODE_LEN_MAX, PROMO_CODES_MAX, PricingRefusal, PromoCode,
+    PromoCodeView, PromoEffect, PutPromoCode, Refusal, ShowtimeId, fingerprint, normalise_promo_code,
+};
+use std::collections::BTreeMap;
+
+fn key_of(showtime: ShowtimeId, code: &str) -> [u64; 2] {
+    [showtime.0, fingerprint(&[code.as_bytes()]) as u64]
+}
+
+fn is_used_up(view: &PromoCodeView) -> bool {
+    view.promo.uses_max.is_some_and(|max| view.uses >= max)
+}
+
+fn check_promo_code(promo: &PromoCode) -> Result<(), Refusal> {
+    let is_allowed = |byte: u8| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'-';
+    if !(3..=PROMO_CODE_LEN_MAX).contains(&promo.code.len()) || !promo.code.bytes().all(is_allowed) {
+        let reason = format!("expected 3 to {PROMO_CODE_LEN_MAX} letters from A to Z, digits or dashes");
+        return Err(Refusal::out_of_bounds("code", reason));
+    }
+    match promo.effect {
+        PromoEffect::Percent(percent) if !(1..=100).contains(&percent) => {
+            Err(Refusal::out_of_bounds("percent", format!("{percent} is not between 1 and 100")))
+        }
+        PromoEffect::Amount(amount) if !(1..=PRICE_MAX).contains(&amount) => {
+            Err(Refusal::out_of_bounds("amount", format!("{amount} is not between 1 and {PRICE_MAX}")))
+        }
+        _ if promo.uses_max == Some(0) => Err(Refusal::out_of_bounds("maxUses", "it is 0")),
+        _ => Ok(()),
+    }
+}
+
+impl Shard {
+    pub(crate) fn put_promo_code(&mut self, args: &PutPromoCode, events: &mut Events) -> Result<Outcome, Refusal> {
+        let PutPromoCode { showtime: id, ref promo } = *args;
+        check_promo_code(promo)?;
+        self.seated_showtime(id)?;
+        if matches!(promo.effect, PromoEffect::Unlock(it) if it.find_in(self.pricing.types_of(id)).is_none()) {
+            return Err(Refusal::out_of_bounds("ticketType", "the showtime has no such ticket type"));
+        }
+        let key = key_of(id, &promo.code);
+        let known = self.pricing.promo_codes.get(&key);
+        let uses = known.map_or(0, |known| known.uses);
+        if promo.uses_max.is_some_and(|max| max < uses) {
+            return Err(Refusal::out_of_bounds("maxUses", format!("the code has been used {uses} times")));
+        }
+        match known {
+            Some(known) if known.promo == *promo => return Ok(Outcome::Done),
+            // Two codes have the same hash.
+            Some(known) if known.promo.code != promo.code => return Err(Refusal::AlreadyExists),
+            None if self.pricing.promo_codes.with_prefix(&[id.0]).count() >= PROMO_CODES_MAX => {
+                return Err(Refusal::AtCapacity { what: "promo codes".into() });
+            }
+            _ => {}
+        }
+
+        self.pricing.promo_codes.insert(key, PromoCodeView { promo: promo.clone(), uses });
+        events.push(id, Event::PricingChanged);
+        Ok(Outcome::Done)
+    }
+
+    /// A showtime's promo codes, in alphabetical order.
+    pub(crate) fn promo_codes(&self, id: ShowtimeId) -> Vec<PromoCodeView> {
+        let mut all: Vec<_> = self.pricing.promo_codes.with_prefix(&[id.0]).map(|(_, view)| view.clone()).collect();
+        all.sort_by(|one, other| one.promo.code.cmp(&other.promo.code));
+        all
+    }
+
+    /// The code that a buyer has typed, if a new order can use it.
+    pub(super) fn usable_promo_code(&self, id: ShowtimeId, typed: &str) -> Result<&PromoCode, PricingRefusal> {
+        let code = normalise_promo_code(typed);
+        match self.pricing.promo_codes.get(&key_of(id, &code)).filter(|view| view.promo.code == code) {
+            None => Err(PricingRefusal::PromoCodeUnknown),
+            Some(view) if view.promo.until.is_some_and(|until| until <= self.state.now) => {
+                Err(PricingRefusal::PromoCodeExpired)
+            }
+            Some(view) if is_used_up(view) => Err(PricingRefusal::PromoCodeUsedUp),
+            Some(view) => Ok(&view.promo),
+        }
+    }
+
+    /// Whether an order that gave its use back can take it again. The code's end does not matter, because the order was
+    /// placed before it.
+    pub(crate) fn can_use_promo_code_again(&self, order: &OrderView) -> bool {
+        let given_back = self.promo_use(order.order).filter(|it| !it.is_counted);
+        !given_back
+            .and_then(|it| self.pricing.promo_codes.get(&key_of(order.showtime, &it.code)))
+            .is_some_and(is_used_up)
+    }
+
+    /// Takes or gives back the use of an order's promo code, if it has one.
+    pub(crate) fn count_promo_use(&mut self, id: OrderId, is_counted: bool) {
+        let Some(it) = self.promo_use(id).filter(|it| it.is_counted != is_counted) else { return };
+        let key = key_of(self.order(id).expect("the caller found the order").showtime, &it.code);
+        let view = self.pricing.promo_codes.get_mut(key).expect("promo codes are never removed");
+        view.uses = if is_counted { view.uses + 1 } else { view.uses - 1 };
+        self.mark_promo_use(id, is_counted);
+    }
+
+    /// Recounts the uses of every code.
+    pub(super) fn audit_promo_codes(&self) -> Result<(), String> {
+        let mut uses: BTreeMap<[u64; 2], u32> = BTreeMap::new();
+        for (order, it) in self.promo_uses() {
+            *uses.entry(key_of(order.showtime, &it.code)).or_default() += u32::from(it.is_counted);
+            let is_live = matches!(order.state, crate::OrderState::PendingPayment | crate::OrderState::Completed);
+            if is_live && !it.is_counted {
+                return Err(format!("the promo code of {} is not counted", order.order));
+            }
+        }
+        for (key, view) in self.pricing.promo_codes.iter() {
+            let id = ShowtimeId(key[0]);
+            let is_valid = check_promo_code(&view.promo).is_ok() && *key == key_of(id, &view.promo.code);
+            if !is_valid || self.seated_showtime(id).is_err() {
+                return Err(format!("a promo code of {id} is invalid"));
+            }
+            if uses.remove(key).unwrap_or(0) != view.uses || view.promo.uses_max.is_some_and(|max| view.uses > max) {
+                return Err(format!("the uses of a promo code of {id} do not match its orders or its limit"));
+            }
+        }
+        if uses.is_empty() { Ok(()) } else { Err("an order has an unknown promo code".into()) }
+    }
+}
