@@ -1,7 +1,7 @@
 //! Error codes: the name, HTTP status and description of each.
 
 use std::fmt;
-use vestibule_engine::{Denial, PassRefusal, Refusal};
+use vestibule_engine::{CounterRefusal, Denial, PassRefusal, PricingRefusal, Refusal};
 
 macro_rules! codes {
     ($($status:literal $code:ident $name:literal $meaning:literal;)+) => {
@@ -106,6 +106,14 @@ codes! {
         "People are waiting in the queue. The waitlist opens once the showtime has sold out.";
     409 PassNotValid "pass_not_valid" "The pass is void or unpaid, or its showtime was cancelled.";
     409 PassTransferred "pass_transferred" "The pass was transferred to somebody else.";
+    409 AmountChanged "amount_changed" "The amount differs from the expected one. `amount` has the current amount.";
+    409 PromoCodeExpired "promo_code_expired" "The promo code has expired.";
+    409 PromoCodeUsedUp "promo_code_used_up" "The promo code has no uses left.";
+    409 NotCounterSale "not_counter_sale" "Only a counter sale can be voided. Refund the order instead.";
+    409 VoidPeriodOver "void_period_over" "A sale can be voided for 30 minutes. Refund the order instead.";
+    409 OrderChanged "order_changed" "The order has changed since the sale, so it cannot be voided. Refund it instead.";
+    409 PassRefunded "pass_refunded" "The price of the pass has been refunded, so it cannot be exchanged.";
+    409 SeatRefundedBefore "seat_refunded_before" "The seat was refunded from this order. Sell it in a new order.";
     409 PassUsed "pass_used" "The pass has been scanned at the door.";
     409 TransferPending "transfer_pending" "A transfer of the pass is pending. Take it back first.";
     409 TransferAccepted "transfer_accepted" "The recipient has accepted the transfer.";
@@ -162,6 +170,11 @@ codes! {
     422 LeavesOrphan "leaves_orphan" "The selection would leave a single isolated seat, named in `seats`.";
     422 PaymentIdReused "payment_id_reused" "The id of the payment was used before for something else.";
     422 AddressLimit "address_limit" "Orders with one email address can total at most `max` seats of this showtime.";
+    422 PromoCodeUnknown "promo_code_unknown" "The showtime has no such promo code.";
+    422 TicketTypeNotAvailable "ticket_type_not_available" "The ticket type is not offered for this seat or buyer.";
+    422 TicketTypeLimit "ticket_type_limit" "An order can have at most `max` tickets of this type.";
+    422 WheelchairSpaceRequired "wheelchair_space_required" "Each companion ticket needs a wheelchair space in the order.";
+    422 DifferenceUnpaid "difference_unpaid" "The new seats cost more. Take the difference, or waive it.";
     422 NotHeld "not_held" "The hold does not have these seats.";
     422 NotInOrder "not_in_order" "The order does not have these places, or not any more.";
     422 SeatNamedTwice "seat_named_twice" "A seat is named more than once.";
@@ -286,6 +299,26 @@ impl Code {
                 PassRefusal::ReturnsNotAllowed => Self::ReturnsNotAllowed,
                 PassRefusal::ReturnsClosed => Self::ReturnsClosed,
                 PassRefusal::NobodyWaiting => Self::NobodyWaiting,
+                _ => Self::Refused,
+            },
+            Refusal::Pricing(refusal) => match refusal {
+                PricingRefusal::PlaceNotHeld(_) => Self::NotHeld,
+                PricingRefusal::TypeNotAvailable(_) => Self::TicketTypeNotAvailable,
+                PricingRefusal::TypeLimit { .. } => Self::TicketTypeLimit,
+                PricingRefusal::CompanionNeedsWheelchairSpace => Self::WheelchairSpaceRequired,
+                PricingRefusal::PromoCodeUnknown => Self::PromoCodeUnknown,
+                PricingRefusal::PromoCodeExpired => Self::PromoCodeExpired,
+                PricingRefusal::PromoCodeUsedUp => Self::PromoCodeUsedUp,
+                PricingRefusal::AmountChanged(_) => Self::AmountChanged,
+                _ => Self::Refused,
+            },
+            Refusal::Counter(refusal) => match refusal {
+                CounterRefusal::NotCounterSale => Self::NotCounterSale,
+                CounterRefusal::VoidPeriodOver => Self::VoidPeriodOver,
+                CounterRefusal::OrderChanged => Self::OrderChanged,
+                CounterRefusal::TicketRefunded => Self::PassRefunded,
+                CounterRefusal::SeatRefundedBefore => Self::SeatRefundedBefore,
+                CounterRefusal::DifferenceUnpaid => Self::DifferenceUnpaid,
                 _ => Self::Refused,
             },
             Refusal::Denied(denial) => match denial {

@@ -62,6 +62,8 @@ pub enum Scope {
     SignIn,
     /// Allows scanning passes and reading arrivals. It reveals no names.
     Scan,
+    /// Allows selling at the counter, voiding those sales, exchanging seats and reading the cash-up.
+    Counter,
 }
 
 impl Scope {
@@ -73,14 +75,14 @@ impl Scope {
 
     /// All scopes. Add new scopes at the end, because API keys store scopes by position.
     pub fn all() -> impl Iterator<Item = Self> + Clone {
-        Self::ALL.into_iter().chain([Self::Scan])
+        Self::ALL.into_iter().chain([Self::Scan, Self::Counter])
     }
 
     /// The scope's name in the API.
     pub const fn as_str(self) -> &'static str {
         [
             "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers",
-            "openid", "scan",
+            "openid", "scan", "counter",
         ][self as usize]
     }
 
@@ -100,10 +102,10 @@ impl Scopes {
         use Scope::*;
         let own: &[Scope] = match role {
             MemberRole::Door => &[Door, Scan],
-            MemberRole::Staff => &[Door, Scan, Orders],
+            MemberRole::Staff => &[Door, Scan, Counter, Orders],
             MemberRole::Finance => &[Orders, Money, Reports, Audit],
-            MemberRole::Organizer => &[Door, Scan, Orders, Money, Reports, Sales, Post, Audit],
-            MemberRole::Admin => &[Door, Scan, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team],
+            MemberRole::Organizer => &[Door, Scan, Counter, Orders, Money, Reports, Sales, Post, Audit],
+            MemberRole::Admin => &[Door, Scan, Counter, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team],
         };
         own.iter().copied().chain([Shows]).collect()
     }

@@ -14,6 +14,7 @@ mod identity;
 mod notifications;
 mod order_lines;
 mod payments;
+mod pricing;
 mod restore;
 mod sender;
 mod shard;

@@ -1,0 +1,115 @@
+//! Queries about ticket types, promo codes, the counter and receipts. All reads are linearizable. A node that is too old
+//! has none of these, so most queries then return nothing.
+
+use super::error::CallError;
+use super::sender::ClusterCalls;
+use crate::Consistency;
+use vestibule_engine::{
+    CounterFilter, CounterPage, Exchange, ExchangeQuote, GroupId, OrderId, OrderLines, OrderReceipts,
+    PRICED_ORDERS_MAX, PricingOptions, PromoCodeView, Quote, QuoteRequest, ReceiptFilter, ReceiptPage, Refusal,
+    SalesBreakdown, Shard, ShardAnswer, ShardQuery, ShowtimeId,
+};
+
+fn unexpected(what: &str) -> CallError {
+    CallError::Bug(format!("unexpected response to the query for {what}"))
+}
+
+fn refused(refusal: Refusal) -> CallError {
+    CallError::Refused { refusal, replayed: false }
+}
+
+impl ClusterCalls {
+    async fn query_or_default<T: Default>(
+        &self,
+        group: GroupId,
+        query: ShardQuery,
+        pick: fn(ShardAnswer) -> Result<T, CallError>,
+    ) -> Result<T, CallError> {
+        let answer = self.query_if_supported::<Shard>(group, &query, Consistency::Linearizable).await?;
+        answer.map_or_else(|| Ok(T::default()), pick)
+    }
+
+    /// A showtime's ticket types and tax terms. Empty if the showtime is unknown.
+    pub async fn pricing_options(&self, showtime: ShowtimeId) -> Result<PricingOptions, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::PricingOptions(options) => Ok(options.map(|it| *it).unwrap_or_default()),
+            _ => Err(unexpected("pricing options")),
+        };
+        self.query_or_default(showtime.group(), ShardQuery::PricingOptions(showtime), pick).await
+    }
+
+    /// A showtime's promo codes, in alphabetical order.
+    pub async fn promo_codes(&self, showtime: ShowtimeId) -> Result<Vec<PromoCodeView>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::PromoCodes(codes) => Ok(codes),
+            _ => Err(unexpected("promo codes")),
+        };
+        self.query_or_default(showtime.group(), ShardQuery::PromoCodes(showtime), pick).await
+    }
+
+    /// Prices a selection. Fails with [`CallError::Refused`] if an order would be refused.
+    pub async fn quote(&self, request: QuoteRequest) -> Result<Quote, CallError> {
+        match self.query_without_fallback(request.hold.group(), ShardQuery::Quote(Box::new(request))).await? {
+            ShardAnswer::Quote(quote) => quote.map(|it| *it).map_err(refused),
+            _ => Err(unexpected("a quote")),
+        }
+    }
+
+    /// Prices an exchange. Fails with [`CallError::Refused`] if it would be refused.
+    pub async fn exchange_quote(&self, exchange: Exchange) -> Result<ExchangeQuote, CallError> {
+        match self.query_without_fallback(exchange.order.group(), ShardQuery::ExchangeQuote(Box::new(exchange))).await?
+        {
+            ShardAnswer::ExchangeQuote(quote) => quote.map(|it| *it).map_err(refused),
+            _ => Err(unexpected("an exchange quote")),
+        }
+    }
+
+    /// The lines of those orders of one group that have their own line prices. All others cost the list price.
+    pub async fn priced_orders(&self, group: GroupId, orders: &[OrderId]) -> Result<Vec<OrderLines>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::PricedOrders(found) => Ok(found),
+            _ => Err(unexpected("priced orders")),
+        };
+        let mut all = Vec::new();
+        for chunk in orders.chunks(PRICED_ORDERS_MAX) {
+            all.extend(self.query_or_default(group, ShardQuery::PricedOrders(chunk.to_vec()), pick).await?);
+        }
+        Ok(all)
+    }
+
+    /// A showtime's sales by ticket type, promo code and tax rate. `None` if the showtime is unknown or the node too old.
+    pub async fn sales_breakdown(&self, showtime: ShowtimeId) -> Result<Option<Box<SalesBreakdown>>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::SalesBreakdown(sales) => Ok(sales),
+            _ => Err(unexpected("the sales breakdown")),
+        };
+        self.query_or_default(showtime.group(), ShardQuery::SalesBreakdown(showtime), pick).await
+    }
+
+    /// One page of an organisation's counter entries in a group.
+    pub async fn counter_entries(&self, group: GroupId, filter: CounterFilter) -> Result<CounterPage, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::CounterEntries(page) => Ok(page),
+            _ => Err(unexpected("counter entries")),
+        };
+        self.query_or_default(group, ShardQuery::CounterEntries(filter), pick).await
+    }
+
+    /// An order's receipts and credit notes. Empty if the order is unknown.
+    pub async fn order_receipts(&self, order: OrderId) -> Result<OrderReceipts, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::OrderReceipts(receipts) => Ok(receipts.map(|it| *it).unwrap_or_default()),
+            _ => Err(unexpected("an order's receipts")),
+        };
+        self.query_or_default(order.group(), ShardQuery::OrderReceipts(order), pick).await
+    }
+
+    /// One page of an organisation's receipts and credit notes in a group.
+    pub async fn receipts(&self, group: GroupId, filter: ReceiptFilter) -> Result<ReceiptPage, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::Receipts(page) => Ok(page),
+            _ => Err(unexpected("receipts")),
+        };
+        self.query_or_default(group, ShardQuery::Receipts(filter), pick).await
+    }
+}
