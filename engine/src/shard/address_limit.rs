@@ -45,7 +45,7 @@ impl Shard {
     /// Refuses to move an unpaid order to an address that has no room for its places.
     pub(super) fn check_address_change(&self, order: &OrderView, email: &str) -> Result<(), Refusal> {
         let is_limited = self.state.rules().limits_changed_addresses && order.state == OrderState::PendingPayment;
-        if !is_limited || mailbox(&order.email) == mailbox(email) {
+        if !is_limited || order.user.is_counter_customer() || mailbox(&order.email) == mailbox(email) {
             return Ok(());
         }
         self.check_address_limit(order.showtime, email, places_of(order))

@@ -127,7 +127,12 @@ impl Shard {
             let order =
                 self.orders.get(counter).ok_or_else(|| format!("order {counter} was refunded and is missing"))?;
             let is_kept = |seat| order.places.seats.contains(seat);
-            let is_elsewhere = self.showtimes.get(&order.showtime).is_none_or(|showtime| !showtime.contains(places));
+            // Repeated exchanges can void more standing places than their area has.
+            let mut places = places.clone();
+            if self.has_exchanged_lines(order.order) {
+                places.areas.iter_mut().for_each(|(_, count)| *count = (*count).min(1));
+            }
+            let is_elsewhere = self.showtimes.get(&order.showtime).is_none_or(|showtime| !showtime.contains(&places));
             if places.seats.iter().any(is_kept) || is_elsewhere {
                 return Err(format!("{} has refunded places that it never had, or still has", order.order));
             }

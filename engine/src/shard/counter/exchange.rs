@@ -5,7 +5,7 @@ use super::{NewEntry, negated};
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::hold::{apply_place_changes, count};
-use crate::shard::order::{CAPTURED_MAX, capture, net_captured};
+use crate::shard::order::{AMOUNT_MAX, CAPTURED_MAX, capture, net_captured};
 use crate::shard::pricing::{PricedFor, check_selection, require_amount, set_discount};
 use crate::{
     CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats, Money,
@@ -78,7 +78,8 @@ impl Shard {
         if tender.is_some() {
             self.check_new_transaction(order, payment, difference.amount < 0)?;
         }
-        if difference.amount > CAPTURED_MAX - order.captured.amount {
+        let is_too_large = tender.is_some() && -difference.amount > AMOUNT_MAX;
+        if is_too_large || difference.amount > CAPTURED_MAX - order.captured.amount {
             return Err(Refusal::AtCapacity { what: "amounts of the order".into() });
         }
         if self.line_count(order) + new.lines.len() > ORDER_LINES_MAX {

@@ -101,7 +101,9 @@ impl Shard {
 
     /// Cancels the cash-up entry of a refund that was reversed, if it was paid out at the counter.
     pub(super) fn reverse_counter_entry(&mut self, order: OrderId, refund: PaymentId) {
-        let is_payout = |it: &&CounterEntry| it.payment == refund && matches!(it.method, CounterMethod::Tender(_));
+        let is_payout = |it: &&CounterEntry| {
+            it.payment == refund && matches!(it.method, CounterMethod::Tender(_)) && it.amount.amount < 0
+        };
         if let Some(&CounterEntry { clerk, method, amount, .. }) = self.counter.entries_of(order).iter().find(is_payout)
         {
             let (kind, amount) = (CounterEntryKind::Reversal, negated(amount));

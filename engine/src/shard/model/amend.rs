@@ -176,13 +176,7 @@ impl Model {
 
     /// The amount that buyers paid for the sold seats of a category.
     pub(super) fn revenue(&self, id: ShowtimeId, category: usize) -> i64 {
-        let show = &self.shows[&id];
-        let sold = self.orders.iter().filter(|order| order.showtime == id && order.state == OrderState::Completed);
-        let worth = |order: &OrderView| {
-            let mut only: Vec<Money> = show.prices.iter().map(|price| Money::zero(price.currency)).collect();
-            only[category] = self.hold_prices[&order.hold][category];
-            show.price(&order.places, &only).amount
-        };
-        sold.map(worth).sum()
+        let sold = self.sold_lines(id).into_iter().map(|it| it.1);
+        sold.filter(|it| usize::from(it.category.0) == category).map(|it| it.price.amount).sum()
     }
 }

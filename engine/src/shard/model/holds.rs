@@ -47,8 +47,52 @@ fn check_choice(part: &str, choice: &SeatChoice) -> Result<(), Refusal> {
     Ok(())
 }
 
+/// Validates the parts of a change that do not depend on the hold.
+pub(super) fn check_change(add: &Option<SeatChoice>, remove: &Option<SeatChoice>) -> Result<(), Refusal> {
+    for (part, choice) in [("add.", add), ("remove.", remove)] {
+        if let Some(choice) = choice {
+            check_choice(part, choice)?;
+        }
+    }
+    let is_twice = match (add, remove) {
+        (None, None) => return Err(bounds("add", "nothing is to be added, and nothing removed")),
+        (_, Some(SeatChoice::Best(_))) => {
+            return Err(bounds("remove.best", "say which seats are to be given back"));
+        }
+        (Some(SeatChoice::Named(one)), Some(SeatChoice::Named(other))) => one.iter().any(|seat| other.contains(seat)),
+        (Some(SeatChoice::Area { area: one, .. }), Some(SeatChoice::Area { area: other, .. })) => one == other,
+        _ => false,
+    };
+    if is_twice {
+        return Err(bounds("remove", "the same is to be added"));
+    }
+    Ok(())
+}
+
+/// The places of a hold that a change removes.
+pub(super) fn removed_places(before: &Places, remove: &Option<SeatChoice>) -> Result<Places, Refusal> {
+    let mut back = Places::default();
+    match remove {
+        Some(SeatChoice::Named(seats)) => {
+            back.seats = distinct(seats)?.into();
+            if let Some(seat) = back.seats.iter().find(|seat| !before.seats.contains(seat)) {
+                return Err(Refusal::NoSuchSeat(*seat));
+            }
+        }
+        Some(SeatChoice::Area { area, quantity }) => {
+            let held = before.areas.iter().find(|held| held.0 == *area).ok_or(Refusal::NoSuchArea(*area))?.1;
+            if held < *quantity {
+                return Err(bounds("remove.quantity", format!("the hold has {held}")));
+            }
+            back.areas = vec![(*area, *quantity)];
+        }
+        _ => {}
+    }
+    Ok(back)
+}
+
 /// The explicitly selected places. Empty for a best-available request.
-fn selected_places(show: &ModelShowtime, choice: &SeatChoice) -> Result<Places, Refusal> {
+pub(super) fn selected_places(show: &ModelShowtime, choice: &SeatChoice) -> Result<Places, Refusal> {
     let mut places = Places::default();
     match choice {
         SeatChoice::Named(seats) => {
@@ -71,7 +115,7 @@ fn selected_places(show: &ModelShowtime, choice: &SeatChoice) -> Result<Places, 
 }
 
 /// Resolves the names in a best-available request to indices.
-fn resolve_best_request(show: &ModelShowtime, best: &BestSeats) -> Result<BestRequest, Refusal> {
+pub(super) fn resolve_best_request(show: &ModelShowtime, best: &BestSeats) -> Result<BestRequest, Refusal> {
     let (category, section) = show.resolve_best_names(best)?;
     let need = match best {
         BestSeats { companion: true, .. } => AccessibleNeed::SpaceAndCompanion,
@@ -90,13 +134,13 @@ fn combined(one: &Places, other: &Places, combine: fn(u32, u32) -> u32) -> Vec<(
 }
 
 /// The places of both lists.
-fn add_places(one: &Places, other: &Places) -> Places {
+pub(super) fn add_places(one: &Places, other: &Places) -> Places {
     let seats: BTreeSet<SeatId> = one.seats.iter().chain(&other.seats).copied().collect();
     Places { seats: seats.into_iter().collect(), areas: combined(one, other, |one, other| one + other) }
 }
 
 /// The places of the first list that are not in the second.
-fn subtract_places(one: &Places, other: &Places) -> Places {
+pub(super) fn subtract_places(one: &Places, other: &Places) -> Places {
     let seats = one.seats.iter().copied().filter(|seat| !other.seats.contains(seat)).collect();
     Places { seats, areas: combined(one, other, |one, other| one - other) }
 }
@@ -394,26 +438,7 @@ impl Model {
 
     /// Changes the places of a hold. Removed places are freed before the search for new ones.
     pub(super) fn change(&mut self, args: &ChangeHold) -> Result<Outcome, Refusal> {
-        for (part, choice) in [("add.", &args.add), ("remove.", &args.remove)] {
-            if let Some(choice) = choice {
-                check_choice(part, choice)?;
-            }
-        }
-        let mut back = Places::default();
-        let is_twice = match (&args.add, &args.remove) {
-            (None, None) => return Err(bounds("add", "nothing is to be added, and nothing removed")),
-            (_, Some(SeatChoice::Best(_))) => {
-                return Err(bounds("remove.best", "say which seats are to be given back"));
-            }
-            (Some(SeatChoice::Named(one)), Some(SeatChoice::Named(other))) => {
-                one.iter().any(|seat| other.contains(seat))
-            }
-            (Some(SeatChoice::Area { area: one, .. }), Some(SeatChoice::Area { area: other, .. })) => one == other,
-            _ => false,
-        };
-        if is_twice {
-            return Err(bounds("remove", "the same is to be added"));
-        }
+        check_change(&args.add, &args.remove)?;
         let hold = self.hold_of(args.hold, args.user)?;
         let (id, before, channel) = (hold.showtime, hold.places.clone(), hold.channel.as_ref());
         let mut more = Places::default();
@@ -423,22 +448,7 @@ impl Model {
                 refusal => refusal,
             })?;
         }
-        match &args.remove {
-            Some(SeatChoice::Named(seats)) => {
-                back.seats = distinct(seats)?.into();
-                if let Some(seat) = back.seats.iter().find(|seat| !before.seats.contains(seat)) {
-                    return Err(Refusal::NoSuchSeat(*seat));
-                }
-            }
-            Some(SeatChoice::Area { area, quantity }) => {
-                let held = before.areas.iter().find(|held| held.0 == *area).ok_or(Refusal::NoSuchArea(*area))?.1;
-                if held < *quantity {
-                    return Err(bounds("remove.quantity", format!("the hold has {held}")));
-                }
-                back.areas = vec![(*area, *quantity)];
-            }
-            _ => {}
-        }
+        let back = removed_places(&before, &args.remove)?;
         let kept = subtract_places(&before, &back);
         if args.add.is_none() && count_places(&kept) == 0 {
             return Err(bounds("remove", "nothing would be left: release the hold instead"));

@@ -289,6 +289,10 @@ impl Model {
         self.orders[index].email = ERASED_ADDRESS.into();
         self.names.remove(&order);
         self.shop_data.remove(&order);
+        self.counter.reasons.remove(&order);
+        if self.has_unused_billing_address(order) {
+            self.receipts.invoices.remove(&order);
+        }
         self.people.notes.entry(order).or_default().retain(|note| matches!(note.change, OrderChanged::Refunded { .. }));
         if self.level >= 4 {
             self.erase_free_text(order, Timestamp(u64::MAX));
@@ -361,6 +365,8 @@ impl Model {
             let is_personal = order.email != ERASED_ADDRESS
                 || self.names.contains_key(&order.order)
                 || self.shop_data.contains_key(&order.order)
+                || self.counter.reasons.contains_key(&order.order)
+                || self.has_unused_billing_address(order.order)
                 || self.level >= 4 && self.has_free_text(order.order);
             if is_personal && !is_open(order) && (is_unpaid || what == ErasureLevel::All) {
                 self.anonymise_order(index);

@@ -3,13 +3,15 @@
 //!
 //! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
 //! [`sale`], [`queue`], [`holds`], [`money`], [`refunds`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
-//! [`passes`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and [`identity`]. [`views`] answers queries.
+//! [`passes`], [`pricing`], [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and
+//! [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
 
 mod amend;
 mod buyer_limits;
+mod counter;
 mod group;
 mod holds;
 mod identity;
@@ -18,7 +20,9 @@ mod money;
 mod notifications;
 mod passes;
 mod presence;
+mod pricing;
 mod queue;
+mod receipts;
 mod refunds;
 mod relays;
 mod reversals;
@@ -112,6 +116,9 @@ pub struct Model {
     /// The showtimes whose waitlist was entered while they were sold out.
     sold_out_once: BTreeSet<ShowtimeId>,
     pub(crate) passes: passes::ModelPasses,
+    pub(crate) pricing: pricing::ModelPricing,
+    pub(crate) counter: counter::ModelCounter,
+    pub(crate) receipts: receipts::ModelReceipts,
     /// The latest `PutRoomRun` of each run.
     runs: BTreeMap<ShowtimeId, PutRoomRun>,
     /// The next step of each unfinished purge, and the number of tickets left.
@@ -164,6 +171,7 @@ enum ModelTimer {
     Post(ShowtimeId),
     TransferReminder(OrderId),
     Purge(ShowtimeId),
+    Invoice(OrderId),
 }
 
 /// Counts seats and standing places.
@@ -228,6 +236,9 @@ impl Model {
             waitlist_terms: BTreeMap::new(),
             sold_out_once: BTreeSet::new(),
             passes: passes::ModelPasses::default(),
+            pricing: pricing::ModelPricing::default(),
+            counter: counter::ModelCounter::default(),
+            receipts: receipts::ModelReceipts::default(),
             runs: BTreeMap::new(),
             purges: BTreeMap::new(),
             offers_left: 0,
@@ -342,6 +353,9 @@ impl Model {
         dues.extend(self.reminders.iter().map(|(&order, &at)| (at, ModelTimer::TransferReminder(order))));
         dues.extend(self.runs.iter().map(|(&id, run)| (run.purge_at, ModelTimer::Purge(id))));
         dues.extend(self.purges.iter().map(|(&id, &(at, _))| (at, ModelTimer::Purge(id))));
+        dues.extend(
+            self.receipts.invoices.iter().map(|(&id, it)| (it.at + INVOICE_RETENTION, ModelTimer::Invoice(id))),
+        );
         dues
     }
 
@@ -382,6 +396,7 @@ impl Model {
                 ModelTimer::Offers(id) => self.show_mut(id).offers_due = None,
                 ModelTimer::Repayment(id) => self.refund_batch(id),
                 ModelTimer::Purge(id) => self.purge_batch(id),
+                ModelTimer::Invoice(id) => _ = self.receipts.invoices.remove(&id),
                 ModelTimer::Post(id) => self.notify_batch(id),
                 ModelTimer::TransferReminder(id) => self.remind_of_transfer(id),
                 ModelTimer::Resumption(id) => {
@@ -405,6 +420,9 @@ impl Model {
             Self::execute_shop_data,
             Self::execute_waitlist,
             Self::execute_passes,
+            Self::execute_pricing,
+            Self::execute_counter,
+            Self::execute_receipts,
             Self::execute_presence,
             Self::execute_buyer_limits,
             Self::execute_amend,

@@ -1,5 +1,6 @@
 //! Model of orders and payments.
 
+use super::holds::ModelHold;
 use super::show::ModelTicketState;
 use super::{Model, bounds, check_len, count_places};
 use crate::*;
@@ -7,6 +8,11 @@ use crate::*;
 /// Whether any money is due for refund.
 pub(super) fn has_refund_due(order: &OrderView) -> bool {
     order.refund_due.amount > 0 || order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount)
+}
+
+/// The money that is neither refunded nor due for refund.
+pub(super) fn money_kept(order: &OrderView) -> i64 {
+    order.captured.amount - order.refund_due.amount - order.refunded.amount
 }
 
 /// The state of an order that lost its seats.
@@ -152,13 +158,30 @@ impl Model {
     }
 
     pub(super) fn order(&mut self, args: &PlaceOrder) -> Result<Outcome, Refusal> {
+        self.check_order(args)?;
+        let id = self.insert_order(args, self.hold_view(args.hold).total)?;
+        Ok(self.ordered(id))
+    }
+
+    pub(super) fn ordered(&self, id: OrderId) -> Outcome {
+        Outcome::Ordered { order: Box::new(self.orders[self.order_index(id).unwrap()].clone()) }
+    }
+
+    pub(super) fn check_order(&self, args: &PlaceOrder) -> Result<ModelHold, Refusal> {
         check_address(&args.email)?;
         let hold = self.hold_of(args.hold, args.user)?;
         self.require_not_cancelled(hold.showtime)?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
-        self.check_email_limit(hold.showtime, &args.email, &hold.places)?;
+        if !args.user.is_counter_customer() {
+            self.check_email_limit(hold.showtime, &args.email, &hold.places)?;
+        }
+        Ok(hold)
+    }
+
+    pub(super) fn insert_order(&mut self, args: &PlaceOrder, total: Money) -> Result<OrderId, Refusal> {
+        let hold = self.holds[&args.hold].clone();
         let show = &self.shows[&hold.showtime];
         let made = self.orders.iter().filter(|order| (order.showtime, order.user) == (hold.showtime, args.user));
         // Allow one order per seat of the buyer's limit, plus a few that may end unpaid.
@@ -167,8 +190,7 @@ impl Model {
         }
         let id = OrderId::new(self.group, self.orders.len() as u64 + 1);
         let nothing = Money { amount: 0, currency: show.created.prices[0].currency };
-        let (pay_by, total) =
-            (self.now + show.sale.payment_ttl, show.price(&hold.places, &self.hold_prices[&args.hold]));
+        let pay_by = self.now + show.sale.payment_ttl;
         let order = OrderView {
             order: id,
             hold: args.hold,
@@ -188,7 +210,7 @@ impl Model {
             payments: Vec::new(),
             foreign: Vec::new(),
         };
-        self.orders.push(order.clone());
+        self.orders.push(order);
         let held = self.holds.get_mut(&args.hold).unwrap();
         held.order = Some(id);
         held.expires_at = pay_by;
@@ -197,15 +219,15 @@ impl Model {
         if let Some(entry) = self.take_offer(args.hold) {
             self.emit_for(hold.showtime, Event::WaitlistAccepted { entry: entry.id, user: entry.user });
         }
-        Ok(Outcome::Ordered { order: Box::new(order) })
+        Ok(id)
     }
 
     /// Changes the email address of an order.
     pub(super) fn readdress(&mut self, args: &ReaddressOrder) -> Result<Outcome, Refusal> {
         check_address(&args.email)?;
         let index = self.order_index(args.order)?;
-        let OrderView { showtime, state, email, places, .. } = &self.orders[index];
-        if self.level >= 4 && *state == OrderState::PendingPayment {
+        let OrderView { showtime, state, user, email, places, .. } = &self.orders[index];
+        if self.level >= 4 && *state == OrderState::PendingPayment && !user.is_counter_customer() {
             self.check_email_change(*showtime, email, &args.email, places)?;
         }
         let from = std::mem::replace(&mut self.orders[index].email, args.email.clone());
@@ -373,7 +395,9 @@ impl Model {
         let is_free = !is_refunded && !is_off && self.is_all_free(&order);
         let has_room = self.is_within_buyer_limit(&order);
         let is_allowed = has_room && self.check_email_limit(showtime, &order.email, &order.places).is_ok();
-        let rebooks = is_lost && is_free && is_allowed && !is_canceled && !is_closed;
+        let is_allowed = is_allowed || order.user.is_counter_customer();
+        let has_code = !self.has_used_up_code(&order);
+        let rebooks = is_lost && is_free && has_code && is_allowed && !is_canceled && !is_closed;
         let completes = is_right && (order.state == OrderState::PendingPayment || rebooks);
         if is_nothing && !completes {
             return Ok(Outcome::Ordered { order: Box::new(order) });
@@ -422,6 +446,7 @@ impl Model {
                 _ if is_canceled => "the order was cancelled",
                 _ if is_closed => "the sale has closed",
                 _ if !is_free => "the seats were gone",
+                _ if !has_code => "the promo code has been used up",
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
             };
@@ -457,6 +482,7 @@ impl Model {
         let before = self.orders[index].clone();
         let (id, showtime, user, total) = (before.order, before.showtime, before.user, before.total);
         self.orders[index].state = OrderState::Completed;
+        self.issue_receipt(id, total.amount, &self.live_spots(&before));
         self.emit_for(showtime, Event::SeatsPurchased { order: id, places: before.places.clone() });
         self.emit_for(showtime, Event::OrderCompleted { order: id, user, places: before.places.clone(), total });
         // A seat that is bought through its channel is unblocked.

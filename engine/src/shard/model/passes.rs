@@ -1,20 +1,21 @@
 //! Model of order lines, check-in, transfers and returns. The state of a pass is replayed from a list of all scans.
 
 use super::notifications::{check_email, check_language};
+use super::pricing::ModelPrice;
 use super::{Model, bounds, check_text_len};
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ModelPasses {
-    void: BTreeSet<(OrderId, SpotId)>,
+    pub(super) void: BTreeSet<(OrderId, SpotId)>,
     /// Every recorded scan.
     pub(crate) scans: Vec<(Scan, CheckIn)>,
     conflicts: Vec<(ShowtimeId, ScanConflict)>,
     pub(crate) transfers: BTreeMap<OrderId, Vec<PassTransfer>>,
     pub(crate) return_terms: BTreeMap<ShowtimeId, ReturnTerms>,
     /// The lines that the current command has named for a refund.
-    named: Option<BTreeSet<SpotId>>,
+    pub(super) named: Option<BTreeSet<SpotId>>,
 }
 
 fn count_in(places: &Places, area: AreaId) -> u32 {
@@ -64,6 +65,25 @@ impl Model {
         seats.chain(standing).collect()
     }
 
+    /// The ids of the lines that are not void.
+    pub(crate) fn live_spots(&self, order: &OrderView) -> Vec<SpotId> {
+        self.spots(order).into_iter().filter(|it| !self.passes.void.contains(&(order.order, *it))).collect()
+    }
+
+    pub(super) fn lines(&self, order: &OrderView) -> Vec<OrderLine> {
+        self.spots(order).into_iter().filter_map(|spot| self.line(order, spot)).collect()
+    }
+
+    /// Checks that the buyer still has this pass, unused.
+    pub(super) fn check_unused(&self, order: &OrderView, spot: SpotId) -> Result<(), PassRefusal> {
+        match self.line(order, spot).ok_or(PassRefusal::NotFound)?.return_refusal {
+            None | Some(PassRefusal::ReturnsNotAllowed | PassRefusal::ReturnsClosed | PassRefusal::NobodyWaiting) => {
+                Ok(())
+            }
+            Some(refusal) => Err(refusal),
+        }
+    }
+
     fn transfers_of(&self, order: OrderId, spot: SpotId) -> Vec<&PassTransfer> {
         self.passes.transfers.get(&order).into_iter().flatten().filter(|it| it.spot == spot).collect()
     }
@@ -108,14 +128,22 @@ impl Model {
             }
         };
         let last_scan = self.scans_of(id, spot).pop();
+        let price = self.hold_prices[&order.hold][usize::from(category.0)].amount;
+        let own = self.own_price(id, spot).unwrap_or(ModelPrice { price, is_refunded, ..ModelPrice::default() });
+        let named = self.ticket_type(order.showtime, own.ticket_type);
         let mut line = OrderLine {
             spot,
             category,
-            price: self.hold_prices[&order.hold][usize::from(category.0)],
-            generation: 1 + self.transfers_of(id, spot).len() as u16,
+            price: Money { amount: own.price, ..order.total },
+            discount: Money { amount: own.discount, ..order.total },
+            ticket_type: own.ticket_type,
+            type_name: named.map_or(String::new(), |it| it.name.clone()),
+            condition: named.map_or(String::new(), |it| it.condition.clone()),
+            is_exchanged: own.is_exchanged,
+            generation: 1 + own.returns + self.transfers_of(id, spot).len() as u16,
             state: match order.state {
                 _ if is_void(&spot) => LineState::Void,
-                OrderState::Completed if is_refunded => LineState::RefundedButKept,
+                OrderState::Completed if own.is_refunded => LineState::RefundedButKept,
                 OrderState::Completed => LineState::Valid,
                 _ => LineState::Unpaid,
             },
@@ -157,24 +185,35 @@ impl Model {
         OrderLines {
             order: order.order,
             showtime: order.showtime,
-            lines: self.spots(order).into_iter().filter_map(|spot| self.line(order, spot)).collect(),
+            lines: self.lines(order),
             transfers: self.passes.transfers.get(&order.order).cloned().unwrap_or_default(),
             returns: self.passes.return_terms.get(&order.showtime).copied(),
+            promo_code: self.pricing.order_codes.get(&order.order).cloned(),
+            counter: self.counter_history(order),
         }
+    }
+
+    /// The lines that a refund of these places covers.
+    pub(super) fn choose_lines(&self, order: &OrderView, back: &Places) -> BTreeSet<SpotId> {
+        let id = order.order;
+        let mut spots: BTreeSet<SpotId> = back.seats.iter().map(|seat| SpotId::seat(*seat)).collect();
+        for &(area, count) in &back.areas {
+            let is_there = |it: &SpotId| it.as_standing().is_some_and(|it| it.0 == area);
+            let is_refunded = |spot| self.own_price(id, spot).is_some_and(|it| it.is_refunded);
+            let mut there: Vec<SpotId> = self.live_spots(order).into_iter().rev().filter(is_there).collect();
+            there.sort_by_key(|&spot| {
+                (is_refunded(spot), self.is_used(id, spot), !self.recipients(id, spot).is_empty())
+            });
+            spots.extend(there.into_iter().take(count as usize));
+        }
+        self.passes.named.clone().unwrap_or(spots)
     }
 
     /// Voids the lines of the places that an order has just lost.
     pub(super) fn void_lines(&mut self, id: OrderId, back: &Places) {
         let order = self.orders[self.order_index(id).unwrap()].clone();
-        let mut spots: BTreeSet<SpotId> = back.seats.iter().map(|seat| SpotId::seat(*seat)).collect();
-        for &(area, count) in &back.areas {
-            let is_there = |it: &SpotId| it.as_standing().is_some_and(|it| it.0 == area);
-            let live = self.spots(&order).into_iter().rev().filter(|it| !self.passes.void.contains(&(id, *it)));
-            let mut there: Vec<SpotId> = live.filter(is_there).collect();
-            there.sort_by_key(|&spot| (self.is_used(id, spot), !self.recipients(id, spot).is_empty()));
-            spots.extend(there.into_iter().take(count as usize));
-        }
-        let spots = self.passes.named.take().unwrap_or(spots);
+        let spots = self.choose_lines(&order, back);
+        self.passes.named = None;
         if self.level >= 4 {
             let (spots, places) = (spots.iter().copied().collect(), back.clone());
             self.emit_for(order.showtime, Event::PassesVoided { order: id, spots, places });
@@ -224,13 +263,17 @@ impl Model {
             return Err(bounds("scans", format!("{} is not between 1 and 256", args.scans.len())));
         }
         self.seated_show(args.showtime)?;
-        let results = args.scans.iter().map(|scan| self.scan(args.showtime, &args.door, *scan)).collect();
-        Ok(Outcome::Scanned { results })
+        let results = args.scans.iter().map(|scan| {
+            let is_here = self.orders.iter().any(|it| (it.order, it.showtime) == (scan.order, args.showtime));
+            let ticket_type = self.own_price(scan.order, scan.spot).filter(|_| is_here).unwrap_or_default().ticket_type;
+            ScanResult { ticket_type, ..self.scan(args.showtime, &args.door, *scan) }
+        });
+        Ok(Outcome::Scanned { results: results.collect() })
     }
 
     fn scan(&mut self, showtime: ShowtimeId, door: &str, scan: Scan) -> ScanResult {
         let Scan { order, spot, action, nonce, offline_at, .. } = scan;
-        let valid = ScanResult { verdict: ScanVerdict::Valid, earlier: None };
+        let valid = ScanResult { verdict: ScanVerdict::Valid, earlier: None, ticket_type: TicketTypeId(0) };
         let conflict = |nonce| {
             let is_it = |it: &ScanConflict| (it.order, it.spot, it.scan.nonce) == (order, spot, nonce);
             self.passes.conflicts.iter().position(|(id, it)| *id == showtime && is_it(it))
@@ -250,7 +293,7 @@ impl Model {
         let recorded = self.scans_of(order, spot);
         if let Some(age) = recorded.iter().rev().take(8).position(is_recent).filter(|_| is_here) {
             let is_undone = age > 0 && matches!(recorded[recorded.len() - age].0.action, ScanAction::Undo(_));
-            return if is_undone { ScanResult { verdict: ScanVerdict::NotInside, earlier: None } } else { valid };
+            return if is_undone { ScanResult { verdict: ScanVerdict::NotInside, ..valid } } else { valid };
         }
         let line = found.and_then(|found| self.line(found, spot));
         let (is_in, inside) = (action == ScanAction::In, line.as_ref().and_then(|it| it.inside.clone()));
@@ -274,6 +317,7 @@ impl Model {
         let result = ScanResult {
             verdict,
             earlier: inside.filter(|_| matches!(verdict, ScanVerdict::AlreadyUsed | ScanVerdict::Replaced)),
+            ..valid
         };
         let check_in = CheckIn { door: door.into(), at: offline_at.unwrap_or(self.now).min(self.now), nonce };
         if verdict == ScanVerdict::Valid {
@@ -293,7 +337,7 @@ impl Model {
         check_language(args.language)?;
         let order = &self.orders[self.order_index(args.order)?];
         let line = self.line(order, args.spot).ok_or(PassRefusal::NotFound)?;
-        let too_many = (line.generation > 10).then_some(PassRefusal::TooManyTransfers);
+        let too_many = (self.transfers_of(args.order, args.spot).len() == 10).then_some(PassRefusal::TooManyTransfers);
         if let Some(refusal) = self.why_not_given_away(order, &line, args.from).or(too_many) {
             return Err(refusal.into());
         }
@@ -366,7 +410,7 @@ impl Model {
         reason: &str,
     ) -> Result<(Outcome, Money), Refusal> {
         let (mut back, mut left) = (Places::default(), Places::default());
-        for spot in self.spots(order).into_iter().filter(|it| !self.passes.void.contains(&(order.order, *it))) {
+        for spot in self.live_spots(order) {
             let places = if spots.contains(&spot) { &mut back } else { &mut left };
             places.seats.extend(spot.as_seat());
             if let Some((area, _)) = spot.as_standing() {

@@ -1,7 +1,8 @@
 //! Model of refunds.
 
 use super::money::{
-    check_amount, has_refund_due, is_ignored, payment_slot, state_without_seats, store_bounced_refund, store_payment,
+    check_amount, has_refund_due, is_ignored, money_kept, payment_slot, state_without_seats, store_bounced_refund,
+    store_payment,
 };
 use super::{Model, bounds};
 use crate::shard::due_refunds::{refund_id, retry_backoff};
@@ -78,7 +79,7 @@ impl Model {
         let index = self.order_index(id)?;
         let order = &self.orders[index];
         let showtime = order.showtime;
-        let paid = order.captured.amount - order.refund_due.amount - order.refunded.amount;
+        let paid = money_kept(order);
         // Places are not refunded twice. In an area, the places not yet refunded are taken first.
         let gifts = self.kept_after_refund.get(&id).cloned().unwrap_or_default();
         let mut gifts_after = gifts.clone();
@@ -90,6 +91,12 @@ impl Model {
         }
         paid_for.areas.retain(|of| of.1 > 0);
         let mut amount = self.shows[&showtime].price(&paid_for, &self.hold_prices[&order.hold]);
+        let mut tickets = Vec::new();
+        if let Some(prices) = self.pricing.lines.get(&id) {
+            let unrefunded = self.choose_lines(order, &back).into_iter().filter(|it| !prices[it].is_refunded);
+            tickets = unrefunded.map(|it| (it, prices[&it].price)).collect();
+            (paid_for, amount.amount) = (tickets.iter().map(|it| it.0).collect(), tickets.iter().map(|it| it.1).sum());
+        }
         let mut is_too_much = false;
         let mut keeps_places = keeps_places;
         if let OrderPart::Amount(money) = part {
@@ -102,7 +109,14 @@ impl Model {
         if keeps_places && paid_for != back && *part != OrderPart::Whole {
             return Err(Refusal::MoreThanDue { due: amount.amount });
         }
+        if keeps_places && self.receipts_of(id).len() >= 100 {
+            return Err(Refusal::AtCapacity { what: "receipts of the order".into() });
+        }
+        self.issue_credit_note(id, amount.amount, &tickets);
         if keeps_places {
+            for (spot, _) in tickets {
+                self.pricing.lines.get_mut(&id).unwrap().get_mut(&spot).unwrap().is_refunded = true;
+            }
             gifts_after.0.extend(&paid_for.seats);
             paid_for.areas.iter().for_each(|&(area, count)| *gifts_after.1.entry(area).or_default() += count);
         } else {

@@ -1,7 +1,7 @@
 //! Model of counter-entries.
 
 use super::holds::ModelHold;
-use super::money::{OLDER, has_refund_due, store_bounced_refund};
+use super::money::{OLDER, has_refund_due, money_kept, store_bounced_refund};
 use super::{Model, bounds, check_text_len};
 use crate::*;
 
@@ -38,6 +38,9 @@ impl Model {
             }
         }
 
+        if is_refund {
+            self.reverse_payout(args.order, id);
+        }
         let was_canceled = self.payment_history[&args.order].was_canceled;
         let order = &mut self.orders[index];
         match (foreign, is_refund) {
@@ -74,8 +77,17 @@ impl Model {
         let (OrderView { order, hold, showtime, user, total, .. }, places) = (before.clone(), before.places.clone());
         let held = before.captured.amount - before.refunded.amount;
         self.orders[index].refund_due.amount = held;
-        let price = self.shows[&showtime].price(&places, &self.hold_prices[&hold]);
-        if price == total && held - before.refund_due.amount == total.amount {
+        let mut lines = self.lines(&before);
+        lines.retain(|it| it.state != LineState::Void);
+        let valid = lines.iter().filter(|it| it.state == LineState::Valid);
+        self.issue_credit_note(
+            order,
+            money_kept(&before),
+            &valid.map(|it| (it.spot, it.price.amount)).collect::<Vec<_>>(),
+        );
+        if lines.iter().map(|it| it.price.amount).sum::<i64>() == total.amount
+            && held - before.refund_due.amount == total.amount
+        {
             (self.orders[index].state, self.orders[index].ticket) = (OrderState::PendingPayment, None);
             let (channel, held_at, order) = (before.channel, self.now, Some(order));
             let again = ModelHold {

@@ -4,7 +4,7 @@ use super::money::{check_address, check_buyer};
 use super::{Model, bounds, check_text_len};
 use crate::*;
 
-fn check_line(level: Level, field: &str, text: &str, max: usize) -> Result<(), Refusal> {
+pub(super) fn check_line(level: Level, field: &str, text: &str, max: usize) -> Result<(), Refusal> {
     check_text_len(level, field, text, 1, max)?;
     if text.contains(char::is_control) { Err(bounds(field, "it has a control character")) } else { Ok(()) }
 }

@@ -49,7 +49,7 @@ impl Model {
         self.find(order, id).ok_or_else(|| bounds("id", "the order has no such transaction"))
     }
 
-    fn is_recorded(&self, order: OrderId, id: PaymentId) -> bool {
+    pub(super) fn is_recorded(&self, order: OrderId, id: PaymentId) -> bool {
         let older = self.older_payments.iter().filter(|(of, _)| *of == order).map(|(_, payment)| payment);
         self.orders[self.order_index(order).unwrap()].payments.iter().chain(older).any(|known| known.payment == id)
     }
@@ -353,7 +353,13 @@ impl Model {
         Ok(outcome)
     }
 
-    fn record_own_refund(&mut self, args: &RecordOwnRefund) -> Result<Outcome, Refusal> {
+    /// Refuses a manual refund while a provider may still pay the same money.
+    pub(super) fn check_no_provider_refund(&self, order: OrderId) -> Result<(), Refusal> {
+        let asked = self.submitted_refund(order).filter(|it| it.state == Pending || self.now.0 < it.begun_at.0 + DAY);
+        asked.map_or(Ok(()), |it| Err(Refusal::PaymentInProgress { payment: it.id, begun_at: it.begun_at }))
+    }
+
+    pub(super) fn record_own_refund(&mut self, args: &RecordOwnRefund) -> Result<Outcome, Refusal> {
         check_amount(args.amount, 1)?;
         check_len("way", &args.way, 1, 40)?;
         check_text_len(self.level, "memo", &args.memo, 0, 200)?;
@@ -364,9 +370,7 @@ impl Model {
             return Ok(Outcome::PaymentKnown { payment: refund, order: before });
         }
         let asked = self.submitted_refund(order);
-        if let Some(it) = asked.as_ref().filter(|it| it.state == Pending || self.now.0 < it.begun_at.0 + DAY) {
-            return Err(Refusal::PaymentInProgress { payment: it.id, begun_at: it.begun_at });
-        }
+        self.check_no_provider_refund(order)?;
         if known.is_some() || self.is_recorded(order, refund) {
             return Err(Refusal::PaymentIdReused);
         }

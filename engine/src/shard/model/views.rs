@@ -57,7 +57,10 @@ impl Model {
             showtime: hold.showtime,
             user: hold.user,
             places: hold.places.clone(),
-            total: self.shows[&hold.showtime].price(&hold.places, &self.hold_prices[&id]),
+            total: match hold.order {
+                Some(order) => self.orders[self.order_index(order).unwrap()].total,
+                None => self.shows[&hold.showtime].price(&hold.places, &self.hold_prices[&id]),
+            },
             expires_at: hold.expires_at,
             order: hold.order,
         }
