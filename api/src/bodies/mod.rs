@@ -28,6 +28,7 @@ pub mod orders;
 pub mod passes;
 pub mod preview;
 pub mod queue;
+pub mod quotes;
 pub mod reports;
 pub mod rooms;
 pub mod sale;

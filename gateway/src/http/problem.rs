@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 use vestibule_api::Code;
 use vestibule_api::problem::ProblemBody;
 use vestibule_api::time::time_text;
-use vestibule_engine::{Refusal, ShowtimeId};
+use vestibule_engine::{PricingRefusal, Refusal, ShowtimeId};
 
 /// `Retry-After` when the nodes are low on memory. The condition lasts until an operator acts, so earlier retries only
 /// add load.
@@ -201,6 +201,16 @@ fn with_refusal_fields(problem: Problem, refusal: Refusal, seats: Vec<String>) -
         Refusal::AddressLimit { max, taken } | Refusal::BuyerLimit { max, taken } => {
             problem.with("max", max).with("taken", taken)
         }
+        Refusal::Pricing(PricingRefusal::TypeLimit { ticket_type, max }) => {
+            problem.with("ticketType", ticket_type.0).with("max", max)
+        }
+        Refusal::Pricing(PricingRefusal::TypeNotAvailable(ticket_type)) => problem.with("ticketType", ticket_type.0),
+        Refusal::Pricing(PricingRefusal::AmountChanged(amount)) => {
+            problem.with("amount", json!({"amount": amount.amount, "currency": amount.currency.to_string()}))
+        }
+        Refusal::Pricing(
+            PricingRefusal::PromoCodeUnknown | PricingRefusal::PromoCodeExpired | PricingRefusal::PromoCodeUsedUp,
+        ) => problem.with("field", "promoCode"),
         Refusal::MoreThanDue { due } => problem.with("due", due),
         Refusal::AreaFull { available } => problem.with("available", available),
         Refusal::WrongOrderState { state } => problem.with("state", state.as_str()),

@@ -103,3 +103,23 @@ notice-card_declined = Ihre Bank hat die Zahlung abgelehnt.
 notice-card_declined-next = Es wurde nichts abgebucht, und Ihre Plätze bleiben reserviert. Versuchen Sie es mit einer anderen Kreditkarte.
 notice-payment_in_progress = Für diese Bestellung läuft bereits eine Zahlung.
 notice-payment_in_progress-next = Es wird nichts doppelt abgebucht. Das Ergebnis sehen Sie gleich hier.
+
+## Refusals of ticket types, promo codes, voids and exchanges, by problem code. `$max` is the problem's `max`.
+
+pricing-promo_code_unknown = Diesen Aktionscode kennen wir nicht.
+pricing-promo_code_expired = Dieser Aktionscode ist abgelaufen.
+pricing-promo_code_used_up = Dieser Aktionscode ist aufgebraucht.
+pricing-too_many_tries = Sie haben zu viele Codes ausprobiert. Bitte warten Sie einige Minuten.
+pricing-ticket_type_not_available = Eine gewählte Ticketart ist für diesen Platz nicht erhältlich.
+pricing-ticket_type_limit = { $max ->
+    [one] Sie können nur ein Ticket dieser Art bestellen.
+   *[other] Sie können höchstens { $max } Tickets dieser Art bestellen.
+}
+pricing-wheelchair_space_required = Zu jedem Begleitticket gehört ein Rollstuhlplatz in derselben Bestellung.
+pricing-amount_changed = Der Gesamtbetrag hat sich geändert. Bitte prüfen Sie ihn, bevor Sie fortfahren.
+pricing-not_counter_sale = Nur Verkäufe an der Kasse lassen sich stornieren. Erstatten Sie diese Bestellung stattdessen.
+pricing-void_period_over = Verkäufe lassen sich 30 Minuten lang stornieren. Erstatten Sie diese Bestellung stattdessen.
+pricing-order_changed = Diese Bestellung wurde seit dem Verkauf geändert und lässt sich nicht mehr stornieren. Erstatten Sie sie stattdessen.
+pricing-pass_refunded = Dieses Ticket wurde erstattet und lässt sich nicht umtauschen.
+pricing-seat_refunded_before = Dieser Platz wurde aus dieser Bestellung erstattet. Verkaufen Sie ihn in einer neuen Bestellung.
+pricing-difference_unpaid = Die neuen Plätze kosten mehr. Kassieren Sie die Differenz oder erlassen Sie sie.

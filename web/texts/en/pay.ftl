@@ -103,3 +103,23 @@ notice-card_declined = Your bank declined the card.
 notice-card_declined-next = You haven’t been charged, and we’re still holding your seats. Please try another card.
 notice-payment_in_progress = A payment for this order is already in progress.
 notice-payment_in_progress-next = You won’t be charged twice. The result will appear here shortly.
+
+## Refusals of ticket types, promo codes, voids and exchanges, by problem code. `$max` is the problem's `max`.
+
+pricing-promo_code_unknown = We don’t recognise this promo code.
+pricing-promo_code_expired = This promo code has expired.
+pricing-promo_code_used_up = This promo code has been used up.
+pricing-too_many_tries = You’ve tried too many codes. Please wait a few minutes.
+pricing-ticket_type_not_available = A ticket type that you chose isn’t available for this seat.
+pricing-ticket_type_limit = { $max ->
+    [one] You can order only one ticket of this type.
+   *[other] You can order up to { $max } tickets of this type.
+}
+pricing-wheelchair_space_required = Each companion ticket needs a wheelchair space in the same order.
+pricing-amount_changed = The total has changed. Please check it before you continue.
+pricing-not_counter_sale = Only box office sales can be voided. Refund this order instead.
+pricing-void_period_over = Sales can be voided for 30 minutes. Refund this order instead.
+pricing-order_changed = This order has changed since the sale, so it can’t be voided. Refund it instead.
+pricing-pass_refunded = This ticket has been refunded, so it can’t be exchanged.
+pricing-seat_refunded_before = This seat was refunded from this order. Sell it in a new order.
+pricing-difference_unpaid = The new seats cost more. Take the difference or waive it.

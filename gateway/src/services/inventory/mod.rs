@@ -6,5 +6,6 @@ pub(super) mod channels;
 pub(super) mod seat_notation;
 pub(super) mod seat_request;
 mod service;
+pub(super) mod ticket_choices;
 
 pub(crate) use service::InventoryService;
