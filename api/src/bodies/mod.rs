@@ -27,6 +27,7 @@ pub mod order_lines;
 pub mod orders;
 pub mod passes;
 pub mod preview;
+pub mod pricing;
 pub mod queue;
 pub mod quotes;
 pub mod reports;

@@ -1,10 +1,12 @@
 //! A cached showtime: immutable data, seats from the feed, and the public status.
 
 mod mutable_details;
+mod pricing;
 
 pub(super) use mutable_details::initial_terms;
 
 use self::mutable_details::MutableDetails;
+use self::pricing::PricingCache;
 use super::broadcast::Broadcasters;
 use super::events::GroupEvents;
 use super::forwards::relocated_from;
@@ -27,7 +29,7 @@ use vestibule_api::media::Media;
 use vestibule_api::since::Since;
 use vestibule_cluster::{ClusterCalls, Consistency, Position};
 use vestibule_engine::{
-    Currency, EventId, EventRecord, GroupId, Money, OrganisationId, QueueState, RoomId, SeatsView, Sequence,
+    Currency, Event, EventId, EventRecord, GroupId, Money, OrganisationId, QueueState, RoomId, SeatsView, Sequence,
     ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
 };
 
@@ -75,6 +77,7 @@ pub(crate) struct Showtime {
     /// The clients of the live streams.
     pub(crate) broadcasters: Broadcasters,
     mutable: MutableDetails,
+    pricing: PricingCache,
     pub(super) cluster: ClusterCalls,
     config: Arc<GatewayConfig>,
     events: Arc<GroupEvents>,
@@ -137,6 +140,7 @@ impl Showtime {
         Arc::new(Self {
             info: ShowtimeInfo { room, ..record.into() },
             mutable: MutableDetails::new(record, &layout.name, &layout.city),
+            pricing: PricingCache::default(),
             layout,
             broadcasters: Broadcasters::new(),
             cluster,
@@ -396,6 +400,9 @@ impl Showtime {
 
     /// Applies an event of this showtime, or buffers it while a snapshot is loaded.
     pub(super) fn apply(&self, record: &EventRecord) {
+        if matches!(record.event, Event::PricingChanged) {
+            self.invalidate_pricing();
+        }
         let mut followed = self.seats.lock();
         if let Some(loading) = &mut followed.loading {
             if loading.buffer.len() >= BUFFER_MAX {

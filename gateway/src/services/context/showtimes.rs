@@ -9,7 +9,7 @@ use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, OrderFilter, OrderState, OrderView,
-    OrganisationId, SEARCH_LEN_MAX, ShowtimeId,
+    OrganisationId, PricingOptions, SEARCH_LEN_MAX, ShowtimeId,
 };
 
 /// The maximum number of replaced sales that are updated along with a showtime.
@@ -43,6 +43,15 @@ impl Context {
         let showtime = self.cache.showtime_or_run(id).await?;
         organiser.require_owner(showtime.info.organisation)?;
         Ok((organiser, showtime))
+    }
+
+    /// A showtime's cached ticket types and tax terms, which are empty below level 4. Editors read them from the
+    /// cluster instead, and call [`Showtime::invalidate_pricing`] after a change.
+    pub(crate) fn pricing_options<'a>(
+        &self,
+        showtime: &'a Showtime,
+    ) -> BoxFuture<'a, Result<Arc<PricingOptions>, ServiceError>> {
+        Box::pin(showtime.pricing_options())
     }
 
     /// A cached event with its showtimes, for pages. See [`EventCache::event`](crate::cache::EventCache::event).

@@ -1,0 +1,260 @@
+//! Ticket types, promo codes and tax rates.
+
+use crate::money::{MoneyBody, MoneyInput, Prices};
+use crate::serde_helpers::each_once;
+use crate::time::Time;
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use std::fmt;
+use std::str::FromStr;
+use utoipa::ToSchema;
+use vestibule_engine::{
+    Currency, Money, PricingOptions, PromoCodeView, PromoEffect, SeatMap, TaxRate, TicketAudience, TicketType,
+};
+
+/// A tax rate in percent, from 0 to 100 with up to three decimals, such as `19` or `8.875`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ToSchema)]
+#[schema(value_type = String)]
+pub struct TaxPercent(pub TaxRate);
+
+impl fmt::Display for TaxPercent {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let TaxRate(rate) = self.0;
+        f.write_str(format!("{}.{:03}", rate / 1_000, rate % 1_000).trim_end_matches('0').trim_end_matches('.'))
+    }
+}
+
+impl FromStr for TaxPercent {
+    type Err = &'static str;
+
+    /// Accepts a point or a comma before the decimals.
+    fn from_str(text: &str) -> Result<Self, &'static str> {
+        let text = text.trim();
+        let (whole, decimals) = text.split_once(['.', ',']).unwrap_or((text, "0"));
+        let is_number = |part: &str| (1..=3).contains(&part.len()) && part.bytes().all(|digit| digit.is_ascii_digit());
+        let rate = format!("{whole}{decimals:0<3}").parse().ok().map(TaxRate);
+        rate.filter(|rate| is_number(whole) && is_number(decimals) && *rate <= TaxRate::MAX)
+            .map(Self)
+            .ok_or("expected a percentage from 0 to 100 with up to three decimals, such as 19 or 8.875")
+    }
+}
+
+impl Serialize for TaxPercent {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+impl<'de> Deserialize<'de> for TaxPercent {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        String::deserialize(deserializer)?.parse().map_err(de::Error::custom)
+    }
+}
+
+/// Who may choose a ticket type online: anybody, buyers whose promo code unlocks it, nobody (`counter`), or one
+/// companion for each wheelchair space in the order.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum TicketAudienceName {
+    #[default]
+    Anybody,
+    PromoCode,
+    Counter,
+    Companion,
+}
+
+impl From<TicketAudience> for TicketAudienceName {
+    fn from(audience: TicketAudience) -> Self {
+        match audience {
+            TicketAudience::Anybody => Self::Anybody,
+            TicketAudience::PromoCode => Self::PromoCode,
+            TicketAudience::Counter => Self::Counter,
+            TicketAudience::Companion => Self::Companion,
+        }
+    }
+}
+
+impl From<TicketAudienceName> for TicketAudience {
+    fn from(name: TicketAudienceName) -> Self {
+        match name {
+            TicketAudienceName::Anybody => Self::Anybody,
+            TicketAudienceName::PromoCode => Self::PromoCode,
+            TicketAudienceName::Counter => Self::Counter,
+            TicketAudienceName::Companion => Self::Companion,
+        }
+    }
+}
+
+/// An alternative to the full price, such as a concession.
+#[derive(Debug, Clone, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct TicketTypeBody {
+    /// The type's number within its showtime, from 1. The full price is 0.
+    pub ticket_type: u8,
+    pub name: String,
+    /// What the holder must show at the door. It may be empty.
+    pub condition: String,
+    /// The prices by category name. The type is not offered in other categories.
+    #[schema(value_type = BTreeMap<String, MoneyBody>)]
+    pub prices: Prices<MoneyBody>,
+    /// How many tickets of this type an online order may have.
+    pub max_per_order: Option<u32>,
+    pub audience: TicketAudienceName,
+    /// `null` if the organisation's rate applies.
+    pub tax_rate: Option<TaxPercent>,
+    /// Whether the type is no longer sold.
+    pub retired: bool,
+}
+
+impl TicketTypeBody {
+    /// All of a showtime's types, including retired ones and those that buyers cannot choose.
+    pub fn list(types: &[TicketType], map: &SeatMap, currency: Currency) -> Vec<Self> {
+        let body = |(it, ticket_type): (&TicketType, u8)| Self {
+            ticket_type,
+            name: it.name.clone(),
+            condition: it.condition.clone(),
+            prices: (map.categories.iter().zip(&it.prices))
+                .filter_map(|(category, &amount)| {
+                    Some((category.name.clone(), Money { amount: amount?, currency }.into()))
+                })
+                .collect(),
+            max_per_order: it.per_order_max,
+            audience: it.audience.into(),
+            tax_rate: it.tax_rate.map(TaxPercent),
+            retired: it.is_retired,
+        };
+        types.iter().zip(1..=u8::MAX).map(body).collect()
+    }
+}
+
+/// A showtime's ticket types.
+#[derive(Debug, Serialize, ToSchema)]
+#[non_exhaustive]
+pub struct TicketTypeList {
+    /// Incremented on each change.
+    pub version: u64,
+    pub items: Vec<TicketTypeBody>,
+}
+
+impl TicketTypeList {
+    pub fn new(options: &PricingOptions, map: &SeatMap, currency: Currency) -> Self {
+        Self { version: options.version, items: TicketTypeBody::list(&options.types, map, currency) }
+    }
+}
+
+/// A ticket type in a request.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct TicketTypeInput {
+    /// The type's number. If present, it must be the type's position in the list, from 1.
+    pub ticket_type: Option<u8>,
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: String,
+    /// What the holder must show at the door.
+    #[serde(default)]
+    #[schema(max_length = 120)]
+    pub condition: String,
+    /// The prices by category name. The type is not offered in other categories.
+    #[serde(deserialize_with = "each_once")]
+    #[schema(value_type = BTreeMap<String, MoneyInput>)]
+    pub prices: Prices<MoneyInput>,
+    /// How many tickets of this type an online order may have.
+    #[schema(minimum = 1)]
+    pub max_per_order: Option<u32>,
+    #[serde(default)]
+    pub audience: TicketAudienceName,
+    /// The rate, if it differs from the organisation's.
+    pub tax_rate: Option<TaxPercent>,
+    /// Stops selling the type.
+    #[serde(default)]
+    pub retired: bool,
+}
+
+/// The body of `PUT /showtimes/{showtime}/ticket-types`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct TicketTypesInput {
+    /// The version that this list is based on; 0 if the showtime has no types yet.
+    pub version: u64,
+    /// All types. A type keeps its position for ever, because tickets refer to it: retire it instead of removing it.
+    #[schema(max_items = 30)]
+    pub items: Vec<TicketTypeInput>,
+}
+
+/// The body of `PUT /showtimes/{showtime}/promo-codes/{code}`. It has exactly one of `percentOff`, `amountOff` and
+/// `unlocksTicketType`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PromoCodeInput {
+    #[schema(minimum = 1, maximum = 100)]
+    pub percent_off: Option<u8>,
+    /// The discount for the whole order.
+    pub amount_off: Option<MoneyInput>,
+    /// The number of a ticket type that buyers with this code may choose.
+    pub unlocks_ticket_type: Option<u8>,
+    /// How many orders may use the code.
+    #[schema(minimum = 1)]
+    pub max_uses: Option<u32>,
+    pub ends_at: Option<Time>,
+}
+
+/// A promo code of one showtime.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct PromoCodeBody {
+    pub code: String,
+    pub percent_off: Option<u8>,
+    pub amount_off: Option<MoneyBody>,
+    pub unlocks_ticket_type: Option<u8>,
+    pub max_uses: Option<u32>,
+    pub ends_at: Option<Time>,
+    /// The orders that use the code. An order that ends unpaid or is voided gives its use back; a refunded one does not.
+    pub uses: u32,
+}
+
+impl PromoCodeBody {
+    pub fn new(view: &PromoCodeView, currency: Currency) -> Self {
+        let (percent_off, amount_off, unlocks_ticket_type) = match view.promo.effect {
+            PromoEffect::Percent(percent) => (Some(percent), None, None),
+            PromoEffect::Amount(amount) => (None, Some(Money { amount, currency }.into()), None),
+            PromoEffect::Unlock(ticket_type) => (None, None, Some(ticket_type.0)),
+        };
+        let (code, max_uses, ends_at) = (view.promo.code.clone(), view.promo.uses_max, view.promo.until.map(Time));
+        Self { code, percent_off, amount_off, unlocks_ticket_type, max_uses, ends_at, uses: view.uses }
+    }
+}
+
+/// A showtime's promo codes, in alphabetical order.
+#[derive(Debug, Serialize, ToSchema)]
+#[non_exhaustive]
+pub struct PromoCodeList {
+    pub items: Vec<PromoCodeBody>,
+}
+
+impl PromoCodeList {
+    pub fn new(codes: &[PromoCodeView], currency: Currency) -> Self {
+        Self { items: codes.iter().map(|view| PromoCodeBody::new(view, currency)).collect() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tax_rates_are_exact_decimals() {
+        for (text, rate) in [("0", 0), ("10", 10_000), ("8.875", 8_875), ("5.5", 5_500), ("100", 100_000)] {
+            assert_eq!(text.parse(), Ok(TaxPercent(TaxRate(rate))));
+            assert_eq!(TaxPercent(TaxRate(rate)).to_string(), text);
+        }
+        assert_eq!(" 7,70 ".parse(), Ok(TaxPercent(TaxRate(7_700))));
+        for text in ["", ".5", "5.", "-1", "+1", "1e1", "100.001", "1.2345", "1.2.3", "19 %"] {
+            assert!(text.parse::<TaxPercent>().is_err(), "{text}");
+        }
+    }
+}
