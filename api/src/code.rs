@@ -191,7 +191,7 @@ codes! {
     422 NothingChosen "nothing_chosen" "Forms only: no seat or order was selected.";
     426 UpgradeRequired "upgrade_required" "This endpoint requires a WebSocket upgrade.";
     429 TooManyRequests "too_many_requests" "Rate limit exceeded for your IP address or user. Nothing was done.";
-    429 TooManyTries "too_many_tries" "Too many password, code or email attempts for this address.";
+    429 TooManyTries "too_many_tries" "Too many password, code or email attempts for this address or buyer.";
     431 HeadTooLarge "head_too_large" "The URL and headers are too long.";
     500 Internal "internal" "Something went wrong on our side.";
     503 NoGroups "no_groups" "The cluster has no group that can host the showtime.";

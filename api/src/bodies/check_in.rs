@@ -109,6 +109,10 @@ pub struct ScannedPassBody {
     pub seat: String,
     /// The price category.
     pub category: String,
+    /// The name of the ticket type, or `null` for the full price.
+    pub ticket_type_name: Option<String>,
+    /// What the holder must show at the door.
+    pub condition: Option<String>,
 }
 
 /// The response to `POST /showtimes/{id}/checkins/batch`.
@@ -185,9 +189,19 @@ pub struct OfflineShowtimeBody {
     /// If true, no pass is valid.
     pub canceled: bool,
     /// Base64 of three unsigned LEB128 numbers per pass. The first is the low 48 bits of the order, minus those of the
-    /// previous pass. The second is the seat or place, as in the code. The third is the generation times 8, plus 4 if
-    /// the holder is inside, plus the state: 0 valid, 1 void, 2 unpaid.
+    /// previous pass. The second is the seat or place, as in the code. The third is the ticket type times 524,288,
+    /// plus the generation times 8, plus 4 if the holder is inside, plus the state: 0 valid, 1 void, 2 unpaid.
     pub passes: String,
+    /// The ticket types, from number 1. Type 0 is the full price.
+    pub ticket_types: Vec<OfflineTicketTypeBody>,
+}
+
+/// A ticket type, as door staff see it.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct OfflineTicketTypeBody {
+    pub name: String,
+    /// What the holder must show at the door. It may be empty.
+    pub condition: String,
 }
 
 /// The response to `GET /showtimes/{id}/passes`.

@@ -53,6 +53,12 @@ pub struct OrderPassBody {
     pub line_state: LineState,
     /// The price at which the pass was sold. `null` for a recipient.
     pub price: Option<MoneyBody>,
+    /// The number of the ticket type. `0` is the full price.
+    pub ticket_type: u8,
+    /// The name of the ticket type, or `null` for the full price.
+    pub ticket_type_name: Option<String>,
+    /// What the holder must show at the door.
+    pub condition: Option<String>,
     /// Whether the pass has been scanned at the door.
     pub used: bool,
     /// Your pending or accepted transfer of the pass.
@@ -76,6 +82,9 @@ impl OrderPassBody {
             line.map_or(Some(Code::Upgrading), |line| line.return_refusal.map(|refusal| Code::of(&refusal.into())));
         Self {
             price: seat.as_ref().or(area.as_ref()).and_then(|place| place.price.clone()),
+            ticket_type: line.map_or(0, |line| line.ticket_type.0),
+            ticket_type_name: line.map(|line| line.type_name.clone()).filter(|name| !name.is_empty()),
+            condition: line.map(|line| line.condition.clone()).filter(|condition| !condition.is_empty()),
             used: line.is_some_and(|line| line.is_used),
             transfer: sent.map(PassTransferBody::new),
             return_refusal: refusal.map(|code| code.as_str().to_owned()),

@@ -3,7 +3,7 @@
 use crate::money::MoneyBody;
 use serde::Serialize;
 use utoipa::ToSchema;
-use vestibule_engine::{CategoryId, Money, Places, SeatIndex, SeatMap};
+use vestibule_engine::{CategoryId, Money, OrderLine, Places, SeatIndex, SeatMap};
 
 /// The data needed to look up the names and prices of a showtime's seats and areas.
 #[derive(Debug, Clone, Copy)]
@@ -19,7 +19,7 @@ pub struct Seating<'a> {
 pub struct PlacesBody {
     /// Numbered seats.
     pub seats: Vec<SeatBody>,
-    /// Standing places, which have no seat number.
+    /// Standing places, which have no seat number. An order lists an area once for each price.
     pub areas: Vec<AreaBody>,
 }
 
@@ -61,5 +61,23 @@ impl PlacesBody {
             Some(AreaBody { area: id, quantity, category, price })
         });
         Self { seats: seats.collect(), areas: areas.collect() }
+    }
+
+    /// Describes order lines, with their own prices instead of those of `seating`.
+    pub fn of_lines<'a>(lines: impl Iterator<Item = &'a OrderLine>, seating: Seating<'_>) -> Self {
+        let mut body = Self { seats: Vec::new(), areas: Vec::new() };
+        for line in lines {
+            let price = Some(MoneyBody::from(line.price));
+            let category = seating.map.category(line.category).map(|it| it.name.clone()).unwrap_or_default();
+            if let Some(label) = line.spot.as_seat().and_then(|seat| seating.index.label(seat)) {
+                body.seats.push(SeatBody { id: label.to_owned(), category, price });
+            } else if let Some(area) = line.spot.as_standing().and_then(|(area, _)| seating.map.area(area)) {
+                match body.areas.iter_mut().find(|it| it.area == area.name && it.price == price) {
+                    Some(listed) => listed.quantity += 1,
+                    None => body.areas.push(AreaBody { area: area.name.clone(), quantity: 1, category, price }),
+                }
+            }
+        }
+        body
     }
 }

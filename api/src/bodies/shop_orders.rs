@@ -5,6 +5,8 @@
 
 use super::accounts::OwnOrderBody;
 use super::orders::{OrderBody, PaymentMethod};
+use super::quotes::TicketChoice;
+use crate::money::MoneyInput;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::{ShopData, UserId};
@@ -25,6 +27,14 @@ pub struct NewOrderInput {
     /// Your own reference for the order, such as a cart id. It need not be unique, and any buyer can choose it.
     #[schema(min_length = 1, max_length = 200)]
     pub external_reference: Option<String>,
+    /// The ticket types. Places that are not named have the full price.
+    #[schema(max_items = 100)]
+    pub tickets: Option<Vec<TicketChoice>>,
+    /// A promo code. Case and spaces are ignored.
+    #[schema(min_length = 1, max_length = 100)]
+    pub promo_code: Option<String>,
+    /// The total that the buyer saw, from `POST /holds/{id}/quote`. Required with `tickets` or `promoCode`.
+    pub expected_total: Option<MoneyInput>,
 }
 
 /// The body of `POST /orders/{id}/payments`.

@@ -11,6 +11,7 @@ use crate::bodies::money::PaymentUnderWayBody;
 use crate::bodies::order_lines::OrderPassList;
 use crate::bodies::orders::{OrderBody, PaidBody};
 use crate::bodies::queue::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
+use crate::bodies::quotes::{QuoteBody, QuoteInput};
 use crate::bodies::seat_map::SeatMapBody;
 use crate::bodies::seats::{CompactSeats, SeatsBody};
 use crate::bodies::shop_orders::{NewOrderInput, NewPaymentInput};
@@ -233,8 +234,28 @@ fn holds() -> Vec<Call> {
     ]
 }
 
+/// The errors for `tickets` and `promoCode`.
+const PRICING_ERRORS: &[Code] = &[
+    Code::NoSuchSeat,
+    Code::NoSuchArea,
+    Code::NotHeld,
+    Code::TicketTypeNotAvailable,
+    Code::TicketTypeLimit,
+    Code::WheelchairSpaceRequired,
+    Code::PromoCodeUnknown,
+    Code::PromoCodeExpired,
+    Code::PromoCodeUsedUp,
+    Code::TooManyTries,
+];
+
 fn orders() -> Vec<Call> {
     vec![
+        call("quoteHold", "POST /holds/{hold}/quote", "Prices a hold with ticket types and a promo code.")
+            .about("A quote changes nothing. A buyer can try ten different codes in ten minutes, here and in orders.")
+            .takes::<QuoteInput>(json!({"tickets": [{"seat": "Stalls-C-12", "ticketType": 1}], "promoCode": "SPRING"}))
+            .returns::<QuoteBody>(200, "The price")
+            .errors(&[Code::HoldGone, Code::HoldHasOrder, Code::OutOfBounds, Code::ShowtimeCanceled])
+            .errors(PRICING_ERRORS),
         call("placeOrder", "POST /orders", "Creates an order from a hold.")
             .about("The seats stay reserved until `payBy`.")
             .requires_idempotency_key()
@@ -251,7 +272,9 @@ fn orders() -> Vec<Call> {
                 Code::WrongQueueState,
                 Code::ShowtimeCanceled,
                 Code::AddressLimit,
-            ]),
+                Code::AmountChanged,
+            ])
+            .errors(PRICING_ERRORS),
         call("getOrder", "GET /orders/{order}", "Returns an order.").returns::<OrderBody>(200, "The order"),
         call("payOrder", "POST /orders/{order}/payments", "Pays an order.")
             .about(

@@ -4,7 +4,7 @@ use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
     Client, Error, HoldId, IdempotencyKey, List, NewOrder, Order, OrderDetails, OrderId, Pass, PassDetails, Payment,
-    PaymentDetails, Token,
+    PaymentDetails, Quote, TicketChoice, Token,
 };
 use bytes::Bytes;
 use serde::Deserialize;
@@ -12,6 +12,18 @@ use serde_json::json;
 
 /// Order operations for buyers.
 impl<C: Connector> Client<C> {
+    /// Prices a hold with ticket types and a promo code.
+    pub async fn quote_hold(
+        &self,
+        access: &Token,
+        hold: &HoldId,
+        tickets: &[TicketChoice],
+        promo_code: Option<&str>,
+    ) -> Result<Quote, Error> {
+        let body = json!({"tickets": tickets, "promoCode": promo_code});
+        self.fetch_json(Call::post(segments!["holds", hold, "quote"]).token(access).json(&body)).await
+    }
+
     /// Creates an order from a hold.
     pub async fn order(
         &self,
@@ -24,7 +36,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/orders").token(access).key(key).json(&body)).await
     }
 
-    /// Like [`order`](Self::order), with the buyer's name.
+    /// Like [`order`](Self::order), with the buyer's name, ticket types or a promo code.
     pub async fn place_order(
         &self,
         access: &Token,

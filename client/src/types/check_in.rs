@@ -119,6 +119,10 @@ pub struct ScannedPass {
     pub seat: String,
     /// The price category.
     pub category: String,
+    /// The name of the ticket type. `None` for the full price.
+    pub ticket_type_name: Option<String>,
+    /// What the holder must show at the door.
+    pub condition: Option<String>,
 }
 
 /// The arrivals at a showtime.
@@ -205,6 +209,18 @@ pub struct OfflineShowtime {
     pub canceled: bool,
     /// The passes, in the encoding that the OpenAPI document describes.
     pub passes: String,
+    /// The ticket types, from number 1.
+    pub ticket_types: Vec<OfflineTicketType>,
+}
+
+/// A ticket type, as door staff see it.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct OfflineTicketType {
+    /// The name.
+    pub name: String,
+    /// What the holder must show at the door. It may be empty.
+    pub condition: String,
 }
 
 /// A valid pass that was found by its buyer's name or email address.

@@ -150,12 +150,29 @@ pub struct NewOrder {
     /// Your own reference for the order, such as a cart id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub external_reference: Option<String>,
+    /// The ticket types. Places that are not named have the full price.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub tickets: Vec<super::TicketChoice>,
+    /// A promo code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<String>,
+    /// The total of the [`Quote`](super::Quote) that the buyer saw. Required with `tickets` or `promo_code`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expected_total: Option<Money>,
 }
 
 impl NewOrder {
     /// Creates a request with only the required fields.
     pub fn new(hold_id: HoldId, email: impl Into<String>) -> Self {
-        Self { hold_id, email: email.into(), name: None, external_reference: None }
+        Self {
+            hold_id,
+            email: email.into(),
+            name: None,
+            external_reference: None,
+            tickets: Vec::new(),
+            promo_code: None,
+            expected_total: None,
+        }
     }
 }
 
@@ -373,6 +390,13 @@ pub struct PassDetails {
     /// The price at which it was sold. `None` for a recipient.
     #[serde(default)]
     pub price: Option<Money>,
+    /// The number of the ticket type. 0 is the full price.
+    #[serde(default)]
+    pub ticket_type: u8,
+    /// The name of the ticket type. `None` for the full price.
+    pub ticket_type_name: Option<String>,
+    /// What the holder must show at the door.
+    pub condition: Option<String>,
     /// Whether the pass has been scanned at the door.
     #[serde(default)]
     pub used: bool,

@@ -3,8 +3,8 @@
 
 use crate::errors::to_error;
 use crate::types::{
-    Admission, Event, EventPage, Guest, Hold, HoldInput, Order, OrderSummary, OwnOrders, PassList, Payment,
-    PaymentMethod, Queue, QueueTicket, Seats, Showtime,
+    Admission, Event, EventPage, Guest, Hold, HoldInput, MoneyInput, Order, OrderSummary, OwnOrders, PassList, Payment,
+    PaymentMethod, Queue, QueueTicket, Seats, Showtime, TicketChoice,
 };
 use async_graphql::{ComplexObject, Context, ID, Object, Result, Schema, Subscription};
 use futures::StreamExt;
@@ -239,6 +239,7 @@ impl Mutation {
     }
 
     /// Turns a hold into an order. Emails use the language of the header `Accept-Language`.
+    /// `tickets` and `promoCode` require `expectedTotal`.
     #[graphql(complexity = "CALL_COST + child_complexity")]
     async fn place_order(
         &self,
@@ -247,9 +248,15 @@ impl Mutation {
         email: String,
         name: Option<String>,
         external_reference: Option<String>,
+        tickets: Option<Vec<TicketChoice>>,
+        promo_code: Option<String>,
+        expected_total: Option<MoneyInput>,
         idempotency_key: Option<String>,
     ) -> Nullable<Order> {
-        let body = json!({"holdId": hold_id, "email": email, "name": name, "externalReference": external_reference});
+        let body = json!({
+            "holdId": hold_id, "email": email, "name": name, "externalReference": external_reference,
+            "tickets": tickets, "promoCode": promo_code, "expectedTotal": expected_total,
+        });
         send(ctx, Call::post("/orders", &[]).body(body).idempotency_key(idempotency_key)).await
     }
 

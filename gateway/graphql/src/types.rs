@@ -247,6 +247,24 @@ pub(crate) struct HoldInput {
     code: Option<String>,
 }
 
+/// The ticket type of a seat, or of standing places. Give either `seat`, or `area` with `quantity`.
+#[derive(InputObject, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct TicketChoice {
+    seat: Option<String>,
+    area: Option<String>,
+    quantity: Option<i32>,
+    /// The type's number. 0 is the full price.
+    ticket_type: i32,
+}
+
+/// An amount in minor units, and its ISO 4217 currency code.
+#[derive(InputObject, Serialize)]
+pub(crate) struct MoneyInput {
+    amount: Long,
+    currency: String,
+}
+
 /// Criteria for the best available seats.
 #[derive(InputObject, Serialize)]
 #[serde(rename_all = "camelCase")]

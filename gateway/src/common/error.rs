@@ -54,6 +54,9 @@ pub(crate) enum ServiceError {
     /// Holds the number of seconds until a retry is allowed.
     #[error("too many passes of this order were sent in the last hour")]
     TransferRateLimited(u32),
+    /// Holds the number of seconds until another code is allowed.
+    #[error("this buyer has tried too many promo codes")]
+    PromoCodesThrottled(u32),
     #[error("an organisation can send {max} test emails an hour: wait, or use the preview")]
     TestEmailLimit { max: usize, retry_after_secs: u32 },
     #[error("this belongs to another organisation")]
@@ -256,7 +259,7 @@ impl ServiceError {
             Self::KeySuspended => Code::KeySuspended,
             Self::OAuth(code, _) => *code,
             Self::Busy(_) => Code::Overloaded,
-            Self::Throttled(_) => Code::TooManyTries,
+            Self::Throttled(_) | Self::PromoCodesThrottled(_) => Code::TooManyTries,
             Self::TransferRateLimited(_) | Self::TestEmailLimit { .. } => Code::TooManyRequests,
             Self::WrongOrganisation => Code::WrongOrganisation,
             Self::NotAdmitted(_) => Code::NotAdmitted,

@@ -139,9 +139,9 @@ impl From<ServiceError> for Problem {
             ServiceError::LacksScope(scope) => problem.with("scope", scope.as_str()),
             ServiceError::WeakPassword(weakness) => problem.with("field", "password").with("reason", weakness.as_str()),
             ServiceError::OAuth(code, detail) => problem.with("error", code.as_str()).with("error_description", detail),
-            ServiceError::Throttled(secs) | ServiceError::TransferRateLimited(secs) => {
-                problem.with_retry_after(|| secs)
-            }
+            ServiceError::Throttled(secs)
+            | ServiceError::PromoCodesThrottled(secs)
+            | ServiceError::TransferRateLimited(secs) => problem.with_retry_after(|| secs),
             ServiceError::TestEmailLimit { retry_after_secs, .. } => problem.with_retry_after(|| retry_after_secs),
             ServiceError::TooManySeats { max } => problem.with("max", max),
             ServiceError::DuplicateSeats { seats }

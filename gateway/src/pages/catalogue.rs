@@ -212,6 +212,10 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
         if let Some(status) = status.as_ref().filter(|status| available_count(&status.view) == 0) {
             visit.add_waitlist_invitation(record.showtime, &status.view, false).await;
         }
+        let is_selling = matches!(row.state, ShowtimeState::Open | ShowtimeState::Soon { .. } | ShowtimeState::Paused);
+        if is_selling && status.as_ref().is_some_and(|status| status.stale_age().is_none()) {
+            visit.mention_reduced_prices(&showtime).await;
+        }
         let as_of = status.and_then(|status| stale_notice(&status, now, cached_event.zone(record.venue)));
         notice = notice.or(as_of);
         showtimes.push(row);

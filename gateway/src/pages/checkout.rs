@@ -4,7 +4,8 @@ use super::form::Form;
 use super::saved_buyer::SavedBuyer;
 use super::seats::hold_view;
 use super::showtime_context::{ShowtimeContext, path_of};
-use super::view_models::moment;
+use super::ticket_choices::{add_choices, pricing_refusal};
+use super::view_models::{moment, money};
 use super::visit::{Visit, error_notice};
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::idempotency::digest;
@@ -45,6 +46,9 @@ pub(super) async fn checkout(
             pay.email.value = email;
         }
     }
+    if let Some(total) = add_choices(visit, &context.showtime, hold, refused.map(|it| it.1)).boxed().await {
+        hold_view.total = money(total);
+    }
     add_payment_methods(visit, &mut pay, &context.showtime, context.cached_event.as_deref()).await;
     visit.details.form.version = hold_fingerprint(hold);
     visit.details.pay.until = hold.expires_at.0;
@@ -70,7 +74,7 @@ async fn prefilled_form(visit: &Visit) -> Pay {
 
 /// Builds a payment form from any previously entered values, without validating them.
 pub(super) fn blank_form(visit: &Visit) -> Pay {
-    let SavedBuyer { name, email } = visit.saved_buyer.clone().unwrap_or_default();
+    let SavedBuyer { name, email, .. } = visit.saved_buyer.clone().unwrap_or_default();
     let [name, email] = [name, email].map(|value| FormField { value, problem: None });
     Pay { name, email, ..pay_form(None, None) }
 }
@@ -128,5 +132,5 @@ pub(super) fn hold_fingerprint(hold: &HoldView) -> String {
 /// The message at the top of the page after a refused form; `None` if a field shows the reason.
 pub(super) fn form_level_notice(pay: &Pay, problem: &Problem) -> Option<Notice> {
     let has_field_error = [&pay.name, &pay.email, &pay.card].iter().any(|field| field.problem.is_some());
-    if has_field_error { None } else { error_notice(problem) }
+    if has_field_error || pricing_refusal(problem).is_some() { None } else { error_notice(problem) }
 }

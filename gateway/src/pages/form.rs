@@ -17,7 +17,7 @@ use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_engine::{Role, UserId};
+use vestibule_engine::{PROMO_CODE_LEN_MAX, Role, SEATS_PER_HOLD_MAX, SpotId, TicketSelection, TicketTypeId, UserId};
 
 /// Maximum form size in bytes; enough for a thousand seats with long names.
 const LEN_MAX: usize = 256 << 10;
@@ -117,6 +117,20 @@ impl Form {
         self.fields.iter().filter(|(name, _)| name != "key").cloned().collect()
     }
 
+    /// The checkout's ticket types other than the full price, and its promo code.
+    pub(super) fn ticket_selection(&self) -> TicketSelection {
+        let parse =
+            |(spot, number): (&str, &str)| Some((SpotId(spot.parse().ok()?), TicketTypeId(number.parse().ok()?)));
+        let types = self.fields_with_prefix("type-").filter_map(parse).filter(|it| it.1 != TicketTypeId::FULL_PRICE);
+        // A code that is too long stays too long, so that it is refused as unknown.
+        let code = self.text("promo").chars().filter(|letter| !letter.is_whitespace() && !letter.is_control());
+        let code: String = code.take(PROMO_CODE_LEN_MAX + 1).collect();
+        TicketSelection {
+            types: types.take(SEATS_PER_HOLD_MAX as usize).collect(),
+            promo_code: (!code.is_empty()).then_some(code),
+        }
+    }
+
     /// The value of a field, parsed as a `T`.
     pub(super) fn parsed<T: FromStr>(&self, name: &str) -> Option<T> {
         self.text(name).parse().ok()
@@ -124,15 +138,16 @@ impl Form {
 }
 
 impl Visit {
-    /// Saves the buyer's name and email address in a cookie, to prefill the next checkout.
+    /// Saves the checkout's fields in a cookie, to prefill the next checkout.
     pub(super) fn save_buyer_details(&mut self, form: &Form) -> Result<(), Problem> {
-        let typed = SavedBuyer::new(form.text("name"), form.text("email"));
+        let selection = Some(form.ticket_selection()).filter(|it| *it != TicketSelection::default());
+        let typed = SavedBuyer::new(form.text("name"), form.text("email"), form.parsed("showtime").zip(selection));
         self.add_cookie(typed.cookie(&self.app.ctx.site())?);
         self.saved_buyer = Some(typed);
         Ok(())
     }
 
-    /// Clears the cookie with the buyer's name and email address.
+    /// Clears the cookie with the checkout's fields.
     pub(super) fn clear_buyer_details(&mut self) -> Result<(), Problem> {
         if self.saved_buyer.take().is_some() {
             self.add_cookie(SavedBuyer::removal_cookie(&self.app.ctx.site())?);

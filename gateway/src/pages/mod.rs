@@ -66,6 +66,7 @@ mod seats;
 mod short_link;
 mod showtime;
 mod showtime_context;
+mod ticket_choices;
 mod tickets;
 mod upload;
 mod view_models;

@@ -17,8 +17,8 @@ use axum::response::Response;
 use futures::future::BoxFuture;
 use http::StatusCode;
 use vestibule_engine::{
-    Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION, SEAT_WHEELCHAIR,
-    Timestamp,
+    Money, OrderId, OrderLines, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION,
+    SEAT_WHEELCHAIR, Timestamp,
 };
 use vestibule_notifications::passes::OrderPass;
 use vestibule_web::View;
@@ -118,6 +118,7 @@ pub(super) fn order_page<'a>(
         let order = found.as_ref().map_or_else(|| here.order.clone(), |found| Box::new(found.view.order.clone()));
         let here = &OrderWithShowtime { order, name: here.name.clone(), showtime: here.showtime.clone() };
         let OrderWithShowtime { order, name, showtime } = here;
+        let priced = with_retry(|| app.ctx.priced_lines_of(here)).await?;
         let cached_event = load_event(&app, showtime).await;
         // Reading the status refreshes the cancellation state. The tickets are shown even if the read fails.
         let _ = showtime.status().await;
@@ -193,12 +194,13 @@ pub(super) fn order_page<'a>(
             // The total is what was paid, so places that were refunded since are listed too.
             lines.extend(passes.iter().filter(|pass| pass.state == PassState::Void).filter_map(refunded_item));
         }
+        let total = priced.map_or(order.total, |all| add_priced_lines(&mut visit, here, all));
         let view = Order {
             order: order.order.to_string(),
             show: show(showtime, cached_event.as_deref()),
             state,
             items: lines,
-            total: money(order.total),
+            total: money(total),
             back,
             email: order.email.clone(),
             name: name.clone(),
@@ -211,6 +213,20 @@ pub(super) fn order_page<'a>(
             .render(status, &View::Order(view), FrameSettings { heading: None, refresh_secs: renew_after, notice })
             .await
     })
+}
+
+/// Lists the lines of an order with their own prices, including refunded ones. Returns their sum, which differs from the
+/// order's total after an exchange.
+fn add_priced_lines(visit: &mut Visit, here: &OrderWithShowtime, all: OrderLines) -> Money {
+    let zero = Money::zero(here.order.total.currency);
+    let (mut total, mut discount, mut lines) = (zero, zero, Vec::new());
+    for line in all.lines.into_iter().filter(|line| !line.is_exchanged) {
+        total.amount += line.price.amount;
+        discount.amount += line.discount.amount;
+        lines.push((line.spot, Money { amount: line.price.amount + line.discount.amount, ..zero }, line.type_name));
+    }
+    visit.details.pay.priced = Some(view_models::priced_items(&here.showtime.layout, lines, discount, all.promo_code));
+    total
 }
 
 /// The line item for a refunded seat or standing place.

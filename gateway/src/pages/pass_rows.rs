@@ -25,6 +25,8 @@ fn row(spot: Spot, line: Option<&OrderLine>, sent: Option<&PassTransfer>, layout
     }
     let Some(line) = line else { return row };
     (row.is_valid, row.is_used) = (line.state.is_valid(), line.is_used);
+    (row.type_name, row.condition) = (line.type_name.clone(), line.condition.clone());
+    row.is_exchanged = line.is_exchanged;
     row.sent_to = sent.filter(|_| row.is_valid).map(|transfer| transfer.email.clone());
     row.is_recipient_erased = row.sent_to.as_deref() == Some(ERASED_ADDRESS);
     row.is_pending = sent.is_some_and(|transfer| transfer.state == PassTransferState::Pending);

@@ -12,11 +12,11 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::services::{HostedPayment, PaymentStage};
+use crate::services::{HostedPayment, OrderExtras, PaymentStage};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_engine::{HoldId, OrderId, OrderState as State, ShowtimeId};
+use vestibule_engine::{Currency, HoldId, Money, OrderId, OrderState as State, ShowtimeId, TicketSelection};
 
 /// `POST /holds/{hold}/order`: places an order for a hold and pays for it.
 ///
@@ -45,17 +45,9 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
         _ if has_moved => Err(Problem::new(Code::HoldChanged, "the showtime has been rescheduled")),
         Ok(_) if has_unconfirmed_email_typo(&form) => Err(out_of_bounds("email", "the address looks mistyped").into()),
         Ok(_) => {
-            with_retry(|| {
-                app.checkout.place_order(
-                    caller,
-                    id,
-                    (form.text("email"), Some(form.text("name"))),
-                    None,
-                    visit.language,
-                    &place,
-                )
-            })
-            .await
+            let (buyer, priced) = ((form.text("email"), Some(form.text("name"))), parse_priced_order(&form)?);
+            let extras = OrderExtras { reference: None, priced: priced.as_ref() };
+            with_retry(|| app.checkout.place_order(caller, id, buyer, extras, visit.language, &place)).await
         }
         Err(problem) => Err(problem),
     };
@@ -68,6 +60,8 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
             return visit.redirect(&order_path(written.value.order.order), Some((id.group(), written.index)), None);
         }
         Ok(written) => return charge(visit, written.value.order.order, &form, &pay).await,
+        // The payment script would repeat a request with the status 429.
+        Err(problem) if problem.code() == Code::TooManyTries => problem.with_status(StatusCode::UNPROCESSABLE_ENTITY),
         Err(problem) => problem,
     };
     // The hold was already ordered, perhaps in another tab with a different email address. Redirect to that order,
@@ -84,10 +78,22 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     render_checkout_error(showtime, visit, problem, &form).await
 }
 
+/// The ticket types and promo code, with the total that the page showed. `None` if the buyer has chosen neither, and the
+/// page showed the full price.
+fn parse_priced_order(form: &Form) -> Result<Option<(TicketSelection, Money)>, Problem> {
+    let selection = form.ticket_selection();
+    if selection == TicketSelection::default() && !form.has("quoted") {
+        return Ok(None);
+    }
+    let shown = form.parsed::<i64>("total").zip(Currency::new(form.text("currency")));
+    let (amount, currency) = shown.ok_or_else(|| Problem::malformed("the fields total and currency are required"))?;
+    Ok(Some((selection, Money { amount, currency })))
+}
+
 /// `POST /showtimes/{id}/checkout`: handles the checkout's other buttons, preserving the entered values.
 ///
 /// `go` selects the action: `seats` returns to seat selection, `more` extends the hold, `again` holds the same seats
-/// again, and `look` only refreshes the page.
+/// again, and `look` refreshes the page, which prices the chosen ticket types and promo code.
 pub(super) async fn handle_checkout_action(
     Id(id): Id<ShowtimeId>,
     mut visit: Visit,

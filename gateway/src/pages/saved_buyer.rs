@@ -1,4 +1,4 @@
-//! The cookie that preserves the name and email address entered at checkout until the order is placed.
+//! The cookie that preserves what the buyer has entered at checkout until the order is placed.
 
 use crate::common::site::Site;
 use crate::http::problem::Problem;
@@ -6,6 +6,7 @@ use crate::http::session;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, HeaderValue};
+use vestibule_engine::{ShowtimeId, TicketSelection, codec};
 
 const COOKIE: &str = "typed";
 /// Long enough to queue again, but short because the cookie holds personal data.
@@ -18,27 +19,31 @@ const LEN_MAX: usize = 254;
 pub(super) struct SavedBuyer {
     pub(super) name: String,
     pub(super) email: String,
+    /// The ticket types and promo code, if any were chosen, and the showtime that they are for.
+    pub(super) selection: Option<(ShowtimeId, TicketSelection)>,
 }
 
 impl SavedBuyer {
     /// Reads the details from the request's cookie.
     pub(super) fn read(headers: &HeaderMap, site: &Site) -> Option<Self> {
         let cookie = session::cookie(headers, COOKIE, site)?;
-        let (name, email) = cookie.split_once('.')?;
-        let text = |field| String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(field).ok()?).ok();
-        Some(Self { name: text(name)?, email: text(email)? })
+        let mut fields = cookie.split('.').map(|field| BASE64_URL_SAFE_NO_PAD.decode(field).ok());
+        let (name, email) = (String::from_utf8(fields.next()??).ok()?, String::from_utf8(fields.next()??).ok()?);
+        let selection = fields.next().flatten().and_then(|bytes| codec::decode(&bytes).ok());
+        Some(Self { name, email, selection })
     }
 
-    /// Truncates both fields to [`LEN_MAX`].
-    pub(super) fn new(name: &str, email: &str) -> Self {
+    /// Truncates both texts to [`LEN_MAX`].
+    pub(super) fn new(name: &str, email: &str, selection: Option<(ShowtimeId, TicketSelection)>) -> Self {
         let [name, email] = [name, email].map(|text| text.chars().take(LEN_MAX).collect());
-        Self { name, email }
+        Self { name, email, selection }
     }
 
     /// The `Set-Cookie` value that stores the details.
     pub(super) fn cookie(&self, site: &Site) -> Result<HeaderValue, Problem> {
-        let value = [&self.name, &self.email].map(|text| BASE64_URL_SAFE_NO_PAD.encode(text)).join(".");
-        session::set_cookie(COOKIE, &value, TTL_SECS, site)
+        let mut fields = vec![BASE64_URL_SAFE_NO_PAD.encode(&self.name), BASE64_URL_SAFE_NO_PAD.encode(&self.email)];
+        fields.extend(self.selection.iter().map(|selection| BASE64_URL_SAFE_NO_PAD.encode(codec::encode(selection))));
+        session::set_cookie(COOKIE, &fields.join("."), TTL_SECS, site)
     }
 
     /// The `Set-Cookie` value that deletes the details.

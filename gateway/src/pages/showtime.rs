@@ -188,6 +188,7 @@ fn render_page<'a>(
             }
             _ if held.is_some() || context.can_choose_seats() => {
                 visit.add_stage_layout(&context.showtime, context.cached_event.as_deref());
+                visit.mention_reduced_prices(&context.showtime).await;
                 let form = refused.as_ref().map(|refused| refused.form);
                 let ticket = context.standing.ticket.as_ref();
                 visit.details.session.ticket =

@@ -2,12 +2,14 @@
 
 use crate::cache::{CachedEvent, Layout, Showtime};
 pub(super) use crate::common::validation::order_number;
-use crate::services::OrderWithShowtime;
+use crate::services::{OrderWithShowtime, current_lines};
 use std::collections::BTreeMap;
-use vestibule_engine::{CategoryCounts, HoldId, Places, SeatId, Timestamp};
+use vestibule_engine::{CategoryCounts, HoldId, OrderLines, Places, SeatId, SpotId, Timestamp};
 use vestibule_notifications::passes::{OrderPass, Spot};
 use vestibule_notifications::seats;
-use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatKind, SeatName, Show};
+use vestibule_web::views::{
+    HoldItem, Moment, Money, Pass, PassState, PriceGroup, PricedItems, SeatKind, SeatName, Show,
+};
 
 pub(super) fn money(money: vestibule_engine::Money) -> Money {
     Money { amount: money.amount, currency: money.currency.to_string() }
@@ -97,11 +99,60 @@ pub(super) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) 
     seats.chain(areas).collect()
 }
 
+/// Like [`items`], with the prices of an order's own lines.
+pub(super) fn line_items(places: &Places, all: &OrderLines, layout: &Layout) -> Vec<HoldItem> {
+    let (mut lines, mut items) = (current_lines(places, all), Vec::new());
+    lines.sort_by_cached_key(|line| spot_sort_key(layout, line.spot));
+    for item in lines.iter().filter_map(|line| spot_item(layout, line.spot, line.price)) {
+        match (items.last_mut(), item) {
+            (Some(HoldItem::Places { area, quantity, price }), HoldItem::Places { area: other, price: more, .. })
+                if *area == other =>
+            {
+                *quantity += 1;
+                price.amount = price.amount.saturating_add(more.amount);
+            }
+            (_, item) => items.push(item),
+        }
+    }
+    items
+}
+
+/// The sort key of a seat or standing place in lists: seats come first.
+pub(super) fn spot_sort_key(layout: &Layout, spot: SpotId) -> impl Ord + use<> {
+    (spot.as_seat().is_none(), spot.as_seat().map(|seat| seat_sort_key(layout, seat)), spot)
+}
+
+/// One seat or standing place at this price.
+pub(super) fn spot_item(layout: &Layout, spot: SpotId, price: vestibule_engine::Money) -> Option<HoldItem> {
+    let price = money(price);
+    Some(match spot.as_seat() {
+        Some(seat) => {
+            HoldItem::Seat { id: layout.index.label(seat)?.to_owned(), name: seat_name(layout, seat)?, price }
+        }
+        None => HoldItem::Places { area: layout.map.area(spot.as_standing()?.0)?.name.clone(), quantity: 1, price },
+    })
+}
+
+/// The summary of a quote or an order. Each line has a place, its price before the discount and its type's name.
+pub(super) fn priced_items(
+    layout: &Layout,
+    mut lines: Vec<(SpotId, vestibule_engine::Money, String)>,
+    discount: vestibule_engine::Money,
+    promo_code: Option<String>,
+) -> PricedItems {
+    lines.sort_by_cached_key(|line| spot_sort_key(layout, line.0));
+    let mut priced = PricedItems::default();
+    priced.lines =
+        lines.into_iter().filter_map(|(spot, price, name)| Some((spot_item(layout, spot, price)?, name))).collect();
+    (priced.discount, priced.promo_code) = ((discount.amount > 0).then(|| money(discount)), promo_code);
+    priced
+}
+
 /// A pass with the name and price of its place, and the name of the guest.
 pub(super) fn pass(pass: OrderPass, OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> Pass {
     // A pass that was sent to somebody else is shown like a used one: without a code, but not as refunded.
     let without_code = if pass.is_valid() { PassState::Used } else { PassState::Void };
-    let pass = pass.pass;
+    let OrderPass { pass, line, .. } = pass;
     let (layout, terms) = (&showtime.layout, showtime.terms());
     let prices = terms.prices_of(order.hold);
     let (seat, area, category) = match pass.spot {
@@ -111,7 +162,7 @@ pub(super) fn pass(pass: OrderPass, OrderWithShowtime { order, name, showtime }:
             (None, area.map(|area| area.name.clone()), area.map(|area| area.category))
         }
     };
-    let price = category.and_then(|category| prices.get(usize::from(category.0)));
+    let price = line.as_ref().map(|line| &line.price).or_else(|| prices.get(usize::from(category?.0)));
     Pass {
         state: if pass.code.is_some() { PassState::Valid } else { without_code },
         code: pass.code.unwrap_or_default(),

@@ -1,7 +1,7 @@
 //! API handlers for the caller's account.
 
 use super::address_records::records_body;
-use super::orders::{shop_order_bodies, shop_order_body};
+use super::orders::{order_bodies_with, shop_order_bodies};
 use super::pagination::Page;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
@@ -23,7 +23,7 @@ use vestibule_api::bodies::accounts::*;
 use vestibule_api::bodies::address_records::AccountExportBody;
 use vestibule_api::bodies::shop_orders::{OwnShopOrderBody, OwnShopOrderList};
 use vestibule_api::time::Time;
-use vestibule_engine::{Account, AuthLevel, OrganisationId, Session, ShopData, UserId};
+use vestibule_engine::{Account, AuthLevel, OrganisationId, Session, UserId};
 use vestibule_web::Language;
 
 type HandlerResult = Result<Response, Problem>;
@@ -92,7 +92,7 @@ async fn order_list(
         loaded.push(order);
     }
     let bodies = match is_summary {
-        true => loaded.iter().map(|order| shop_order_body(order, ShopData::default())).collect(),
+        true => order_bodies_with(app, &loaded, Default::default()).await?,
         false => shop_order_bodies(app, &loaded).await?,
     };
     let items = bodies.into_iter().zip(links);

@@ -136,8 +136,8 @@ fn result_body(ScanDecision { verdict, place, earlier }: ScanDecision) -> ScanRe
     ScanResultBody { result: verdict, pass: place.map(pass_body), first_door, first_at }
 }
 
-fn pass_body(PassPlace { pass_id, seat, category, .. }: PassPlace) -> ScannedPassBody {
-    ScannedPassBody { pass_id, seat, category }
+fn pass_body(PassPlace { pass_id, seat, category, type_name, condition, .. }: PassPlace) -> ScannedPassBody {
+    ScannedPassBody { pass_id, seat, category, ticket_type_name: type_name, condition }
 }
 
 fn scanner_body(Scanner { id, door, expires_at }: Scanner) -> ScannerBody {

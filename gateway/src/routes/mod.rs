@@ -212,6 +212,7 @@ table! {
     PATCH "/holds/{hold}" Owner => holds::change;
     DELETE "/holds/{hold}" Owner => holds::release;
     POST "/holds/{hold}/extend" Owner => holds::extend;
+    POST "/holds/{hold}/quote" Owner => orders::quote;
     POST "/orders" Owner => orders::create;
     GET "/orders" Organisation(Orders) => box_office::list;
     GET "/order-changes" Organisation(Orders) => box_office::list_changes;

@@ -7,20 +7,24 @@ use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::query_warnings::warn;
 use crate::http::responses::{json, replayed};
-use crate::services::{AppState, NextRefundStatus, OrderWithShowtime, RefundSelection, WriteResult};
+use crate::services::{
+    AppState, NextRefundStatus, OrderExtras, OrderWithShowtime, RefundSelection, WriteResult, current_lines,
+};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
 use http::StatusCode;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::order_lines::{OrderPassBody, OrderPassList};
 use vestibule_api::bodies::orders::{OrderBody, Payer, PlacesInput, RefundInput, RefundedBody};
 use vestibule_api::bodies::passes::{PassBody, PassState};
-use vestibule_api::bodies::seating::SeatBody;
+use vestibule_api::bodies::quotes::{QuoteBody, QuoteInput};
+use vestibule_api::bodies::seating::{PlacesBody, SeatBody};
 use vestibule_api::bodies::shop_orders::{NewOrderInput, ShopOrderBody};
 use vestibule_api::time::Time;
-use vestibule_engine::{CategoryId, OrderId, PassTransfer, ShopData};
+use vestibule_engine::{CategoryId, HoldId, OrderId, OrderLines, PassTransfer, ShopData};
 use vestibule_notifications::passes::{OrderPass, Spot};
 
 /// The header `Vestibule-Warning` of a refund without an idempotency key.
@@ -37,10 +41,36 @@ pub(super) async fn create(
     key.required()?;
     let hold = input.hold_id.parse().map_err(|_| no_such_hold())?;
     let (buyer, reference) = ((input.email.as_str(), input.name.as_deref()), input.external_reference.as_deref());
-    let written = app.checkout.place_order(caller, hold, buyer, reference, language, &key).await?;
+    let tickets = input.tickets.unwrap_or_default();
+    let priced = match input.expected_total {
+        Some(total) => {
+            let resolving = app.checkout.resolve_selection(caller, hold, &tickets, input.promo_code);
+            Some((Box::pin(resolving).await?.0, total.into()))
+        }
+        None if tickets.is_empty() && input.promo_code.is_none() => None,
+        None => {
+            let detail = "expectedTotal is required with tickets or promoCode: get it from POST /holds/{id}/quote";
+            return Err(Problem::malformed(detail).with("field", "expectedTotal"));
+        }
+    };
+    let extras = OrderExtras { reference, priced: priced.as_ref() };
+    let written = app.checkout.place_order(caller, hold, buyer, extras, language, &key).await?;
     let mut data = ShopData::default();
     data.reference = input.external_reference;
-    Ok(replayed(json(StatusCode::CREATED, &shop_order_body(&written.value, data))?, written.replayed))
+    let body = ShopOrderBody::new(order_body(&app, &written.value).await, written.value.order.user, data);
+    Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
+}
+
+/// `POST /holds/{id}/quote`
+pub(super) async fn quote(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<HoldId>,
+    caller: Caller,
+    Body(input): Body<QuoteInput>,
+) -> Result<Response, Problem> {
+    let (selection, showtime) = app.checkout.resolve_selection(caller, id, &input.tickets, input.promo_code).await?;
+    let quote = app.checkout.quote_hold(caller, id, selection).await?;
+    json(StatusCode::OK, &QuoteBody::new(&quote, showtime.seating(&[])))
 }
 
 /// `GET /orders/{id}`
@@ -51,7 +81,8 @@ pub(super) async fn show(
 ) -> Result<Response, Problem> {
     let value = app.checkout.get_order(caller, id).await?;
     let data = app.ctx.get_shop_data(vec![id]).await?.remove(&id).unwrap_or_default();
-    json(StatusCode::OK, &shop_order_body(&value, data))
+    let lines = app.ctx.priced_lines_of(&value).await?;
+    json(StatusCode::OK, &ShopOrderBody::new(priced_order_body(&value, lines.as_ref()), value.order.user, data))
 }
 
 /// `GET /orders/{id}/passes`
@@ -76,10 +107,10 @@ pub(super) async fn cancel(
 ) -> Result<Response, Problem> {
     if caller.organiser().is_ok() && app.checkout.get_order(caller, id).await?.order.user != caller.user {
         let written = app.checkout.cancel_order_as_organiser(caller, id, &key).await?;
-        return order_response(StatusCode::OK, &app.checkout.get_order(caller, id).await?, written.replayed);
+        return order_response(&app, &app.checkout.get_order(caller, id).await?, written.replayed).await;
     }
     let written = app.checkout.cancel_order(caller, id, &key).await?;
-    order_response(StatusCode::OK, &written.value, written.replayed)
+    order_response(&app, &written.value, written.replayed).await
 }
 
 /// `POST /orders/{id}/refunds`, by the organiser.
@@ -103,7 +134,7 @@ pub(super) async fn refund_response(
     app: &AppState,
     written: WriteResult<OrderWithShowtime>,
 ) -> Result<Response, Problem> {
-    let order = order_body(&written.value);
+    let order = order_body(app, &written.value).await;
     // The refund has succeeded, so a failed read must not fail the request.
     let by_hand = match app
         .bank_transfers
@@ -119,12 +150,12 @@ pub(super) async fn refund_response(
     Ok(replayed(json(StatusCode::ACCEPTED, &RefundedBody { order, paid_back_by })?, written.replayed))
 }
 
-pub(super) fn order_response(
-    status: StatusCode,
+pub(super) async fn order_response(
+    app: &AppState,
     order: &OrderWithShowtime,
     was_replayed: bool,
 ) -> Result<Response, Problem> {
-    Ok(replayed(json(status, &order_body(order))?, was_replayed))
+    Ok(replayed(json(StatusCode::OK, &order_body(app, order).await)?, was_replayed))
 }
 
 /// Describes a pass. With `received`, the body is for that transfer's recipient and has neither a price nor the buyer.
@@ -134,8 +165,12 @@ pub(super) fn pass_body(
     received: Option<&PassTransfer>,
 ) -> OrderPassBody {
     let (layout, terms) = (&showtime.layout, showtime.terms());
-    let seating = showtime.seating(if received.is_some() { &[] } else { terms.prices_of(order.hold) });
-    let named = |id: &str, category: CategoryId| SeatBody::new(id, category, seating);
+    let seating = showtime.seating(terms.prices_of(order.hold));
+    let named = |id: &str, category: CategoryId| {
+        let listed = SeatBody::new(id, category, seating);
+        let price = line.as_ref().map(|line| line.price.into()).or(listed.price).filter(|_| received.is_none());
+        SeatBody { price, ..listed }
+    };
     let (seat, area) = match pass.spot {
         Spot::Seat(id) => {
             let seat = layout.index.label(id).zip(layout.index.category(id));
@@ -179,12 +214,26 @@ fn parse_refund(input: RefundInput) -> Result<RefundRequest, Problem> {
     Ok(RefundRequest { part, keeps_places: input.keep_seats.unwrap_or(false), reason: input.reason })
 }
 
-pub(super) fn order_body(OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> OrderBody {
-    OrderBody::new(order, name.as_deref(), showtime.seating(showtime.terms().prices_of(order.hold)))
+/// Describes an order after a change. The change has succeeded, so a failed read only leaves out the places' prices.
+pub(super) async fn order_body(app: &AppState, loaded: &OrderWithShowtime) -> OrderBody {
+    match app.ctx.priced_lines_of(loaded).await {
+        Ok(lines) => priced_order_body(loaded, lines.as_ref()),
+        Err(_) => OrderBody::new(&loaded.order, loaded.name.as_deref(), loaded.showtime.seating(&[])),
+    }
 }
 
-pub(super) fn shop_order_body(loaded: &OrderWithShowtime, data: ShopData) -> ShopOrderBody {
-    ShopOrderBody::new(order_body(loaded), loaded.order.user, data)
+/// Describes an order with the prices of its lines, or without lines with the list prices of its hold.
+fn priced_order_body(
+    OrderWithShowtime { order, name, showtime }: &OrderWithShowtime,
+    lines: Option<&OrderLines>,
+) -> OrderBody {
+    let terms = showtime.terms();
+    let seating = showtime.seating(terms.prices_of(order.hold));
+    let mut body = OrderBody::new(order, name.as_deref(), seating);
+    if let Some(lines) = lines {
+        body.places = PlacesBody::of_lines(current_lines(&order.places, lines).into_iter(), seating);
+    }
+    body
 }
 
 /// Describes orders with what shops have attached to them, which takes one query per group.
@@ -193,6 +242,19 @@ pub(super) async fn shop_order_bodies(
     orders: &[OrderWithShowtime],
 ) -> Result<Vec<ShopOrderBody>, ServiceError> {
     let ids = orders.iter().map(|loaded| loaded.order.order).collect();
-    let mut data = app.ctx.get_shop_data(ids).await?;
-    Ok(orders.iter().map(|it| shop_order_body(it, data.remove(&it.order.order).unwrap_or_default())).collect())
+    order_bodies_with(app, orders, app.ctx.get_shop_data(ids).await?).await
+}
+
+/// Describes orders with this data of shops.
+pub(super) async fn order_bodies_with(
+    app: &AppState,
+    orders: &[OrderWithShowtime],
+    mut data: BTreeMap<OrderId, ShopData>,
+) -> Result<Vec<ShopOrderBody>, ServiceError> {
+    let lines = app.ctx.get_priced_lines(orders).await?;
+    let body = |loaded: &OrderWithShowtime| {
+        let (id, user) = (loaded.order.order, loaded.order.user);
+        ShopOrderBody::new(priced_order_body(loaded, lines.get(&id)), user, data.remove(&id).unwrap_or_default())
+    };
+    Ok(orders.iter().map(body).collect())
 }

@@ -43,7 +43,7 @@ pub(super) async fn pay(
     match input.method {
         PaymentMethod::Card { token: Some(card) } => {
             let written = app.payments.pay_by_card(caller, id, &card, &key).await?;
-            Ok(replayed(paid_response(&written.value)?, written.replayed))
+            Ok(replayed(paid_response(&app, &written.value).await?, written.replayed))
         }
         PaymentMethod::Card { token: None } => {
             let HostedPayment { payment, stage, loaded: here } = match &input.return_url {
@@ -52,7 +52,8 @@ pub(super) async fn pay(
             };
             let (status, redirect_url) = match stage {
                 PaymentStage::Finished(outcome) => {
-                    return paid_response(&CardPaymentResult { payment, outcome, order_with_showtime: here });
+                    return paid_response(&app, &CardPaymentResult { payment, outcome, order_with_showtime: here })
+                        .await;
                 }
                 PaymentStage::Redirect(path) if path.starts_with('/') => {
                     (PaymentProgress::RequiresAction, Some(app.ctx.site().url(&path)))
@@ -62,7 +63,7 @@ pub(super) async fn pay(
             };
             json(
                 StatusCode::ACCEPTED,
-                &PaymentUnderWayBody { redirect_url, ..pending_body(&here, Some(payment), status) },
+                &PaymentUnderWayBody { redirect_url, ..pending_body(&app, &here, Some(payment), status).await },
             )
         }
         PaymentMethod::Transfer {} => {
@@ -71,13 +72,17 @@ pub(super) async fn pay(
                 app.bank_transfers.get_order_payment_status(&here, false).await?.transfer.and_then(transfer_body);
             json(
                 StatusCode::ACCEPTED,
-                &PaymentUnderWayBody { transfer, ..pending_body(&here, None, PaymentProgress::AwaitingTransfer) },
+                &PaymentUnderWayBody {
+                    transfer,
+                    ..pending_body(&app, &here, None, PaymentProgress::AwaitingTransfer).await
+                },
             )
         }
     }
 }
 
-fn paid_response(
+async fn paid_response(
+    app: &AppState,
     CardPaymentResult { payment, outcome, order_with_showtime: here }: &CardPaymentResult,
 ) -> Result<Response, Problem> {
     let body = PaidBody {
@@ -85,12 +90,17 @@ fn paid_response(
         order_id: here.order.order.to_string(),
         status: payment_status(*outcome),
         amount: here.order.total.into(),
-        order: order_body(here),
+        order: order_body(app, here).await,
     };
     json(StatusCode::OK, &body)
 }
 
-fn pending_body(here: &OrderWithShowtime, payment: Option<PaymentId>, status: PaymentProgress) -> PaymentUnderWayBody {
+async fn pending_body(
+    app: &AppState,
+    here: &OrderWithShowtime,
+    payment: Option<PaymentId>,
+    status: PaymentProgress,
+) -> PaymentUnderWayBody {
     PaymentUnderWayBody {
         payment_id: payment.map(|payment| payment.to_string()),
         order_id: here.order.order.to_string(),
@@ -98,7 +108,7 @@ fn pending_body(here: &OrderWithShowtime, payment: Option<PaymentId>, status: Pa
         redirect_url: None,
         transfer: None,
         amount: here.order.total.into(),
-        order: order_body(here),
+        order: order_body(app, here).await,
     }
 }
 
@@ -145,7 +155,7 @@ pub(super) async fn reverse_entry(
     let entry =
         entry.map_err(|_| Problem::malformed("paymentId: not a payment id".to_owned()).with("field", "paymentId"))?;
     let written = app.payments.reverse_entry(caller, id, entry, &input.reason.unwrap_or_default()).await?;
-    order_response(StatusCode::OK, &written.value, written.replayed)
+    order_response(&app, &written.value, written.replayed).await
 }
 
 /// `POST /orders/{id}/transfers`
@@ -160,7 +170,7 @@ pub(super) async fn confirm_transfer(
     let day = input.day.map(|text| day("day", &text)).transpose()?;
     let moved = ManualTransaction { amount: input.amount.into(), day, note: input.note.unwrap_or_default() };
     let written = app.bank_transfers.confirm_transfer(caller, id, (moved, input.line_id.as_deref()), &key).await?;
-    order_response(StatusCode::OK, &written.value, written.replayed)
+    order_response(&app, &written.value, written.replayed).await
 }
 
 /// `POST /orders/{id}/own-refunds`
@@ -179,7 +189,7 @@ pub(super) async fn record_manual_refund(
         OwnWay::Cash => "cash",
     };
     let written = app.bank_transfers.record_manual_refund(caller, id, (moved, way), &key).await?;
-    order_response(StatusCode::OK, &written.value, written.replayed)
+    order_response(&app, &written.value, written.replayed).await
 }
 
 /// `GET /showtimes/{id}/transfer`

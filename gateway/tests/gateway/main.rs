@@ -81,6 +81,7 @@ mod statements;
 mod suppression;
 mod teams;
 mod throughput;
+mod ticket_choices;
 mod tokens;
 mod transfer_deadlines;
 mod transfers;

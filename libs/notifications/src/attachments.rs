@@ -67,6 +67,8 @@ impl BookingDetails {
         let ticket = |(index, ticket): (usize, &Ticket)| {
             let number = Some(ticket.number.clone());
             let facts = [
+                ("pass-type", &ticket.type_name),
+                ("pass-condition", &ticket.condition),
                 ("pass-name", &self.name),
                 ("price", &ticket.price),
                 ("order", &self.number),

@@ -6,7 +6,7 @@ use crate::reader::{ShowtimeInfo, ShowtimeSeats};
 use crate::seats;
 use std::sync::Arc;
 use vestibule_documents::isolate;
-use vestibule_engine::{BoughtView, CategoryId, Money, Picture, Places, Timestamp};
+use vestibule_engine::{BoughtView, CategoryId, Money, OrderLines, OrderView, Picture, Places, Timestamp};
 use vestibule_web::views::{self, Moment, SeatKind};
 use vestibule_web::{Language, Words};
 
@@ -59,8 +59,21 @@ pub(crate) struct Ticket {
     pub(crate) place: String,
     /// The label of a wheelchair space or companion seat.
     pub(crate) accessibility_label: Option<String>,
+    /// The name of the ticket type, unless it is the full price.
+    pub(crate) type_name: Option<String>,
+    /// What the holder must show at the door.
+    pub(crate) condition: Option<String>,
     pub(crate) price: Option<String>,
     pub(crate) code: String,
+}
+
+impl Ticket {
+    /// The accessibility label, the ticket type and its condition, in one line.
+    pub(crate) fn labels(&self) -> Option<String> {
+        let labels = [&self.accessibility_label, &self.type_name, &self.condition];
+        let labels: Vec<&str> = labels.into_iter().flatten().map(String::as_str).collect();
+        (!labels.is_empty()).then(|| labels.join(" · "))
+    }
 }
 
 impl Show {
@@ -98,6 +111,13 @@ pub(crate) fn money_view(amount: Money) -> views::Money {
     views::Money { amount: amount.amount, currency: amount.currency.to_string() }
 }
 
+/// The price of an order. `OrderView::total` does not follow exchanges, so the lines take precedence.
+pub(crate) fn order_price(order: &OrderView, lines: Option<&OrderLines>) -> Money {
+    let Some(all) = lines else { return order.total };
+    let prices = all.lines.iter().filter(|line| !line.is_exchanged).map(|line| line.price.amount);
+    Money { amount: prices.fold(0, i64::saturating_add), ..order.total }
+}
+
 /// The name and category of a seat or standing place.
 pub(crate) fn place_of(spot: Spot, seating: &ShowtimeSeats, words: Words) -> Option<(String, CategoryId)> {
     let ShowtimeSeats { map, index, .. } = seating;
@@ -132,16 +152,20 @@ pub(crate) fn tickets(
     let (ShowtimeSeats { map, index, .. }, words) = (seating, Words::of(language));
     let seat_of = |pass: &Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };
     passes.sort_by_cached_key(|it| seat_of(&it.pass).map(|seat| seats::listed_at(map, index, seat)));
-    let ticket = |OrderPass { pass, number, .. }| {
+    let ticket = |OrderPass { pass, number, line, .. }| {
         let (place, category) = place_of(pass.spot, seating, words)?;
         let kind = seat_of(&pass).and_then(|seat| seats::kind_of(map, index, seat));
         let mark = kind
             .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));
-        let price = info.terms.prices_of(bought.order.hold).get(usize::from(category.0));
+        let list_price = info.terms.prices_of(bought.order.hold).get(usize::from(category.0));
+        let price = line.as_ref().map(|line| &line.price).or(list_price);
+        let text = |text: &String| (!text.is_empty()).then(|| isolate(text.clone()));
         Some(Ticket {
             number,
             place,
             accessibility_label: mark,
+            type_name: line.as_ref().and_then(|line| text(&line.type_name)),
+            condition: line.as_ref().and_then(|line| text(&line.condition)),
             price: price.map(|price| words.money_column(&money_view(*price))),
             code: pass.code?,
         })
@@ -165,6 +189,8 @@ impl BookingDetails {
                 number: format!("1-0001-{position}"),
                 place: words.seat(&name),
                 accessibility_label: None,
+                type_name: None,
+                condition: None,
                 price: Some(words.money_column(&euros(4_500))),
                 code: format!("SAMPLE TICKET {seat}"),
             }

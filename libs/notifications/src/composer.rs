@@ -109,10 +109,8 @@ impl Composer {
             reader.keys().await?,
         );
         let show = Show::new(&info, format!("{}@{}", order.order, self.host()));
-        let passes = match show.is_canceled {
-            true => Vec::new(),
-            false => keys.0.of_buyer(bought, lines_if_supported(self.cluster(), order.order).await?.as_ref())?,
-        };
+        let lines = lines_if_supported(self.cluster(), order.order).await?;
+        let passes = if show.is_canceled { Vec::new() } else { keys.0.of_buyer(bought, lines.as_ref())? };
         let has_sent_tickets = passes.iter().any(|it| it.is_valid() && it.sent.is_some());
         let had_tickets = order.state == OrderState::Completed || bought.refunded != Default::default();
         Ok(BookingDetails {
@@ -122,7 +120,7 @@ impl Composer {
             show,
             name: bought.name.clone(),
             number: Some(order_number(order.order)),
-            paid: had_tickets.then(|| money_view(order.total)),
+            paid: had_tickets.then(|| money_view(booking_details::order_price(order, lines.as_ref()))),
             tickets: booking_details::tickets(passes, bought, &seating, &info, language),
             has_sent_tickets,
             link: self.url(&format!("/t/{}?lang={}", keys.1.code(order.order, link), language.code())),

@@ -144,7 +144,10 @@ impl EmailReason {
 fn order_summary(booking: &BookingDetails) -> Vec<(String, String)> {
     let Some(paid) = &booking.paid else { return Vec::new() };
     let tickets = booking.tickets.iter().filter(|_| booking.tickets.len() <= ATTACHED_TICKETS_MAX);
-    let lines = tickets.filter_map(|ticket| Some((ticket.place.clone(), ticket.price.clone()?)));
+    let lines = tickets.filter_map(|ticket| {
+        let label = ticket.type_name.iter().fold(ticket.place.clone(), |place, name| format!("{place} ({name})"));
+        Some((label, ticket.price.clone()?))
+    });
     lines.chain([(booking.words().word("email-paid"), booking.words().money_column(paid))]).collect()
 }
 
@@ -227,7 +230,7 @@ impl Email {
             || matches!(occasion, EmailReason::PassTransfer { has_calendar: true, .. });
         let ticket = |(index, ticket): (usize, &crate::booking_details::Ticket)| EmailTicketView {
             place: ticket.place.clone(),
-            mark: ticket.accessibility_label.clone(),
+            mark: ticket.labels(),
             picture: (index < pictures)
                 .then(|| (qr_image_name(index), words.say("email-code", &[("seat", &ticket.place)]))),
         };

@@ -36,6 +36,8 @@ mod rooms;
 mod seat_selection;
 #[path = "settings.rs"]
 mod settings;
+#[path = "ticket_choices.rs"]
+mod ticket_choices;
 #[path = "waitlist.rs"]
 mod waitlist;
 
@@ -174,6 +176,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     money::add_all(&mut samples);
     notifications::add_all(&mut samples);
     passes::add_all(&mut samples);
+    ticket_choices::add_all(&mut samples);
     identity::add_all(&mut samples);
     room_exit::add_all(&mut samples);
     waitlist::add_all(&mut samples);

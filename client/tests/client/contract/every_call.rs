@@ -171,6 +171,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         order(token, hold, "ann@example.org", key);
         place_order(token, &NewOrder::new(hold.clone(), text()), key);
         place_order(token, &with!(NewOrder::new(hold.clone(), text()), name: Some(text()), external_reference: Some(text())), key);
+        quote_hold(token, hold, &[vestibule_client::TicketChoice::seat(text(), 1), vestibule_client::TicketChoice::area(text(), 2, 1)], Some("SPRING"));
+        place_order(token, &with!(NewOrder::new(hold.clone(), text()), tickets: vec![vestibule_client::TicketChoice::seat(text(), 1), vestibule_client::TicketChoice::area(text(), 2, 1)], promo_code: Some(text()), expected_total: Some(money())), key);
         get_order(token, order);
         order_details(token, order);
         passes(token, order);

@@ -159,12 +159,12 @@ impl Showtime {
         if may_differ { self.read_terms(Consistency::AppliedMin(index)).await } else { Ok(()) }
     }
 
-    /// Ensures that the prices of a hold or order are cached. A total that does not match means that prices changed or
-    /// that part was refunded.
+    /// Ensures that the list prices of a hold, or of an order without its own line prices, are cached. A total that does
+    /// not match means that prices changed or that part was refunded.
     pub(crate) async fn ensure_prices(self: &Arc<Self>, hold: HoldId, places: &Places, total: Money) {
         // The first read may have begun before the hold was made.
         for _ in 0..2 {
-            if self.price_of(hold, places) == total.amount {
+            if self.list_price_of(hold, places) == total.amount {
                 return;
             }
             let showtime = Arc::clone(self);
@@ -176,7 +176,8 @@ impl Showtime {
         }
     }
 
-    fn price_of(&self, hold: HoldId, places: &Places) -> i64 {
+    /// The price of these places by the cached price list of a hold.
+    pub(crate) fn list_price_of(&self, hold: HoldId, places: &Places) -> i64 {
         let (terms, layout) = (self.terms(), &self.layout);
         let seats = places.seats.iter().filter_map(|&seat| Some((layout.index.category(seat)?, 1)));
         let areas = places.areas.iter().filter_map(|&(area, count)| Some((layout.map.area(area)?.category, count)));

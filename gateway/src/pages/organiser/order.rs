@@ -12,7 +12,7 @@ use crate::pages::form::Form;
 use crate::pages::identity::audit_log;
 use crate::pages::pass_rows::staff_rows;
 use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{items, moment, money, order_number, show};
+use crate::pages::view_models::{items, line_items, moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::services::{OrderWithShowtime, RefundSelection, format_places, refundable_amount};
 use crate::tokens::Caller;
@@ -249,6 +249,7 @@ pub(super) fn render_order(
         visit.path = path_of(id);
         let (here, refunded) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
         let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
+        let priced = with_retry(|| app.ctx.priced_lines_of(&here)).await?;
         let OrderWithShowtime { order, name, showtime } = here;
         let cached_event = load_event(&app, &showtime).await;
         let show = show(&showtime, cached_event.as_deref());
@@ -334,7 +335,10 @@ pub(super) fn render_order(
             called,
             standing: order_status_view(&order),
             total: money(order.total),
-            items: items(&order.places, Some(order.hold), &showtime),
+            items: match &priced {
+                Some(lines) => line_items(&order.places, lines, &showtime.layout),
+                None => items(&order.places, Some(order.hold), &showtime),
+            },
             left: offered_refund(&order).map(money),
             history,
             link,

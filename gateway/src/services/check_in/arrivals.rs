@@ -44,11 +44,10 @@ impl CheckInService {
                 sum.conflicts += counts.conflicts;
                 sum.last_scan_at = sum.last_scan_at.max(counts.last_scan_at);
             }
-            report.conflicts.extend(arrivals.conflicts.into_iter().map(|conflict| OfflineConflict {
-                decision: ScanDecision::new(&showtime, conflict.order, conflict.spot, conflict.result),
-                scan: conflict.scan,
-                synced_at: conflict.synced_at,
-            }));
+            for conflict in arrivals.conflicts {
+                let decision = ScanDecision::new(&showtime, conflict.order, conflict.spot, conflict.result).await?;
+                report.conflicts.push(OfflineConflict { decision, scan: conflict.scan, synced_at: conflict.synced_at });
+            }
         }
         report.conflicts.sort_by_key(|conflict| Reverse((conflict.synced_at, conflict.scan.at)));
         report.conflicts.truncate(CONFLICTS_MAX);

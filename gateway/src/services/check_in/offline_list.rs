@@ -7,8 +7,8 @@ use crate::tokens::Caller;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use std::sync::Arc;
-use vestibule_api::bodies::check_in::{OfflineKeyBody, OfflineListBody, OfflineShowtimeBody};
-use vestibule_engine::{LineState, ListedPass, ShowtimeId};
+use vestibule_api::bodies::check_in::{OfflineKeyBody, OfflineListBody, OfflineShowtimeBody, OfflineTicketTypeBody};
+use vestibule_engine::{LineState, ListedPass, ShowtimeId, TicketTypeId};
 
 /// The maximum number of queries per showtime. Each query reads a bounded number of orders.
 const QUERIES_MAX: usize = 20_000;
@@ -41,12 +41,16 @@ impl CheckInService {
         let (mut encoder, mut from) = (PassEncoder::default(), 0);
         for _ in 0..QUERIES_MAX {
             let page = self.ctx.cluster.pass_page(id, from).await?.ok_or_else(no_such_showtime)?;
-            for ListedPass { order, spot, generation, state, is_inside, .. } in page.passes {
-                encoder.push(order.counter(), spot.0, status(generation, state, is_inside))?;
+            for ListedPass { order, spot, generation, state, is_inside, ticket_type, .. } in page.passes {
+                encoder.push(order.counter(), spot.0, status(ticket_type, generation, state, is_inside))?;
             }
             let Some(next) = page.next else {
                 let (showtime_id, canceled) = (id.to_string(), page.is_cancelled);
-                return Ok(OfflineShowtimeBody { showtime_id, canceled, passes: encoder.finish() });
+                // The types are read last, so that they include the type of every pass.
+                let types = self.ctx.cluster.pricing_options(id).await?.types.into_iter();
+                let ticket_types =
+                    types.map(|it| OfflineTicketTypeBody { name: it.name, condition: it.condition }).collect();
+                return Ok(OfflineShowtimeBody { showtime_id, canceled, passes: encoder.finish(), ticket_types });
             };
             from = next;
         }
@@ -54,14 +58,14 @@ impl CheckInService {
     }
 }
 
-/// Packs a pass's generation and state into one number.
-fn status(generation: u16, state: LineState, is_inside: bool) -> u64 {
+/// Packs a pass's type, generation and state into one number.
+fn status(ticket_type: TicketTypeId, generation: u16, state: LineState, is_inside: bool) -> u64 {
     let state = match state {
         LineState::Valid | LineState::RefundedButKept => 0,
         LineState::Void => 1,
         LineState::Unpaid => 2,
     };
-    u64::from(generation) << 3 | u64::from(is_inside) << 2 | state
+    u64::from(ticket_type.0) << 19 | u64::from(generation) << 3 | u64::from(is_inside) << 2 | state
 }
 
 /// Encodes passes, which must be sorted by order.
@@ -99,23 +103,28 @@ mod tests {
     #[test]
     fn passes_are_encoded_as_documented() {
         let mut encoder = PassEncoder::default();
-        encoder.push(300, 7, status(1, LineState::Valid, true)).unwrap();
-        encoder.push(300, 1 << 31, status(2, LineState::Void, false)).unwrap();
+        encoder.push(300, 7, status(TicketTypeId(0), 1, LineState::Valid, true)).unwrap();
+        encoder.push(300, 1 << 31, status(TicketTypeId(1), 2, LineState::Void, false)).unwrap();
         let bytes = BASE64_STANDARD.decode(encoder.finish()).unwrap();
-        assert_eq!(bytes, [0xac, 2, 7, 12, 0, 0x80, 0x80, 0x80, 0x80, 8, 17]);
+        assert_eq!(bytes, [0xac, 2, 7, 12, 0, 0x80, 0x80, 0x80, 0x80, 8, 0x91, 0x80, 32]);
     }
 
-    /// Every field has its longest likely form: a standing place, sent ten times, among a million other orders.
+    /// Every field has its longest likely form: a standing place with a type, sent ten times, among a million other orders.
     #[test]
     fn list_of_60_000_separate_orders_fits_in_a_megabyte() {
         let mut encoder = PassEncoder::default();
         for number in 1..=60_000 {
             let spot = SpotId::standing(AreaId(999), 0);
-            encoder.push(number * 1_000_000, spot.0, status(21, LineState::Valid, true)).unwrap();
+            encoder.push(number * 1_000_000, spot.0, status(TicketTypeId(30), 21, LineState::Valid, true)).unwrap();
         }
         let key = |number| OfflineKeyBody { number, public_key: BASE64_STANDARD.encode([0; 32]) };
         let showtime_id = ShowtimeId(u64::MAX).to_string();
-        let showtimes = vec![OfflineShowtimeBody { showtime_id, canceled: false, passes: encoder.finish() }];
+        let showtimes = vec![OfflineShowtimeBody {
+            showtime_id,
+            canceled: false,
+            passes: encoder.finish(),
+            ticket_types: Vec::new(),
+        }];
         let len = serde_json::to_vec(&OfflineListBody { keys: (1..=16).map(key).collect(), showtimes }).unwrap().len();
         assert!((800_000..=1_000_000).contains(&len), "{len} bytes");
     }

@@ -12,6 +12,10 @@ pub(crate) struct PassPlace {
     /// The seat's label, or the name of the standing area.
     pub(crate) seat: String,
     pub(crate) category: String,
+    /// The name of the ticket type, unless it is the full price.
+    pub(crate) type_name: Option<String>,
+    /// What the holder must show at the door.
+    pub(crate) condition: Option<String>,
 }
 
 impl PassPlace {
@@ -26,6 +30,14 @@ impl PassPlace {
             order,
             seat: seat.to_owned(),
             category: layout.map.category(category)?.name.clone(),
+            type_name: None,
+            condition: None,
         })
+    }
+
+    /// Adds a ticket type. Either text may be empty.
+    pub(super) fn with_type(self, name: &str, condition: &str) -> Self {
+        let [type_name, condition] = [name, condition].map(|text| (!text.is_empty()).then(|| text.to_owned()));
+        Self { type_name, condition, ..self }
     }
 }

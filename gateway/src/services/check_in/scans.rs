@@ -11,7 +11,7 @@ use vestibule_api::pass_id::PassId;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{
     CheckIn, OrderId, Outcome, RecordScans, SCANS_MAX, Scan, ScanAction, ScanResult, ShardCommand, ShowtimeId, SpotId,
-    fingerprint,
+    TicketTypeId, fingerprint,
 };
 use vestibule_notifications::pass_verifier::PassVerifier;
 
@@ -33,12 +33,29 @@ impl ScanDecision {
         Self { verdict, place: None, earlier: None }
     }
 
-    pub(super) fn new(showtime: &Showtime, order: OrderId, spot: SpotId, result: ScanResult) -> Self {
+    pub(super) async fn new(
+        showtime: &Showtime,
+        order: OrderId,
+        spot: SpotId,
+        result: ScanResult,
+    ) -> Result<Self, ServiceError> {
         let verdict = result.verdict.into();
         if matches!(verdict, ScanVerdictName::WrongShowtime | ScanVerdictName::NotFound) {
-            return Self::refused(verdict);
+            return Ok(Self::refused(verdict));
         }
-        Self { verdict, place: PassPlace::new(&showtime.layout, order, spot), earlier: result.earlier }
+        let mut place = PassPlace::new(&showtime.layout, order, spot);
+        if result.ticket_type != TicketTypeId::FULL_PRICE {
+            let mut options = showtime.pricing_options().await?;
+            if result.ticket_type.find_in(&options.types).is_none() {
+                // The type is newer than the cache.
+                showtime.invalidate_pricing();
+                options = showtime.pricing_options().await?;
+            }
+            if let Some(it) = result.ticket_type.find_in(&options.types) {
+                place = place.map(|place| place.with_type(&it.name, &it.condition));
+            }
+        }
+        Ok(Self { verdict, place, earlier: result.earlier })
     }
 }
 
@@ -95,7 +112,7 @@ impl CheckInService {
                 other => return Err(unexpected(&other)),
             };
             for ((_, position, scan), result) in own.into_iter().zip(results) {
-                decisions[position] = ScanDecision::new(showtime, scan.order, scan.spot, result);
+                decisions[position] = ScanDecision::new(showtime, scan.order, scan.spot, result).await?;
             }
         }
         Ok(decisions)

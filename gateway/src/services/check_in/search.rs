@@ -50,7 +50,8 @@ impl CheckInService {
                 let Some(lines) = self.ctx.cluster.order_lines(order.order).await? else { continue };
                 found.extend(lines.lines.iter().filter(|line| line.state.is_valid()).filter_map(|line| {
                     Some(FoundPass {
-                        place: PassPlace::new(&showtime.layout, order.order, line.spot)?,
+                        place: PassPlace::new(&showtime.layout, order.order, line.spot)?
+                            .with_type(&line.type_name, &line.condition),
                         name: name.clone(),
                         email: order.email.clone(),
                         is_transferred: !line.shows_code_to(PassHolder::Buyer),
@@ -72,7 +73,7 @@ impl CheckInService {
             let mut lines = all.iter().flat_map(|all| &all.lines);
             let Some(line) = lines.find(|line| line.holder == holder && line.state.is_valid()) else { continue };
             found.extend(PassPlace::new(&showtime.layout, it.order, line.spot).map(|place| FoundPass {
-                place,
+                place: place.with_type(&line.type_name, &line.condition),
                 name: None,
                 email: it.transfer.email,
                 is_transferred: !line.shows_code_to(holder),

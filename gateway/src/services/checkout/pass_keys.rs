@@ -38,6 +38,10 @@ impl CheckoutService {
         if bought.refunded != bought.order.places {
             passes.retain(|pass| pass.line.as_ref().is_none_or(|line| line.state != LineState::Unpaid));
         }
-        Ok((self.ctx.with_showtime(Box::new(bought.order), bought.name).await?, OrderPasses { passes, lines }))
+        let loaded = self.ctx.with_showtime(Box::new(bought.order), bought.name).await?;
+        if lines.is_none() {
+            loaded.showtime.ensure_prices(loaded.order.hold, &loaded.order.places, loaded.order.total).await;
+        }
+        Ok((loaded, OrderPasses { passes, lines }))
     }
 }

@@ -11,20 +11,29 @@ use crate::services::payments::card_payments::payment_id;
 use crate::tokens::Caller;
 use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
-    HoldId, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, PlaceReferencedOrder, Refusal, RequestId,
-    ShardCommand,
+    HoldId, Money, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, PlacePricedOrder, PlaceReferencedOrder,
+    Refusal, RequestId, ShardCommand, TicketSelection,
 };
 use vestibule_trace::Span;
 use vestibule_web::Language;
 
+/// The optional parts of a new order.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct OrderExtras<'a> {
+    /// A shop's own reference.
+    pub(crate) reference: Option<&'a str>,
+    /// The ticket types and promo code, with the total that the buyer saw. Without them, the order costs the full price.
+    pub(crate) priced: Option<&'a (TicketSelection, Money)>,
+}
+
 impl CheckoutService {
-    /// Creates an order from a hold. A free order is marked as paid immediately. `reference` is a shop's own.
+    /// Creates an order from a hold. A free order is marked as paid immediately.
     pub(crate) async fn place_order(
         &self,
         caller: Caller,
         hold: HoldId,
         (email, name): (&str, Option<&str>),
-        reference: Option<&str>,
+        OrderExtras { reference, priced }: OrderExtras<'_>,
         language: Language,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
@@ -32,15 +41,27 @@ impl CheckoutService {
         let (email, name) = (validation::parse_email(email)?, name.map(validation::parse_buyer_name).transpose()?);
         let caller = self.sessions.resolve_acting_user(caller, vestibule_engine::ResourceId::Hold(hold)).await?;
         let user = self.require_hold_owner(caller, hold).await?;
-        self.payments.require_payable(hold).await?;
+        // The engine refuses a priced order whose total is not the expected one.
+        self.payments.require_payable(hold, priced.map(|(_, total)| *total)).await?;
         let (order, request) = (PlaceOrder { hold, user, email }, key.request_id(&*self.ctx.ids, user));
-        let (applied, name) = match reference {
-            Some(reference) => {
+        let (applied, name) = match (priced, reference) {
+            (Some((selection, total)), _) => {
+                self.promo_attempts.count(user, selection.promo_code.as_deref())?;
+                let command = ShardCommand::PlacePricedOrder(Box::new(PlacePricedOrder {
+                    order,
+                    name: name.clone(),
+                    reference: reference.map(str::to_owned),
+                    selection: selection.clone(),
+                    expected_total: *total,
+                }));
+                (self.ctx.cluster.shard(hold.group(), request, command).await?, name)
+            }
+            (None, Some(reference)) => {
                 let order = PlaceReferencedOrder { order, name: name.clone(), reference: reference.to_owned() };
                 let command = ShardCommand::PlaceReferencedOrder(Box::new(order));
                 (self.ctx.cluster.shard(hold.group(), request, command).await?, name)
             }
-            None => self.place_named_order(order, name, request).await?,
+            (None, None) => self.place_named_order(order, name, request).await?,
         };
         let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
         // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.

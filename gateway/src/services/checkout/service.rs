@@ -1,5 +1,6 @@
 //! The state and dependencies of [`CheckoutService`].
 
+use super::promo_attempts::PromoAttempts;
 use crate::services::context::Context;
 use crate::services::inventory::InventoryService;
 use crate::services::notifications::NotificationService;
@@ -18,6 +19,7 @@ pub(crate) struct CheckoutService {
     pub(super) sales: Arc<SalesService>,
     pub(super) inventory: Arc<InventoryService>,
     pub(super) payments: Arc<PaymentService>,
+    pub(super) promo_attempts: PromoAttempts,
 }
 
 impl CheckoutService {
@@ -38,6 +40,7 @@ impl CheckoutService {
             sales: Arc::clone(sales),
             inventory: Arc::clone(inventory),
             payments: Arc::clone(payments),
+            promo_attempts: PromoAttempts::default(),
         })
     }
 }

@@ -14,7 +14,7 @@ use vestibule_engine::{
     ShopData,
 };
 
-/// An order with its showtime, which provides seat labels and prices.
+/// An order with its showtime, which provides seat labels. For its prices, see [`Context::get_priced_lines`].
 pub(crate) struct OrderWithShowtime {
     pub(crate) order: Box<OrderView>,
     /// The name of the buyer, if given.
@@ -40,7 +40,6 @@ impl Context {
     ) -> BoxFuture<'_, Result<OrderWithShowtime, ServiceError>> {
         Box::pin(async move {
             let showtime = self.cache.showtime(order.showtime).await?;
-            showtime.ensure_prices(order.hold, &order.places, order.total).await;
             Ok(OrderWithShowtime { order, name, showtime })
         })
     }

@@ -215,7 +215,12 @@ impl PaymentService {
     }
 
     /// Fails if no payment method is available for this hold, because an unpayable order would tie up its seats.
-    pub(in crate::services) async fn require_payable(&self, id: HoldId) -> Result<(), ServiceError> {
+    /// `quoted` is the order's total, if it is not the hold's.
+    pub(in crate::services) async fn require_payable(
+        &self,
+        id: HoldId,
+        quoted: Option<vestibule_engine::Money>,
+    ) -> Result<(), ServiceError> {
         if self.has_default_payment_account() {
             return Ok(());
         }
@@ -224,7 +229,8 @@ impl PaymentService {
         let ShardAnswer::Hold(HoldAnswer::Live(hold)) = answer else { return Ok(()) };
         let showtime = self.ctx.cache.showtime(hold.showtime).await?;
         let has_account = self.payment_account(showtime.info.organisation).is_some();
-        if hold.total.amount == 0 || has_account || self.bank_transfer_deadline(&showtime).await?.is_some() {
+        let is_free = quoted.unwrap_or(hold.total).amount == 0;
+        if is_free || has_account || self.bank_transfer_deadline(&showtime).await?.is_some() {
             return Ok(());
         }
         Err(ServiceError::NoPaymentProvider)

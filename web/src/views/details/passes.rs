@@ -76,6 +76,12 @@ pub struct PassRow {
     pub area: Option<String>,
     /// Its price.
     pub price: Option<Money>,
+    /// The name of its ticket type. Empty for the full price.
+    pub type_name: String,
+    /// What the holder must show at the door. It may be empty.
+    pub condition: String,
+    /// Whether the ticket is void because it was exchanged.
+    pub is_exchanged: bool,
     /// Whether the ticket admits anybody.
     pub is_valid: bool,
     /// Whether the ticket has been scanned.

@@ -35,6 +35,15 @@ pub struct PayDetails {
     /// The form that corrects the email address of an unpaid order.
     #[serde(skip_serializing_if = "OrderEmailForm::is_unused")]
     pub email_form: OrderEmailForm,
+    /// The checkout's fields for ticket types and a promo code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub choices: Option<super::TicketChoices>,
+    /// The lines to show instead of the view's items.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub priced: Option<super::PricedItems>,
+    /// The ids of the page's showtimes that offer reduced prices at checkout.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub reduced: Vec<String>,
 }
 
 /// An order that is awaiting payment, as other pages mention it.

@@ -1,0 +1,129 @@
+//! The checkout's choice of ticket types and promo code. The choice is kept in the buyer's cookie, and is priced each
+//! time that the page is shown.
+
+use super::view_models::{money, priced_items, spot_item, spot_sort_key};
+use super::visit::Visit;
+use crate::cache::Showtime;
+use crate::http::problem::Problem;
+use std::time::Duration;
+use tokio::time::timeout;
+use vestibule_engine::{
+    HoldView, Money, PromoEffect, Quote, QuotedLine, SEAT_WHEELCHAIR, SpotId, TicketAudience, TicketSelection,
+    TicketType, TicketTypeId,
+};
+use vestibule_web::views::{PRICING_REFUSALS, PlaceChoice, TicketChoices, TypeOption};
+
+/// How long a page waits to find out whether it should mention reduced prices.
+const MENTION_TIMEOUT: Duration = Duration::from_millis(250);
+
+/// The problem's code, if the checkout explains it beside the ticket types and the promo code.
+pub(super) fn pricing_refusal(problem: &Problem) -> Option<&'static str> {
+    PRICING_REFUSALS.into_iter().find(|known| *known == problem.code().as_str())
+}
+
+impl Visit {
+    /// Notes whether any buyer can choose a type that costs less than the full price.
+    pub(super) async fn mention_reduced_prices(&mut self, showtime: &Showtime) {
+        let Ok(Ok(options)) = timeout(MENTION_TIMEOUT, self.app.ctx.pricing_options(showtime)).await else { return };
+        let terms = showtime.terms();
+        let is_reduced = |it: &TicketType| {
+            let mut prices = it.prices.iter().zip(terms.prices.iter());
+            let is_cheaper = prices.any(|(own, full)| own.is_some_and(|own| own < full.amount));
+            is_cheaper && !it.is_retired && it.audience == TicketAudience::Anybody
+        };
+        if options.types.iter().any(is_reduced) {
+            self.details.pay.reduced.push(showtime.id().to_string());
+        }
+    }
+}
+
+/// Adds the fields and the priced lines to the checkout. Returns the total, if a choice was priced. `refused` is why the
+/// order form was refused.
+pub(super) async fn add_choices(
+    visit: &mut Visit,
+    showtime: &Showtime,
+    hold: &HoldView,
+    refused: Option<&Problem>,
+) -> Option<Money> {
+    // If this fails, the buyer can still pay the full price.
+    let options = visit.app.ctx.pricing_options(showtime).await.ok()?;
+    let saved = visit.saved_buyer.as_ref().and_then(|saved| saved.selection.clone());
+    let mut selection = saved.filter(|(id, _)| *id == showtime.id()).map(|(_, it)| it).unwrap_or_default();
+    let mut spots = hold.places.spots();
+    selection.types.retain(|(spot, _)| spots.contains(spot));
+
+    let mut choices = TicketChoices::default();
+    choices.promo_code = selection.promo_code.clone().unwrap_or_default();
+    choices.takes_code = options.has_promo_codes || selection.promo_code.is_some();
+    choices.refusal = refused.and_then(pricing_refusal).filter(|refusal| *refusal == "amount_changed");
+    let quote = quote_accepted_part(visit, hold, selection.clone(), &mut choices).await;
+    let promo = quote.as_ref().and_then(|quote| quote.promo.as_ref());
+    choices.is_code_accepted = promo.is_some();
+
+    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let is_wheelchair = |spot: SpotId| spot.as_seat().is_some_and(|seat| layout.flags(seat) & SEAT_WHEELCHAIR != 0);
+    let has_wheelchair = spots.iter().copied().any(is_wheelchair);
+    let place_choice = |spot: SpotId| {
+        let category = match spot.as_seat() {
+            Some(seat) => layout.index.category(seat)?,
+            None => layout.map.area(spot.as_standing()?.0)?.category,
+        };
+        let full = *terms.prices_of(hold.hold).get(usize::from(category.0))?;
+        let option = |(it, number): (&TicketType, u8)| {
+            let is_offered = match it.audience {
+                TicketAudience::Anybody => true,
+                TicketAudience::PromoCode => {
+                    promo.is_some_and(|promo| promo.effect == PromoEffect::Unlock(TicketTypeId(number)))
+                }
+                TicketAudience::Companion => has_wheelchair && !is_wheelchair(spot),
+                TicketAudience::Counter => false,
+            };
+            let amount = (*it.prices.get(usize::from(category.0))?).filter(|_| is_offered && !it.is_retired)?;
+            Some(TypeOption::new(number, it.name.clone(), it.condition.clone(), money(Money { amount, ..full })))
+        };
+        let offered: Vec<TypeOption> = options.types.iter().zip(1..=u8::MAX).filter_map(option).collect();
+        let chosen = selection.types.iter().find(|it| it.0 == spot).map_or(0, |it| it.1.0);
+        let item = spot_item(layout, spot, full).filter(|_| !offered.is_empty())?;
+        Some(PlaceChoice::new(format!("type-{}", spot.0), item, offered, chosen))
+    };
+    spots.sort_by_cached_key(|&spot| spot_sort_key(layout, spot));
+    choices.places = spots.into_iter().filter_map(place_choice).collect();
+    visit.details.pay.choices = Some(choices).filter(|it| *it != TicketChoices::default());
+
+    let quote = quote?;
+    let line = |it: &QuotedLine| {
+        let name = it.ticket_type.find_in(&options.types).map(|it| it.name.clone()).unwrap_or_default();
+        (it.spot, Money { amount: it.price + it.discount, ..quote.total }, name)
+    };
+    let code = quote.promo.as_ref().filter(|_| quote.uses_promo).map(|promo| promo.code.clone());
+    visit.details.pay.priced = Some(priced_items(layout, quote.lines.iter().map(line).collect(), quote.discount, code));
+    Some(quote.total)
+}
+
+/// Prices the selection without a code or types that are refused, and notes why they were. `None` if nothing is left, or
+/// if the quote fails. An order with the same fields is then refused unless it costs the total that the page shows.
+async fn quote_accepted_part(
+    visit: &Visit,
+    hold: &HoldView,
+    mut selection: TicketSelection,
+    choices: &mut TicketChoices,
+) -> Option<Quote> {
+    // Each round that does not return removes the code or the types.
+    while selection != TicketSelection::default() {
+        let problem = match visit.app.checkout.quote_hold(visit.caller?, hold.hold, selection.clone()).await {
+            Ok(quote) => return Some(quote),
+            Err(error) => Problem::from(error),
+        };
+        let refusal = pricing_refusal(&problem)?;
+        if refusal.starts_with("promo_code") || refusal == "too_many_tries" {
+            choices.code_refusal = Some(refusal);
+            selection.promo_code.take()?;
+        } else {
+            let max = problem.member("max").and_then(|max| max.as_u64()).unwrap_or_default();
+            (choices.refusal, choices.max) = (Some(refusal), max as u32);
+            selection.types.pop()?;
+            selection.types.clear();
+        }
+    }
+    None
+}

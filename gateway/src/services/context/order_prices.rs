@@ -1,0 +1,73 @@
+//! The prices of an order's places. Ticket types, promo codes and exchanges give an order's lines their own prices.
+
+use super::orders::OrderWithShowtime;
+use super::service::Context;
+use crate::common::error::ServiceError;
+use futures::future::BoxFuture;
+use std::collections::BTreeMap;
+use vestibule_engine::{GroupId, LineState, OrderId, OrderLine, OrderLines, Places, SpotId, TicketType};
+
+impl Context {
+    /// The lines of those orders whose prices may differ from their holds' list prices. Afterwards, the list prices of
+    /// all others are cached. An order at the full price needs no query. Access must already have been checked.
+    pub(crate) fn get_priced_lines<'a>(
+        &'a self,
+        orders: &'a [OrderWithShowtime],
+    ) -> BoxFuture<'a, Result<BTreeMap<OrderId, OrderLines>, ServiceError>> {
+        Box::pin(async move {
+            let mut uncertain: BTreeMap<GroupId, Vec<OrderId>> = BTreeMap::new();
+            for loaded in orders {
+                if !has_list_prices(loaded).await {
+                    uncertain.entry(loaded.order.order.group()).or_default().push(loaded.order.order);
+                }
+            }
+            let mut found = BTreeMap::new();
+            for (group, ids) in uncertain {
+                for lines in self.cluster.priced_orders(group, &ids).await? {
+                    found.insert(lines.order, lines);
+                }
+            }
+            for OrderWithShowtime { order, showtime, .. } in orders {
+                if !found.contains_key(&order.order) {
+                    showtime.ensure_prices(order.hold, &order.places, order.total).await;
+                }
+            }
+            Ok(found)
+        })
+    }
+
+    /// Like [`get_priced_lines`](Self::get_priced_lines), for one order.
+    pub(crate) async fn priced_lines_of(&self, loaded: &OrderWithShowtime) -> Result<Option<OrderLines>, ServiceError> {
+        Ok(self.get_priced_lines(std::slice::from_ref(loaded)).await?.remove(&loaded.order.order))
+    }
+}
+
+/// Whether each place is known to cost its list price. A matching total is not enough if money has moved since the
+/// sale, or if a dearer ticket type can make up for a cheaper one.
+async fn has_list_prices(OrderWithShowtime { order, showtime, .. }: &OrderWithShowtime) -> bool {
+    let has_moved = order.captured.amount > order.total.amount || order.refund_due.amount + order.refunded.amount > 0;
+    if has_moved || showtime.list_price_of(order.hold, &order.places) != order.total.amount {
+        return false;
+    }
+    if order.places.spots().len() == 1 {
+        return true;
+    }
+    let Ok(options) = showtime.pricing_options().await else { return false };
+    let terms = showtime.terms();
+    let listed = terms.prices_of(order.hold);
+    let is_dearer = |it: &TicketType| it.prices.iter().zip(listed).any(|(own, full)| *own > Some(full.amount));
+    !options.types.iter().any(is_dearer)
+}
+
+/// The lines of the places that an order has. A replayed response can name places whose lines are void by now.
+pub(crate) fn current_lines<'a>(places: &Places, all: &'a OrderLines) -> Vec<&'a OrderLine> {
+    let seats = places.seats.iter().filter_map(|&seat| all.lines.iter().find(|it| it.spot == SpotId::seat(seat)));
+    let mut lines: Vec<&OrderLine> = seats.collect();
+    for &(area, quantity) in &places.areas {
+        let mut standing: Vec<&OrderLine> =
+            all.lines.iter().filter(|it| it.spot.as_standing().is_some_and(|(other, _)| other == area)).collect();
+        standing.sort_by_key(|line| line.state == LineState::Void);
+        lines.extend(standing.into_iter().take(quantity as usize));
+    }
+    lines
+}

@@ -1,0 +1,49 @@
+//! Samples of ticket types and promo codes, as buyers see them.
+
+use super::details::{add_variant, copy_sample};
+use super::{Sample, euros};
+use vestibule_web::View;
+use vestibule_web::views::{HoldItem, PRICING_REFUSALS, PassRow, PlaceChoice, PricedItems, TicketChoices, TypeOption};
+
+const CONDITION: &str = "Student or pensioner ID";
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    let sample = copy_sample(samples, "checkout", "types");
+    let View::Checkout(checkout) = &mut sample.view else { unreachable!("the sample is a checkout") };
+    let options = vec![
+        TypeOption::new(1, "Concession".to_owned(), CONDITION.to_owned(), euros(70)),
+        TypeOption::new(2, "Child".to_owned(), String::new(), euros(40)),
+    ];
+    let (mut choices, mut priced) = (TicketChoices::default(), PricedItems::default());
+    checkout.hold.total = euros(-10);
+    for (mut item, index) in checkout.hold.items.clone().into_iter().zip(0_u8..) {
+        choices.places.push(PlaceChoice::new(format!("type-{index}"), item.clone(), options.clone(), 1));
+        let (HoldItem::Seat { price, .. } | HoldItem::Places { price, .. }) = &mut item;
+        *price = euros(70);
+        checkout.hold.total.amount += price.amount;
+        priced.lines.push((item, "Concession".to_owned()));
+    }
+    (choices.takes_code, choices.promo_code, choices.is_code_accepted) = (true, "SPRING".to_owned(), true);
+    (priced.discount, priced.promo_code) = (Some(euros(10)), Some("SPRING".to_owned()));
+    (sample.details.pay.choices, sample.details.pay.priced) = (Some(choices.clone()), Some(priced.clone()));
+
+    for (index, refusal) in PRICING_REFUSALS.into_iter().enumerate() {
+        let mut refused = choices.clone();
+        (refused.is_code_accepted, refused.max) = (false, 2);
+        *(if index < 4 { &mut refused.code_refusal } else { &mut refused.refusal }) = Some(refusal);
+        add_variant(samples, "checkout", refusal).pay.choices = Some(refused);
+    }
+
+    let (mut concession, mut exchanged) = (PassRow::default(), PassRow::default());
+    (concession.type_name, concession.condition) = ("Concession".to_owned(), CONDITION.to_owned());
+    let order = add_variant(samples, "order-tickets-linked", "types");
+    (priced.promo_code, order.ticket.passes.rows) = (None, vec![concession]);
+    order.pay.priced = Some(priced);
+    exchanged.is_exchanged = true;
+    add_variant(samples, "order-tickets-used", "exchanged").ticket.passes.rows = vec![exchanged];
+
+    let sample = copy_sample(samples, "event", "reduced");
+    let View::Event(event) = &sample.view else { unreachable!("the sample is an event") };
+    sample.details.pay.reduced = event.showtimes.iter().map(|row| row.show.showtime.clone()).collect();
+    add_variant(samples, "seats", "reduced").pay.reduced = vec![String::new()];
+}

@@ -1,0 +1,90 @@
+//! Ticket types and promo codes at checkout and on the order page.
+
+use crate::views::{HoldItem, Money};
+use serde::Serialize;
+
+/// The problem codes that the checkout explains beside its ticket types and promo code.
+pub const PRICING_REFUSALS: [&str; 8] = [
+    "promo_code_unknown",
+    "promo_code_expired",
+    "promo_code_used_up",
+    "too_many_tries",
+    "ticket_type_not_available",
+    "ticket_type_limit",
+    "wheelchair_space_required",
+    "amount_changed",
+];
+
+/// The lines of a quote or an order, if they do not simply cost the list prices.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct PricedItems {
+    /// Each place with its price before the discount, and the name of its type, which is empty for the full price.
+    pub lines: Vec<(HoldItem, String)>,
+    /// The discount, unless it is zero.
+    pub discount: Option<Money>,
+    /// The promo code that is used.
+    pub promo_code: Option<String>,
+}
+
+/// The checkout's fields for ticket types and a promo code.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct TicketChoices {
+    /// The places that have a choice of types.
+    pub places: Vec<PlaceChoice>,
+    /// Whether the promo code field is shown.
+    pub takes_code: bool,
+    /// The promo code, as it was typed.
+    pub promo_code: String,
+    /// Whether that code is valid.
+    pub is_code_accepted: bool,
+    /// Why the code was refused: one of [`PRICING_REFUSALS`].
+    pub code_refusal: Option<&'static str>,
+    /// Why the types or the total were refused: one of [`PRICING_REFUSALS`].
+    pub refusal: Option<&'static str>,
+    /// The limit of a type that was chosen too often.
+    pub max: u32,
+}
+
+/// The choice of a type for one place.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct PlaceChoice {
+    /// The name of the form field.
+    pub field: String,
+    /// The place, with its full price.
+    pub item: HoldItem,
+    /// The alternatives to the full price.
+    pub options: Vec<TypeOption>,
+    /// The number of the chosen type.
+    pub chosen: u8,
+}
+
+impl PlaceChoice {
+    /// A choice between the full price of `item` and `options`.
+    pub const fn new(field: String, item: HoldItem, options: Vec<TypeOption>, chosen: u8) -> Self {
+        Self { field, item, options, chosen }
+    }
+}
+
+/// A ticket type that a buyer can choose.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct TypeOption {
+    /// The type's number.
+    pub number: u8,
+    /// Its name.
+    pub name: String,
+    /// What the holder must show at the door. It may be empty.
+    pub condition: String,
+    /// Its price for this place.
+    pub price: Money,
+}
+
+impl TypeOption {
+    /// A type with its price for one place.
+    pub const fn new(number: u8, name: String, condition: String, price: Money) -> Self {
+        Self { number, name, condition, price }
+    }
+}
