@@ -1,10 +1,12 @@
-//! Adds realistic details to the demo's shows: a picture, a running time, an address, a contact, and a bank account for
-//! transfers.
+//! Adds realistic details to the demo's shows: a picture, a running time, an address, a contact, tax terms, and a bank
+//! account for transfers.
 
 use crate::sale::DAY;
 use anyhow::Context;
 use std::time::{Duration, SystemTime};
-use vestibule_client::{Client, EventId, EventSearch, Facts, SellerChange, Token, TransferOffer, VenueChange};
+use vestibule_client::{
+    Client, EventId, EventSearch, Facts, SellerChange, TaxTerms, Token, TransferOffer, VenueChange,
+};
 use vestibule_picture::posters::{self, Motif};
 
 /// How many days an order waits for its transfer.
@@ -63,6 +65,9 @@ pub(crate) async fn add_details(client: &Client, token: &Token) -> anyhow::Resul
     // The IBAN that examples use.
     seller.iban = Some("DE89370400440532013000".to_owned());
     client.change_seller(token, &seller, &client.new_key()).await?;
+    let mut tax = TaxTerms::new("Demo House GmbH", "Theatergasse 1\n10117 Berlin", "DH", "7");
+    tax.tax_id = "DE123456789".to_owned();
+    client.set_tax_terms(token, &tax, &client.new_key()).await?;
     for event in client.search_events(&EventSearch::default()).await?.items {
         if SHOW_DETAILS.iter().any(|details| details.title == event.text.title) {
             describe_show(client, token, &event.event_id, &event.text.title).await?;

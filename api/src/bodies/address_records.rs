@@ -1,6 +1,7 @@
 //! The personal data that is stored under an email address apart from its orders.
 
 use super::accounts::{MembershipBody, OwnOrderBody, SessionBody, UserBody};
+use super::receipts::BillingAddressBody;
 use super::shop_orders::OwnShopOrderBody;
 use super::waitlist::WaitlistEntryBody;
 use crate::time::Time;
@@ -71,6 +72,8 @@ pub struct AccountExportBody {
     pub waitlist_entries: Vec<WaitlistEntryBody>,
     /// The tickets that were sent to the user's confirmed email address.
     pub received_transfers: Vec<ReceivedTransferBody>,
+    /// The addresses on the invoices of the orders.
+    pub billing_addresses: Vec<BillingAddressBody>,
 }
 
 impl AccountExportBody {
@@ -83,7 +86,16 @@ impl AccountExportBody {
         records: AddressRecordsBody,
     ) -> Self {
         let AddressRecordsBody { waitlist_entries, received_transfers } = records;
-        Self { user, sessions, memberships, orders, queues, waitlist_entries, received_transfers }
+        Self {
+            user,
+            sessions,
+            memberships,
+            orders,
+            queues,
+            waitlist_entries,
+            received_transfers,
+            billing_addresses: Vec::new(),
+        }
     }
 }
 
@@ -117,7 +129,11 @@ pub struct KeptDataBody {
 }
 
 const KEPT: [(&str, &str); 6] = [
-    ("accounting", "Seats, amounts and the payment provider's references are needed for your books."),
+    (
+        "accounting",
+        "Seats, amounts and the payment provider's references are needed for your books. The name and address on an \
+         invoice are kept for eleven years.",
+    ),
     ("staffText", "Seat blocks, channel names, messages and the audit log are not linked to a buyer's address."),
     ("account", "Only its owner can close a buyer's account."),
     ("suppression", "A hash of an address that bounced or unsubscribed prevents further emails to it."),

@@ -30,6 +30,7 @@ pub mod preview;
 pub mod pricing;
 pub mod queue;
 pub mod quotes;
+pub mod receipts;
 pub mod reports;
 pub mod rooms;
 pub mod sale;

@@ -17,6 +17,7 @@ mod operators;
 mod organisers;
 mod pass_transfers;
 mod problems;
+mod receipts;
 mod rooms;
 mod schemas;
 mod scopes;
@@ -89,6 +90,7 @@ const GROUPS: &[&[Group]] = &[
     pass_transfers::GROUPS,
     check_in::GROUPS,
     money::GROUPS,
+    receipts::GROUPS,
     notifications::GROUPS,
     identity::GROUPS,
     operators::GROUPS,

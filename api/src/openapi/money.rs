@@ -1,17 +1,18 @@
 //! OpenAPI operations for bank transfers, the ledger and provider webhooks.
 
 use super::call::{Call, Group, call, file, flag, number, one_of, text};
-use crate::bodies::ledger::{BalanceBody, LedgerBody, PayoutBody, ResolutionInput};
+use crate::bodies::ledger::{BalanceBody, PayoutBody, ResolutionInput};
 use crate::bodies::money::{
     ArrivedInput, OwnRefundInput, ReversalInput, SandboxBody, SandboxInput, TransactionList, TransferTermsBody,
     TransferTermsInput,
 };
 use crate::bodies::orders::OrderBody;
+use crate::bodies::receipts::LedgerWithTaxBody;
 use crate::bodies::statements::StatementImportBody;
 use crate::code::Code;
 use serde_json::{Value, json};
 
-const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+pub(super) const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 pub(super) const GROUPS: &[Group] = &[
     Group { name: "Transfers", about: "Bank transfers, which need no payment provider.", calls: transfers },
@@ -124,7 +125,7 @@ fn accounting() -> Vec<Call> {
             .query("way", text(), "Only this payment method or account.")
             .paged()
             .query("format", one_of(&["json", "csv", "xlsx"]), "Default `json`.")
-            .returns::<LedgerBody>(200, "The ledger")
+            .returns::<LedgerWithTaxBody>(200, "The ledger")
             .returns_as(200, "text/csv", Some(file), "The ledger")
             .returns_as(200, XLSX, Some(file), "The ledger")
             .errors(&[Code::OutOfBounds, Code::UnknownTimeZone]),

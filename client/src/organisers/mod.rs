@@ -9,6 +9,7 @@ mod events;
 mod ledger;
 mod mail;
 mod queue;
+mod receipts;
 mod reports;
 mod returns;
 mod rooms;

@@ -168,6 +168,9 @@ pub struct AccountExport {
     pub orders: Vec<AccountOrder>,
     /// The showtimes for which the user is queuing or holds seats.
     pub queues: Vec<ShowtimeId>,
+    /// The addresses on the invoices of its orders.
+    #[serde(default)]
+    pub billing_addresses: Vec<super::BillingAddress>,
     /// The records of its confirmed email address.
     #[serde(flatten)]
     pub records: AddressRecords,

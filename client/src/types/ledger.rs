@@ -37,6 +37,9 @@ pub struct Ledger {
     pub items: Vec<LedgerLine>,
     /// Totals by currency and payment method.
     pub sums: Vec<LedgerSums>,
+    /// The sums of the receipts and credit notes in the date range, by currency and rate.
+    #[serde(default)]
+    pub taxes: Vec<super::TaxSum>,
     /// The cursor of the next page, if there is one.
     #[serde(rename = "nextCursor")]
     pub next_cursor: Option<String>,

@@ -16,6 +16,7 @@
 //! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_email`, `order_payment`,
 //!   `short_link`.
 //! - After buying: `pass_transfer`, `received_pass` and `returns`, which share `pass_page` and `pass_rows`.
+//! - Receipts and invoices: `receipts` (downloads and forms) and `receipt_views`.
 //! - Accounts, teams and entry gates: `identity`. Staff: `organiser`, `performance_nav`. Operators: `cluster`,
 //!   `deliveries`.
 //! - Other: `scanner` (check-in), `mailbox` (demo), `email_frame`, `api_docs`.
@@ -55,6 +56,8 @@ mod queue;
 mod queue_banner;
 mod queue_forms;
 mod queue_it;
+mod receipt_views;
+mod receipts;
 mod received_pass;
 mod returns;
 mod room_entry;
@@ -121,6 +124,8 @@ table! {
     POST "/orders/{order}/take-back" Owner => pass_transfer::take_back;
     GET "/orders/{order}/return" Owner => returns::show_form;
     POST "/orders/{order}/return" Owner => returns::submit;
+    GET "/orders/{order}/receipts" Owner => receipts::download_as_buyer;
+    POST "/orders/{order}/invoice" Owner => receipts::request_as_buyer;
     GET "/paid/{order}/{payment}" Anybody => payment_return::handle_return;
     GET "/sandbox/{reference}" Anybody => sandbox::show;
     POST "/sandbox/{reference}" Anybody => sandbox::choose;
@@ -132,6 +137,8 @@ table! {
     POST "/t/{code}/take-back" Anybody => pass_transfer::take_back;
     GET "/t/{code}/return" Anybody => returns::show_form;
     POST "/t/{code}/return" Anybody => returns::submit;
+    GET "/t/{code}/receipts" Anybody => receipts::download_by_link;
+    POST "/t/{code}/invoice" Anybody => receipts::request_by_link;
     GET "/passes/{pass}/{token}" Anybody => received_pass::show;
     POST "/passes/{pass}/{token}/accept" Anybody => received_pass::accept;
     GET "/passes/{pass}/{token}/ticket.pdf" Anybody => received_pass::download_pdf;
@@ -182,6 +189,8 @@ table! {
     POST "/organiser/showtimes/{showtime}/about/seller" Organisation(Sales, "seller") => organiser::about::save_seller;
     GET "/organiser/settings" Organisation(Money) => organiser::settings::show_page;
     POST "/organiser/settings/seller" Organisation(Sales, "seller") => organiser::settings::save_seller;
+    GET "/organiser/settings/tax" Organisation(Money) => organiser::tax::show_page;
+    POST "/organiser/settings/tax" Organisation(Money, "tax") => organiser::tax::save;
     GET "/organiser/settings/venues" Organisation(Sales) => organiser::venues::list;
     GET "/organiser/settings/venues/new" Organisation(Sales) => organiser::venues::show_new;
     POST "/organiser/settings/venues/new" Organisation(Sales, "venue") => organiser::venues::create;
@@ -221,6 +230,8 @@ table! {
     GET "/organiser/orders/{order}" Organisation(Orders) => organiser::order::show_one;
     POST "/organiser/orders/{order}/refund" Organisation(Money, "refund") => organiser::order::refund;
     POST "/organiser/orders/{order}/address" Organisation(Orders, "readdress") => organiser::order::change_buyer;
+    GET "/organiser/orders/{order}/receipts" Organisation(Orders) => receipts::download_as_staff;
+    POST "/organiser/orders/{order}/invoice" Organisation(Orders, "billing-address") => receipts::request_as_staff;
     POST "/organiser/orders/{order}/deadline" Organisation(Orders, "deadline") => organiser::finance::booking::extend_deadline;
     POST "/organiser/orders/{order}/link" Organisation(Orders, "link") => organiser::order::link;
     POST "/organiser/orders/{order}/transfer" Organisation(Money, "transfer") => organiser::finance::booking::confirm_transfer;

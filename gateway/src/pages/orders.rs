@@ -5,6 +5,7 @@ use super::checkout::{add_payment_methods, form_level_notice, pay_form};
 use super::form::Form;
 use super::order_payment;
 use super::pass_rows::{confirmation, holder_row, sort_passes};
+use super::receipt_views::add_receipts;
 use super::showtime_context::load_event;
 use super::view_models::{self, items, money, order_number, seat_kinds, secs_until, show};
 use super::visit::{FrameSettings, Visit, error_notice, with_retry};
@@ -147,6 +148,14 @@ pub(super) fn order_page<'a>(
             visit.track_queue(order.showtime, true);
             visit.details.pay.email_form.is_offered =
                 !is_leaving && app.checkout.can_correct_email(order).await.unwrap_or(false);
+        }
+        let base = match &opened {
+            OrderAccess::ByLink { code, .. } => Some(short_link(code)),
+            _ => is_buyer.then(|| order_path(order.order)),
+        };
+        if let Some(base) = base.filter(|_| order.state != State::PendingPayment) {
+            let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
+            add_receipts(&mut visit, order, showtime, base, zone).await;
         }
         let status = match (refused, &opened) {
             (Some((_, problem)), _) => problem.status(),

@@ -21,6 +21,7 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::accounts::*;
 use vestibule_api::bodies::address_records::AccountExportBody;
+use vestibule_api::bodies::receipts::BillingAddressBody;
 use vestibule_api::bodies::shop_orders::{OwnShopOrderBody, OwnShopOrderList};
 use vestibule_api::time::Time;
 use vestibule_engine::{Account, AuthLevel, OrganisationId, Session, UserId};
@@ -166,7 +167,9 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
             "part of the cluster is unavailable, so the export would be incomplete",
         ));
     }
-    let body = AccountExportBody::new(
+    let ids = app.accounts.list_own_orders(caller).await?.0.iter().map(|own| own.order.order).collect();
+    let addresses = app.receipts.list_billing_addresses(ids).await?;
+    let mut body = AccountExportBody::new(
         user_body(user, &account),
         session_bodies(&account, own),
         membership_bodies(&app, user).await?,
@@ -174,6 +177,7 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
         app.ctx.get_buyer_holdings(caller).await?.0.places.iter().map(ToString::to_string).collect(),
         records_body(&app.accounts.list_own_records(caller).await?),
     );
+    body.billing_addresses.extend(addresses.into_iter().map(|(order, it)| BillingAddressBody::new(order, it)));
     let mut response = json(StatusCode::OK, &body)?;
     response
         .headers_mut()

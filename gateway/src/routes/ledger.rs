@@ -1,6 +1,7 @@
 //! API handlers for the ledger and payout reconciliation.
 
 use super::pagination::Page;
+use super::receipts::tax_sums;
 use super::reports::{export_response, parse_format, slug};
 use crate::common::spreadsheet::export_text;
 use crate::common::validation::order_number;
@@ -22,6 +23,7 @@ use vestibule_api::bodies::ledger::{
     BalanceBody, DebtBody, LedgerBody, LedgerLineBody, LedgerSums, PayoutBody, PayoutLineBody, PayoutSums,
     ResolutionInput, UnmatchedPaymentBody,
 };
+use vestibule_api::bodies::receipts::LedgerWithTaxBody;
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
 use vestibule_engine::LedgerLine;
@@ -35,17 +37,16 @@ pub(super) async fn show(
 ) -> Result<Response, Problem> {
     let ([zone, way], kind) =
         (["timeZone", "way"].map(|name| query.text(name).map(str::to_owned)), parse_format(&query)?);
-    let ledger = app
-        .back_office
-        .get_ledger(caller, &LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: way })
-        .await?;
+    let span = LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: way };
+    let ledger = app.back_office.get_ledger(caller, &span).await?;
     let is_way_unknown = query.text("way").is_some() && ledger.lines.is_empty();
     let mut response = if let Some(kind) = kind {
         let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
         export_response(&app, move || ledger.table(language), kind, &name).await?
     } else {
+        let journal = app.receipts.get_journal(caller, &ledger.selection()).await?;
         let render = move || {
-            let (mut page, mut body) = (Page::of(&query), body(&ledger));
+            let (mut page, mut body) = (Page::of(&query), LedgerWithTaxBody::new(body(&ledger), tax_sums(&journal)));
             page.select(&mut body.items, |it| format!("{} {} {} {}", it.order_id, it.payment_id, it.kind, it.at.0.0));
             page.respond(&body)
         };

@@ -14,6 +14,7 @@ use super::organisations::OrganisationService;
 use super::passes::PassService;
 use super::payments::PaymentService;
 use super::queue::QueueService;
+use super::receipts::ReceiptService;
 use super::rooms::RoomService;
 use super::sales::SalesService;
 use super::sessions::SessionService;
@@ -46,6 +47,7 @@ pub(crate) struct AppState {
     pub(crate) passes: Arc<PassService>,
     pub(crate) back_office: Arc<BackOfficeService>,
     pub(crate) check_in: Arc<CheckInService>,
+    pub(crate) receipts: Arc<ReceiptService>,
     pub(crate) pages: PageCache,
     pub(crate) streams: Streams,
     /// Computes `Retry-After` for rejected requests.
@@ -78,6 +80,7 @@ impl AppState {
         let passes = PassService::new(&ctx, &notifications, &payments, &checkout);
         let back_office = BackOfficeService::new(&ctx, &sales, &payments);
         let check_in = CheckInService::new(&ctx, &organisations);
+        let receipts = ReceiptService::new(&ctx, &notifications, &back_office);
         Self {
             pages: PageCache::new(ctx.ids.draw()),
             streams: Streams::new(&ctx.config, ctx.metrics.clone()),
@@ -100,6 +103,7 @@ impl AppState {
             passes,
             back_office,
             check_in,
+            receipts,
         }
     }
 }

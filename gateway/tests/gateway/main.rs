@@ -58,6 +58,7 @@ mod providers;
 mod queue_pages;
 mod random_money;
 mod rate_limits;
+mod receipts;
 mod reconciler_isolation;
 mod reconciliation;
 mod refund_sync;

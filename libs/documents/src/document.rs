@@ -60,17 +60,17 @@ fn write(content: &TicketDocument, images: &TicketImages, codes: &[Code], fonts:
 }
 
 /// Returns the first non-blank text. PDF/UA forbids empty titles.
-fn first_text(texts: [&str; 2]) -> Option<String> {
+pub(crate) fn first_text(texts: [&str; 2]) -> Option<String> {
     texts.into_iter().map(sanitise).find(|text| !text.trim().is_empty())
 }
 
 /// Returns the language tag, or `und` (undetermined) if it is malformed.
-fn language(tag: &str) -> String {
+pub(crate) fn language(tag: &str) -> String {
     let is_part = |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
     if tag.len() <= 35 && tag.split('-').all(is_part) { tag } else { "und" }.to_owned()
 }
 
-fn date(millis: u64) -> DateTime {
+pub(crate) fn date(millis: u64) -> DateTime {
     let time = utc(millis);
     DateTime::new(time.year().unsigned_abs())
         .month(time.month().unsigned_abs())

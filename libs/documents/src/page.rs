@@ -227,6 +227,6 @@ impl Layout {
     }
 }
 
-fn heading(level: u16, title: &str) -> TagKind {
+pub(crate) fn heading(level: u16, title: &str) -> TagKind {
     Tag::Hn(NonZeroU16::new(level).unwrap_or(NonZeroU16::MIN), Some(title.to_owned())).into()
 }

@@ -26,6 +26,8 @@ mod passes;
 mod planner;
 #[path = "queue_banner.rs"]
 mod queue_banner;
+#[path = "receipts.rs"]
+mod receipts;
 #[path = "reports.rs"]
 mod reports;
 #[path = "room_exit.rs"]
@@ -182,6 +184,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     waitlist::add_all(&mut samples);
     rooms::add_all(&mut samples);
     settings::add_all(&mut samples);
+    receipts::add_all(&mut samples);
     // Without a number, pages would show the order's id.
     for Sample { view, details, .. } in &mut samples {
         if details.ticket.number.is_empty() {

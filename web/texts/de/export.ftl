@@ -133,3 +133,53 @@ export-ledger-kind-outsideRefund = Erstattung beim Zahlungsdienst
 export-ledger-kind-dispute = Rückbuchung
 export-ledger-kind-disputeWon = Rückbuchung aufgehoben
 export-ledger-kind-offset = Zählt als erstattet
+
+## The list of receipts
+
+export-receipts-file = Belege
+export-receipts-day = Datum
+export-receipts-time = Uhrzeit
+export-receipts-number = Belegnummer
+export-receipts-kind = Art
+export-receipts-rate = MwSt.-Satz (%)
+export-receipts-net = Netto
+export-receipts-tax = MwSt.
+export-receipts-gross = Brutto
+export-receipts-currency = Währung
+export-receipts-order = Bestellung
+export-receipts-show = Termin
+export-receipts-corrects = Korrigiert
+export-receipts-kind-receipt = Beleg
+export-receipts-kind-creditNote = Stornobeleg
+
+## The PDF of a receipt. An issued document must read the same whenever it is downloaded.
+
+export-receipt-receipt = Beleg
+export-receipt-invoice = Rechnung
+export-receipt-creditNote = Stornobeleg
+export-receipt-number = Nummer
+export-receipt-date = Datum
+export-receipt-day = { $day }. { $month } { $year }
+export-receipt-order = Bestellnummer
+export-receipt-tax-id = USt-IdNr./St.-Nr.: { $id }
+export-receipt-buyer = Rechnungsempfänger
+export-receipt-performance = Leistungsdatum: { $date }
+export-receipt-corrects = Dieser Stornobeleg korrigiert { $numbers }.
+export-receipt-description = Bezeichnung
+export-receipt-quantity = Anz.
+export-receipt-price = Einzelpreis
+export-receipt-rate = MwSt.
+export-receipt-amount = Betrag
+export-receipt-ticket = Ticket: { $place } ({ $type })
+export-receipt-full-price = Normalpreis
+export-receipt-refund = Erstattung auf den Ticketpreis
+export-receipt-percent = { $rate } %
+export-receipt-vat-rate = MwSt.-Satz
+export-receipt-net = Netto
+export-receipt-tax = MwSt.
+export-receipt-gross = Brutto
+export-receipt-total = Gesamt ({ $currency })
+export-receipt-note-sale = Die Preise enthalten die MwSt. und etwaige Rabatte. Der Betrag ist bezahlt.
+export-receipt-note-credit = Die Beträge enthalten die MwSt. Der Betrag wird der Bestellung gutgeschrieben.
+export-receipt-note-invoice = Die Rechnungsanschrift wurde am { $date } ergänzt. Dieses Dokument ersetzt die frühere Fassung mit derselben Nummer.
+export-receipt-note-corrected = Die Rechnungsanschrift wurde am { $date } berichtigt. Dieses Dokument ersetzt alle früheren Fassungen mit derselben Nummer.

@@ -133,3 +133,53 @@ export-ledger-kind-outsideRefund = Refund at the provider
 export-ledger-kind-dispute = Dispute
 export-ledger-kind-disputeWon = Dispute won
 export-ledger-kind-offset = Counted as refunded
+
+## The list of receipts
+
+export-receipts-file = receipts
+export-receipts-day = Date
+export-receipts-time = Time
+export-receipts-number = Number
+export-receipts-kind = Type
+export-receipts-rate = VAT rate (%)
+export-receipts-net = Net
+export-receipts-tax = VAT
+export-receipts-gross = Gross
+export-receipts-currency = Currency
+export-receipts-order = Order
+export-receipts-show = Performance
+export-receipts-corrects = Corrects
+export-receipts-kind-receipt = Receipt
+export-receipts-kind-creditNote = Credit note
+
+## The PDF of a receipt. An issued document must read the same whenever it is downloaded.
+
+export-receipt-receipt = Receipt
+export-receipt-invoice = Invoice
+export-receipt-creditNote = Credit note
+export-receipt-number = Number
+export-receipt-date = Date
+export-receipt-day = { $day } { $month } { $year }
+export-receipt-order = Order number
+export-receipt-tax-id = VAT/tax no.: { $id }
+export-receipt-buyer = Billed to
+export-receipt-performance = Date of performance: { $date }
+export-receipt-corrects = This credit note corrects { $numbers }.
+export-receipt-description = Description
+export-receipt-quantity = Qty
+export-receipt-price = Unit price
+export-receipt-rate = VAT
+export-receipt-amount = Amount
+export-receipt-ticket = Ticket: { $place } ({ $type })
+export-receipt-full-price = Full price
+export-receipt-refund = Refund on the ticket price
+export-receipt-percent = { $rate }%
+export-receipt-vat-rate = VAT rate
+export-receipt-net = Net
+export-receipt-tax = VAT
+export-receipt-gross = Gross
+export-receipt-total = Total ({ $currency })
+export-receipt-note-sale = Prices include VAT and any discount. This amount has been paid.
+export-receipt-note-credit = Amounts include VAT. This amount is credited to the order.
+export-receipt-note-invoice = The billing address was added on { $date }. This document replaces the earlier copy with the same number.
+export-receipt-note-corrected = The billing address was corrected on { $date }. This document replaces all earlier copies with the same number.

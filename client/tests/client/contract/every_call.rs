@@ -474,6 +474,23 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         compare_payout(token, Bytes::from_static(b"file"));
     }
 
+    let days = with!(ReceiptFilter::default(), from: Some(text()), to: Some(text()), time_zone: Some(text()), limit: Some(5), cursor: Some(text()));
+    let tax = TaxTerms::new("Theatre Royal Ltd", "1 King Street", "TR", "9");
+    let billing = NewBillingAddress::new("Acme Ltd", "2 Mill Lane");
+    let (full_tax, full_billing) = (with!(tax.clone(), tax_id: text()), with!(billing.clone(), tax_id: Some(text())));
+    calls! {
+        tax_settings(token);
+        set_tax_terms(token, &tax, key);
+        set_tax_terms(token, &full_tax, key);
+        receipts(token, &ReceiptFilter::default());
+        receipts(token, &days);
+        receipts_file(token, &days, FileFormat::Csv);
+        order_receipts(token, order);
+        receipts_pdf(token, order);
+        set_billing_address(token, order, &billing, key);
+        set_billing_address(token, order, &full_billing, key);
+    }
+
     let contact = with!(Contact::default(), email: Some(text()), phone: Some(text()), push: Some(text()));
     let wording = &NewWording::new(text(), text());
     calls! {

@@ -9,7 +9,7 @@
 //! - Reporting: `report` (sales and guest list), `demand` and `finance` (ledger and manual bookings).
 //! - `arrivals` shows check-ins by door and pairs scanners.
 //! - `rooms` and `room_form` manage waiting rooms for outside sites, whose queues also use `console`.
-//! - Settings: `settings` (the organisation), `venues` and `notifications` (emails and webhooks). `profile_form`
+//! - Settings: `settings` (the organisation), `tax`, `venues` and `notifications` (emails and webhooks). `profile_form`
 //!   parses the profile forms.
 //! - `edit_conflicts` and `edited_fields` handle concurrent edits.
 
@@ -42,6 +42,7 @@ pub(super) mod settings;
 pub(super) mod showtimes;
 pub(super) mod sign_in;
 mod stats;
+pub(super) mod tax;
 pub(super) mod terms;
 mod transfer_terms;
 pub(super) mod venues;

@@ -11,6 +11,7 @@ use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::identity::audit_log;
 use crate::pages::pass_rows::staff_rows;
+use crate::pages::receipt_views::add_receipts;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{items, line_items, moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
@@ -320,6 +321,7 @@ pub(super) fn render_order(
                 .collect();
         }
         visit.details.ticket.number = order_number(id);
+        add_receipts(&mut visit, &order, &showtime, path_of(id), zone.as_deref()).await;
         if let Some(lines) = with_retry(|| app.passes.get_lines_for_staff(caller, id)).await? {
             visit.details.ticket.passes.rows = staff_rows(&lines, &showtime.layout, zone.as_deref());
         }

@@ -43,6 +43,16 @@ pub(crate) struct LedgerSelection {
     pub(crate) method: Option<String>,
 }
 
+/// A range of days, and the times at which it starts and ends.
+pub(crate) struct LedgerPeriod {
+    pub(crate) from: Date,
+    pub(crate) to: Date,
+    pub(crate) zone: String,
+    pub(in crate::services) start: Timestamp,
+    /// Exclusive.
+    pub(in crate::services) until: Timestamp,
+}
+
 pub(crate) struct Ledger {
     pub(crate) from: Date,
     pub(crate) to: Date,
@@ -115,6 +125,11 @@ fn ledger_columns(totals: Totals, currency: Currency) -> [Money; 4] {
 }
 
 impl Ledger {
+    /// Selects the same days, even after midnight has passed.
+    pub(crate) fn selection(&self) -> LedgerSelection {
+        LedgerSelection { from: Some(self.from), to: Some(self.to), zone: Some(self.zone.clone()), method: None }
+    }
+
     /// The paid, refunded, withdrawn and net amounts by currency and payment method. The method `None` is the total
     /// across all methods.
     pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), [Money; 4]> {
@@ -157,8 +172,12 @@ impl Ledger {
 }
 
 impl BackOfficeService {
-    pub(crate) async fn get_ledger(&self, caller: Caller, span: &LedgerSelection) -> Result<Ledger, ServiceError> {
-        let organisation = caller.organiser()?.organisation()?;
+    /// Applies the defaults of a date range.
+    pub(in crate::services) async fn resolve_period(
+        &self,
+        organisation: OrganisationId,
+        span: &LedgerSelection,
+    ) -> Result<LedgerPeriod, ServiceError> {
         let name = match &span.zone {
             Some(name) => time_zone(name)?,
             None => self.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned()),
@@ -172,13 +191,23 @@ impl BackOfficeService {
         let begin = |day: Date| time_zones::instant(day.at(0, 0, 0, 0), &zone);
         let until =
             to.tomorrow().ok().and_then(begin).unwrap_or(Timestamp(if to.year() < 1971 { 0 } else { u64::MAX }));
-        let mut lines = self.ledger_lines(organisation, begin(from).unwrap_or_default(), until).await?;
+        Ok(LedgerPeriod { from, to, zone: name, start: begin(from).unwrap_or_default(), until })
+    }
+
+    pub(crate) async fn get_ledger(&self, caller: Caller, span: &LedgerSelection) -> Result<Ledger, ServiceError> {
+        let organisation = caller.organiser()?.organisation()?;
+        let LedgerPeriod { from, to, zone, start, until } = self.resolve_period(organisation, span).await?;
+        let mut lines = self.ledger_lines(organisation, start, until).await?;
         lines.retain(|line| span.method.as_deref().is_none_or(|method| method == ledger_line_method(line)));
         let showtimes: BTreeSet<ShowtimeId> = lines.iter().map(|line| line.showtime).collect();
-        let titles =
-            stream::iter(showtimes).take(TITLES_MAX).map(|id| self.ledger_showtime_title(id)).buffered(CONCURRENCY);
-        let titles = titles.filter_map(std::future::ready).collect().await;
-        Ok(Ledger { from, to, zone: name, lines, titles })
+        let titles = self.showtime_titles(showtimes).await;
+        Ok(Ledger { from, to, zone, lines, titles })
+    }
+
+    /// The title and start of each showtime that can be read, for exports.
+    pub(in crate::services) async fn showtime_titles(&self, ids: BTreeSet<ShowtimeId>) -> BTreeMap<ShowtimeId, String> {
+        let titles = stream::iter(ids).take(TITLES_MAX).map(|id| self.ledger_showtime_title(id)).buffered(CONCURRENCY);
+        titles.filter_map(std::future::ready).collect().await
     }
 
     async fn ledger_showtime_title(&self, id: ShowtimeId) -> Option<(ShowtimeId, String)> {

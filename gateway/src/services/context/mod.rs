@@ -7,6 +7,7 @@ pub(super) mod orders;
 mod organisations;
 mod service;
 mod showtimes;
+pub(super) mod tax_terms;
 mod ticket_keys;
 pub(super) mod write_result;
 

@@ -65,7 +65,10 @@ impl Context {
         }
     }
 
-    async fn read_showtimes(&self, event: EventId) -> Result<Vec<ShowtimeRecord>, ServiceError> {
+    pub(in crate::services) async fn read_showtimes(
+        &self,
+        event: EventId,
+    ) -> Result<Vec<ShowtimeRecord>, ServiceError> {
         match self.cluster.ask_directory(&DirectoryQuery::Showtimes(event), Consistency::Linearizable).await? {
             DirectoryAnswer::Showtimes(showtimes) => Ok(showtimes),
             _ => Err(ServiceError::internal("unexpected response to the showtimes query")),

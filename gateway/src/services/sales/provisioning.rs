@@ -198,13 +198,15 @@ impl SalesService {
         self.init_accessible_hours(step(request, "accessible"), showtime, layout, accessible).await
     }
 
-    /// Makes a showtime visible. Activation is one-way, so a concurrent activation is harmless.
+    /// Gives a showtime its tax terms and makes it visible. Activation is one-way, so a concurrent activation is
+    /// harmless.
     pub(super) async fn activate_showtime(
         &self,
         request: RequestId,
         record: &ShowtimeRecord,
     ) -> Result<(), ServiceError> {
         let showtime = record.showtime;
+        self.ctx.init_tax_terms(record).await?;
         let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
         match self.ctx.cluster.directory(step(request, "activate"), activate).await?.outcome()? {
             Outcome::ShowtimeStored { .. } => {}

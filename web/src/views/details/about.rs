@@ -128,6 +128,9 @@ pub struct VenueAccess {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct TicketDetails {
+    /// The order's receipts, if it has or will get any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub receipts: Option<Box<super::OrderReceiptsView>>,
     /// The URL and code of the short link that opens the order on any device.
     pub link: Option<(String, String)>,
     /// Whether the page was opened through the short link. If so, the page cannot replace the link.

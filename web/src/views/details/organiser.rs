@@ -219,6 +219,8 @@ pub struct ReportDetails {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct FinanceDetails {
+    /// The receipts in the ledger's date range, if there are any.
+    pub receipts: Option<Box<super::ReceiptJournalView>>,
     /// The sums of all debts, for each currency.
     pub outstanding: Vec<Outstanding>,
     /// Whether a restore has paused refunds.

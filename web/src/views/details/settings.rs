@@ -19,6 +19,17 @@ pub enum SettingsPage {
         /// The currencies to choose from.
         currencies: Vec<&'static str>,
     },
+    /// The organisation's tax terms.
+    Tax {
+        /// The form fields.
+        forms: Forms,
+        /// Whether the cluster can issue receipts.
+        is_supported: bool,
+        /// The title and start of the first performances that do not have the saved terms.
+        behind: Vec<(String, Moment)>,
+        /// The number of all those performances.
+        behind_count: u64,
+    },
     /// The list of venues.
     Venues {
         /// The venues, oldest first.
@@ -53,6 +64,7 @@ impl SettingsPage {
     pub(crate) fn template(&self) -> &'static str {
         match self {
             Self::Organisation { .. } => "organiser/settings/organisation.html",
+            Self::Tax { .. } => "organiser/settings/tax.html",
             Self::Venues { .. } => "organiser/settings/venues.html",
             Self::NewVenue { .. } => "organiser/settings/new-venue.html",
             Self::Venue { .. } => "organiser/settings/venue.html",

@@ -8,6 +8,7 @@ use crate::pages::organiser::edited_fields::{RejectedForm, form_state};
 use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::organiser::profile_form::parse_profile_form;
 use crate::pages::organiser::stats::outstanding;
+use crate::pages::receipt_views::journal_view;
 use crate::pages::view_models::{moment, money};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{
@@ -133,6 +134,10 @@ async fn render_ledger(
     forms.values.extend(days.map(|(name, day)| (name.to_owned(), day.to_string())));
     forms.values.insert("way".to_owned(), span.method.clone().unwrap_or_default());
 
+    if let Some(same_days) = ledger.as_ref().map(Ledger::selection) {
+        let journal = with_retry(|| app.receipts.get_journal(caller, &same_days)).await?;
+        visit.details.organiser.finance.receipts = journal_view(&journal, visit.language);
+    }
     let mut owing = with_retry(|| app.back_office.list_debts(caller)).await?;
     visit.details.organiser.finance.outstanding = debt_totals(&owing).iter().map(outstanding).collect();
     // List refunds that need staff action first.

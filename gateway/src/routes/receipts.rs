@@ -1,0 +1,111 @@
+//! API handlers for tax terms, receipts and invoices.
+
+use super::pagination::Page;
+use super::reports::{export_response, parse_format, slug};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::spreadsheet::export_text;
+use crate::http::extract::{Body, Id, Query};
+use crate::http::language::ReaderLanguage;
+use crate::http::problem::Problem;
+use crate::http::responses::{download, json, replayed};
+use crate::services::{AppState, LedgerSelection, ReceiptJournal, TaxSettings};
+use crate::tokens::Caller;
+use axum::extract::State;
+use axum::response::Response;
+use http::StatusCode;
+use std::sync::Arc;
+use vestibule_api::bodies::receipts::{
+    BillingAddressBody, BillingAddressInput, OrderReceiptsBody, TaxReceiptBody, TaxReceiptList, TaxSettingsBody,
+    TaxSumBody, TaxTermsInput,
+};
+use vestibule_engine::{OrderId, OrderView};
+
+/// `GET /tax`
+pub(super) async fn show_tax(State(app): State<Arc<AppState>>, caller: Caller) -> Result<Response, Problem> {
+    settings_response(app.receipts.get_tax_settings(caller).await?)
+}
+
+/// `POST /tax`
+pub(super) async fn set_tax(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<TaxTermsInput>,
+) -> Result<Response, Problem> {
+    let written = app.receipts.set_tax_terms(caller, &key, input.into()).await?;
+    Ok(replayed(settings_response(written.value)?, written.replayed))
+}
+
+fn settings_response(TaxSettings { terms, behind }: TaxSettings) -> Result<Response, Problem> {
+    json(StatusCode::OK, &TaxSettingsBody::new(terms, behind.iter().map(|it| it.showtime.to_string()).collect()))
+}
+
+/// `GET /receipts`
+pub(super) async fn list(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    ReaderLanguage(language): ReaderLanguage,
+    query: Query,
+) -> Result<Response, Problem> {
+    let (zone, format) = (query.text("timeZone").map(str::to_owned), parse_format(&query)?);
+    let span = LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: None };
+    let mut journal = app.receipts.get_journal(caller, &span).await?;
+    let days = [journal.period.from, journal.period.to].map(|day| day.to_string());
+    if let Some(format) = format {
+        let name = slug(&format!("{} {}", export_text("receipts", "file", language), days.join(" ")));
+        let titles = app.receipts.journal_titles(&journal).await;
+        return export_response(&app, move || journal.table(&titles, language), format, &name).await;
+    }
+    let render = move || {
+        let (mut page, taxes) = (Page::of(&query), tax_sums(&journal));
+        page.select(&mut journal.receipts, |it| it.number.clone());
+        let items = journal.receipts.iter().map(TaxReceiptBody::from).collect();
+        page.respond(&TaxReceiptList::new(days, journal.period.zone, items, taxes))
+    };
+    app.ctx.file_pool.run(render).await?
+}
+
+pub(super) fn tax_sums(journal: &ReceiptJournal) -> Vec<TaxSumBody> {
+    journal.totals().iter().map(|(currency, total)| TaxSumBody::new(*currency, total)).collect()
+}
+
+/// `GET /orders/{id}/receipts`
+pub(super) async fn show(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let order = app.checkout.get_order(caller, id).await?.order;
+    order_response(&app, &order).await
+}
+
+/// `GET /orders/{id}/receipts.pdf`
+pub(super) async fn pdf(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    ReaderLanguage(language): ReaderLanguage,
+) -> Result<Response, Problem> {
+    let order = app.checkout.get_order(caller, id).await?.order;
+    download(app.receipts.render_receipts(&order, language).await?)
+}
+
+/// `POST /orders/{id}/billing-address`
+pub(super) async fn set_billing_address(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<BillingAddressInput>,
+) -> Result<Response, Problem> {
+    let order = app.checkout.get_order(caller, id).await?.order;
+    let written = app.receipts.set_billing_address(&order, caller.user, &key, &input.into()).await?;
+    Ok(replayed(order_response(&app, &order).await?, written.replayed))
+}
+
+async fn order_response(app: &AppState, order: &OrderView) -> Result<Response, Problem> {
+    let found = app.receipts.get_order_receipts(order).await?;
+    let receipts = found.receipts.iter().map(|(receipt, _)| TaxReceiptBody::from(receipt)).collect();
+    let address = found.invoice.map(|invoice| BillingAddressBody::new(order.order, invoice.billing));
+    json(StatusCode::OK, &OrderReceiptsBody::new(receipts, address))
+}

@@ -1,0 +1,159 @@
+//! Words an order's stored receipts and credit notes, and renders them as one PDF.
+
+use super::journal::{rate_text, tax_columns};
+use super::service::ReceiptService;
+use crate::cache::Layout;
+use crate::common::error::ServiceError;
+use crate::common::time_zones;
+use crate::common::validation::order_number;
+use jiff::tz::TimeZone;
+use vestibule_documents::{Receipt, isolate, receipts_pdf};
+use vestibule_engine::{
+    Currency, Invoice, OrderView, ReceiptKind, ReceiptLine, Refusal, TaxRate, TaxReceipt, TaxTerms, Timestamp,
+};
+use vestibule_notifications::{File, seats};
+use vestibule_web::views::{Moment, Money};
+use vestibule_web::{Language, Words};
+
+impl ReceiptService {
+    /// Renders the documents of an order whose access has already been checked.
+    pub(crate) async fn render_receipts(&self, order: &OrderView, language: Language) -> Result<File, ServiceError> {
+        let found = self.get_order_receipts(order).await?;
+        let Some((last, _)) = found.receipts.last() else {
+            return Err(Refusal::WrongOrderState { state: order.state }.into());
+        };
+        let made_at = found.invoice.as_ref().map_or(last.at, |invoice| invoice.at.max(last.at));
+        let showtime = self.ctx.cache.showtime(order.showtime).await?;
+        let event = self.ctx.cached_event(showtime.info.event).await?;
+        // The dates of issue match the ledger. The performance has the time of its venue.
+        let zone = self.ctx.organisation_time_zone(showtime.info.organisation).await?;
+        let (words, schedule) = (Words::of(language), showtime.schedule());
+        let starts_at = Moment {
+            millis: i64::try_from(schedule.starts_at.0).unwrap_or(i64::MAX),
+            zone: event.zone(showtime.info.venue).map(str::to_owned),
+        };
+        let place = [&schedule.venue.name, &schedule.venue.city].map(|text| isolate(text.clone())).join(", ");
+        let when = words.say("export-receipt-performance", &[("date", &words.date(&starts_at))]);
+        let wording = Wording {
+            words,
+            language,
+            zone: time_zones::named(zone.as_deref()),
+            subject: vec![event.event.details.title.clone(), when, place],
+        };
+        let layout = showtime.layout.clone();
+        let render = move || {
+            let word = |(receipt, terms): &(TaxReceipt, TaxTerms)| {
+                wording.receipt(receipt, terms, found.invoice.as_ref(), &layout)
+            };
+            receipts_pdf(&found.receipts.iter().map(word).collect::<Vec<_>>(), language.code(), made_at.0)
+        };
+        let bytes = self.notifications.render_pool.run(render).await?.map_err(ServiceError::internal)?;
+        let name = format!("{}-{}.pdf", words.word("export-receipts-file"), order_number(order.order));
+        Ok(File { name, media_type: "application/pdf", bytes })
+    }
+}
+
+/// What all documents of an order share.
+struct Wording {
+    words: Words,
+    language: Language,
+    zone: TimeZone,
+    subject: Vec<String>,
+}
+
+impl Wording {
+    fn receipt(&self, stored: &TaxReceipt, terms: &TaxTerms, invoice: Option<&Invoice>, layout: &Layout) -> Receipt {
+        let kind = match (stored.kind, invoice) {
+            (ReceiptKind::CreditNote, _) => "creditNote",
+            (ReceiptKind::Sale, Some(_)) => "invoice",
+            (ReceiptKind::Sale, None) => "receipt",
+        };
+        let mut receipt = Receipt::default();
+        (receipt.heading, receipt.number) = (self.text(kind), stored.number.clone());
+        receipt.seller = self.party(&terms.seller, &terms.address, &terms.tax_id);
+        let facts =
+            [("number", stored.number.clone()), ("date", self.day(stored.at)), ("order", order_number(stored.order))];
+        receipt.facts.extend(facts.map(|(label, value)| (self.text(label), value)));
+        receipt.subject.clone_from(&self.subject);
+        if !stored.corrects.is_empty() {
+            receipt.subject.push(self.say("corrects", "numbers", &stored.corrects.join(", ")));
+        }
+        receipt.items = self.items(stored, layout);
+        receipt.totals = self.totals(stored);
+        receipt.notes.push(self.text(if stored.kind == ReceiptKind::Sale { "note-sale" } else { "note-credit" }));
+        if let Some(Invoice { billing, at, corrections, .. }) = invoice {
+            receipt.buyer_label = self.text("buyer");
+            receipt.buyer = self.party(&billing.name, &billing.address, &billing.tax_id);
+            if *at >= stored.at {
+                let note = if *corrections == 0 { "note-invoice" } else { "note-corrected" };
+                receipt.notes.push(self.say(note, "date", &self.day(*at)));
+            }
+        }
+        receipt
+    }
+
+    /// One row for each line. Equal neighbours, such as standing places, share a row.
+    fn items(&self, stored: &TaxReceipt, layout: &Layout) -> Vec<[String; 5]> {
+        let lines: Vec<_> =
+            stored.lines.iter().map(|line| (self.describe(line, layout), line.gross, line.rate)).collect();
+        let mut rows = vec![["description", "quantity", "price", "rate", "amount"].map(|key| self.text(key))];
+        for equal in lines.chunk_by(|one, other| one == other) {
+            let (description, price, rate) = equal[0].clone();
+            let [price, amount] =
+                [price, price.saturating_mul(equal.len() as i64)].map(|it| self.money(it, stored.currency));
+            rows.push([description, equal.len().to_string(), price, self.rate(rate), amount]);
+        }
+        rows
+    }
+
+    fn describe(&self, line: &ReceiptLine, layout: &Layout) -> String {
+        let Some(spot) = line.spot else { return self.text("refund") };
+        let seat = spot.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat));
+        let area = spot.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.name.clone());
+        let place = seat.map(|name| self.words.seat(&name)).or(area).unwrap_or_default();
+        let kind = if line.type_name.is_empty() { self.text("full-price") } else { isolate(line.type_name.clone()) };
+        self.words.say("export-receipt-ticket", &[("place", &isolate(place)), ("type", &kind)])
+    }
+
+    fn totals(&self, stored: &TaxReceipt) -> Vec<[String; 4]> {
+        let row = |label: String, amounts: [i64; 3]| {
+            let [net, tax, gross] = amounts.map(|amount| self.money(amount, stored.currency));
+            [label, net, tax, gross]
+        };
+        let (mut rows, mut sums) = (vec![["vat-rate", "net", "tax", "gross"].map(|key| self.text(key))], [0_i64; 3]);
+        for total in &stored.taxes {
+            let amounts = tax_columns(stored.currency, total).map(|it| it.amount);
+            sums = [0, 1, 2].map(|column| sums[column].saturating_add(amounts[column]));
+            rows.push(row(self.rate(total.rate), amounts));
+        }
+        rows.push(row(self.say("total", "currency", &stored.currency.to_string()), sums));
+        rows
+    }
+
+    fn party(&self, name: &str, address: &str, tax_id: &str) -> Vec<String> {
+        let tax_id = (!tax_id.is_empty()).then(|| self.say("tax-id", "id", tax_id));
+        std::iter::once(name).chain(address.lines()).map(str::to_owned).chain(tax_id).collect()
+    }
+
+    fn day(&self, at: Timestamp) -> String {
+        let day = time_zones::day(at, &self.zone);
+        let (month, year) = (self.words.word(&format!("month-{}", day.month())), day.year().to_string());
+        self.words.say("export-receipt-day", &[("day", &day.day().to_string()), ("month", &month), ("year", &year)])
+    }
+
+    fn money(&self, amount: i64, currency: Currency) -> String {
+        self.words.money_column(&Money { amount, currency: currency.to_string() })
+    }
+
+    fn rate(&self, rate: TaxRate) -> String {
+        self.say("percent", "rate", &rate_text(rate, self.language))
+    }
+
+    fn text(&self, key: &str) -> String {
+        self.words.word(&format!("export-receipt-{key}"))
+    }
+
+    fn say(&self, key: &str, name: &str, value: &str) -> String {
+        self.words.say(&format!("export-receipt-{key}"), &[(name, value)])
+    }
+}

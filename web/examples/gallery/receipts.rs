@@ -1,0 +1,67 @@
+//! Samples of the tax settings, and of receipts on the order and finance pages.
+
+use super::details::{add_variant, copy_sample};
+use super::{OPENING, SATURDAY, Sample, euros, moment};
+use vestibule_web::views::{Forms, OrderReceiptsView, ReceiptJournalView, ReceiptRow, SettingsPage};
+
+fn rows() -> Vec<ReceiptRow> {
+    let row = |(sequence, amount): (u32, i64)| ReceiptRow {
+        number: format!("TR-1-21-{sequence:05}"),
+        is_credit_note: amount < 0,
+        at: moment(OPENING),
+        order: ("order_42".to_owned(), "1-0042".to_owned()),
+        amount: euros(amount),
+    };
+    [(42, 190), (57, -95)].map(row).into()
+}
+
+fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)]) -> Forms {
+    let mut forms = Forms::default();
+    forms.values.extend(values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())));
+    forms.wrong.extend(wrong.iter().map(|&(name, why)| (name.to_owned(), why)));
+    forms
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    let values = [
+        ("sellerName", "Theatre Royal Ltd"),
+        ("sellerAddress", "1 King Street\nCork"),
+        ("receiptPrefix", "TR"),
+        ("standardRate", "9"),
+    ];
+    let wrong =
+        [("sellerAddress", "postal-address"), ("receiptPrefix", "receipt-prefix"), ("standardRate", "standard-rate")];
+    let mut saved = forms(&values, &[]);
+    (saved.saved, saved.done) = (saved.values.clone(), Some("tax".to_owned()));
+    for (name, forms, is_supported, behind_count) in [
+        ("tax", saved.clone(), true, 0),
+        ("tax-behind", saved, true, 21),
+        ("tax-wrong", forms(&values, &wrong), true, 0),
+        ("tax-upgrading", Forms::default(), false, 0),
+    ] {
+        let behind = (behind_count > 0).then(|| ("The Tempest".to_owned(), moment(SATURDAY))).into_iter().collect();
+        let sample = copy_sample(samples, "settings-seller", &format!("settings-{name}"));
+        sample.frame.path = "/organiser/settings/tax".to_owned();
+        sample.details.organiser.settings = Some(SettingsPage::Tax { forms, is_supported, behind, behind_count });
+    }
+
+    let billing = ["Acme Ltd", "2 Mill Lane", "Cork"].map(str::to_owned);
+    for (base, name, count, is_invoice, can_change) in [
+        ("order-tickets", "receipt", 1, false, true),
+        ("order-tickets", "invoice", 2, true, true),
+        ("order-refunding", "invoice", 2, true, false),
+        ("office-order", "invoice", 2, true, true),
+        ("office-order", "no-receipt", 0, false, true),
+    ] {
+        let mut view = Box::<OrderReceiptsView>::default();
+        (view.base, view.rows, view.can_change) = ("/orders/order_42".to_owned(), rows()[..count].to_vec(), can_change);
+        view.billing.extend(billing.iter().filter(|_| is_invoice).cloned());
+        add_variant(samples, base, name).ticket.receipts = Some(view);
+    }
+
+    let mut journal = Box::<ReceiptJournalView>::default();
+    (journal.query, journal.rows, journal.count) = ("from=2027-01-01&to=2027-01-31".to_owned(), rows(), 212);
+    journal.totals =
+        vec![("7".to_owned(), [2_000, 140, 2_140].map(euros)), ("19".to_owned(), [100, 19, 119].map(euros))];
+    add_variant(samples, "finance", "receipts").organiser.finance.receipts = Some(journal);
+}

@@ -1,0 +1,49 @@
+//! Receipts, credit notes and tax totals.
+
+use crate::views::{Forms, Moment, Money};
+use serde::Serialize;
+
+/// A receipt or credit note in a list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ReceiptRow {
+    /// The printed number.
+    pub number: String,
+    /// Whether it is a credit note.
+    pub is_credit_note: bool,
+    /// When it was issued.
+    pub at: Moment,
+    /// The id and the number of its order.
+    pub order: (String, String),
+    /// The amount including tax.
+    pub amount: Money,
+}
+
+/// The documents of an order, and the form that requests an invoice.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct OrderReceiptsView {
+    /// The path of the order's page.
+    pub base: String,
+    /// The documents, oldest first.
+    pub rows: Vec<ReceiptRow>,
+    /// The lines of the billing address. Empty unless an invoice was requested.
+    pub billing: Vec<String>,
+    /// Whether the address can still be given or corrected.
+    pub can_change: bool,
+    /// The fields of the billing address.
+    pub forms: Forms,
+}
+
+/// The receipts and credit notes in the ledger's date range.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct ReceiptJournalView {
+    /// The query string that selects the date range.
+    pub query: String,
+    /// Each rate in percent, with its net, tax and gross amounts in one currency.
+    pub totals: Vec<(String, [Money; 3])>,
+    /// The newest documents, newest first.
+    pub rows: Vec<ReceiptRow>,
+    /// The number of all documents.
+    pub count: u64,
+}

@@ -1,0 +1,64 @@
+### Tax settings, receipts and invoices. The texts of the PDFs are in export.ftl.
+
+## Settings
+
+settings-tax = Steuern
+tax-terms = Verkäufer und Steuersatz
+tax-upgrading = Die Steuereinstellungen sind verfügbar, sobald das System-Upgrade abgeschlossen ist.
+tax-behind = { $count ->
+    [one] Ein Termin hat diese Einstellungen möglicherweise noch nicht.
+   *[other] { $count } Termine haben diese Einstellungen möglicherweise noch nicht.
+  }
+tax-behind-retry = Termine aktualisieren
+tax-save = Steuereinstellungen speichern
+tax-how = So funktionieren Belege
+tax-how-issued = Sobald Sie diese Einstellungen speichern, erhält jede neu bezahlte Bestellung einen nummerierten Beleg und jede Erstattung dazu einen Stornobeleg. Kunden können auf ihrer Bestellseite eine Rechnung anfordern.
+tax-how-final = Änderungen gelten nur für neue Belege. Belege lassen sich nicht wieder abschalten.
+tax-how-uncertified = Dies ist kein zertifiziertes Kassensystem und hat keine TSE. Fragen Sie Ihre Steuerberatung, ob Sie für Barverkäufe eines brauchen.
+tax-see-receipts = Belege und MwSt.-Summen ansehen
+form-sellerName = Firmenname
+form-sellerAddress = Anschrift
+form-sellerTaxId = USt-IdNr. oder Steuernummer
+form-standardRate = MwSt.-Satz (%)
+form-standardRate-hint = Ihre Preise enthalten die MwSt. Eine Ticketart kann einen eigenen Satz haben.
+form-receiptPrefix = Präfix der Belegnummer
+form-receiptPrefix-hint = Mit TR lauten die Nummern zum Beispiel TR-2-17-00042. Jeder Termin hat einen eigenen Nummernkreis.
+form-done-tax = Wir haben Ihre Steuereinstellungen gespeichert.
+form-error-postal-address = Geben Sie eine Anschrift mit höchstens 8 Zeilen und 500 Zeichen ein.
+form-error-receipt-prefix = Geben Sie bis zu 10 Buchstaben von A bis Z oder Ziffern ein.
+form-error-standard-rate = Geben Sie einen Prozentsatz von 0 bis 100 ein, etwa 19 oder 5,5.
+audit-tax = Steuereinstellungen gespeichert
+audit-billing-address = Rechnungsanschrift festgelegt
+
+## Order pages
+
+receipts-receipt = Beleg
+receipts-invoice = Rechnung
+receipts-credit-note = Stornobeleg
+receipts-after-payment = Wir stellen den Beleg aus, sobald die Bestellung bezahlt ist.
+receipts-download-receipt = Beleg herunterladen
+receipts-download-invoice = Rechnung herunterladen
+receipts-download-all = Belege herunterladen
+invoice-request = Rechnung anfordern
+invoice-correct = Rechnungsanschrift korrigieren
+invoice-kept = Diese Anschrift wird aus steuerlichen Gründen 11 Jahre aufbewahrt.
+invoice-save = Anschrift speichern
+invoice-final = Diese Anschrift wurde fünfmal korrigiert und lässt sich nicht mehr ändern.
+form-billingName = Name oder Firma
+form-billingAddress = Rechnungsanschrift
+form-billingTaxId = USt-IdNr. (optional)
+
+## Finance
+
+receipts-journal = Belege und MwSt.
+receipts-journal-hint = Dies sind die Belege aus dem oben gewählten Zeitraum, abzüglich Stornobelegen, für alle Zahlungsarten. Bestellungen, die vor dem Speichern Ihrer Steuereinstellungen bezahlt wurden, haben keine Belege.
+receipts-list = { $count ->
+    [one] Beleg anzeigen
+   *[other] { $count } Belege anzeigen
+  }
+receipts-number = Nummer
+receipts-rate = MwSt.-Satz
+receipts-percent = { $rate } %
+receipts-net = Netto
+receipts-tax = MwSt.
+receipts-gross = Brutto
