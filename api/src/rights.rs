@@ -40,7 +40,7 @@ pub enum Scope {
     Shows,
     /// Allows viewing guest lists, and checking guests in by name.
     Door,
-    /// Allows searching and editing orders, and resending their tickets.
+    /// Allows searching and editing orders, resending their tickets and reading the cash-up.
     Orders,
     /// Allows issuing refunds, recording bank transfers and setting the bank account.
     Money,
@@ -62,7 +62,7 @@ pub enum Scope {
     SignIn,
     /// Allows scanning passes and reading arrivals. It reveals no names.
     Scan,
-    /// Allows selling at the counter, voiding those sales, exchanging seats and reading the cash-up.
+    /// Allows selling at the counter, voiding those sales, exchanging seats and paying out what they are owed.
     Counter,
 }
 

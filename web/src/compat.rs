@@ -243,6 +243,7 @@ fn page_details(old: Details) -> PageDetails {
                 corrections: Default::default(),
                 audit_entries: old.deeds,
                 notes: old.office.notes,
+                sale: Default::default(),
                 bounce: old.office.bounce,
                 is_resent: old.office.is_resent,
                 is_refunded_before: old.office.is_refunded_before,
@@ -254,6 +255,7 @@ fn page_details(old: Details) -> PageDetails {
             guest_list: GuestListDetails {
                 marks: old.office.guests,
                 sent: Vec::new(),
+                ticket_types: Vec::new(),
                 blocks: old.office.held,
                 replaced_showtimes: old.earlier,
             },
@@ -262,6 +264,7 @@ fn page_details(old: Details) -> PageDetails {
             check_in: Default::default(),
             report: ReportDetails { revenue: old.books, ..ReportDetails::default() },
             finance: Default::default(),
+            cash_up: None,
             statement: Default::default(),
             statistics: StatisticsDetails {
                 showtime: old.office.figures,
@@ -367,6 +370,8 @@ mod tests {
             (details.brand, details.is_branding_page) = Default::default();
             details.waitlist = Default::default();
             details.suspended_keys.clear();
+            (details.organiser.cash_up, details.organiser.order.sale) = Default::default();
+            (details.organiser.report.breakdown, details.organiser.guest_list.ticket_types) = Default::default();
             details.organiser.planner.venue_dates.clear();
             (details.performance, details.organiser.change, details.organiser.settings) = Default::default();
             (details.organiser.planner.labels, details.organiser.planner.has_bank_account) = Default::default();

@@ -84,6 +84,7 @@ fn template(view: &View, details: &PageDetails) -> &'static str {
         View::Evenings(_) if details.rooms.as_ref().is_some_and(|page| page.setup.is_some()) => {
             "organiser/rooms/room.html"
         }
+        View::Evenings(_) if details.organiser.cash_up.is_some() => "organiser/finance/cash-up.html",
         View::Evenings(_) if details.rooms.is_some() => "organiser/rooms/list.html",
         View::Evenings(_) if details.organiser.statistics.showtime.is_some() => "organiser/statistics.html",
         View::Evenings(_) if details.organiser.statistics.comparison.is_some() => "organiser/comparison.html",
@@ -183,6 +184,7 @@ fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
         View::People(page) if matches!(page.topic, crate::views::Topic::Log { .. }) => Serde(&details.audit_log).into(),
         View::SalesReport(_) => Serde(&details.report).into(),
         View::Money(_) => Serde(&details.finance).into(),
+        View::Evenings(_) if details.cash_up.is_some() => Serde(&details.cash_up).into(),
         View::Evenings(_) if details.check_in.arrivals.is_some() => Serde(&details.check_in.arrivals).into(),
         View::Evenings(_) if details.check_in.scanner.is_some() => Serde(&details.check_in.scanner).into(),
         View::Evenings(_) if details.settings.is_some() => Serde(&details.settings).into(),

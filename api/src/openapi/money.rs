@@ -1,6 +1,7 @@
 //! OpenAPI operations for bank transfers, the ledger and provider webhooks.
 
 use super::call::{Call, Group, call, file, flag, number, one_of, text};
+use crate::bodies::cash_up::{CashUpBody, CounterRefundInput};
 use crate::bodies::ledger::{BalanceBody, PayoutBody, ResolutionInput};
 use crate::bodies::money::{
     ArrivedInput, OwnRefundInput, ReversalInput, SandboxBody, SandboxInput, TransactionList, TransferTermsBody,
@@ -76,7 +77,7 @@ fn transfers() -> Vec<Call> {
         call("bookOwnRefund", "POST /orders/{order}/own-refunds", "Records a refund that was paid manually.")
             .about(
                 "First reads the order's refunds and disputes from its provider. Refused if the provider has returned \
-             the money or is about to, to avoid paying twice.",
+             the money or is about to, to avoid paying twice. Cash that is paid today is entered in the cash-up.",
             )
             .requires_idempotency_key()
             .takes::<OwnRefundInput>(json!({"amount": {"amount": 4500, "currency": "EUR"}, "way": "cash"}))
@@ -129,6 +130,32 @@ fn accounting() -> Vec<Call> {
             .returns_as(200, "text/csv", Some(file), "The ledger")
             .returns_as(200, XLSX, Some(file), "The ledger")
             .errors(&[Code::OutOfBounds, Code::UnknownTimeZone]),
+        call("getCashUp", "GET /cash-up", "Returns one day at the counter, by clerk and payment method.")
+            .about("Limited to 200,000 entries. The files list the entries.")
+            .query("day", text(), "The day in your organisation's time zone, such as `2027-01-31`. Default: today.")
+            .paged()
+            .query("format", one_of(&["json", "csv", "xlsx"]), "Default `json`.")
+            .returns::<CashUpBody>(200, "The cash-up")
+            .returns_as(200, "text/csv", Some(file), "The cash-up")
+            .returns_as(200, XLSX, Some(file), "The cash-up")
+            .errors(&[Code::OutOfBounds]),
+        call("refundAtCounter", "POST /orders/{order}/counter-refunds", "Records a refund paid out at the counter.")
+            .about(
+                "Like `bookOwnRefund`, and enters the payout in the cash-up. Without the scope `money`, the order must \
+                 have been sold or partly paid at the counter, and no provider may owe the amount.",
+            )
+            .requires_idempotency_key()
+            .takes::<CounterRefundInput>(json!({"amount": {"amount": 4500, "currency": "EUR"}, "method": "cash"}))
+            .returns::<OrderBody>(200, "The order")
+            .errors(&[
+                Code::OutOfBounds,
+                Code::PaymentInProgress,
+                Code::MoreThanDue,
+                Code::ProviderUnavailable,
+                Code::PaymentIdReused,
+                Code::AtCapacity,
+                Code::Upgrading,
+            ]),
         call("getBalance", "GET /ledger/balance", "Lists your refunds due and part payments, in all currencies.")
             .about("Also returns your time zone and currency, which `changeSeller` sets.")
             .paged_as("The page size of `debts`. If omitted or 0, all are returned.")

@@ -14,6 +14,7 @@ use crate::bodies::preview::Preview;
 use crate::bodies::queue::{LinkBody, MessageInput, StatusBody};
 use crate::bodies::reports::{FiguresBody, FiguresList, GuestList, SalesBody, ShowtimeReport};
 use crate::bodies::sale::{SaleBody, SaleInput};
+use crate::bodies::sales_breakdown::SalesBreakdownBody;
 use crate::bodies::settings::OwnShowtimeList;
 use crate::bodies::showtimes::{MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput};
 use crate::bodies::venues::{MadeVenue, NewVenueInput, VenueList};
@@ -375,6 +376,13 @@ fn reports() -> Vec<Call> {
                 .paged()
                 .returns::<SalesBody<'_>>(200, "The sales"),
         ),
+        call(
+            "getSalesBreakdown",
+            "GET /showtimes/{showtime}/sales/breakdown",
+            "Returns sales by ticket type, promo code and tax rate, and those of the counter.",
+        )
+        .returns::<SalesBreakdownBody>(200, "The sales")
+        .errors(&[Code::Upgrading]),
         table(
             call("listGuests", "GET /showtimes/{showtime}/guests", "Returns the guest list, sorted by last name.")
                 .paged()

@@ -3,6 +3,7 @@
 mod amend;
 mod blocked;
 mod box_office;
+mod cash_up;
 mod check_in;
 mod entry;
 mod events;

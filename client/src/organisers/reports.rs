@@ -3,7 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Client, Error, FiguresList, FileFormat, GuestList, Report, SalesReport, ShowtimeFigures, ShowtimeId, Token,
+    Client, Error, FiguresList, FileFormat, GuestList, Report, SalesBreakdown, SalesReport, ShowtimeFigures,
+    ShowtimeId, Token,
 };
 use bytes::Bytes;
 use serde_json::Value;
@@ -28,6 +29,11 @@ impl<C: Connector> Client<C> {
     /// Exports [`sales`](Self::sales) as a spreadsheet file.
     pub async fn sales_file(&self, token: &Token, showtime: &ShowtimeId, format: FileFormat) -> Result<Bytes, Error> {
         Ok(self.send(file_call(segments!["showtimes", showtime, "sales"], format).token(token)).await?.body)
+    }
+
+    /// Sales by ticket type, promo code and tax rate, and those of the counter.
+    pub async fn sales_breakdown(&self, token: &Token, showtime: &ShowtimeId) -> Result<SalesBreakdown, Error> {
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "sales", "breakdown"]).token(token)).await
     }
 
     /// A showtime's conversion funnel and sales speed.

@@ -56,7 +56,7 @@ pub struct LedgerLine {
     /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund`, `reversal` (a
     /// counter-entry) or `offset`.
     pub kind: String,
-    /// The payment method: a provider account's name, `transfer` or `cash`.
+    /// The payment method: a provider account's name, `transfer`, `cash` or `card terminal`.
     pub way: String,
     /// The amount, which is positive if the organisation received the money.
     pub amount: Money,

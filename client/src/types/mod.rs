@@ -13,6 +13,7 @@
 mod accounts;
 mod amend;
 mod blocked;
+mod cash_up;
 mod check_in;
 mod cluster;
 mod draw;
@@ -51,6 +52,7 @@ mod webhooks;
 pub use accounts::*;
 pub use amend::*;
 pub use blocked::*;
+pub use cash_up::*;
 pub use check_in::*;
 pub use cluster::*;
 pub use draw::*;

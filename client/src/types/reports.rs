@@ -289,3 +289,69 @@ pub enum FileFormat {
     /// An Excel workbook.
     Xlsx,
 }
+
+/// A showtime's sales, broken down. Returned, voided and exchanged tickets are left out.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct SalesBreakdown {
+    /// By ticket type and category.
+    pub ticket_types: Vec<TicketTypeSales>,
+    /// By promo code.
+    pub promo_codes: Vec<PromoCodeSales>,
+    /// The tickets of the orders that were sold at the counter.
+    pub counter: TicketSales,
+    /// The sums of all receipts and credit notes.
+    pub taxes: Vec<SalesTax>,
+}
+
+/// A number of tickets and their price.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct TicketSales {
+    /// The number of tickets.
+    pub quantity: u64,
+    /// The sum of the prices, after discounts.
+    pub revenue: Money,
+    /// The discounts of promo codes, complimentary tickets and exchanges.
+    pub discount: Money,
+}
+
+/// The sales of one ticket type in one category.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct TicketTypeSales {
+    /// The type's number; 0 for the full price.
+    pub ticket_type: u32,
+    /// The type's name. `None` for the full price.
+    pub name: Option<String>,
+    /// The category.
+    pub category: String,
+    /// The sales.
+    pub sales: TicketSales,
+}
+
+/// The tickets of the orders that used a promo code.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct PromoCodeSales {
+    /// The code.
+    pub code: String,
+    /// The sales.
+    pub sales: TicketSales,
+}
+
+/// A showtime's sales at one tax rate.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct SalesTax {
+    /// The rate in percent, such as `19` or `8.875`.
+    pub rate: String,
+    /// The amount without tax.
+    pub net: Money,
+    /// The tax.
+    pub tax: Money,
+    /// The amount including tax.
+    pub gross: Money,
+}

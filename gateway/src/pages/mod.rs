@@ -238,6 +238,8 @@ table! {
     POST "/organiser/orders/{order}/sync" Organisation(Money, "sync") => organiser::finance::corrections::sync_order;
     POST "/organiser/orders/{order}/reverse" Organisation(Money, "reversal") => organiser::finance::corrections::reverse_entry;
     POST "/organiser/orders/{order}/own-refund" Organisation(Money, "refund") => organiser::finance::booking::record_manual_refund;
+    POST "/organiser/orders/{order}/counter-refund" Organisation(Counter, "refund") => organiser::finance::booking::record_manual_refund;
+    GET "/organiser/box-office/cash-up" Organisation(Orders) => organiser::finance::cash_up::show_page;
     POST "/organiser/orders/{order}/cancel" Organisation(Money, "cancel-order") => organiser::finance::booking::cancel;
     GET "/organiser/money" Organisation(Money) => organiser::finance::ledger::show_ledger;
     POST "/organiser/money/bank" Organisation(Money, "bank") => organiser::finance::ledger::save_bank;

@@ -10,6 +10,7 @@ mod auth;
 mod blocks;
 mod box_office;
 mod bulk_refunds;
+mod cash_up;
 mod channels;
 mod check_in;
 mod drafts;
@@ -160,6 +161,7 @@ table! {
     GET "/showtimes/{showtime}/figures" Organisation(Reports) => reports::demand;
     GET "/figures" Organisation(Reports) => reports::compare;
     GET "/showtimes/{showtime}/sales" Organisation(Reports) => reports::sales;
+    GET "/showtimes/{showtime}/sales/breakdown" Organisation(Reports) => reports::sales_breakdown;
     GET "/showtimes/{showtime}/guests" Organisation(Door) => reports::guests;
     GET "/showtimes/{showtime}/passes" Organisation(Door) => check_in::search;
     POST "/showtimes/{showtime}/checkins" Organisation(Scan) => check_in::record_scan;
@@ -249,6 +251,8 @@ table! {
     POST "/webhooks/payments/{provider}" Anybody => payments::receive_webhook;
     POST "/sandbox/payments/{reference}" Anybody => payments::simulate_payment;
     GET "/ledger" Organisation(Money) => ledger::show;
+    GET "/cash-up" Organisation(Orders) => cash_up::show;
+    POST "/orders/{order}/counter-refunds" Organisation(Counter, "refund") => payments::refund_at_counter;
     GET "/ledger/balance" Organisation(Money) => ledger::balance;
     POST "/ledger/unmatched-payments/resolve" Organisation(Money, "resolve-payment") => ledger::resolve_unmatched;
     GET "/tax" Organisation(Money) => receipts::show_tax;

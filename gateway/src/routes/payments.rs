@@ -15,6 +15,7 @@ use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
+use vestibule_api::bodies::cash_up::CounterRefundInput;
 use vestibule_api::bodies::money::{
     ArrivedInput, OwnRefundInput, OwnWay, PaymentProgress, PaymentUnderWayBody, ReversalInput, SandboxBody,
     SandboxInput, TransactionBody, TransactionList, TransferBody, TransferTermsBody, TransferTermsInput,
@@ -24,7 +25,7 @@ use vestibule_api::bodies::settings::TransferTermsPatch;
 use vestibule_api::bodies::shop_orders::NewPaymentInput;
 use vestibule_api::time::Time;
 use vestibule_api::words::payment_status;
-use vestibule_engine::{BY_TRANSFER, OrderId, PaymentId, ShowtimeId, TransferTerms};
+use vestibule_engine::{BY_CASH, BY_TRANSFER, OrderId, PaymentId, ShowtimeId, Tender, TransferTerms};
 use vestibule_payments::Status;
 use vestibule_payments::sandbox::Choice;
 
@@ -186,10 +187,25 @@ pub(super) async fn record_manual_refund(
     let moved = ManualTransaction { amount: input.amount.into(), day, note: input.reference.unwrap_or_default() };
     let way = match input.way {
         OwnWay::Transfer => BY_TRANSFER,
-        OwnWay::Cash => "cash",
+        OwnWay::Cash => BY_CASH,
     };
     let written = app.bank_transfers.record_manual_refund(caller, id, (moved, way), &key).await?;
     order_response(&app, &written.value, written.replayed).await
+}
+
+/// `POST /orders/{id}/counter-refunds`
+pub(super) async fn refund_at_counter(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<CounterRefundInput>,
+) -> Result<Response, Problem> {
+    key.required()?;
+    let way = Tender::from(input.method).way();
+    let moved = ManualTransaction { amount: input.amount.into(), day: None, note: input.reference.unwrap_or_default() };
+    let written = app.bank_transfers.record_manual_refund(caller, id, (moved, way), &key).await?;
+    order_response(StatusCode::OK, &written.value, written.replayed)
 }
 
 /// `GET /showtimes/{id}/transfer`

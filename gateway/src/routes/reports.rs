@@ -8,7 +8,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
-use crate::services::{Amounts, AppState, COMPARED_MAX, DemandReport, ShowtimeGuestList};
+use crate::services::{Amounts, AppState, COMPARED_MAX, DemandReport, ShowtimeBreakdown, ShowtimeGuestList};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -18,6 +18,7 @@ use vestibule_api::bodies::reports::{
     CategoryReport, FiguresBody, FiguresList, FiguresStep, GuestList, GuestOfShow, LetInReport, LineReport, MoneyOfDay,
     PlacesInArea, ReturnedBody, SaleReport, SalesBody, ShowtimeReport, SoldAfter, SoldBody, SoldWithin,
 };
+use vestibule_api::bodies::sales_breakdown::SalesBreakdownBody;
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
 use vestibule_engine::{Demand, QueueReport, ShowtimeId, plain};
@@ -190,6 +191,16 @@ pub(super) async fn sales(
         (Page::of(&query), SalesBody { items: items.collect(), returned: returned.collect(), days });
     page.select(&mut body.items, |sold| format!("{} {:?} {:?}", sold.day, sold.channel, sold.category));
     page.respond(&body)
+}
+
+/// `GET /showtimes/{id}/sales/breakdown`
+pub(super) async fn sales_breakdown(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let ShowtimeBreakdown { showtime, sales, pricing } = app.back_office.get_sales_breakdown(caller, id).await?;
+    json(StatusCode::OK, &SalesBreakdownBody::new(&sales, &pricing.types, &showtime.layout.map, showtime.info.currency))
 }
 
 /// `GET /showtimes/{id}/guests`: the guests, by last name.

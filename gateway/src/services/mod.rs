@@ -34,6 +34,7 @@ pub(crate) use accounts::address_records::PersonalRecords;
 pub(crate) use accounts::privacy::{format_tombstone, parse_tombstones};
 pub(crate) use accounts::second_factors::{Assertion, Attestation, SecondFactorId};
 pub(crate) use back_office::box_office::{OrderSearch, parse_order_id};
+pub(crate) use back_office::cash_up::{CashUp, ClerkNames};
 pub(crate) use back_office::debts::debt_totals;
 pub(crate) use back_office::demand_report::{COMPARED_MAX, DemandReport};
 pub(crate) use back_office::last_names::last_name;
@@ -43,7 +44,9 @@ pub(crate) use back_office::ledger::{
 };
 pub(crate) use back_office::order_list::{OrderList, OrderListFilter, OrderSort};
 pub(crate) use back_office::revenue_report::{RevenueReport, RevenueTotals};
-pub(crate) use back_office::sales_report::{ShowtimeGuestList, named_blocks, quantity, wheelchair_spaces};
+pub(crate) use back_office::sales_report::{
+    ShowtimeBreakdown, ShowtimeGuestList, count_ticket_types, listed_email, named_blocks, quantity, wheelchair_spaces,
+};
 pub(crate) use back_office::totals::Amounts;
 pub(crate) use bank_transfers::bank_statements::{MatchedStatement, StatementFile};
 pub(crate) use bank_transfers::line_bookings::{SHARES_MAX, split_id};
@@ -94,9 +97,8 @@ pub(crate) use payments::card_payments::CardPaymentResult;
 pub(crate) use payments::hosted_payments::{HostedPayment, PROVIDER_WEBHOOK_PATH, PaymentStage, return_path};
 pub(crate) use payments::provider_comparison::compare_with_providers;
 pub use payments::provider_comparison::{ReconcileAction, ReconciledItem, Reconciliation};
-pub(crate) use payments::refund_routing::NextRefundStatus;
+pub(crate) use payments::refund_routing::{NextRefundStatus, counter_payout_max, is_staff_entry, is_staff_method};
 pub(crate) use payments::refunds::{RefundPreview, RefundSelection, refundable_amount};
-pub(crate) use payments::reversals::is_staff_entry;
 pub(crate) use queue::admission::QueueJoinResult;
 pub(crate) use queue::beacons::run_beacon_delivery;
 pub(crate) use queue::draw::DrawInclusionProof;

@@ -19,6 +19,7 @@ mod back_office;
 mod box_office;
 mod branding;
 mod buyers;
+mod cash_up;
 mod catalogue;
 mod check_in;
 mod checkout;

@@ -30,6 +30,8 @@ pub(crate) enum RepaymentRoute {
     Provider,
     /// Staff have yet to transfer it.
     Manual,
+    /// The buyer paid some or all of it at the counter, and collects that part there.
+    Counter,
     /// A dispute or an external refund may already have returned it.
     Withdrawn,
 }
@@ -59,6 +61,7 @@ impl Repayment {
         let key = match self.route {
             RepaymentRoute::Provider => "email-back",
             RepaymentRoute::Manual => "email-back-manual",
+            RepaymentRoute::Counter => "email-back-counter",
             RepaymentRoute::Withdrawn => "email-back-withdrawn",
         };
         let words = booking.words();

@@ -10,8 +10,8 @@ use crate::organisation::bank_details;
 use crate::passes::RETURN_REASON;
 use crate::reader::ShowtimeSeats;
 use vestibule_engine::{
-    BY_TRANSFER, Event, EventRecord, Money, News, OrderChanged, OrderId, OrderState, OrderView, PaymentHistory,
-    PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction, TransactionKind, TransactionState,
+    BY_CASH, BY_TERMINAL, BY_TRANSFER, Event, EventRecord, Money, News, OrderChanged, OrderId, OrderState, OrderView,
+    PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction, TransactionKind, TransactionState,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
@@ -96,7 +96,9 @@ impl Composer {
 
 /// A refund that staff have paid themselves, unless they have reversed the entry since.
 fn manual_refund(history: &PaymentHistory, id: PaymentId) -> Option<&Transaction> {
-    history.get(id).filter(|it| it.state == TransactionState::Done && [BY_TRANSFER, "cash"].contains(&&*it.way))
+    history
+        .get(id)
+        .filter(|it| it.state == TransactionState::Done && [BY_TRANSFER, BY_CASH, BY_TERMINAL].contains(&&*it.way))
 }
 
 /// An order as it is now, and the time of the event that the email is about.
@@ -146,11 +148,12 @@ impl OrderFacts<'_> {
                 None => self.notice("order-canceled", vec![words.word("email-do-not-pay")]),
             },
             Event::PaymentRefunded { refund, amount, .. } => {
-                let is_cash = manual_refund(self.history, refund)?.way != BY_TRANSFER;
-                self.notice(
-                    "refund-sent",
-                    vec![self.say(if is_cash { "email-sent-cash" } else { "email-sent" }, amount)],
-                )
+                let key = match manual_refund(self.history, refund)?.way.as_str() {
+                    BY_CASH => "email-sent-cash",
+                    BY_TERMINAL => "email-sent-terminal",
+                    _ => "email-sent",
+                };
+                self.notice("refund-sent", vec![self.say(key, amount)])
             }
             Event::TicketsWithdrawn { .. } => {
                 let lines = vec![self.booking.remaining_tickets_sentence()];
@@ -249,8 +252,10 @@ impl OrderFacts<'_> {
         let mut live = all.filter(|it| !matches!(it.state, TransactionState::Failed | TransactionState::Ended));
         if live.clone().any(|it| matches!(it.kind, TransactionKind::Dispute | TransactionKind::OutsideRefund)) {
             RepaymentRoute::Withdrawn
-        } else if live.any(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER) {
+        } else if live.clone().any(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER) {
             RepaymentRoute::Manual
+        } else if live.any(|it| it.kind == TransactionKind::Payment && [BY_CASH, BY_TERMINAL].contains(&&*it.way)) {
+            RepaymentRoute::Counter
         } else {
             RepaymentRoute::Provider
         }

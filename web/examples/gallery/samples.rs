@@ -6,6 +6,8 @@ mod about;
 mod api;
 #[path = "box_office.rs"]
 mod box_office;
+#[path = "cash_up.rs"]
+mod cash_up;
 #[path = "check_in.rs"]
 mod check_in;
 #[path = "cluster.rs"]
@@ -176,6 +178,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     office::add_all(&mut samples);
     check_in::add_all(&mut samples, language);
     money::add_all(&mut samples);
+    cash_up::add_all(&mut samples);
     notifications::add_all(&mut samples);
     passes::add_all(&mut samples);
     ticket_choices::add_all(&mut samples);

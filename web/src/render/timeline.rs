@@ -1,16 +1,17 @@
-//! Merges an order's history, notes and audit log entries into one timeline.
+//! Merges an order's history, notes, counter entries and audit log entries into one timeline.
 
-use crate::views::{AuditEntryRow, Moment, OrderDetails, OrderHistoryEvent, OrderNoteView, OrganiserOrder};
+use crate::views::{AuditEntryRow, CashUpRow, Moment, OrderDetails, OrderHistoryEvent, OrderNoteView, OrganiserOrder};
 use serde::Serialize;
 
 /// How far apart a change and its audit log entry may be, since different groups record them.
 const MATCH_MILLIS_MAX: u64 = 10_000;
 
-/// A fact or a note with the audit log entry of the action that caused it, or an audit log entry alone.
+/// A fact, a note or a counter entry with the audit log entry of the action that caused it, or an audit log entry alone.
 #[derive(Default, Serialize)]
 pub(super) struct TimelineEntry<'a> {
     fact: Option<&'a OrderHistoryEvent>,
     note: Option<&'a OrderNoteView>,
+    counter: Option<&'a CashUpRow>,
     audit: Option<&'a AuditEntryRow>,
     at: Option<&'a Moment>,
 }
@@ -18,6 +19,9 @@ pub(super) struct TimelineEntry<'a> {
 impl TimelineEntry<'_> {
     /// The audit log action that causes this change.
     fn action(&self) -> Option<&'static str> {
+        if let Some(entry) = self.counter {
+            return Some(if entry.kind == "sale" { entry.method } else { entry.kind });
+        }
         match (self.fact, self.note.map(|note| note.what.as_str())) {
             (Some(OrderHistoryEvent::Paid { .. }), _) => Some("transfer"),
             (Some(OrderHistoryEvent::Canceled), _) => Some("cancel-order"),
@@ -39,6 +43,16 @@ pub(super) fn entries<'a>(order: &'a OrganiserOrder, details: &'a OrderDetails) 
             timeline.push(TimelineEntry { note: Some(note), at: Some(&note.at), ..TimelineEntry::default() });
         }
     }
+    for counter in &details.sale.entries {
+        let is_order = |entry: &&mut TimelineEntry<'_>| matches!(entry.fact, Some(OrderHistoryEvent::Ordered { .. }));
+        match timeline.iter_mut().find(is_order).filter(|_| counter.kind == "sale") {
+            Some(placed) => placed.counter = Some(counter),
+            None => {
+                let entry = TimelineEntry { counter: Some(counter), at: Some(&counter.at), ..TimelineEntry::default() };
+                insert_by_time(&mut timeline, entry, &counter.at);
+            }
+        }
+    }
 
     let mut audits: Vec<(&AuditEntryRow, bool)> = details.audit_entries.iter().map(|audit| (audit, false)).collect();
     for entry in &mut timeline {
@@ -57,9 +71,13 @@ pub(super) fn entries<'a>(order: &'a OrganiserOrder, details: &'a OrderDetails) 
         }
     }
     for (audit, _) in audits.into_iter().filter(|(_, is_matched)| !is_matched) {
-        let earlier = timeline.iter().rposition(|entry| entry.at.is_some_and(|at| at.millis <= audit.at.millis));
         let entry = TimelineEntry { audit: Some(audit), at: Some(&audit.at), ..TimelineEntry::default() };
-        timeline.insert(earlier.map_or(timeline.len(), |position| position + 1), entry);
+        insert_by_time(&mut timeline, entry, &audit.at);
     }
     timeline
+}
+
+fn insert_by_time<'a>(timeline: &mut Vec<TimelineEntry<'a>>, entry: TimelineEntry<'a>, time: &Moment) {
+    let earlier = timeline.iter().rposition(|entry| entry.at.is_some_and(|at| at.millis <= time.millis));
+    timeline.insert(earlier.map_or(timeline.len(), |position| position + 1), entry);
 }

@@ -20,6 +20,7 @@ export-sales-order-number = Bestellnummer
 export-sales-general-sale = Freier Verkauf
 export-sales-kind-sale = Verkauf
 export-sales-kind-payment = Zahlung ohne Karten
+export-sales-kind-exchange = Umtausch
 export-sales-kind-refund = Erstattung
 export-sales-kind-refund-pending = Erstattung läuft
 
@@ -47,6 +48,30 @@ export-orders-status-refund-pending = Erstattung ausstehend
 export-orders-status-refunded = Erstattet
 export-orders-status-cancelled = Storniert
 export-orders-status-expired = Abgelaufen
+
+## Cash-up
+
+export-cash-up-file = Kassenabschluss
+export-cash-up-day = Tag
+export-cash-up-time = Uhrzeit
+export-cash-up-clerk = Mitarbeiter
+export-cash-up-kind = Art
+export-cash-up-method = Zahlungsart
+export-cash-up-tickets = Karten
+export-cash-up-amount = Betrag
+export-cash-up-currency = Währung
+export-cash-up-order = Bestellnummer
+export-cash-up-show = Termin
+export-cash-up-kind-sale = Verkauf
+export-cash-up-kind-void = Stornierung
+export-cash-up-kind-exchange = Umtausch
+export-cash-up-kind-refund = Erstattung
+export-cash-up-kind-reversal = Auszahlung zurückgebucht
+export-cash-up-method-cash = Bar
+export-cash-up-method-terminal = Kartenterminal
+export-cash-up-method-invoice = Rechnung
+export-cash-up-method-complimentary = Freikarte
+export-cash-up-method-none = Ohne Zahlung
 
 ## Audit log
 

@@ -20,6 +20,7 @@ export-sales-order-number = Order number
 export-sales-general-sale = General sale
 export-sales-kind-sale = Sale
 export-sales-kind-payment = Payment without tickets
+export-sales-kind-exchange = Exchange
 export-sales-kind-refund = Refund
 export-sales-kind-refund-pending = Refund pending
 
@@ -47,6 +48,30 @@ export-orders-status-refund-pending = Refund pending
 export-orders-status-refunded = Refunded
 export-orders-status-cancelled = Cancelled
 export-orders-status-expired = Expired
+
+## Cash-up
+
+export-cash-up-file = Cash-up
+export-cash-up-day = Day
+export-cash-up-time = Time
+export-cash-up-clerk = Clerk
+export-cash-up-kind = Type
+export-cash-up-method = Payment method
+export-cash-up-tickets = Tickets
+export-cash-up-amount = Amount
+export-cash-up-currency = Currency
+export-cash-up-order = Order number
+export-cash-up-show = Performance
+export-cash-up-kind-sale = Sale
+export-cash-up-kind-void = Void
+export-cash-up-kind-exchange = Exchange
+export-cash-up-kind-refund = Refund
+export-cash-up-kind-reversal = Payout reversed
+export-cash-up-method-cash = Cash
+export-cash-up-method-terminal = Card terminal
+export-cash-up-method-invoice = Invoice
+export-cash-up-method-complimentary = Complimentary
+export-cash-up-method-none = No payment
 
 ## Audit log
 

@@ -390,6 +390,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         report(token, showtime);
         report_details(token, showtime);
         sales(token, showtime);
+        sales_breakdown(token, showtime);
         sales_file(token, showtime, FileFormat::Csv);
         showtime_figures(token, showtime);
         showtime_figures_file(token, showtime, FileFormat::Xlsx);
@@ -468,6 +469,11 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         reverse_entry(token, order, &"pay_0000000000007".into(), "mistake");
         ledger(token, &LedgerFilter::default());
         ledger(token, &span);
+        cash_up(token, &CashUpFilter::default());
+        cash_up(token, &with!(CashUpFilter::default(), day: Some("2027-01-31".to_owned()), limit: Some(5), cursor: Some(text())));
+        cash_up_file(token, &CashUpFilter::default(), FileFormat::Csv);
+        refund_at_counter(token, order, &CounterRefund::new(money(), CounterRefundMethod::Cash), key);
+        refund_at_counter(token, order, &with!(CounterRefund::new(money(), CounterRefundMethod::Terminal), reference: Some(text())), key);
         balance(token);
         resolve_unmatched_payment(token, "5f3a9c01d2e4b687");
         ledger_file(token, &span, FileFormat::Xlsx);

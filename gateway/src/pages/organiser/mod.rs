@@ -5,7 +5,7 @@
 //!   (bank transfer deadlines), `return_terms` and `waitlist`.
 //! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
 //!   (redirects).
-//! - Orders: `orders` (search), `order_export`, `order`, `order_transactions` and `refund_confirmation`.
+//! - Orders: `orders` (search), `order_export`, `order`, `order_sale`, `order_transactions` and `refund_confirmation`.
 //! - Reporting: `report` (sales and guest list), `demand` and `finance` (ledger and manual bookings).
 //! - `arrivals` shows check-ins by door and pairs scanners.
 //! - `rooms` and `room_form` manage waiting rooms for outside sites, whose queues also use `console`.
@@ -26,6 +26,7 @@ pub(super) mod finance;
 pub(super) mod notifications;
 pub(super) mod order;
 mod order_export;
+mod order_sale;
 mod order_transactions;
 pub(super) mod orders;
 pub(super) mod planner;

@@ -2,6 +2,7 @@
 
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::edited_fields::{FieldErrors, RejectedForm};
+use super::order_sale::{omit_exchanged_seats, sale_view};
 use super::order_transactions::{corrections_view, order_status_view, payee_fields, payer_accounts, transactions_view};
 use super::planner::prices::parse_amount;
 use super::refund_confirmation::{refund_row, render_refund_confirmation};
@@ -324,6 +325,14 @@ pub(super) fn render_order(
         add_receipts(&mut visit, &order, &showtime, path_of(id), zone.as_deref()).await;
         if let Some(lines) = with_retry(|| app.passes.get_lines_for_staff(caller, id)).await? {
             visit.details.ticket.passes.rows = staff_rows(&lines, &showtime.layout, zone.as_deref());
+            let mut clerks = crate::services::ClerkNames::new();
+            if !lines.counter.entries.is_empty() {
+                let names = app.back_office.get_clerk_names(showtime.info.organisation);
+                clerks =
+                    tokio::time::timeout(DIRECTORY_TIMEOUT, names).await.ok().and_then(Result::ok).unwrap_or(clerks);
+            }
+            visit.details.organiser.order.sale = sale_view(&lines, &found, &clerks, &showtime.layout, zone.as_deref());
+            omit_exchanged_seats(&mut history, &lines, &showtime.layout);
         }
         if order.state == OrderState::Completed {
             let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;

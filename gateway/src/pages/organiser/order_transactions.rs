@@ -3,10 +3,10 @@
 use super::edited_fields::{RejectedForm, form_state};
 use super::planner::prices::format_amount;
 use crate::pages::view_models::{moment, money, order_number};
-use crate::services::{NextRefundStatus, OrderPaymentStatus, is_staff_entry, payer_ibans};
+use crate::services::{NextRefundStatus, OrderPaymentStatus, is_staff_entry, is_staff_method, payer_ibans};
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    BY_TRANSFER, ForeignMoney, Money, OrderId, OrderState, OrderView, Transaction, TransactionKind, TransactionState,
+    ForeignMoney, Money, OrderId, OrderState, OrderView, Transaction, TransactionKind, TransactionState,
 };
 use vestibule_payments::bank::reference;
 use vestibule_web::minor_digits;
@@ -106,7 +106,7 @@ pub(super) fn corrections_view(found: &OrderPaymentStatus) -> OrderCorrections {
 }
 
 fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {
-    let is_own = [BY_TRANSFER, "cash"].contains(&&*it.way);
+    let is_own = is_staff_method(&it.way);
     let at_provider = if it.charge.is_empty() { &it.reference } else { &it.charge };
     let reference = if is_own { &it.memo } else { at_provider };
     let amount = if it.kind == TransactionKind::Payment { it.amount.amount } else { -it.amount.amount };

@@ -11,7 +11,9 @@ use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::routes::parse_format;
-use crate::services::{AppState, OrderListFilter, OrderSort, OrderWithShowtime, RefundSelection, format_places};
+use crate::services::{
+    AppState, OrderListFilter, OrderSort, OrderWithShowtime, RefundSelection, format_places, listed_email,
+};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -224,7 +226,7 @@ async fn row(app: &AppState, here: &OrderWithShowtime, zone: &str) -> FoundOrder
     let show = show(showtime, cached_event.as_deref());
     FoundOrder {
         order: order.order.to_string(),
-        email: order.email.clone(),
+        email: listed_email(order),
         name: name.clone(),
         places: format_places(&order.places, &showtime.layout),
         standing: order_status_view(order),

@@ -8,17 +8,20 @@ use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{
-    RevenueReport, RevenueTotals, ShowtimeGuestList, format_places, format_seats, last_name, named_blocks, quantity,
-    wheelchair_spaces,
+    RevenueReport, RevenueTotals, ShowtimeBreakdown, ShowtimeGuestList, format_places, format_seats, last_name,
+    named_blocks, quantity, wheelchair_spaces,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use std::collections::BTreeMap;
-use vestibule_engine::{BlockView, ShowtimeId, Timestamp};
+use vestibule_api::Code;
+use vestibule_api::bodies::pricing::TaxPercent;
+use vestibule_engine::{BlockView, Money, ShowtimeId, TicketTypeId, Timestamp, TypeSales};
 use vestibule_web::View;
 use vestibule_web::views::{
-    Guest, GuestList, GuestMarks, HeldSeats, Moment, ReportDetails, RevenueRow, RevenueTables, SalesReport, SoldBy,
+    BreakdownRow, BreakdownTables, Guest, GuestList, GuestMarks, HeldSeats, Moment, ReportDetails, RevenueRow,
+    RevenueTables, SalesReport, SoldBy,
 };
 
 /// Maximum number of orders on a printed guest list. The spreadsheet export holds more.
@@ -35,9 +38,13 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     let cached_event = app.ctx.cached_event(showtime.info.event).await.ok();
     let show = show(&showtime, cached_event.as_deref());
     visit.add_schedule_change(&showtime, cached_event.as_deref());
-    let work = move || (sales_breakdown(&movements), movements.amounts(movements.total()));
+    let work = move || (revenue_tables(&movements), movements.amounts(movements.total()));
     let amounts;
     (visit.details.organiser.report, amounts) = app.ctx.file_pool.run(work).await?;
+    match with_retry(|| app.back_office.get_sales_breakdown(caller, id)).await {
+        Err(problem) if problem.code() == Code::Upgrading => {}
+        found => visit.details.organiser.report.breakdown = breakdown_tables(&found?),
+    }
     let view = SalesReport {
         // Superseded by `details.books`.
         categories: Vec::new(),
@@ -56,7 +63,7 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     visit.render(StatusCode::OK, &View::SalesReport(view), settings).await
 }
 
-fn sales_breakdown(movements: &RevenueReport) -> ReportDetails {
+fn revenue_tables(movements: &RevenueReport) -> ReportDetails {
     let noon = |day: jiff::civil::Date| {
         let noon = day.at(12, 0, 0, 0).to_zoned_datetime(jiff::tz::TimeZone::UTC);
         // A day without a time is the same in every time zone.
@@ -85,6 +92,39 @@ fn sales_breakdown(movements: &RevenueReport) -> ReportDetails {
     details
 }
 
+/// Leaves a table empty if it would only repeat the totals.
+fn breakdown_tables(ShowtimeBreakdown { showtime, sales, pricing }: &ShowtimeBreakdown) -> BreakdownTables {
+    let amount = |amount: i64| money(Money { amount, currency: showtime.info.currency });
+    let row = |name: &str, band: Option<String>, sums: &TypeSales| BreakdownRow {
+        name: name.to_owned(),
+        band,
+        quantity: sums.quantity,
+        discount: amount(sums.discount),
+        revenue: amount(sums.revenue),
+    };
+    let mut tables = BreakdownTables::default();
+    if sales.by_type.keys().any(|&(id, _)| id != TicketTypeId::FULL_PRICE) {
+        tables.types.extend(sales.by_type.iter().map(|(&(id, category), sums)| {
+            let band = showtime.layout.map.categories.get(usize::from(category.0)).map(|it| it.name.clone());
+            row(id.find_in(&pricing.types).map_or("", |it| it.name.as_str()), band, sums)
+        }));
+    }
+    tables.codes.extend(sales.by_promo_code.iter().map(|(code, sums)| row(code, None, sums)));
+    if sales.at_counter.quantity > 0 {
+        let (all, counter, mut online) = (sales.by_type.values(), &sales.at_counter, TypeSales::default());
+        online.quantity = all.clone().map(|it| it.quantity).sum::<u64>().saturating_sub(counter.quantity);
+        online.revenue = all.clone().map(|it| it.revenue).fold(-counter.revenue, i64::saturating_add);
+        online.discount = all.map(|it| it.discount).fold(-counter.discount, i64::saturating_add);
+        tables.outlets = vec![row("online", None, &online), row("counter", None, counter)];
+    }
+    tables.taxes.extend(
+        sales.taxes.iter().map(|it| {
+            (TaxPercent(it.rate).to_string(), [it.gross.saturating_sub(it.tax), it.tax, it.gross].map(amount))
+        }),
+    );
+    tables
+}
+
 /// `GET /organiser/showtimes/{id}/guests`: the plan of the venue and the guest list.
 pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -100,6 +140,8 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
     let (_, blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
     let sent = guests.list.iter().take(PRINTED_MAX).map(|guest| u64::from(quantity(&guest.sent)));
     visit.details.organiser.guest_list.sent = sent.collect();
+    let types = guests.list.iter().take(PRINTED_MAX).map(|guest| guest.ticket_types.clone());
+    visit.details.organiser.guest_list.ticket_types = types.collect();
     let work = move || (guest_list(&guests, &states, now), guest_highlights(&guests), reserved_seats(blocks, &guests));
     let view;
     (view, visit.details.organiser.guest_list.marks, visit.details.organiser.guest_list.blocks) =

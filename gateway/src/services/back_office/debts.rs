@@ -1,5 +1,6 @@
 //! The money that an organisation holds for its buyers: refunds due and part payments.
 
+use super::sales_report::listed_email;
 use super::service::BackOfficeService;
 use super::totals::{Amounts, Totals};
 use crate::common::error::ServiceError;
@@ -87,7 +88,7 @@ impl BackOfficeService {
             let later = DueRefund { refund: PaymentId(0), amount, failures: 0, ..planned };
             view.refund = Some(if planned.amount.currency == amount.currency { planned } else { later });
             let status = self.payments.next_refund_status(organisation, &view)?;
-            Some(Debt { order: view.order.order, email: view.order.email.clone(), amount, status, is_unallocated })
+            Some(Debt { order: view.order.order, email: listed_email(&view.order), amount, status, is_unallocated })
         };
         owed.into_iter().filter_map(debt).collect()
     }

@@ -7,7 +7,7 @@ use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::time_zones;
 use crate::common::validation::order_number;
 use crate::services::catalogue::venues::time_zone;
-use crate::services::payments::refund_routing::OFFSET_METHOD;
+use crate::services::payments::refund_routing::{OFFSET_METHOD, is_staff_method, tender_of};
 use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -79,7 +79,7 @@ pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
     match (line.kind, line.amount.amount > 0) {
         (TransactionKind::Payment, true) => "payment",
         (TransactionKind::Payment, false) => "reversal",
-        (TransactionKind::Refund, true) if is_manual(line) => "reversal",
+        (TransactionKind::Refund, true) if is_staff_method(&line.way) => "reversal",
         (TransactionKind::Refund, false) => "refund",
         (TransactionKind::OutsideRefund, true) if line.way == OFFSET_METHOD => "offset",
         (TransactionKind::Refund | TransactionKind::OutsideRefund, true) => "bounce",
@@ -89,17 +89,13 @@ pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
     }
 }
 
-fn is_manual(line: &LedgerLine) -> bool {
-    [BY_TRANSFER, "cash"].contains(&&*line.way)
-}
-
 /// The organisation's or provider's reference for a line. An imported transfer, or one without a note, has the payment
 /// reference of its order.
 pub(crate) fn ledger_line_reference(line: &LedgerLine) -> String {
     let is_transfer = line.kind == TransactionKind::Payment && line.way == BY_TRANSFER;
     if is_transfer && (line.memo.is_empty() || !line.reference.is_empty()) {
         format!("{} {}", reference::of(line.order), line.memo).trim_end().to_owned()
-    } else if is_manual(line) {
+    } else if is_staff_method(&line.way) {
         line.memo.clone()
     } else if line.charge.is_empty() {
         line.reference.clone()
@@ -271,7 +267,9 @@ impl BackOfficeService {
             || rows.iter().filter_map(|row| time_zones::instant(row.day?.at(0, 0, 0, 0), &time_zones::named(None)));
         let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));
         let until = days().max().map_or(Timestamp(u64::MAX), |last| last + PAYOUT_MARGIN);
-        let ledger = self.ledger_lines(organisation, from, until).await?;
+        let mut ledger = self.ledger_lines(organisation, from, until).await?;
+        // Rows can match by order, and a provider never sees the money that an order moved at the counter.
+        ledger.retain(|line| tender_of(&line.way).is_none());
         self.ctx
             .file_pool
             .run(move || PayoutReconciliation { comparison: payout::compare(&rows, &ledger), rows, ledger })

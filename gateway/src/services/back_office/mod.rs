@@ -1,6 +1,7 @@
-//! Order search, reports and the ledger.
+//! Order search, reports, the ledger and the cash-up.
 
 pub(super) mod box_office;
+pub(super) mod cash_up;
 pub(super) mod debts;
 pub(super) mod demand_report;
 pub(super) mod last_names;

@@ -16,6 +16,8 @@ pub(super) enum EntryKind {
     Sale,
     /// Money that bought nothing: a part payment, an overpayment or a late payment.
     Payment,
+    /// The difference between an order's payments and the seats that it has after an exchange.
+    Exchange,
     Refund,
     /// Listed under today's date until the refund is paid.
     RefundDue,

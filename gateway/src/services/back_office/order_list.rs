@@ -125,7 +125,8 @@ impl BackOfficeService {
 
     async fn order_payment_method(&self, id: OrderId) -> Option<(OrderId, String)> {
         let view = self.payments.get_order_transactions(id).await.ok()?;
-        Some((id, payment_method(&view.dealings)?.to_owned()))
+        let is_free = view.order.user.is_counter_customer() && view.order.total.amount == 0;
+        Some((id, payment_method(&view.dealings).or(is_free.then_some("free"))?.to_owned()))
     }
 }
 

@@ -13,7 +13,9 @@ use jiff::civil::Date;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{BoughtView, OrderFilter, OrderId, OrderState, Places, ShowtimeId};
+use vestibule_engine::{
+    BoughtView, LineState, Money, OrderFilter, OrderId, OrderLine, OrderState, OrderView, Places, ShowtimeId, Timestamp,
+};
 use vestibule_web::Language;
 
 /// The page size and page limit for reading orders. The report fails for a showtime with more orders.
@@ -62,13 +64,24 @@ impl BackOfficeService {
             // Read the prices after the orders, so that they cover every order.
             report.showtime.read_terms(Consistency::Linearizable).await?;
             let terms = report.showtime.terms();
+            let was_sold =
+                |it: &&BoughtView| it.order.state == OrderState::Completed || it.refunded != Places::default();
+            let sold: Vec<OrderId> = orders.iter().filter(was_sold).map(|it| it.order.order).collect();
+            let lines = self.ctx.cluster.priced_orders(id.group(), &sold).await?;
+            let lines: BTreeMap<OrderId, Vec<OrderLine>> = lines.into_iter().map(|it| (it.order, it.lines)).collect();
             for BoughtView { order, refunded, .. } in &orders {
-                let kept = (order.state == OrderState::Completed).then_some(&order.places);
-                let priced = PricedOrder {
-                    order,
-                    prices: terms.prices_of(order.hold),
-                    sold: report.count_by_category(kept.into_iter().chain([refunded]), &categories),
-                    returned: report.count_by_category([refunded], &categories),
+                let entries = match lines.get(&order.order) {
+                    Some(lines) => entries_at_line_prices(order, lines, now),
+                    None => {
+                        let kept = (order.state == OrderState::Completed).then_some(&order.places);
+                        let priced = PricedOrder {
+                            order,
+                            prices: terms.prices_of(order.hold),
+                            sold: report.count_by_category(kept.into_iter().chain([refunded]), &categories),
+                            returned: report.count_by_category([refunded], &categories),
+                        };
+                        priced.entries(now)
+                    }
                 };
                 let entry = |Entry { at, kind, category, seats, totals }| RevenueEntry {
                     day: time_zones::day(at, &zone),
@@ -78,7 +91,7 @@ impl BackOfficeService {
                     kind,
                     sums: RevenueTotals { seats, totals },
                 };
-                report.entries.extend(priced.entries(now).into_iter().map(entry));
+                report.entries.extend(entries.into_iter().map(entry));
             }
             if next.is_none() {
                 report.entries.sort_by_key(|entry| (entry.day, entry.order));
@@ -88,6 +101,36 @@ impl BackOfficeService {
         }
         Err(ServiceError::TooManyOrders)
     }
+}
+
+/// The entries of an order whose lines have their own prices. Exchanged lines count as never sold.
+fn entries_at_line_prices(order: &OrderView, lines: &[OrderLine], now: Timestamp) -> Vec<Entry> {
+    // Each pair of a category and a price is counted like a category of its own.
+    let (mut groups, mut sold, mut returned) = (Vec::<(usize, Money)>::new(), SeatCounts::new(), SeatCounts::new());
+    for line in lines.iter().filter(|line| !line.is_exchanged) {
+        let group = (usize::from(line.category.0), line.price);
+        let index = groups.iter().position(|known| *known == group).unwrap_or(groups.len());
+        if index == groups.len() {
+            groups.push(group);
+        }
+        let is_returned = line.state == LineState::Void;
+        if is_returned {
+            *returned.entry(index).or_default() += 1;
+        }
+        if is_returned || order.state == OrderState::Completed {
+            *sold.entry(index).or_default() += 1;
+        }
+    }
+    let prices: Vec<Money> = groups.iter().map(|&(_, price)| price).collect();
+    let has_exchange = lines.iter().any(|line| line.is_exchanged);
+    let mut entries = PricedOrder { order, prices: &prices, sold, returned }.entries(now);
+    for entry in &mut entries {
+        entry.category = entry.category.and_then(|index| groups.get(index)).map(|&(category, _)| category);
+        if has_exchange && entry.kind == EntryKind::Payment {
+            entry.kind = EntryKind::Exchange;
+        }
+    }
+    entries
 }
 
 impl RevenueReport {
@@ -131,14 +174,15 @@ impl RevenueReport {
 
     /// Builds an export table with the same labels as the page.
     pub(crate) fn table(&self, language: Language) -> Table {
-        let [everybody, sale, payment, refund, due] =
-            ["general-sale", "kind-sale", "kind-payment", "kind-refund", "kind-refund-pending"]
+        let [everybody, sale, payment, exchange, refund, due] =
+            ["general-sale", "kind-sale", "kind-payment", "kind-exchange", "kind-refund", "kind-refund-pending"]
                 .map(|key| export_text("sales", key, language));
         let rows = self.entries.iter().map(|entry| {
             let amounts = self.amounts(entry.sums);
             let kind = match entry.kind {
                 EntryKind::Sale => &sale,
                 EntryKind::Payment => &payment,
+                EntryKind::Exchange => &exchange,
                 EntryKind::Refund => &refund,
                 EntryKind::RefundDue => &due,
             };

@@ -15,11 +15,12 @@ use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp as Instant};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use vestibule_cluster::Consistency;
 use vestibule_cluster::succession::SOLD_BEFORE;
+use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    BlockView, BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, PLAN_BLOCK_REASON, PassHolder, Places,
-    SEAT_WHEELCHAIR, SalesView, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, plain,
+    BlockView, BoughtView, Calls, ERASED_ADDRESS, Money, OrderFilter, OrderId, OrderLine, OrderState, OrderView,
+    PLAN_BLOCK_REASON, PassHolder, Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer,
+    ShardQuery, ShowtimeId, Timestamp, plain,
 };
 use vestibule_web::Language;
 
@@ -65,15 +66,25 @@ pub(crate) struct DailySalesReport {
     pub(crate) returned: Vec<DailyRefunds>,
 }
 
+/// A showtime's sales by ticket type, promo code and tax rate.
+pub(crate) struct ShowtimeBreakdown {
+    pub(crate) showtime: Arc<Showtime>,
+    pub(crate) sales: Box<SalesBreakdown>,
+    pub(crate) pricing: PricingOptions,
+}
+
 /// One order on the guest list.
 #[derive(Debug, Clone)]
 pub(crate) struct Guest {
     pub(crate) order: OrderId,
     pub(crate) name: Option<String>,
+    /// Empty for a customer at the counter who gave none.
     pub(crate) email: String,
     pub(crate) places: Places,
     /// The places whose valid tickets the buyer has sent to others. They must not be admitted by the buyer's name.
     pub(crate) sent: Places,
+    /// The number of valid tickets of each type other than the full price.
+    pub(crate) ticket_types: Vec<(String, u64)>,
 }
 
 /// A showtime's guests, sorted by last name, or by email address where the name is missing.
@@ -118,6 +129,19 @@ impl BackOfficeService {
             Some(DailyRefunds { day: days.get(back.day as usize)?.0, channel: back.channel, amount: back.amount })
         });
         Ok(DailySalesReport { sold: sold.collect(), returned: returned.collect(), showtime })
+    }
+
+    /// Sales by ticket type, promo code and tax rate. Fails while the showtime's nodes are too old to know them.
+    pub(crate) async fn get_sales_breakdown(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<ShowtimeBreakdown, ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let sales = self.ctx.cluster.sales_breakdown(id).await?.ok_or(CallError::Upgrading)?;
+        // Read the types after the sales, so that they cover every ticket.
+        let pricing = self.ctx.cluster.pricing_options(id).await?;
+        Ok(ShowtimeBreakdown { showtime, sales, pricing })
     }
 
     /// The sales, and the revenue of each row in `sold`.
@@ -184,9 +208,10 @@ impl BackOfficeService {
             list.extend(orders.into_iter().map(|BoughtView { order, name, .. }| Guest {
                 order: order.order,
                 name,
-                email: order.email,
+                email: listed_email(&order),
                 places: order.places,
                 sent: Places::default(),
+                ticket_types: Vec::new(),
             }));
             is_complete = next.is_none() && list.len() <= GUESTS_MAX;
             if next.is_none() || list.len() >= GUESTS_MAX {
@@ -197,12 +222,18 @@ impl BackOfficeService {
         list.truncate(GUESTS_MAX);
         let mut sent = self.find_sent_places(id).await?;
         list.iter_mut().for_each(|guest| guest.sent = sent.remove(&guest.order).unwrap_or_default());
+        if !self.ctx.pricing_options(&showtime).await?.types.is_empty() {
+            let ids: Vec<OrderId> = list.iter().map(|guest| guest.order).collect();
+            let priced = self.ctx.cluster.priced_orders(id.group(), &ids).await?;
+            let mut types: BTreeMap<_, _> = priced.iter().map(|it| (it.order, count_ticket_types(&it.lines))).collect();
+            list.iter_mut().for_each(|guest| guest.ticket_types = types.remove(&guest.order).unwrap_or_default());
+        }
         // Sorted outside the async workers: a long list would hold up other requests.
         let list = self.ctx.file_pool.run(move || {
             list.sort_by_cached_key(|guest| {
                 let name = guest.name.as_deref();
                 let last = name.and_then(|name| name.get(last_name(name))).unwrap_or(&guest.email);
-                (plain(last), plain(name.unwrap_or_default()), guest.order)
+                (last.is_empty(), plain(last), plain(name.unwrap_or_default()), guest.order)
             });
             list
         });
@@ -220,6 +251,20 @@ impl BackOfficeService {
         let orders = self.ctx.cluster.orders_with_transfers(id).await?;
         stream::iter(orders).take(GUESTS_MAX).map(read).buffered(CONCURRENCY).try_collect().await
     }
+}
+
+/// An order's email address as lists show it: empty for a customer at the counter who gave none.
+pub(crate) fn listed_email(order: &OrderView) -> String {
+    if order.user.is_counter_customer() && order.email == ERASED_ADDRESS { String::new() } else { order.email.clone() }
+}
+
+/// The number of valid tickets of each type other than the full price, by name.
+pub(crate) fn count_ticket_types(lines: &[OrderLine]) -> Vec<(String, u64)> {
+    let mut counts = BTreeMap::<String, u64>::new();
+    for line in lines.iter().filter(|line| line.state.is_valid() && !line.type_name.is_empty()) {
+        *counts.entry(line.type_name.clone()).or_default() += 1;
+    }
+    counts.into_iter().collect()
 }
 
 /// The last `DAYS_MAX` days up to today, each with its start time.

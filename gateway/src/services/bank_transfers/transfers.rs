@@ -9,16 +9,17 @@ use crate::common::validation::check_line;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::card_payments::{extract_recorded_order, payment_id};
-use crate::services::payments::refund_routing::NextRefundStatus;
+use crate::services::payments::refund_routing::{NextRefundStatus, counter_payout_max, tender_of};
 use crate::services::payments::transfer_terms::payee_from_profile;
 use crate::tokens::Caller;
 use jiff::civil::Date;
+use vestibule_api::rights::Scope;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     AwaitTransfer, AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState,
-    OrganisationId, PaymentHistory, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RequestId,
-    SetTransferDeadline, ShardCommand, ShowtimeId, Timestamp, TransferTerms,
+    OrganisationId, PaymentHistory, PaymentId, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter,
+    Refusal, RequestId, SetTransferDeadline, ShardCommand, ShowtimeId, Tender, Timestamp, TransferTerms,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
@@ -231,7 +232,8 @@ impl BankTransferService {
         self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordTransfer(record)).await
     }
 
-    /// Records a refund that the organisation paid manually, so that it is not retried.
+    /// Records a refund that the organisation paid manually, so that it is not retried. A payout of today in cash or
+    /// through the card terminal is entered in the cash-up. Clerks can record only those.
     pub(crate) async fn record_manual_refund(
         &self,
         caller: Caller,
@@ -239,22 +241,63 @@ impl BankTransferService {
         (transaction, way): (ManualTransaction, &str),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let ManualTransaction { amount, day, note: memo } = transaction;
         audit_notes::action("own-refund");
-        audit_notes::amount("refund", transaction.amount);
-        check_line("reference", &transaction.note)?;
+        audit_notes::amount("refund", amount);
+        check_line("reference", &memo)?;
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
-        let at = self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?;
+        let organisation = loaded.showtime.info.organisation;
+        let at = self.manual_transaction_time(organisation, day).await?;
+        let mut tender = tender_of(way);
+        if tender.is_some() && day.is_some() {
+            let zone = time_zones::named(self.ctx.organisation_time_zone(organisation).await?.as_deref());
+            tender = tender.filter(|_| day == Some(time_zones::day(self.ctx.clock.now(), &zone)));
+        }
         let refund = payment_id(id, key.step("own refund").required()?);
-        Box::pin(self.payments.check_manual_refund(id, refund, transaction.amount)).await?;
-        let record = RecordOwnRefund {
-            order: id,
-            refund,
-            amount: transaction.amount,
-            way: way.to_owned(),
-            at,
-            memo: transaction.note,
-        };
+        if caller.require_scope(Scope::Money).is_err() {
+            tender.ok_or(ServiceError::LacksScope(Scope::Money))?;
+            self.check_clerk_payout(&loaded, refund, amount).await?;
+        }
+        Box::pin(self.payments.check_manual_refund(id, refund, amount)).await?;
+        if let Some(tender) = tender {
+            let payout = RefundAtCounter {
+                order: id,
+                clerk: caller.user,
+                refund_id: refund,
+                amount,
+                tender,
+                memo: memo.clone(),
+            };
+            let copy = OrderWithShowtime {
+                order: loaded.order.clone(),
+                name: loaded.name.clone(),
+                showtime: loaded.showtime.clone(),
+            };
+            match self.record_manual_transaction(caller, copy, key, ShardCommand::RefundAtCounter(payout)).await {
+                // Below level 4 there is no cash-up, but cash could always be recorded.
+                Err(ServiceError::Cluster(CallError::Upgrading)) if tender == Tender::Cash => {}
+                written => return written,
+            }
+        }
+        let record = RecordOwnRefund { order: id, refund, amount, way: way.to_owned(), at, memo };
         self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordOwnRefund(record)).await
+    }
+
+    /// Checks that a clerk may pay out this amount, or has done so in an earlier attempt.
+    async fn check_clerk_payout(
+        &self,
+        loaded: &OrderWithShowtime,
+        refund: PaymentId,
+        amount: Money,
+    ) -> Result<(), ServiceError> {
+        let view = self.payments.get_order_transactions(loaded.order.order).await?;
+        let status = self.payments.next_refund_status(loaded.showtime.info.organisation, &view);
+        let max = counter_payout_max(&view, status).filter(|max| max.currency == amount.currency);
+        let due = max.map_or(0, |max| max.amount);
+        if amount.amount > due && view.dealings.get(refund).is_none() {
+            return Err(ServiceError::refused(Refusal::MoreThanDue { due }, None, false));
+        }
+        Ok(())
     }
 
     async fn record_manual_transaction(

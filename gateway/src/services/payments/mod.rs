@@ -16,7 +16,7 @@ mod refund_processing;
 pub(super) mod refund_routing;
 pub(super) mod refunds;
 mod restore_state;
-pub(super) mod reversals;
+mod reversals;
 mod sandbox;
 mod service;
 pub(super) mod transfer_terms;

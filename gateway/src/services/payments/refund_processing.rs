@@ -2,7 +2,7 @@
 
 use super::poll_schedule;
 use super::providers::provider_payment;
-use super::refund_routing::{OFFSET_METHOD, RefundRoute, Withdrawn, successful_payments};
+use super::refund_routing::{OFFSET_METHOD, RefundRoute, Withdrawn, is_counter_payment, successful_payments};
 use super::service::PaymentService;
 use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::ServiceError;
@@ -81,8 +81,10 @@ impl PaymentService {
         if open.way != account.name || !open.is_under_way() {
             return Ok(None);
         }
-        let payments: Vec<PaymentId> =
-            successful_payments(view, &due).filter(|it| !it.refund).map(|it| it.payment).collect();
+        let payments: Vec<PaymentId> = successful_payments(view, &due)
+            .filter(|it| !it.refund && !is_counter_payment(view, it.payment))
+            .map(|it| it.payment)
+            .collect();
         let of = provider_payment(view, open.of.or(payments.first().copied()).unwrap_or_default());
         let repay = ProviderRefundRequest { id, amount: open.amount, of, payments };
 

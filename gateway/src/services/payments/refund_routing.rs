@@ -1,12 +1,11 @@
 //! Decides how an order's next refund is paid, from its transactions alone.
 
 use super::card_payments::payment_id;
-use super::reversals::is_staff_entry;
 use super::service::PaymentService;
 use vestibule_engine::TransactionState::{Done, Ended, Failed, Open, Pending};
 use vestibule_engine::{
-    BY_TRANSFER, Currency, DueRefund, Millis, Money, MoneyView, OrganisationId, PaymentId, PaymentOutcome, PaymentView,
-    REFUND_ATTEMPTS_MAX, Transaction, TransactionKind,
+    BY_TRANSFER, Currency, DueRefund, Millis, Money, MoneyView, OrderState, OrganisationId, PaymentId, PaymentOutcome,
+    PaymentView, REFUND_ATTEMPTS_MAX, Tender, Transaction, TransactionKind,
 };
 use vestibule_payments::Account;
 
@@ -60,6 +59,34 @@ impl NextRefundStatus {
             Self::Manual(_) => "by_hand",
         }
     }
+}
+
+/// The tender that a payment method names, if it is one of the counter's.
+pub(crate) fn tender_of(method: &str) -> Option<Tender> {
+    [Tender::Cash, Tender::Terminal].into_iter().find(|tender| tender.way() == method)
+}
+
+/// Whether staff move the money of this payment method, so that no provider knows it.
+pub(crate) fn is_staff_method(method: &str) -> bool {
+    method == BY_TRANSFER || tender_of(method).is_some()
+}
+
+/// Whether staff made this entry, by hand or through a bank statement.
+pub(crate) fn is_staff_entry(entry: &Transaction) -> bool {
+    entry.is_manual() && is_staff_method(&entry.way)
+}
+
+/// Whether a payment was taken at the counter.
+pub(super) fn is_counter_payment(view: &MoneyView, payment: PaymentId) -> bool {
+    view.dealings.get(payment).is_some_and(|it| it.kind == TransactionKind::Payment && tender_of(&it.way).is_some())
+}
+
+/// How much a clerk may pay out: the manual refund of an order that was sold or partly paid at the counter.
+pub(crate) fn counter_payout_max(view: &MoneyView, status: Option<NextRefundStatus>) -> Option<Money> {
+    let Some(NextRefundStatus::Manual(amount)) = status else { return None };
+    let is_of_counter = view.order.user.is_counter_customer()
+        || view.order.payments.iter().any(|it| is_counter_payment(view, it.payment));
+    (is_of_counter && view.order.state != OrderState::PendingPayment).then_some(amount)
 }
 
 /// An order's successful payments and refunds in the currency of `due`, newest first.
@@ -146,7 +173,7 @@ fn has_undelivered_refund(view: &MoneyView, payment: PaymentId) -> bool {
 
 /// Whether only staff can refund this payment.
 fn needs_staff(view: &MoneyView, payment: PaymentId) -> bool {
-    view.dealings.get(payment).is_some_and(|it| it.way == BY_TRANSFER) || has_undelivered_refund(view, payment)
+    view.dealings.get(payment).is_some_and(|it| is_staff_method(&it.way)) || has_undelivered_refund(view, payment)
 }
 
 impl PaymentService {
@@ -183,11 +210,18 @@ impl PaymentService {
             return RefundRoute::Manual(money(payable));
         }
         let mut paid = successful_payments(view, due).filter(|it| !it.refund).map(|it| view.dealings.get(it.payment));
-        if paid.clone().flatten().all(|it| it.reference.is_empty() && it.way != BY_TRANSFER) {
+        if paid.clone().flatten().all(|it| it.reference.is_empty() && !is_staff_method(&it.way)) {
             // A provider that charges card tokens chooses which payment to refund.
             return through(paid.next().flatten(), None, due.amount);
         }
-        let sources = refundable_payments(view, due);
+        let (mut sources, mut payable) = (refundable_payments(view, due), payable);
+        // A provider's share does not wait until the buyer has collected a surcharge at the counter.
+        let count = sources.iter().take_while(|(id, _)| is_counter_payment(view, *id)).count();
+        let at_counter: i64 = sources.iter().take(count).map(|(_, left)| left).sum();
+        if payable > at_counter && sources.get(count).is_some_and(|(id, _)| !needs_staff(view, *id)) {
+            sources.drain(..count);
+            payable -= at_counter;
+        }
         let manual: i64 = sources.iter().take_while(|(id, _)| needs_staff(view, *id)).map(|(_, left)| left).sum();
         match sources.first() {
             Some(_) if manual > 0 => RefundRoute::Manual(money(manual.min(payable))),

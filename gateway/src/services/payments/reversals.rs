@@ -1,23 +1,17 @@
 //! Counter-entries: staff reverse a bank transfer or a manual refund.
 
 use super::card_payments::extract_recorded_order;
+use super::refund_routing::is_staff_entry;
 use super::service::PaymentService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::check_line;
 use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
-use vestibule_engine::{
-    BY_TRANSFER, MEMO_LEN_MAX, OrderId, PaymentId, RequestId, ReverseEntry, ShardCommand, Transaction,
-};
+use vestibule_engine::{MEMO_LEN_MAX, OrderId, PaymentId, RequestId, ReverseEntry, ShardCommand};
 
 /// The maximum length of a reason, in characters.
 const REASON_LEN_MAX: usize = 100;
-
-/// Whether staff made this entry, by hand or through a bank statement.
-pub(crate) fn is_staff_entry(entry: &Transaction) -> bool {
-    entry.is_manual() && [BY_TRANSFER, "cash"].contains(&&*entry.way)
-}
 
 impl PaymentService {
     /// Reverses an entry. Idempotent. An order that is no longer paid gets its old deadline back, or a new one if that

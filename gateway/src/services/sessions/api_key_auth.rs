@@ -39,6 +39,11 @@ impl KeyId {
         Self(OrganisationId((bits >> 64) as u64), bits as u64)
     }
 
+    /// The user id under which the key acts.
+    pub(in crate::services) fn user(self) -> UserId {
+        UserId(fingerprint(&[self.to_string().as_bytes()]))
+    }
+
     pub(in crate::services) fn bits(self) -> u128 {
         u128::from(self.0.0) << 64 | u128::from(self.1)
     }
@@ -100,10 +105,7 @@ impl SessionService {
             if key.hash != Sha256::digest(text)[..] {
                 return Err(TokenError::Revoked.into());
             }
-            let (user, grant) = (
-                UserId(fingerprint(&[id.to_string().as_bytes()])),
-                Grant::Access { role: Role::Staff, organisation: Some(id.0) },
-            );
+            let (user, grant) = (id.user(), Grant::Access { role: Role::Staff, organisation: Some(id.0) });
             let caller = Caller {
                 via: AuthSource::Key(id.1),
                 scopes: Scopes(key.scopes),

@@ -2,6 +2,7 @@
 
 mod about;
 mod audit_log;
+mod cash_up;
 mod check_in;
 mod cluster;
 mod organiser;
@@ -21,6 +22,7 @@ mod waitlist;
 
 pub use about::*;
 pub use audit_log::*;
+pub use cash_up::*;
 pub use check_in::*;
 pub use cluster::*;
 pub use organiser::*;

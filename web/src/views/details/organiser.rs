@@ -36,6 +36,8 @@ pub struct OrganiserDetails {
     pub report: ReportDetails,
     /// For the finance page.
     pub finance: FinanceDetails,
+    /// The cash-up, which replaces the list of showtimes.
+    pub cash_up: Option<super::CashUpPage>,
     /// For the statistics pages.
     pub statistics: StatisticsDetails,
     /// For the new sale wizard.
@@ -159,6 +161,8 @@ pub struct OrderDetails {
     pub audit_entries: Vec<AuditEntryRow>,
     /// The changes made by organisers.
     pub notes: Vec<OrderNoteView>,
+    /// The order's ticket types, promo code and entries at the counter.
+    pub sale: super::OrderSaleDetails,
     /// The mail server's response, if the last email bounced.
     pub bounce: Option<String>,
     /// Whether the tickets were just sent again.
@@ -199,6 +203,8 @@ pub struct GuestListDetails {
     pub marks: Vec<GuestMarks>,
     /// For each row, the number of tickets that the buyer has sent to other people.
     pub sent: Vec<u64>,
+    /// For each row, the number of tickets of each type other than the full price.
+    pub ticket_types: Vec<Vec<(String, u64)>>,
     /// Seats blocked for a named person or group.
     pub blocks: Vec<HeldSeats>,
     /// The ids of the showtimes that this one replaced. Their tickets are valid for this showtime.
@@ -211,6 +217,8 @@ pub struct GuestListDetails {
 pub struct ReportDetails {
     /// Revenue and refunds.
     pub revenue: Option<RevenueTables>,
+    /// Sales by ticket type, promo code, outlet and tax rate.
+    pub breakdown: super::BreakdownTables,
     /// The outstanding amounts of each row in `revenue`, keyed by the name of its field there.
     pub outstanding: BTreeMap<&'static str, Vec<Outstanding>>,
 }

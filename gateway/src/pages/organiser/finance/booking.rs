@@ -14,7 +14,7 @@ use crate::services::{ManualTransaction, WriteResult};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;
-use vestibule_engine::{BY_TRANSFER, Currency, Money, OrderId};
+use vestibule_engine::{BY_CASH, BY_TERMINAL, BY_TRANSFER, Currency, Money, OrderId};
 
 /// Which of the two forms was sent.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -43,7 +43,7 @@ pub(crate) async fn confirm_transfer(
     book(id, caller, visit, &form, BookingKind::Transfer).await
 }
 
-/// `POST /organiser/orders/{order}/own-refund`
+/// `POST /organiser/orders/{order}/own-refund`, and `…/counter-refund` for clerks.
 pub(crate) async fn record_manual_refund(
     Id(id): Id<OrderId>,
     caller: Caller,
@@ -94,7 +94,8 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
         _ if form.text("booked") != booking_fingerprint(&found) => reported = Some("outdated"),
         Err(fields) => wrong = fields,
         Ok(moved) => {
-            let back_by = if form.text("way") == "cash" { "cash" } else { BY_TRANSFER };
+            let back_by =
+                [BY_CASH, BY_TERMINAL].into_iter().find(|way| *way == form.text("way")).unwrap_or(BY_TRANSFER);
             let sent = match kind {
                 BookingKind::Transfer => {
                     with_retry(|| app.bank_transfers.confirm_transfer(caller, id, (moved.clone(), None), &form.key))

@@ -1,7 +1,8 @@
-//! Finance pages: the `ledger` and accounts, bank `statement` imports, `payout` reconciliation, and manual `booking` on
-//! orders.
+//! Finance pages: the `ledger` and accounts, bank `statement` imports, `payout` reconciliation, the `cash_up`, and
+//! manual `booking` on orders.
 
 pub(crate) mod booking;
+pub(crate) mod cash_up;
 pub(crate) mod corrections;
 pub(crate) mod ledger;
 pub(crate) mod payout;

@@ -1,0 +1,40 @@
+//! The cash-up page: one day at the counter, by clerk and payment method.
+
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
+use crate::pages::organiser::order_sale::counter_row;
+use crate::pages::view_models::money;
+use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::services::CashUp;
+use crate::tokens::Caller;
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_api::bodies::cash_up::method_name;
+use vestibule_web::View;
+use vestibule_web::views::{CashUpPage, CashUpSumRow, ShowtimeListPage};
+
+/// Maximum number of entries shown. The export has them all.
+const ROWS_MAX: usize = 500;
+
+/// `GET /organiser/box-office/cash-up`
+pub(crate) async fn show_page(caller: Caller, mut visit: Visit, query: Query) -> Result<Response, Problem> {
+    let (app, day) = (visit.app.clone(), query.day("day")?);
+    let cash_up = with_retry(|| app.back_office.get_cash_up(caller, day)).await?;
+    visit.details.organiser.cash_up = Some(app.ctx.file_pool.run(move || page_view(&cash_up)).await?);
+    let heading = app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
+    let settings = FrameSettings { heading, ..FrameSettings::default() };
+    visit.render(StatusCode::OK, &View::Evenings(ShowtimeListPage::default()), settings).await
+}
+
+fn page_view(cash_up: &CashUp) -> CashUpPage {
+    let mut page = CashUpPage::default();
+    (page.day, page.zone, page.count) = (cash_up.day.to_string(), cash_up.zone.clone(), cash_up.entries.len() as u64);
+    for sum in cash_up.sums() {
+        let rows = if sum.clerk.is_some() { &mut page.by_clerk } else { &mut page.totals };
+        let (method, amounts) = (method_name(sum.method), sum.amounts.map(money));
+        rows.push(CashUpSumRow { clerk: sum.clerk_name, method, tickets: sum.tickets, amounts });
+    }
+    let latest = cash_up.entries.iter().rev().take(ROWS_MAX);
+    page.rows = latest.map(|entry| counter_row(entry, &cash_up.clerks, Some(&cash_up.zone))).collect();
+    page
+}

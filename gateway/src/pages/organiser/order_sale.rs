@@ -1,0 +1,57 @@
+//! How an order was sold, as shown to staff: its ticket types, promo code and entries at the counter.
+
+use super::order_transactions::order_id_and_number;
+use crate::cache::Layout;
+use crate::pages::view_models::{moment, money};
+use crate::services::{ClerkNames, OrderPaymentStatus, count_ticket_types, counter_payout_max, format_places};
+use vestibule_api::bodies::cash_up::{kind_name, method_name};
+use vestibule_engine::{CounterEntry, CounterEntryKind, LineState, OrderLines, Places};
+use vestibule_web::views::{CashUpRow, OrderHistoryEntry, OrderHistoryEvent, OrderSaleDetails};
+
+pub(super) fn counter_row(entry: &CounterEntry, clerks: &ClerkNames, zone: Option<&str>) -> CashUpRow {
+    CashUpRow {
+        at: moment(entry.at, zone),
+        clerk: clerks.get(&entry.clerk).cloned(),
+        kind: kind_name(entry.kind),
+        method: method_name(entry.method),
+        tickets: entry.tickets.into(),
+        amount: money(entry.amount),
+        order: order_id_and_number(entry.order),
+    }
+}
+
+pub(super) fn sale_view(
+    lines: &OrderLines,
+    found: &OrderPaymentStatus,
+    clerks: &ClerkNames,
+    layout: &Layout,
+    zone: Option<&str>,
+) -> OrderSaleDetails {
+    // The order's history already has its payouts.
+    let is_payout = |it: &CounterEntry| matches!(it.kind, CounterEntryKind::Refund | CounterEntryKind::Reversal);
+    let entries = lines.counter.entries.iter().filter(|entry| !is_payout(entry));
+    let mut view = OrderSaleDetails::default();
+    view.entries = entries.map(|entry| counter_row(entry, clerks, zone)).collect();
+    view.reason.clone_from(&lines.counter.reason);
+    view.promo_code.clone_from(&lines.promo_code);
+    view.ticket_types = count_ticket_types(&lines.lines);
+    view.exchanged = format_places(&void_places(lines, true), layout);
+    view.is_payable_at_counter = counter_payout_max(&found.view, found.repayment).is_some();
+    view
+}
+
+/// Removes exchanged seats from the history's list of cancelled tickets.
+pub(super) fn omit_exchanged_seats(history: &mut Vec<OrderHistoryEntry>, lines: &OrderLines, layout: &Layout) {
+    if lines.lines.iter().any(|line| line.is_exchanged) {
+        history.retain_mut(|entry| {
+            let OrderHistoryEvent::Returned { places } = &mut entry.what else { return true };
+            *places = format_places(&void_places(lines, false), layout);
+            !places.is_empty()
+        });
+    }
+}
+
+fn void_places(lines: &OrderLines, are_exchanged: bool) -> Places {
+    let void = lines.lines.iter().filter(|line| line.state == LineState::Void && line.is_exchanged == are_exchanged);
+    void.map(|line| line.spot).collect()
+}

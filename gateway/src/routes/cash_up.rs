@@ -1,0 +1,40 @@
+//! The API handler for the cash-up.
+
+use super::pagination::Page;
+use super::reports::{export_response, parse_format, slug};
+use crate::common::spreadsheet::export_text;
+use crate::http::extract::Query;
+use crate::http::language::ReaderLanguage;
+use crate::http::problem::Problem;
+use crate::services::AppState;
+use crate::tokens::Caller;
+use axum::extract::State;
+use axum::response::Response;
+use std::sync::Arc;
+use vestibule_api::bodies::cash_up::{CashUpBody, CashUpEntryBody, CashUpSumBody};
+
+/// `GET /cash-up`
+pub(super) async fn show(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    ReaderLanguage(language): ReaderLanguage,
+    query: Query,
+) -> Result<Response, Problem> {
+    let format = parse_format(&query)?;
+    let cash_up = app.back_office.get_cash_up(caller, query.day("day")?).await?;
+    if let Some(format) = format {
+        let name = slug(&format!("{} {}", export_text("cash-up", "file", language), cash_up.day));
+        return export_response(&app, move || cash_up.table(language), format, &name).await;
+    }
+    let render = move || {
+        let (mut page, mut body) = (Page::of(&query), CashUpBody::default());
+        (body.day, body.time_zone) = (cash_up.day.to_string(), cash_up.zone.clone());
+        let sums = cash_up.sums().into_iter();
+        body.sums =
+            sums.map(|it| CashUpSumBody::new(it.clerk, it.clerk_name, it.method, it.tickets, it.amounts)).collect();
+        body.items = cash_up.entries.iter().map(CashUpEntryBody::from).collect();
+        page.select(&mut body.items, |it| format!("{} {} {}", it.order_id, it.payment_id, it.kind));
+        page.respond(&body)
+    };
+    app.ctx.file_pool.run(render).await?
+}

@@ -1,0 +1,151 @@
+//! The cash-up: one day at an organisation's counter, by clerk and payment method.
+
+use super::box_office::CONCURRENCY;
+use super::service::BackOfficeService;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::spreadsheet::{Cell, Table, export_text, headers};
+use crate::common::time_zones;
+use crate::common::validation::order_number;
+use crate::services::sessions::api_key_auth::KeyId;
+use crate::tokens::Caller;
+use futures::stream::{self, StreamExt, TryStreamExt};
+use jiff::civil::Date;
+use std::collections::BTreeMap;
+use vestibule_api::bodies::cash_up::{kind_name, method_name};
+use vestibule_engine::{
+    CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, GroupId, Money, OrganisationId, ShowtimeId, UserId,
+};
+use vestibule_web::Language;
+
+/// The maximum number of entries of one day.
+const ENTRIES_MAX: usize = 200_000;
+
+/// The names of an organisation's members and API keys. Operators and former members have none.
+pub(crate) type ClerkNames = BTreeMap<UserId, String>;
+
+/// One day at the counter.
+pub(crate) struct CashUp {
+    pub(crate) day: Date,
+    /// The organisation's time zone.
+    pub(crate) zone: String,
+    /// The oldest first.
+    pub(crate) entries: Vec<CounterEntry>,
+    pub(crate) clerks: ClerkNames,
+    titles: BTreeMap<ShowtimeId, String>,
+}
+
+/// The sums of one payment method and currency.
+pub(crate) struct CashUpSum {
+    /// `None` for the sum of all clerks.
+    pub(crate) clerk: Option<UserId>,
+    pub(crate) clerk_name: Option<String>,
+    pub(crate) method: CounterMethod,
+    pub(crate) tickets: i64,
+    /// The amounts received, paid out and left.
+    pub(crate) amounts: [Money; 3],
+}
+
+impl CashUp {
+    /// The sums of each clerk in order of name, followed by those of all clerks.
+    pub(crate) fn sums(&self) -> Vec<CashUpSum> {
+        let mut sums = BTreeMap::<_, [i64; 3]>::new();
+        for entry in &self.entries {
+            let Money { amount, currency } = entry.amount;
+            // A reversal cancels a payout, so it is no income.
+            let is_payout = amount < 0 || entry.kind == CounterEntryKind::Reversal;
+            let (received, paid_out) = if is_payout { (0, -amount) } else { (amount, 0) };
+            for clerk in [Some(entry.clerk), None] {
+                let name = clerk.and_then(|clerk| self.clerks.get(&clerk));
+                let sum = sums.entry((clerk.is_none(), name, clerk, entry.method, currency)).or_default();
+                for (sum, more) in sum.iter_mut().zip([i64::from(entry.tickets), received, paid_out]) {
+                    *sum = sum.saturating_add(more);
+                }
+            }
+        }
+        let sums = sums.into_iter().map(|((_, name, clerk, method, currency), [tickets, received, paid_out])| {
+            let amounts =
+                [received, paid_out, received.saturating_sub(paid_out)].map(|amount| Money { amount, currency });
+            CashUpSum { clerk, clerk_name: name.cloned(), method, tickets, amounts }
+        });
+        sums.collect()
+    }
+
+    /// Builds an export table with one row for each entry.
+    pub(crate) fn table(&self, language: Language) -> Table {
+        let (zone, mut words) = (time_zones::named(Some(&self.zone)), BTreeMap::<String, String>::new());
+        let mut word = |key: String| {
+            Cell::Text(words.entry(key).or_insert_with_key(|key| export_text("cash-up", key, language)).clone())
+        };
+        let rows = self.entries.iter().map(|entry| {
+            let local = time_zones::local(entry.at, &zone).unwrap_or_default();
+            vec![
+                Cell::Day(local.date()),
+                Cell::Text(local.strftime("%H:%M:%S").to_string()),
+                Cell::Text(self.clerks.get(&entry.clerk).cloned().unwrap_or_else(|| entry.clerk.to_string())),
+                word(format!("kind-{}", kind_name(entry.kind))),
+                word(format!("method-{}", method_name(entry.method))),
+                Cell::Number(entry.tickets.into()),
+                Cell::Money(entry.amount),
+                Cell::Text(entry.amount.currency.to_string()),
+                Cell::Text(order_number(entry.order)),
+                Cell::Text(self.titles.get(&entry.showtime).cloned().unwrap_or_else(|| entry.showtime.to_string())),
+            ]
+        });
+        let mut heads = headers("cash-up", "day time clerk kind method tickets amount currency order show", language);
+        heads[1] += &format!(" ({})", self.zone);
+        Table { rows: rows.collect(), heads, language }
+    }
+}
+
+impl BackOfficeService {
+    /// The cash-up of a day in the organisation's time zone, by default today. Fails if one of the organisation's groups
+    /// is unreachable, because the drawer would not agree with an incomplete list.
+    pub(crate) async fn get_cash_up(&self, caller: Caller, day: Option<Date>) -> Result<CashUp, ServiceError> {
+        let organisation = caller.organiser()?.organisation()?;
+        let name = self.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned());
+        let zone = time_zones::named(Some(&name));
+        let day = day.unwrap_or_else(|| time_zones::day(self.ctx.clock.now(), &zone));
+        let begin = |day: Date| time_zones::instant(day.at(0, 0, 0, 0), &zone);
+        let Some((from, until)) = begin(day).zip(day.tomorrow().ok().and_then(begin)) else {
+            return Err(out_of_bounds("day", "must be between 1971 and 9998"));
+        };
+        let filter = CounterFilter { organisation, from, until, after: None };
+        let groups = stream::iter(self.ctx.organisation_groups(organisation).await?);
+        let mut groups = groups.map(|group| self.counter_entries_in_group(group, filter)).buffered(CONCURRENCY);
+        let mut entries = Vec::new();
+        while let Some(more) = groups.try_next().await? {
+            entries.extend(more);
+            if entries.len() > ENTRIES_MAX {
+                return Err(out_of_bounds("day", format!("the day has more than {ENTRIES_MAX} entries")));
+            }
+        }
+        entries.sort_by_key(|entry| entry.at);
+        let showtimes = entries.iter().map(|entry| entry.showtime).collect();
+        let titles = self.showtime_titles(showtimes).await;
+        Ok(CashUp { day, zone: name, entries, clerks: self.get_clerk_names(organisation).await?, titles })
+    }
+
+    async fn counter_entries_in_group(
+        &self,
+        group: GroupId,
+        mut filter: CounterFilter,
+    ) -> Result<Vec<CounterEntry>, ServiceError> {
+        let mut entries = Vec::new();
+        loop {
+            let page = self.ctx.cluster.counter_entries(group, filter).await?;
+            entries.extend(page.entries);
+            filter.after = page.next;
+            if page.next.is_none() || entries.len() > ENTRIES_MAX {
+                return Ok(entries);
+            }
+        }
+    }
+
+    /// Access to the organisation must already have been checked.
+    pub(crate) async fn get_clerk_names(&self, organisation: OrganisationId) -> Result<ClerkNames, ServiceError> {
+        let team = self.ctx.cluster.team(organisation).await?;
+        let members = team.members.iter().map(|(&user, member)| (user, member.name.clone()));
+        let keys = team.keys.iter().map(|(&id, key)| (KeyId(organisation, id).user(), key.name.clone()));
+        Ok(members.chain(keys).collect())
+    }
+}

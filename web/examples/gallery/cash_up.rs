@@ -1,0 +1,91 @@
+//! Samples of the cash-up, and of what the counter adds to orders and reports.
+
+use super::details::{add_variant, copy_sample};
+use super::{HOUR, OPENING, Sample, euros, moment};
+use vestibule_web::View;
+use vestibule_web::views::{BreakdownRow, CashUpPage, CashUpRow, CashUpSumRow, ShowtimeListPage};
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    add_cash_up(samples);
+    add_orders(samples);
+    add_reports(samples);
+}
+
+fn entry(kind: &'static str, method: &'static str, tickets: i64, amount: i64) -> CashUpRow {
+    let (clerk, order) = (Some("Maeve Doyle".to_owned()), ("order_8F3K22".to_owned(), "1-0042".to_owned()));
+    CashUpRow { at: moment(OPENING + HOUR), clerk, kind, method, tickets, amount: euros(amount), order }
+}
+
+fn add_cash_up(samples: &mut Vec<Sample>) {
+    let sum = |clerk: Option<&str>, method, tickets, received: i64, paid_out: i64| CashUpSumRow {
+        clerk: clerk.map(str::to_owned),
+        method,
+        tickets,
+        amounts: [received, paid_out, received - paid_out].map(euros),
+    };
+    let others = |clerk| {
+        [("terminal", 61, 3_965), ("invoice", 28, 560), ("complimentary", 2, 0), ("none", 0, 0)]
+            .map(|(method, tickets, received)| sum(clerk, method, tickets, received, 0))
+    };
+    let mut empty = CashUpPage::default();
+    (empty.day, empty.zone) = ("2027-03-13".to_owned(), "Europe/Dublin".to_owned());
+    let (mut full, maeve) = (empty.clone(), Some("Maeve Doyle"));
+    full.by_clerk = vec![sum(None, "cash", 2, 84, 0), sum(maeve, "cash", 40, 2_310, 190)];
+    full.by_clerk.extend(others(maeve));
+    full.totals = vec![sum(None, "cash", 42, 2_394, 190)];
+    full.totals.extend(others(None));
+    full.rows = vec![
+        entry("reversal", "cash", 0, 42),
+        entry("refund", "cash", 0, -42),
+        entry("exchange", "terminal", 0, 53),
+        entry("void", "cash", -2, -190),
+        entry("sale", "cash", 2, 190),
+    ];
+    full.count = 612;
+    for (name, page) in [("office-cash-up", full), ("office-cash-up-empty", empty)] {
+        let sample = copy_sample(samples, "office-report", name);
+        sample.view = View::Evenings(ShowtimeListPage::default());
+        sample.frame.path = "/organiser/box-office/cash-up".to_owned();
+        sample.details.organiser.cash_up = Some(page);
+    }
+    let ledger = samples.iter_mut().find_map(|sample| match &mut sample.view {
+        View::Money(page) => page.ledger.as_mut().filter(|ledger| !ledger.rows.is_empty()),
+        _ => None,
+    });
+    ledger.expect("a sample has a ledger").ways.push("card terminal".to_owned());
+}
+
+fn add_orders(samples: &mut Vec<Sample>) {
+    let order = &mut add_variant(samples, "office-order-by_hand", "counter").organiser.order;
+    order.sale.entries = vec![entry("sale", "terminal", 2, 190), entry("exchange", "cash", 0, 53)];
+    order.sale.promo_code = Some("SPRING10".to_owned());
+    order.sale.ticket_types = vec![("Concession".to_owned(), 1)];
+    order.sale.exchanged = vec!["Balcony C 4".to_owned()];
+    order.sale.is_payable_at_counter = true;
+    order.finances.as_mut().expect("the sample has transactions").rows[0].way = "card terminal".to_owned();
+    let sale = &mut add_variant(samples, "office-order", "voided").organiser.order.sale;
+    sale.entries = vec![entry("sale", "complimentary", 2, 0), entry("void", "complimentary", -2, 0)];
+    sale.reason = "Press".to_owned();
+
+    let sample = copy_sample(samples, "office-orders", "office-orders-counter");
+    let View::FoundOrders(found) = &mut sample.view else { panic!("the sample is an order list") };
+    (found.rows[0].name, found.rows[0].email) = (None, String::new());
+    sample.details.organiser.order_list.summary.methods.insert(found.rows[0].order.clone(), "free".to_owned());
+}
+
+fn add_reports(samples: &mut Vec<Sample>) {
+    let row = |name: &str, band: Option<&str>, quantity, discount, revenue| BreakdownRow {
+        name: name.to_owned(),
+        band: band.map(str::to_owned),
+        quantity,
+        discount: euros(discount),
+        revenue: euros(revenue),
+    };
+    let tables = &mut add_variant(samples, "office-report-books", "breakdown").organiser.report.breakdown;
+    tables.types = vec![row("", Some("Stalls"), 412, 380, 38_760), row("Concession", Some("Balcony"), 162, 0, 4_860)];
+    tables.codes = vec![row("SPRING10", None, 40, 380, 3_420)];
+    tables.outlets = vec![row("online", None, 441, 380, 36_891), row("counter", None, 133, 0, 6_729)];
+    tables.taxes = vec![("13.5".to_owned(), [38_432, 5_188, 43_620].map(euros))];
+    add_variant(samples, "office-guests", "types").organiser.guest_list.ticket_types =
+        vec![vec![("Child".to_owned(), 1), ("Concession".to_owned(), 1)]];
+}
