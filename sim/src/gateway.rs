@@ -10,7 +10,10 @@ use crate::net::SimConnector;
 use crate::options::Options;
 use crate::trace::Trace;
 use crate::web;
-use crate::workload::{Client, Shop, bound, buy, close, correspond, keep_accounts, keep_catalogue, organise, relay};
+use crate::workload::{
+    Client, Shop, bound, buy, close, correspond, keep_accounts, keep_catalogue, manage_prices, organise, relay,
+    run_counter,
+};
 use futures::FutureExt as _;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -96,6 +99,10 @@ impl Gateway {
                 let (people, options, shop, dice) = named("accounts");
                 tokio::spawn(keep_accounts(people, options, shop, dice));
             }
+            if self.shop.clerks > 0 {
+                let (treasurer, _, shop, dice) = named("treasurer");
+                tokio::spawn(manage_prices(treasurer, shop, dice));
+            }
             for sink in ["relay-1", "relay-2"] {
                 let (reader, options, shop, dice) = named(sink);
                 tokio::spawn(relay(reader, sink.to_owned(), options, shop, dice));
@@ -112,11 +119,18 @@ impl Gateway {
                 busy.set(busy.get() - 1);
             }
         });
+        let clerks = (0..self.shop.clerks).map(|clerk| {
+            let user = UserId((self.number * 100 + 90 + clerk) as u128);
+            let name = format!("clerk-{}", user.0);
+            let dice = Dice::new(self.options.seed, &format!("{name} in life {life}"));
+            run_counter(client(name), user, self.options.clone(), self.shop.clone(), dice)
+        });
         let name = format!("closer-{}", self.number);
         let dice = Dice::new(self.options.seed, &format!("{name} in life {life}"));
         let closing = close(client(name), self.shop.clone(), dice);
         let ending = async {
-            futures::future::join_all(buyers).await;
+            // The order of polling is part of a seed's run, so the buyers come first.
+            futures::future::join(futures::future::join_all(buyers), futures::future::join_all(clerks)).await;
             closing.await;
             self.busy.set(self.busy.get() - 1);
         };

@@ -26,10 +26,10 @@ pub(crate) fn visitors_name(number: usize) -> String {
 
 /// Whether this name is reserved by the simulator.
 pub(crate) fn is_taken(name: &str) -> bool {
-    let sorts = ["buyer", "closer", "gateway", "node", "relay", "visitor", "visitors"];
+    let sorts = ["buyer", "clerk", "closer", "gateway", "node", "relay", "visitor", "visitors"];
     let names =
         ["caretaker", "inspector", "offender", "operator", "organiser", "promoter", "registrar", "sink", "world"];
-    [PROVIDER, "accounts", "correspondent"].contains(&name)
+    [PROVIDER, "accounts", "correspondent", "treasurer"].contains(&name)
         || names.contains(&name)
         || name.split_once('-').is_some_and(|(sort, _)| sorts.contains(&sort))
 }

@@ -1,5 +1,6 @@
 //! A run's plan: its options and the steps of its scenario.
 
+use crate::dice::Dice;
 use crate::options::Options;
 use crate::sentence::{Meaning, Sentence, Span, Who};
 use std::collections::BTreeSet;
@@ -9,6 +10,11 @@ use std::time::Duration;
 /// One seed in this many has a quiet period of selling after its faults. Only then do delays count as violations.
 const QUIET_PERIOD_EVERY: u64 = 3;
 const QUIET_PERIOD: Duration = Duration::from_secs(10);
+
+/// The number of clerks at each gateway. Four seeds in five have some.
+pub(crate) fn clerks_of_seed(seed: u64) -> usize {
+    *Dice::new(seed, "number of clerks").pick(&[0, 1, 1, 2, 2])
+}
 
 /// The complete input of a run.
 #[derive(Debug, Clone)]
@@ -30,6 +36,8 @@ pub(crate) struct Plan {
     pub(crate) has_names: bool,
     /// When in the sale a backup begins. It is restored after the run.
     pub(crate) backup_at: Option<Duration>,
+    /// Clerks at each gateway. With any, the sale also has ticket types, promo codes and receipts.
+    pub(crate) clerks: usize,
 }
 
 impl Plan {
@@ -39,6 +47,7 @@ impl Plan {
         let lull = if has_lull { QUIET_PERIOD } else { Duration::ZERO };
         Self {
             sale: options.chaos,
+            clerks: if options.scenario.is_none() { clerks_of_seed(options.seed) } else { 0 },
             options,
             steps: Vec::new(),
             lull,

@@ -1,7 +1,9 @@
 //! Backs the cluster up in mid-sale. After the run, restores that backup onto three new machines, and checks that they
 //! have every order that was completed before the backup began.
 
-use crate::checkers::Look;
+mod box_office;
+
+use crate::checkers::{Look, receipts};
 use crate::clock::{SimClock, SimIds};
 use crate::dice::Dice;
 use crate::disk::SimDisk;
@@ -22,7 +24,7 @@ use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
-use vestibule_engine::{Event, GroupId, OrderId, OrderState, Shard, ShardAnswer, ShardQuery, UserId};
+use vestibule_engine::{Event, GroupId, OrderId, OrderState, Shard, ShardAnswer, ShardQuery, TaxReceipt, UserId};
 use vestibule_raft::data::backup::{self, BackupHead, BackupWriter, GroupHead};
 use vestibule_raft::node::{Node, NodeConfig, NodeSeams};
 use vestibule_raft::seams::Clock;
@@ -43,6 +45,8 @@ pub(crate) struct Restore {
     has_begun: Cell<bool>,
     /// The buyer of each order that was completed before the backup began.
     orders: RefCell<BTreeMap<OrderId, UserId>>,
+    /// In a run with clerks, every receipt of the lost cluster, including those issued after the backup.
+    receipts: RefCell<Option<Vec<TaxReceipt>>>,
     file: RefCell<Option<Vec<u8>>>,
     is_restoring: Cell<bool>,
     verdict: RefCell<Option<Result<(), String>>>,
@@ -66,6 +70,7 @@ impl Restore {
             trace: trace.clone(),
             has_begun: Cell::new(false),
             orders: RefCell::default(),
+            receipts: RefCell::default(),
             file: RefCell::default(),
             is_restoring: Cell::new(false),
             verdict: RefCell::default(),
@@ -85,6 +90,18 @@ impl Restore {
                 self.orders.borrow_mut().insert(order, user);
             }
         }
+    }
+
+    /// Records the receipts of the cluster that is about to be lost.
+    pub(crate) fn record_receipts(&self, last: &Look) -> Result<(), String> {
+        let shards = last.replicas.iter().filter(|((_, group), _)| *group != GroupId::DIRECTORY);
+        let mut all = Vec::new();
+        for (group, replica) in shards.map(|((_, group), replica)| (*group, replica)).collect::<BTreeMap<_, _>>() {
+            let documents = receipts::stored(&**replica, group)?.into_iter().flat_map(|(_, all)| all.receipts);
+            all.extend(documents.map(|(receipt, _)| receipt));
+        }
+        self.receipts.replace(Some(all));
+        Ok(())
     }
 
     pub(crate) fn begin_backup(&self) {
@@ -180,6 +197,10 @@ impl Restore {
                     return Err(format!("{id} was completed before the backup, but is restored as {other:?}").into());
                 }
             }
+        }
+        if let Some(issued) = self.receipts.take() {
+            let number = box_office::check(cluster, &issued).await?;
+            self.trace.note("backup", format!("the restored cluster has begun a new receipt series with {number}"));
         }
         admin.nodes().await?;
         if !admin.restore_status().await.is_some_and(|status| status.are_refunds_paused && status.is_email_paused) {

@@ -15,6 +15,7 @@
 //! 6. Relays have acknowledged every event, and no dead letters remain.
 //! 7. If a backup was taken, a cluster restored from it has every order that was completed before.
 
+mod box_office;
 mod health;
 mod looking;
 mod summary;
@@ -40,6 +41,7 @@ use crate::trace::{Annotation, Trace};
 use crate::upgrade::Upgrades;
 use crate::web::webhooks::Webhooks;
 use crate::workload::{Shop, Stage};
+use box_office::BoxOfficeCases;
 use health::HealthTracker;
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -97,6 +99,7 @@ pub struct World {
     director: Director,
     complaint: FirstHostError,
     webhooks: Webhooks,
+    box_office: BoxOfficeCases,
     /// When replicas may be compared next.
     next_comparison: Duration,
     /// Each node's start count, and the next log index to read in each of its groups.
@@ -122,6 +125,7 @@ impl World {
         let mut dice = Dice::new(options.seed, "world");
         let mut shop = Shop::new(History::new(trace.clone()));
         shop.is_organiser_idle = plan.is_organiser_idle;
+        shop.clerks = plan.clerks;
         let mut plant = Plant::new(&options, &trace, &shop, dice.number());
         plant.machines.values().for_each(|machine| machine.configure(plan.replace_dead_after, plan.has_names));
         let complaint = own.add_hosts(&mut plant, &options, &shop, &trace);
@@ -152,6 +156,7 @@ impl World {
             complaint,
             next_comparison: Duration::ZERO,
             webhooks: Webhooks::default(),
+            box_office: BoxOfficeCases::default(),
             log_cursors: BTreeMap::new(),
             log_read_error: None,
             happenings: 0,
@@ -194,7 +199,7 @@ impl World {
         last.replicas.retain(|(node, _), _| members.contains(node));
         checkers::finish(&mut self.checkers, &last)?;
         self.director.finish(&self.plant)?;
-        self.restore_backup()?;
+        self.restore_backup(&last)?;
         self.summary.elapsed = self.plant.elapsed();
         self.summary.faults = self.plant.tally.counts();
         self.summary.passed = self.plant.passed();
@@ -333,6 +338,9 @@ impl World {
         }
         self.checkers.take_moments().for_each(|moment| *self.summary.moments.entry(moment).or_default() += 1);
         self.webhooks.observe(&look);
+        for case in self.box_office.observe(&look) {
+            *self.summary.operations.entry(format!("box-office/{case}")).or_default() += 1;
+        }
         self.relays.observe(&look);
         self.upgrades.observe(&look, &self.plant);
         Ok(())
@@ -396,8 +404,11 @@ impl World {
     }
 
     /// Kills all nodes for good, and restores the run's backup, if it has one.
-    fn restore_backup(&mut self) -> Result<(), Failure> {
+    fn restore_backup(&mut self, last: &Look) -> Result<(), Failure> {
         let Some(restore) = self.restore.clone() else { return Ok(()) };
+        if self.plan.clerks > 0 {
+            restore.record_receipts(last).map_err(|what| Violation { checker: "restore", what })?;
+        }
         self.begin("restore", "all nodes are lost, and the backup is restored");
         self.plant.members().into_iter().for_each(|node| self.plant.kill(node));
         let deadline = self.plant.elapsed() + OPENING_MAX;

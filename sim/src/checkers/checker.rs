@@ -3,9 +3,10 @@
 use super::look::Look;
 use crate::history::Ask;
 use crate::moment::Moment;
+use crate::player::Told;
 use vestibule_engine::{
-    Event, HoldId, JoinWaitlist, MoneyView, OrderId, OrderPart, RefundPasses, ReturnPasses, SeatId, ShardCommand,
-    TransactionKind, TransactionState,
+    Event, HoldId, JoinWaitlist, MoneyView, OrderId, OrderPart, PlaceNamedOrder, RefundPasses, ReturnPasses, SeatId,
+    ShardCommand, TransactionKind, TransactionState, UserId,
 };
 
 /// Checks one invariant.
@@ -54,6 +55,31 @@ pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<Vec<
         | ShardCommand::RefundPasses(RefundPasses { order, spots, .. }) => {
             Some((*order, Some(spots.iter().filter_map(|spot| spot.as_seat()).collect())))
         }
+        ShardCommand::VoidSale(request) => Some((request.order, None)),
+        ShardCommand::ExchangeSeats(request) => {
+            let seats = request.exchange.spots.iter().filter_map(|spot| spot.as_seat());
+            Some((request.exchange.order, Some(seats.collect())))
+        }
+        _ => None,
+    }
+}
+
+/// The hold that a command turns into an order, and the user who claims to own it.
+pub(super) fn ordered_hold(command: &ShardCommand) -> Option<(HoldId, UserId)> {
+    match command {
+        ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
+            Some((request.hold, request.user))
+        }
+        ShardCommand::PlacePricedOrder(request) => Some((request.order.hold, request.order.user)),
+        ShardCommand::SellAtCounter(request) => Some((request.hold, request.customer)),
+        _ => None,
+    }
+}
+
+/// The shard command, if it succeeded and is not a retry.
+pub(super) fn accepted_command(reported: &Told) -> Option<&ShardCommand> {
+    match &reported.ask {
+        Ask::Shard(command) if reported.reply.result.is_ok() && !reported.reply.replayed => Some(command),
         _ => None,
     }
 }

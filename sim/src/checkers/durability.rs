@@ -8,7 +8,8 @@ use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     DirectoryCommand, DirectoryQuery, Event, EventId, GroupId, HoldAnswer, HoldId, OfferId, OrderId, OrderState,
-    Outcome, PaymentId, Reply, Sale, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
+    Outcome, PaymentId, Reply, Sale, SeatId, Settlement, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
+    TicketNumber, UserId,
 };
 
 /// The state of a blocked seat in [`vestibule_engine::SeatsView`].
@@ -34,6 +35,8 @@ pub struct Durability {
     waiting: BTreeMap<OfferId, UserId>,
     /// Seats acknowledged as blocked.
     blocked: BTreeSet<(ShowtimeId, SeatId)>,
+    /// Seats that the counter has taken since they were last blocked, according to the log.
+    taken_at_counter: BTreeSet<(ShowtimeId, SeatId)>,
     /// The latest settings of each sale.
     sales: BTreeMap<ShowtimeId, Sale>,
     /// Calls without a reply that may undo what other calls did.
@@ -68,6 +71,20 @@ impl Durability {
                 }
                 if let Ask::Shard(command) = &call.ask {
                     match &**command {
+                        // A payment of zero is not stored unless it completes a free order.
+                        ShardCommand::RecordPayment(request) if request.amount.amount == 0 => {}
+                        ShardCommand::SellAtCounter(request) if order.state == OrderState::Completed => {
+                            self.payments.insert((order.order, request.payment_id));
+                        }
+                        ShardCommand::ExchangeSeats(request)
+                            if matches!(request.settlement, Settlement::Now(_))
+                                && request.expected_difference.amount != 0 =>
+                        {
+                            self.payments.insert((order.order, request.payment_id));
+                        }
+                        ShardCommand::RefundAtCounter(request) => {
+                            self.payments.insert((request.order, request.refund_id));
+                        }
                         ShardCommand::RecordPayment(request) => {
                             self.payments.insert((request.order, request.payment));
                         }
@@ -214,6 +231,8 @@ impl Checker for Durability {
                 Ask::Read(..) | Ask::LookUp(..) => continue,
             };
             match &**command {
+                // An exchanged order stays completed.
+                ShardCommand::ExchangeSeats(_) => {}
                 command if reported.reply.result.is_ok() && taken_back(command).is_some() => {
                     self.refunded.extend(taken_back(command).map(|(order, _)| order));
                 }
@@ -237,6 +256,21 @@ impl Checker for Durability {
         for record in look.played.iter().flat_map(|played| played.events()) {
             if let Event::HoldReleased { hold, .. } | Event::HoldExpired { hold, .. } = &record.event {
                 self.ended.insert(*hold);
+            }
+            let showtime = record.showtime.unwrap_or_default();
+            match &record.event {
+                Event::SeatsHeld { user, places, .. } | Event::HoldChanged { user, added: places, .. }
+                    if user.is_counter_customer() =>
+                {
+                    self.taken_at_counter.extend(places.seats.iter().map(|&seat| (showtime, seat)));
+                }
+                Event::SeatsExchanged { added, .. } => {
+                    self.taken_at_counter.extend(added.iter().filter_map(|spot| Some((showtime, spot.as_seat()?))));
+                }
+                Event::SeatsBlocked { seats, .. } => {
+                    seats.iter().for_each(|&seat| _ = self.taken_at_counter.remove(&(showtime, seat)));
+                }
+                _ => {}
             }
             if let Event::WaitlistAccepted { entry, .. }
             | Event::WaitlistExpired { entry, .. }
@@ -283,7 +317,8 @@ impl Checker for Durability {
                     }
                 }
             }
-            let blocked = self.blocked.iter().filter(|(id, seat)| !self.may_change(*id, Some(*seat)));
+            let blocked =
+                self.blocked.difference(&self.taken_at_counter).filter(|(id, seat)| !self.may_change(*id, Some(*seat)));
             for &(showtime, seat) in blocked.filter(|(id, _)| id.group() == *group) {
                 let ShardAnswer::Seats(Some(seats)) = replica.ask(&ShardQuery::Seats(showtime))? else {
                     return Err(said(format!("{showtime} is lost")));

@@ -1,14 +1,15 @@
 //! Seat inventory, recomputed from the log's events. A seat has one owner, and free + held + sold + blocked equals the
 //! capacity. Only a refund frees a sold seat, no user releases another user's seats, and nothing outlives its deadline.
-//! An outage never causes a hold or order to expire.
+//! An outage never causes a hold or order to expire. Only the counter holds blocked seats, and an exchange sells exactly
+//! the places of its hold.
 
 use super::outages::{DeadlineShift, check_end};
-use super::{Checker, Look, taken_back};
+use super::{Checker, Look, ordered_hold, taken_back};
 use crate::history::Ask;
 use crate::player::{Played, Told};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    AreaId, Event, EventRecord, GroupId, HoldId, Level, OrderId, PlaceNamedOrder, Places, SeatId, ShardAnswer,
+    AreaId, CounterPayment, Event, EventRecord, GroupId, HoldId, Level, OrderId, Places, SeatId, ShardAnswer,
     ShardCommand, ShardQuery, ShowtimeId, Timestamp, UserId,
 };
 
@@ -83,6 +84,8 @@ pub struct Inventory {
     orders: BTreeMap<OrderId, Order>,
     now: BTreeMap<GroupId, Timestamp>,
     levels: BTreeMap<GroupId, Level>,
+    /// The order of the exchange that is being applied, and the places of the hold that it has released.
+    exchange: Option<(OrderId, Places)>,
 }
 
 /// The user who sent a command, if the command names one.
@@ -93,14 +96,13 @@ fn requesting_user(reported: Option<&Told>) -> Option<UserId> {
         ShardCommand::ExtendHold(request) => Some(request.user),
         ShardCommand::ChangeHold(request) => Some(request.user),
         ShardCommand::ReleaseHold(request) => Some(request.user),
-        ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
-            Some(request.user)
-        }
+        ShardCommand::HoldAtCounter(request) => Some(request.customer),
+        ShardCommand::ExchangeSeats(request) => Some(request.exchange.customer),
         ShardCommand::CancelOrder(request) => Some(request.user),
         ShardCommand::AwaitTransfer(request) => Some(request.user),
         ShardCommand::LeaveQueue(request) => Some(request.user),
         ShardCommand::LeaveWaitlist(request) => Some(request.user),
-        _ => None,
+        command => ordered_hold(command).map(|(_, user)| user),
     }
 }
 
@@ -246,6 +248,11 @@ impl Inventory {
             Some(asker) if asker != user => Err(format!("{asker} changed a hold or order that belongs to {user}")),
             _ => Ok(()),
         };
+        let command = command_of(reported);
+        let may_hold = |user: UserId, seat| match command {
+            Some(ShardCommand::HoldAtCounter(request)) if request.customer == user && seat == Seat::Blocked => true,
+            _ => seat == Seat::Free,
+        };
         match &record.event {
             Event::SeatsHeld { hold, user, places, expires_at } => {
                 let held = Hold { showtime, user: *user, places: places.clone(), expires_at: *expires_at, order: None };
@@ -253,7 +260,7 @@ impl Inventory {
                     area.held += count;
                     true
                 };
-                self.move_places(showtime, places, |seat| seat == Seat::Free, Seat::Held(*hold), change)?;
+                self.move_places(showtime, places, |seat| may_hold(*user, seat), Seat::Held(*hold), change)?;
                 if self.holds.insert(*hold, held).is_some() {
                     return Err(format!("{hold} was created twice"));
                 }
@@ -279,12 +286,17 @@ impl Inventory {
                     area.held += count;
                     true
                 };
-                self.move_places(showtime, added, |seat| seat == Seat::Free, Seat::Held(*hold), more)?;
+                self.move_places(showtime, added, |seat| may_hold(*user, seat), Seat::Held(*hold), more)?;
             }
             Event::HoldReleased { hold, places } => {
                 let held = self.end_hold(*hold, places)?;
                 owned(held.user)?;
                 self.free(*hold, &held)?;
+                if let Some(ShardCommand::ExchangeSeats(request)) = command
+                    && request.exchange.hold == *hold
+                {
+                    self.exchange = Some((request.exchange.order, held.places));
+                }
             }
             Event::HoldExpired { hold, places } => {
                 let held = self.end_hold(*hold, places)?;
@@ -296,13 +308,7 @@ impl Inventory {
                 owned(*user)?;
                 // Two holds of a buyer may have the same number of places in an area, so look for the hold that was
                 // ordered.
-                let asked = match command_of(reported) {
-                    Some(
-                        ShardCommand::PlaceOrder(request)
-                        | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }),
-                    ) => Some(request.hold),
-                    _ => None,
-                };
+                let asked = command.and_then(ordered_hold).map(|(hold, _)| hold);
                 let is_wanted = |id: HoldId, hold: &Hold| {
                     hold.showtime == showtime && asked.is_none_or(|asked| asked == id) && hold.user == *user
                 };
@@ -315,7 +321,14 @@ impl Inventory {
             Event::TransferAwaited { order, hold, pay_by } => {
                 let held = self.holds.get_mut(hold).ok_or_else(|| format!("{hold} does not exist"))?;
                 owned(held.user)?;
-                if held.order != Some(*order) || *pay_by < held.expires_at {
+                // A clerk chooses the deadline of an invoice.
+                let is_deadline_right = match command {
+                    Some(ShardCommand::SellAtCounter(sale)) => {
+                        sale.payment == CounterPayment::Invoice { pay_by: *pay_by }
+                    }
+                    _ => *pay_by >= held.expires_at,
+                };
+                if held.order != Some(*order) || !is_deadline_right {
                     return Err(format!(
                         "the bank transfer names the wrong order or shortens {hold} (order: {:?}, expiry: {:?})",
                         held.order, held.expires_at
@@ -356,7 +369,7 @@ impl Inventory {
                 self.move_places(showtime, &places, is_right, Seat::Blocked, |_, _| false)?;
             }
             Event::SeatsReleased { places, .. } => {
-                let refunded = command_of(reported).and_then(taken_back).map(|(order, _)| order);
+                let refunded = command.and_then(taken_back).map(|(order, _)| order);
                 let is_right = |seat| match refunded {
                     _ if is_called_off && matches!(seat, Seat::Sold(_)) => true,
                     Some(order) => seat == Seat::Sold(order),
@@ -377,7 +390,16 @@ impl Inventory {
         let order = self.orders.get_mut(&id).ok_or("the order was never placed")?;
         let stage = std::mem::replace(&mut order.stage, Stage::Completed);
         let to = Seat::Sold(id);
+        let sell_untaken = |area: &mut Area, count: u32| {
+            area.sold += count;
+            true
+        };
+        let is_exchange = self.exchange.take().is_some_and(|(order, held)| order == id && held == *places);
         match stage {
+            // The released seats may have returned to their blocks.
+            Stage::Completed if is_exchange => {
+                self.move_places(showtime, places, |seat| matches!(seat, Seat::Free | Seat::Blocked), to, sell_untaken)
+            }
             Stage::Completed => Err(format!("{id} completed twice")),
             Stage::Pending(hold) => {
                 let held = self.end_hold(hold, places)?;
@@ -391,13 +413,7 @@ impl Inventory {
                 self.move_places(showtime, places, |seat| seat == Seat::Held(hold), to, change)
             }
             Stage::Ended if order.is_final => Err(format!("{id} completed after being canceled")),
-            Stage::Ended => {
-                let change = |area: &mut Area, count: u32| {
-                    area.sold += count;
-                    true
-                };
-                self.move_places(showtime, places, |seat| seat == Seat::Free, to, change)
-            }
+            Stage::Ended => self.move_places(showtime, places, |seat| seat == Seat::Free, to, sell_untaken),
         }
     }
 }

@@ -15,43 +15,25 @@
 //! waitlist offer. Each stranger may take a seat once, which can explain a refusal. A search that reaches its state
 //! limit counts as a failure.
 
-use super::{Checker, Look, joined_waitlist, taken_back};
+mod counter;
+mod register;
+
+use super::{Checker, Look, joined_waitlist, ordered_hold, taken_back};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::history::{Answer, Ask, Call, Happening};
+use register::{Effect, Register};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ChangeHold, GroupId, HoldAnswer, HoldId, LeaveQueue, LeaveWaitlist, OfferId, OrderId, OrderState, Outcome,
-    PlaceNamedOrder, RecordPayment, RecordTransfer, Refusal, Reply, RequestId, SeatChoice, SeatId, ShardAnswer,
-    ShardCommand, ShowtimeId, Timestamp, UserId,
+    ChangeHold, GroupId, HoldAnswer, HoldId, HoldView, LeaveQueue, LeaveWaitlist, OfferId, OrderId, OrderState,
+    Outcome, RecordPayment, RecordTransfer, Refusal, Reply, RequestId, SeatChoice, SeatId, ShardAnswer, ShardCommand,
+    ShowtimeId, Timestamp, UserId,
 };
 
 /// The search gives up after this many states.
 const STATES_MAX: usize = 400_000;
-
-/// A call's effect on a seat, as observed by its client.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Effect {
-    /// This hold took the seat.
-    Take(HoldId),
-    /// This hold has the seat now, and may have had it before.
-    Have(HoldId),
-    /// An order, extension or payment showed that this hold has the seat.
-    See(HoldId),
-    /// The seat was sold to this hold's order, and can no longer expire.
-    Sell(HoldId),
-    /// The seat was sold to an order that may have expired. A late payment still buys the seats if they are free.
-    SellLate(HoldId),
-    /// A client saw that the seat was not free.
-    SeeTaken,
-    /// This hold or its order released the seat.
-    Free(HoldId),
-    /// The seat was blocked. The next variant is the reverse.
-    Block,
-    Unblock,
-}
 
 /// One operation. Its times are indexes into the history.
 #[derive(Debug, Clone, Copy)]
@@ -62,42 +44,6 @@ struct Operation {
     returned: usize,
     /// Whether the operation might not have taken effect.
     is_optional: bool,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-enum Register {
-    Free,
-    Blocked,
-    Held(HoldId),
-    Sold(HoldId),
-    /// A stranger holds the seat or has released it. Clients cannot distinguish the two cases.
-    Stranger,
-}
-
-impl Register {
-    /// The next state; `None` if this cannot happen now.
-    fn after(self, effect: Effect) -> Option<Self> {
-        match (effect, self) {
-            (Effect::Take(hold), Self::Free | Self::Stranger) => Some(Self::Held(hold)),
-            (Effect::Have(hold), Self::Free | Self::Stranger) => Some(Self::Held(hold)),
-            (Effect::Have(hold), Self::Held(owner)) if hold == owner => Some(self),
-            (Effect::See(hold), Self::Held(owner)) | (Effect::See(hold), Self::Sold(owner)) if hold == owner => {
-                Some(self)
-            }
-            (Effect::Sell(hold) | Effect::SellLate(hold), Self::Held(owner) | Self::Sold(owner)) if hold == owner => {
-                Some(Self::Sold(hold))
-            }
-            (Effect::SellLate(hold), Self::Free | Self::Stranger) => Some(Self::Sold(hold)),
-            (Effect::SeeTaken, Self::Held(_) | Self::Sold(_) | Self::Blocked | Self::Stranger) => Some(self),
-            (Effect::Free(hold), Self::Held(owner)) | (Effect::Free(hold), Self::Sold(owner)) if hold == owner => {
-                Some(Self::Free)
-            }
-            (Effect::Block, Self::Free | Self::Blocked | Self::Stranger) => Some(Self::Blocked),
-            (Effect::Unblock, Self::Blocked) => Some(Self::Free),
-            (Effect::Unblock, Self::Free | Self::Held(_) | Self::Sold(_) | Self::Stranger) => Some(self),
-            _ => None,
-        }
-    }
 }
 
 /// A search state: the linearized operations, the register's value and the number of strangers used.
@@ -174,6 +120,8 @@ pub struct Linearizable {
     reads: Vec<(Arc<Call>, usize, usize, ShardAnswer)>,
     /// Requests applied again after their ids were evicted.
     reapplied: BTreeSet<(GroupId, RequestId)>,
+    /// The counter holds in replies, including those of reapplied requests. An exchange's reply does not list its hold.
+    counter_holds: Vec<HoldView>,
 }
 
 /// Everything that may have happened to a seat.
@@ -261,16 +209,16 @@ impl Linearizable {
                 learn(hold.hold, hold.showtime, hold.user, &hold.places.seats, hold.expires_at);
             }
         }
+        for hold in &self.counter_holds {
+            learn(hold.hold, hold.showtime, hold.user, &hold.places.seats, hold.expires_at);
+        }
         for (call, called, answer) in self.calls.values() {
             let Ask::Shard(command) = &call.ask else { continue };
+            counter::learn(command, answer.as_ref().map(|(reply, _)| reply), &mut holds, &orders);
             match (&**command, answer) {
                 // The order may exist, with a deadline that no client knows.
-                (
-                    ShardCommand::PlaceOrder(request)
-                    | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }),
-                    None,
-                ) => {
-                    if let Some(hold) = holds.get_mut(&request.hold) {
+                (command, None) if ordered_hold(command).is_some() => {
+                    if let Some(hold) = ordered_hold(command).and_then(|(id, _)| holds.get_mut(&id)) {
                         hold.over_from = hold.over_from.min(*called);
                     }
                 }
@@ -319,6 +267,11 @@ impl Linearizable {
                 (ShardCommand::ChangeHold(ChangeHold { hold, add: Some(SeatChoice::Best(_)), .. }), None) => {
                     holds.get(hold).map(|hold| (hold.showtime, None, *called))
                 }
+                (ShardCommand::HoldAtCounter(request), None) => match request.add.as_ref()? {
+                    SeatChoice::Named(seats) => Some((request.showtime, Some(&**seats), *called)),
+                    SeatChoice::Area { .. } => None,
+                    SeatChoice::Best(_) => Some((request.showtime, None, *called)),
+                },
                 (command, None) => joined_waitlist(command).map(|request| (request.showtime, None, *called)),
                 (command, Some(Ok(Outcome::Waitlisted { entry, .. }))) if !known.contains(entry) => {
                     joined_waitlist(command).map(|request| (request.showtime, None, *called))
@@ -354,6 +307,10 @@ impl Linearizable {
             let maybe = |effect| Operation { effect, called: *called, returned, is_optional: true };
             let certain = |effect| Operation { is_optional: answer.is_none(), ..maybe(effect) };
             let is_done = matches!(result, None | Some(Ok(_)));
+            for step in counter::steps(command, result, &holds, &orders) {
+                let operation = if step.is_certain { certain(step.effect) } else { maybe(step.effect) };
+                put(step.showtime, &mut step.seats.into_iter(), operation);
+            }
             match (&**command, result) {
                 (ShardCommand::HoldSeats(_), Some(Ok(Outcome::Held { hold }))) => {
                     put(hold.showtime, &mut hold.places.seats.iter().copied(), certain(Effect::Take(hold.hold)));
@@ -367,7 +324,7 @@ impl Linearizable {
                     put(hold.showtime, &mut hold.places.seats.iter().copied(), certain(Effect::See(hold.hold)));
                 }
                 (
-                    ShardCommand::PlaceOrder(_) | ShardCommand::PlaceNamedOrder(_),
+                    ShardCommand::PlaceOrder(_) | ShardCommand::PlaceNamedOrder(_) | ShardCommand::PlacePricedOrder(_),
                     Some(Ok(Outcome::Ordered { order })),
                 ) => {
                     put(order.showtime, &mut order.places.seats.iter().copied(), certain(Effect::See(order.hold)));
@@ -520,6 +477,11 @@ impl Checker for Linearizable {
                     self.times.push(*at);
                     match answer {
                         Answer::Reply(reply, _) => {
+                            if let Ok(Outcome::Held { hold }) = &reply.result
+                                && hold.user.is_counter_customer()
+                            {
+                                self.counter_holds.push((**hold).clone());
+                            }
                             if let Some((.., answer)) = self.calls.get_mut(&call.number) {
                                 answer.get_or_insert_with(|| (reply.clone(), now));
                             }
@@ -587,6 +549,24 @@ mod tests {
         let seen = operation(Effect::SeeTaken, 2, 3);
         explain(&[seen]).expect_err("a seat seen as held needs a hold");
         explain(&[take(one, 0, 4), seen]).expect("a concurrent hold explains the read");
+    }
+
+    #[test]
+    fn only_the_counter_takes_a_blocked_seat() {
+        use Effect::{Block, Exchange, Free, HaveAtCounter, Sell, Take, Void};
+        let (one, other) = (HoldId(1), HoldId(2));
+        let in_turn = |effects: &[Effect]| {
+            let operations = effects.iter().zip(0..).map(|(&effect, at)| operation(effect, 2 * at, 2 * at + 1));
+            explain(&operations.collect::<Vec<_>>())
+        };
+        in_turn(&[Block, Take(one)]).expect_err("a buyer must not take a blocked seat");
+        in_turn(&[Take(other), HaveAtCounter(one)]).expect_err("the counter must not take a held seat");
+        in_turn(&[Block, HaveAtCounter(one), Free(one), Take(other)]).expect_err("the block must return");
+        in_turn(&[Block, HaveAtCounter(one), Sell(one), Void(one), Take(other)]).expect_err("a void restores it");
+        in_turn(&[Block, HaveAtCounter(one), Sell(one), Free(one), Take(other)]).expect("a refund does not");
+        let exchange = Exchange { from: one, to: other };
+        in_turn(&[HaveAtCounter(one), exchange, Sell(other)]).expect("the order gets the seat");
+        in_turn(&[HaveAtCounter(one), exchange, Take(HoldId(3))]).expect_err("the seat stays sold");
     }
 
     #[test]

@@ -2,15 +2,18 @@
 //! refunds whose buyers keep their seats. No payment counts twice, no order completes twice, and any overpayment is due
 //! for refund. Seats keep the price at which they were held. At the end, no refund is due and cancelled showtimes have
 //! no sold seats.
+//!
+//! Ticket types, discounts and exchanges are priced by [`PriceList`], and every stored line must have that price.
 
-use super::{Checker, Look, taken_back};
+use super::price_list::{Line, Lines, PriceList, spread, total_of};
+use super::replica::Replica;
+use super::{Checker, Look, ordered_hold, taken_back};
 use crate::history::Ask;
 use crate::player::{Played, Told};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 use vestibule_engine::{
-    Currency, Event, HoldId, Money, OrderId, PaymentId, PlaceNamedOrder, Places, SeatMap, ShardAnswer, ShardCommand,
-    ShardQuery, ShowtimeId,
+    Currency, Event, ExchangeSeats, LineState, Money, OrderId, PaymentId, Places, Settlement, ShardAnswer,
+    ShardCommand, ShardQuery, ShowtimeId, SpotId, TicketSelection,
 };
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -28,6 +31,8 @@ struct Order {
     showtime: ShowtimeId,
     /// The prices of the order's hold.
     prices: Vec<Money>,
+    /// The lines that were sold with a selection or by an exchange. All others cost the full price.
+    lines: Lines,
     /// The order's original seats.
     places: Places,
     currency: Currency,
@@ -38,9 +43,7 @@ struct Order {
 /// Checks that payments, refunds and the prices of sold seats always balance.
 #[derive(Default)]
 pub struct MoneyAtRest {
-    venues: BTreeMap<ShowtimeId, (Arc<SeatMap>, Vec<Money>)>,
-    /// The prices in effect when each hold was created.
-    holds: BTreeMap<HoldId, Vec<Money>>,
+    prices: PriceList,
     called_off: BTreeSet<ShowtimeId>,
     orders: BTreeMap<OrderId, Order>,
     payments: BTreeSet<(OrderId, PaymentId)>,
@@ -49,22 +52,77 @@ pub struct MoneyAtRest {
 }
 
 impl MoneyAtRest {
-    fn price(&self, order: OrderId, places: &Places) -> Result<i64, String> {
-        let Order { showtime, prices, .. } =
-            self.orders.get(&order).ok_or_else(|| format!("{order} was never placed"))?;
-        let (map, _) = self.venues.get(showtime).ok_or_else(|| format!("{showtime} is unknown"))?;
-        let categories: Vec<usize> = map
-            .sections
-            .iter()
-            .flat_map(|section| &section.rows)
-            .flat_map(|row| &row.seats)
-            .map(|seat| usize::from(seat.category.0))
-            .collect();
-        let seats = places.seats.iter().map(|seat| prices[categories[seat.0 as usize]].amount);
-        let areas = places.areas.iter().map(|&(area, count)| {
-            prices[usize::from(map.areas[usize::from(area.0)].category.0)].amount * i64::from(count)
+    fn order(&self, id: OrderId) -> Result<&Order, String> {
+        self.orders.get(&id).ok_or_else(|| format!("{id} was never placed"))
+    }
+
+    fn lines(&self, id: OrderId, spots: &[SpotId]) -> Result<Lines, String> {
+        let order = self.order(id)?;
+        let line = |spot: SpotId| match order.lines.get(&spot) {
+            Some(line) => Ok((spot, *line)),
+            None => self.prices.full_price(order.showtime, &order.prices, spot).map(|line| (spot, line)),
+        };
+        spots.iter().copied().map(line).collect()
+    }
+
+    /// The price of places. If the order has its own line prices, they must be all of its original places.
+    fn price(&self, id: OrderId, places: &Places) -> Result<i64, String> {
+        self.lines(id, &places.spots()).map(|lines| total_of(&lines))
+    }
+
+    fn take_back(&mut self, id: OrderId, price: i64) -> Result<(), String> {
+        let account = self.account(id, self.order(id)?.currency)?;
+        account.sold -= price;
+        account.spared -= price;
+        Ok(())
+    }
+
+    /// Prices an exchange. The balance then shows whether exactly the difference was paid or became due.
+    fn exchange(&mut self, request: &ExchangeSeats, added: &[SpotId], difference: Money) -> Result<(), String> {
+        let (id, places) = (request.exchange.order, added.iter().copied().collect());
+        let old = self.lines(id, &request.exchange.spots)?;
+        let selection = TicketSelection { types: request.exchange.types.clone(), promo_code: None };
+        let mut new = self.prices.quote(request.exchange.hold, &places, &selection, true)?.lines;
+        let (listed, inherited) = (total_of(&new), old.values().map(|line| line.discount).sum::<i64>());
+        let is_waived = request.settlement == Settlement::Waive;
+        spread(&mut new, if is_waived { listed - total_of(&old) } else { inherited.min(listed) });
+        let account = self.account(id, difference.currency)?;
+        let (kept, change) = (account.sold - account.spared, total_of(&new) - total_of(&old));
+        if difference.amount != change.max(-kept) {
+            return Err(format!("{id} exchanged {old:?} for {new:?}, but the difference is {}", difference.amount));
+        }
+        account.sold += change;
+        account.spared += change - difference.amount;
+        self.orders.entry(id).and_modify(|order| order.lines.extend(added.iter().copied().zip(new.into_values())));
+        Ok(())
+    }
+
+    /// Checks a replica's lines of an order that has its own line prices. Returns their sum.
+    fn check_lines(&self, id: OrderId, replica: &dyn Replica) -> Result<i64, String> {
+        let ShardAnswer::OrderLines(Some(all)) = replica.ask(&ShardQuery::OrderLines(id))? else {
+            return Err(format!("{id} has no lines"));
+        };
+        let stored = all.lines.iter().filter(|it| it.state != LineState::Void).map(|it| {
+            (it.spot, Line { ticket_type: it.ticket_type, price: it.price.amount, discount: it.discount.amount })
         });
-        Ok(seats.chain(areas).sum())
+        let stored: Lines = stored.collect();
+        let expected = self.lines(id, &stored.keys().copied().collect::<Vec<_>>())?;
+        if stored != expected {
+            return Err(format!("the lines of {id} are {stored:?}, but the log implies {expected:?}"));
+        }
+        Ok(total_of(&stored))
+    }
+
+    /// Checks that the sales by ticket type add up to the sold lines.
+    fn check_breakdown(&self, showtime: ShowtimeId, replica: &dyn Replica) -> Result<(), String> {
+        let orders = self.orders.values().filter(|order| order.showtime == showtime);
+        let sold: i64 = orders.filter_map(|order| order.accounts.get(&order.currency)).map(|it| it.sold).sum();
+        match replica.ask(&ShardQuery::SalesBreakdown(showtime))? {
+            ShardAnswer::SalesBreakdown(Some(it)) if it.by_type.values().map(|it| it.revenue).sum::<i64>() == sold => {
+                Ok(())
+            }
+            answer => Err(format!("{showtime} has sold tickets for {sold}, but reports {answer:?}")),
+        }
     }
 
     /// Finds the order whose seats were taken back. For a cancelled showtime, this is the newest order that still has
@@ -87,11 +145,7 @@ impl MoneyAtRest {
     }
 
     fn command(&mut self, reported: &Told) -> Result<(), String> {
-        if let Ask::Shard(command) = &reported.ask
-            && let ShardCommand::CreateShowtime(request) = &**command
-        {
-            self.venues.entry(request.showtime).or_insert_with(|| (request.seat_map.clone(), request.prices.clone()));
-        }
+        self.prices.begin(reported);
         for record in &reported.events {
             let showtime = record.showtime.unwrap_or_default();
             self.event(showtime, &record.event, Some(reported))
@@ -101,20 +155,30 @@ impl MoneyAtRest {
     }
 
     fn event(&mut self, showtime: ShowtimeId, event: &Event, reported: Option<&Told>) -> Result<(), String> {
+        self.prices.event(showtime, event);
+        let command = match reported.map(|reported| &reported.ask) {
+            Some(Ask::Shard(command)) => Some(&**command),
+            _ => None,
+        };
+        let exchange = if let Some(ShardCommand::ExchangeSeats(request)) = command { Some(request) } else { None };
         match event {
-            Event::PricesChanged { prices } => {
-                self.venues.get_mut(&showtime).ok_or("the showtime is unknown")?.1.clone_from(prices);
-            }
             Event::ShowtimeCanceled { .. } => drop(self.called_off.insert(showtime)),
-            Event::SeatsHeld { hold, .. } => {
-                self.holds.extend(self.venues.get(&showtime).map(|(_, prices)| (*hold, prices.clone())));
+            Event::SeatsExchanged { added, difference, .. } => {
+                self.exchange(exchange.ok_or("nobody asked for the exchange")?, added, *difference)?;
+            }
+            Event::PassesVoided { .. } | Event::SeatsReleased { .. } if exchange.is_some() => {}
+            // Standing places of one area can differ in price, and only this event says which ones are taken back.
+            Event::PassesVoided { order, spots, .. } if !self.order(*order)?.lines.is_empty() => {
+                self.take_back(*order, total_of(&self.lines(*order, spots)?))?;
             }
             Event::OrderPlaced { order, places, total, .. } => {
-                let held = reported.and_then(ordered).and_then(|hold| self.holds.remove(&hold));
-                let prices =
-                    held.or_else(|| Some(self.venues.get(&showtime)?.1.clone())).ok_or("the showtime is unknown")?;
+                let hold = command.and_then(ordered_hold).map(|(hold, _)| hold);
+                let prices = self.prices.prices_of(showtime, hold)?.to_vec();
+                let quote = command.map_or(Ok(None), |command| self.prices.quote_order(command, places))?;
+                let lines = quote.map(|quote| quote.lines).unwrap_or_default();
                 let (currency, accounts) = (total.currency, BTreeMap::new());
-                let fresh = Order { showtime, prices, places: places.clone(), currency, completed: false, accounts };
+                let fresh =
+                    Order { showtime, prices, lines, places: places.clone(), currency, completed: false, accounts };
                 self.orders.insert(*order, fresh);
                 let price = self.price(*order, places)?;
                 if total.amount != price {
@@ -132,20 +196,15 @@ impl MoneyAtRest {
                 account.sold += price;
                 // Bank transfers accumulate. Earlier partial transfers cover the rest of the price, so they are no
                 // longer due for refund.
-                if let Some(Ask::Shard(command)) = reported.map(|reported| &reported.ask)
-                    && let ShardCommand::RecordTransfer(request) = &**command
-                {
+                if let Some(ShardCommand::RecordTransfer(request)) = command {
                     account.due -= (price - request.amount.amount).max(0);
                 }
             }
             Event::SeatsReleased { places, .. } => {
                 let Some(order) = self.refunded(showtime, places, reported) else { return Ok(()) };
-                let price = self.price(order, places)?;
-                let currency =
-                    self.orders.get(&order).map(|order| order.currency).ok_or("the order was never placed")?;
-                let account = self.account(order, currency)?;
-                account.sold -= price;
-                account.spared -= price;
+                if self.order(order)?.lines.is_empty() {
+                    self.take_back(order, self.price(order, places)?)?;
+                }
             }
             Event::PaymentSucceeded { order, payment, amount } => {
                 if !self.payments.insert((*order, *payment)) {
@@ -154,8 +213,9 @@ impl MoneyAtRest {
                 self.account(*order, amount.currency)?.captured += amount.amount;
             }
             Event::RefundDue { order, amount, .. } => {
-                let by_organiser = matches!(reported.map(|reported| &reported.ask), Some(Ask::Shard(command))
-                    if matches!(**command, ShardCommand::RefundPart(_)) || taken_back(command).is_some());
+                let is_refund =
+                    |it: &ShardCommand| matches!(it, ShardCommand::RefundPart(_)) || taken_back(it).is_some();
+                let by_organiser = exchange.is_none() && command.is_some_and(is_refund);
                 let is_called_off = self.called_off.contains(&showtime);
                 let account = self.account(*order, amount.currency)?;
                 // The previous event released the order's seats.
@@ -210,17 +270,6 @@ impl MoneyAtRest {
     }
 }
 
-/// The hold that a command turns into an order.
-fn ordered(reported: &Told) -> Option<HoldId> {
-    let Ask::Shard(command) = &reported.ask else { return None };
-    match &**command {
-        ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
-            Some(request.hold)
-        }
-        _ => None,
-    }
-}
-
 impl Checker for MoneyAtRest {
     fn name(&self) -> &'static str {
         "money"
@@ -253,7 +302,10 @@ impl Checker for MoneyAtRest {
                 let ShardAnswer::Order(Some(view)) = replica.ask(&ShardQuery::Order(id))? else {
                     return Err(format!("node {node} is missing {id}"));
                 };
-                let sold = self.price(id, &view.places)?;
+                let sold = match order.lines.is_empty() {
+                    true => self.price(id, &view.places)?,
+                    false => self.check_lines(id, &**replica).map_err(|what| format!("node {node}: {what}"))?,
+                };
                 let (captured, due, refunded) = (view.captured.amount, view.refund_due.amount, view.refunded.amount);
                 let sold = if order.completed { sold } else { 0 };
                 let there = Account { captured, due, refunded, sold, spared: sold - (captured - due - refunded) };
@@ -262,6 +314,12 @@ impl Checker for MoneyAtRest {
                         "the account of {id} on node {node} is {there:?}, but the log implies {account:?}"
                     ));
                 }
+            }
+        }
+        let priced = self.orders.values().filter(|order| !order.lines.is_empty());
+        for showtime in priced.map(|order| order.showtime).collect::<BTreeSet<_>>() {
+            for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == showtime.group()) {
+                self.check_breakdown(showtime, &**replica).map_err(|what| format!("node {node}: {what}"))?;
             }
         }
         Ok(())
@@ -344,6 +402,25 @@ mod tests {
         let wrong = check(seat, 2_700).expect_err("a floor seat at the gallery price must fail");
         assert!(wrong.contains("costs 2700, but its seat prices total 2500"), "{wrong}");
         check(places, 2 * 2_500).expect_err("gallery places at the floor price must fail");
+    }
+
+    #[test]
+    fn detects_wrong_discount_and_wrong_difference() {
+        let (stage, look) = Stage::box_office();
+        let mut checker = MoneyAtRest::default();
+        checker.observe(&look).expect("the unmodified history is valid");
+        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the replica matches");
+        for is_placed in [true, false] {
+            let mut look = look.clone();
+            let mut events = look.played.iter_mut().flat_map(|it| &mut it.commands).flat_map(|it| &mut it.events);
+            let amount = events.find_map(|record| match &mut record.event {
+                Event::OrderPlaced { total, .. } if is_placed => Some(total),
+                Event::SeatsExchanged { difference, .. } => Some(difference),
+                _ => None,
+            });
+            amount.expect("the fixture emits this event").amount += 1;
+            MoneyAtRest::default().observe(&look).expect_err("an amount that is off by one must fail");
+        }
     }
 
     #[test]

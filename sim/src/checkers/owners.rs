@@ -1,9 +1,9 @@
 //! A buyer can change only their own holds and orders.
 
-use super::{Checker, Look};
+use super::{Checker, Look, ordered_hold};
 use crate::history::{Answer, Ask, Happening};
 use std::collections::BTreeMap;
-use vestibule_engine::{HoldId, OrderId, Outcome, PlaceNamedOrder, ShardCommand, UserId};
+use vestibule_engine::{HoldId, OrderId, Outcome, ShardCommand, UserId};
 
 /// Checks that a buyer can change only their own holds and orders.
 #[derive(Default)]
@@ -25,9 +25,8 @@ impl Owners {
             ShardCommand::ReleaseHold(request) => {
                 (request.hold.to_string(), request.user, self.holds.get(&request.hold)?)
             }
-            ShardCommand::PlaceOrder(request)
-            | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
-                (request.hold.to_string(), request.user, self.holds.get(&request.hold)?)
+            ShardCommand::ExchangeSeats(request) => {
+                (request.exchange.hold.to_string(), request.exchange.customer, self.holds.get(&request.exchange.hold)?)
             }
             ShardCommand::BeginPayment(request) => {
                 (request.order.to_string(), request.user, self.orders.get(&request.order)?)
@@ -41,7 +40,10 @@ impl Owners {
             ShardCommand::CancelOrder(request) => {
                 (request.order.to_string(), request.user, self.orders.get(&request.order)?)
             }
-            _ => return None,
+            command => {
+                let (hold, user) = ordered_hold(command)?;
+                (hold.to_string(), user, self.holds.get(&hold)?)
+            }
         };
         (user != *owner).then(|| format!("{user} was allowed to change {what}, which belongs to {owner}"))
     }

@@ -3,9 +3,10 @@
 use super::checker::Checker;
 use super::look::Look;
 use super::{
-    acknowledged, admitted, agreement, audits, chains, contract, delivered, draw, durability, elections, families,
-    formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer, one_holder, outcomes,
-    owners, paid_once, passes, provider, reads, replay, seats, served, sessions, tickets, views, waitlist,
+    acknowledged, admitted, agreement, audits, cash_up, chains, contract, delivered, draw, durability, elections,
+    families, formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer, one_holder,
+    outcomes, owners, paid_once, passes, promo_codes, provider, reads, receipts, replay, seats, served, sessions,
+    tickets, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -66,6 +67,9 @@ pub fn all() -> Panel {
         Box::new(owners::Owners::default()),
         Box::new(inventory::Inventory::default()),
         Box::new(money::MoneyAtRest::default()),
+        Box::new(promo_codes::PromoCodes::default()),
+        Box::new(receipts::Receipts::default()),
+        Box::new(cash_up::CashUp::default()),
         Box::new(line::Lines::default()),
         Box::new(draw::Draw::default()),
         Box::new(waitlist::Waitlist::default()),

@@ -1,6 +1,6 @@
 //! Pass invariants, recomputed from the log. A pass admits one person at a time, and only by its newest code. A
 //! refunded pass admits nobody. A pass that has admitted somebody is neither returned nor transferred, and its buyer
-//! cannot return a pass that was given away.
+//! cannot return a pass that was given away. The same holds for exchanges and voided sales.
 
 use super::{Checker, Look, taken_back};
 use crate::history::Ask;
@@ -13,7 +13,8 @@ use vestibule_engine::{
 
 #[derive(Debug, Default)]
 struct Pass {
-    transfers: u16,
+    /// How often the code was replaced: by a transfer, or because an exchanged seat returned to its order.
+    renewals: u16,
     is_pending: bool,
     is_given_away: bool,
     is_void: bool,
@@ -29,8 +30,13 @@ struct Pass {
 }
 
 impl Pass {
+    /// Whether the buyer still has the pass, unused.
+    fn is_returnable(&self) -> bool {
+        self.check_ins == 0 && self.conflicts.is_empty() && !(self.is_pending || self.is_given_away || self.is_void)
+    }
+
     fn record(&mut self, scan: &Scan) -> Result<(), &'static str> {
-        if scan.generation.is_some_and(|generation| generation != self.transfers + 1) || self.is_pending {
+        if scan.generation.is_some_and(|generation| generation != self.renewals + 1) || self.is_pending {
             return Err("a code that is not the newest was accepted");
         }
         match scan.action {
@@ -110,15 +116,28 @@ impl Passes {
                 if is_sent && (pass.check_ins > 0 || pass.is_void) {
                     return Err("a used or refunded pass was transferred");
                 }
-                (pass.is_pending, pass.transfers) = (is_sent, pass.transfers + u16::from(is_sent));
+                (pass.is_pending, pass.renewals) = (is_sent, pass.renewals + u16::from(is_sent));
                 pass.is_given_away |= state == PassTransferState::Accepted;
             }
             Event::PassesReturned { order, spots, .. } => {
-                for pass in spots.iter().filter_map(|spot| self.passes.get(&(*order, *spot))) {
-                    let is_used = pass.check_ins > 0 || !pass.conflicts.is_empty();
-                    if is_used || pass.is_pending || pass.is_given_away || pass.is_void {
-                        return Err("a used, transferred or refunded pass was returned");
-                    }
+                if !spots.iter().filter_map(|spot| self.passes.get(&(*order, *spot))).all(Pass::is_returnable) {
+                    return Err("a used, transferred or refunded pass was returned");
+                }
+            }
+            Event::SeatsExchanged { order, voided, added, .. } => {
+                if !voided.iter().filter_map(|spot| self.passes.get(&(*order, *spot))).all(Pass::is_returnable) {
+                    return Err("a used, transferred or refunded pass was exchanged");
+                }
+                self.void(*order, voided.clone());
+                for &spot in added {
+                    let pass = self.passes.entry((*order, spot)).or_default();
+                    pass.renewals += u16::from(std::mem::take(&mut pass.is_void));
+                }
+            }
+            &Event::SaleVoided { order } => {
+                let all = self.passes.range((order, SpotId(0))..=(order, SpotId(u32::MAX)));
+                if !all.map(|(_, pass)| pass).all(Pass::is_returnable) {
+                    return Err("a sale with a used, transferred or refunded pass was voided");
                 }
             }
             _ => {}
@@ -143,7 +162,7 @@ impl Checker for Passes {
                     return Err(format!("node {node}: {order} has no lines"));
                 };
                 let stored = all.lines.iter().find(|line| line.spot == spot);
-                if stored.is_some_and(|it| (it.generation, it.inside.is_some()) != (pass.transfers + 1, pass.is_inside))
+                if stored.is_some_and(|it| (it.generation, it.inside.is_some()) != (pass.renewals + 1, pass.is_inside))
                 {
                     return Err(format!("node {node}: {stored:?} of {order} differs from the log: {pass:?}"));
                 }

@@ -131,12 +131,16 @@ impl Provider {
     fn record_call(&mut self, by: &str, request: RequestId, ask: &Ask) {
         if by == PROVIDER {
             self.webhook_requests.insert(request);
-        } else if (by.starts_with("buyer-") || by.starts_with("registrar"))
+        } else if ["buyer-", "clerk-", "registrar"].iter().any(|name| by.starts_with(name))
             && let Ask::Shard(command) = ask
-            && let ShardCommand::RecordPayment(RecordPayment { payment, .. })
-            | ShardCommand::RecordTransfer(RecordTransfer { payment, .. }) = &**command
         {
-            self.others.insert(*payment);
+            self.others.extend(match &**command {
+                ShardCommand::RecordPayment(RecordPayment { payment, .. })
+                | ShardCommand::RecordTransfer(RecordTransfer { payment, .. }) => Some(*payment),
+                ShardCommand::SellAtCounter(request) => Some(request.payment_id),
+                ShardCommand::ExchangeSeats(request) => Some(request.payment_id),
+                _ => None,
+            });
         }
     }
 

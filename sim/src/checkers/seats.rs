@@ -5,12 +5,12 @@
 //! start of the call, whatever its outcome. A group's replies are ordered by position. Deadlines are in log time, which
 //! replies carry.
 
-use super::{Checker, Look, taken_back, undone};
+use super::{Checker, Look, ordered_hold, taken_back, undone};
 use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    HoldId, HoldView, Millis, OrderId, OrderState, OrderView, Outcome, PlaceNamedOrder, SeatId, ShardCommand,
-    ShowtimeId, Timestamp, UserId,
+    HoldId, HoldView, Millis, OrderId, OrderState, OrderView, Outcome, SeatId, ShardCommand, ShowtimeId, Timestamp,
+    UserId,
 };
 
 /// Checks that a seat has at most one owner at a time, according to clients' replies.
@@ -128,14 +128,17 @@ impl Seats {
             }
             // The reply, if one arrives, lists the hold's remaining seats.
             ShardCommand::ChangeHold(request) if request.remove.is_some() => drop(self.freed.insert(request.hold)),
-            ShardCommand::PlaceOrder(request)
-            | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
-                self.ordered.insert(request.hold);
+            ShardCommand::HoldAtCounter(request) if request.remove.is_some() => {
+                self.free(|claim| claim.user == request.customer);
             }
             // Only replies link an order to its hold, so treat all of the buyer's holds as freed.
             ShardCommand::CancelOrder(request) => self.free(|claim| claim.user == request.user),
             ShardCommand::LeaveQueue(request) => self.free(|claim| claim.user == request.user),
             command => {
+                self.ordered.extend(ordered_hold(command).map(|(hold, _)| hold));
+                if let ShardCommand::ExchangeSeats(request) = command {
+                    self.freed.insert(request.exchange.hold);
+                }
                 if let Some((order, _)) = taken_back(command) {
                     self.refunded.insert(order);
                     // If no client was told of the order, there is no claim yet.

@@ -13,10 +13,12 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Position;
 use vestibule_engine::{
-    AreaId, ClaimAdmission, CreateShowtime, Currency, DirectoryQuery, Envelope, EventRecord, GroupId, HoldId,
-    HoldSeats, JoinQueue, Method, Money, OpenQueue, OrderId, OrganisationId, PaymentId, PaymentOutcome, PlaceOrder,
-    RecordPayment, RequestId, Sale, SeatChoice, SeatId, Sequence, Shard, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, StateMachine, TicketNumber, Timestamp, UserId, codec,
+    AreaId, ClaimAdmission, CounterPayment, CreateShowtime, Currency, DirectoryQuery, Envelope, EventRecord, Exchange,
+    ExchangeSeats, GroupId, HoldAtCounter, HoldId, HoldSeats, JoinQueue, LEVEL_MAX, Method, Money, OpenQueue, OrderId,
+    OrganisationId, PaymentId, PaymentOutcome, PlaceOrder, PromoCode, PromoEffect, PutPromoCode, RaiseLevel,
+    RecordPayment, RequestId, Sale, SeatChoice, SeatId, SellAtCounter, Sequence, SetTaxTerms, Settlement, Shard,
+    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, SpotId, StateMachine, TaxRate, TaxTerms, Tender, TicketNumber,
+    TicketSelection, Timestamp, UserId, codec,
 };
 use vestibule_raft::types::{Batch, NodeId};
 use vestibule_raft::wal::{EntryBody, LogPosition};
@@ -49,6 +51,61 @@ impl Stage {
     /// A showtime without a queue, so any user may hold seats.
     pub(super) fn without_queue() -> Self {
         Self::new(Sale { method: Method::Passthrough, ..Sale::default() })
+    }
+
+    /// A showtime with tax terms, in which a clerk sells two seats with the only use of a code, and then exchanges one of
+    /// them for two others.
+    pub(super) fn box_office() -> (Self, Look) {
+        let mut stage = Self::without_queue();
+        let (showtime, clerk, customer) = (stage.showtime(), UserId(9), UserId::counter_customer(1));
+        let hold = |seats: [u32; 2]| {
+            let add = Some(SeatChoice::Named(seats.map(SeatId).to_vec()));
+            ShardCommand::HoldAtCounter(Box::new(HoldAtCounter {
+                showtime,
+                customer,
+                add,
+                remove: None,
+                channel: None,
+            }))
+        };
+        let (code, effect) = ("SPRING".to_owned(), PromoEffect::Amount(101));
+        let promo = PromoCode { code: code.clone(), effect, uses_max: Some(1), until: None };
+        let (seller, address, prefix) = ("The House".to_owned(), "Here".to_owned(), "TH".to_owned());
+        let terms = TaxTerms { seller, address, tax_id: String::new(), prefix, rate: TaxRate(19_000) };
+        let sale = SellAtCounter {
+            hold: HoldId::new(GROUP, 1),
+            customer,
+            clerk,
+            selection: TicketSelection { types: Vec::new(), promo_code: Some(code) },
+            expected_total: Money { amount: 2 * PRICE.amount - 101, ..PRICE },
+            payment: CounterPayment::Now(Tender::Cash),
+            payment_id: PaymentId(1),
+            email: None,
+            name: None,
+        };
+        let (order, spots) = (OrderId::new(GROUP, 1), vec![SpotId::seat(SeatId(4))]);
+        let exchange = ExchangeSeats {
+            exchange: Exchange { order, spots, hold: HoldId::new(GROUP, 2), customer, types: Vec::new() },
+            clerk,
+            expected_difference: PRICE,
+            settlement: Settlement::Now(Tender::Terminal),
+            payment_id: PaymentId(2),
+        };
+        let mut looks =
+            vec![stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })), stage.open()];
+        for command in [
+            ShardCommand::PutPromoCode(PutPromoCode { showtime, promo }),
+            ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms })),
+            hold([4, 5]),
+            ShardCommand::SellAtCounter(Box::new(sale)),
+            hold([6, 7]),
+            ShardCommand::ExchangeSeats(Box::new(exchange)),
+        ] {
+            let look = stage.run(command);
+            look.played[0].commands[0].reply.result.as_ref().expect("the fixture's commands succeed");
+            looks.push(look);
+        }
+        (stage, joined(looks))
     }
 
     pub(super) fn group(&self) -> GroupId {

@@ -118,6 +118,7 @@ impl Waitlist {
             Event::SeatsPurchased { order, places } => match self.orders.get(order) {
                 // A late payment: the order had expired or been canceled, but its seats were still free.
                 Some(order) if !order.is_pending => give(order.user, places),
+                Some(order) if matches!(command, Some(ShardCommand::ExchangeSeats(_))) => give(order.user, places),
                 _ => {}
             },
             Event::HoldReleased { hold, places } | Event::HoldExpired { hold, places } => {

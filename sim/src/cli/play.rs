@@ -85,6 +85,10 @@ impl Program {
             None => Script::of_seed(seed),
             Some(name) => Script::parse(&read_scenario(name)?).map_err(in_it)?,
         };
+        if scenario.is_none() && !self.settings.is_empty() {
+            // A custom simulation has clerks only if its settings ask for them.
+            script.settings.remove("clerks");
+        }
         script.settings.extend(scenario.and(given).map(|luck| ("seed", luck.to_string())));
         for (setting, value) in Script::parse(self.settings)?.settings {
             script.settings.entry(setting).or_insert(value);

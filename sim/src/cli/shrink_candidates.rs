@@ -50,6 +50,7 @@ fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
         ("buyers", options.buyers, 0),
         ("visitor machines", options.web.hosts, 1),
         ("gateways", options.gateways, 1),
+        ("clerks", plan.clerks, 0),
         ("relays", options.relays, 0),
         ("showtimes", options.showtimes, 1),
         ("groups", options.groups as usize, 1),

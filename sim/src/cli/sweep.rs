@@ -131,6 +131,24 @@ const UPGRADES: &[&str] =
 /// Relay events that must occur at least once. See `Relays::counts`.
 const RELAYS: &[&str] = &["crashed-after-sending", "parked", "repeated", "retried", "taken-over"];
 
+/// Box office cases that must occur at least once. See `BoxOfficeCases`.
+const BOX_OFFICE: &[&str] = &[
+    "box-office/blocked-seat-sold",
+    "box-office/code-used-up",
+    "box-office/credit-note-read",
+    "box-office/exchange-paid",
+    "box-office/exchange-refunded",
+    "box-office/exchange-waived",
+    "box-office/late-payment-with-code",
+    "box-office/order-with-code",
+    "box-office/order-with-type",
+    "box-office/sale-cash",
+    "box-office/sale-complimentary",
+    "box-office/sale-invoice",
+    "box-office/sale-terminal",
+    "box-office/void",
+];
+
 /// The results of all seeds together.
 struct Totals {
     bar: ProgressBar,
@@ -252,7 +270,7 @@ impl Totals {
         let kinds = KINDS.iter().map(|(_, name, _)| ("faults", *name));
         let edges = EDGES.iter().filter(|_| self.played >= EDGES_MIN).map(|(_, name)| ("edges", *name));
         let passed = EDGES.iter().map(|(_, name)| ("edges passed", *name));
-        let calls = operations().into_iter().map(|name| ("done", name));
+        let calls = operations().into_iter().chain(BOX_OFFICE.iter().copied()).map(|name| ("done", name));
         let count = |what: &str, name: &str| self.counts.get(what).and_then(|counts| counts.get(name)).copied();
         let visits = VISITS.iter().map(|name| ("visits", *name));
         let forgotten = EVICTIONS.iter().map(|name| ("forgotten", *name));

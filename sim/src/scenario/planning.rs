@@ -28,8 +28,8 @@ impl Script {
     pub(crate) fn plan(&self, added: &Added) -> Result<Plan, String> {
         let mut plan = plain();
         for setting in SETTINGS {
-            // Random faults are injected only if the scenario enables them.
-            let unset = (setting.name == "faults").then_some(setting.plain);
+            // A scenario has random faults and clerks only if it asks for them.
+            let unset = ["faults", "clerks"].contains(&setting.name).then_some(setting.plain);
             if let Some(value) = self.settings.get(setting.name).map(String::as_str).or(unset) {
                 (setting.apply)(&mut plan, value).map_err(|error| format!("`{} = {value}`: {error}", setting.name))?;
             }

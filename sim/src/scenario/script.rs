@@ -1,7 +1,7 @@
 //! Parses and formats scenario files.
 
 use super::settings::SETTINGS;
-use crate::plan::{Step, When};
+use crate::plan::{Step, When, clerks_of_seed};
 use crate::sentence::{Meaning, Sentence, Span, Who, read_span};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -24,7 +24,10 @@ pub(crate) struct Script {
 impl Script {
     /// The script equivalent to a seed's run.
     pub(crate) fn of_seed(seed: u64) -> Self {
-        Self::default().with("like", format!("seed {seed}")).with("faults", "random")
+        Self::default()
+            .with("like", format!("seed {seed}"))
+            .with("faults", "random")
+            .with("clerks", clerks_of_seed(seed))
     }
 
     /// Overrides one setting.

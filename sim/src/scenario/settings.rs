@@ -188,6 +188,9 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("accounts", "0", "0 to 20 people at a time sign in, at a sale of their own with codes", |plan, value| {
         plan.options.accounts = number(value, 0..=20)? as usize
     }),
+    setting!("clerks", "0", "0 to 9 per gateway; with any, buyers also use ticket types and codes", |plan, value| {
+        plan.clerks = number(value, 0..=9)? as usize
+    }),
     setting!("attempts", "4", "the timeout of one HTTP call", |plan, value| {
         plan.options.web.client.attempts_max = number(value, 1..=10)? as u32
     }),

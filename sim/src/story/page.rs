@@ -15,9 +15,10 @@ const SCRIPT: &str = include_str!("../../page/run.js");
 const STYLE: &str = include_str!("../../page/page.css");
 
 /// The organisation's and the simulator's background clients, which share one lane of the timeline.
-const STAFF: [&str; 12] = [
+const STAFF: [&str; 14] = [
     "accounts",
     "caretaker",
+    "clerk-",
     "closer-",
     "correspondent",
     "inspector",
@@ -28,6 +29,7 @@ const STAFF: [&str; 12] = [
     "relay-1",
     "relay-2",
     "sink",
+    "treasurer",
 ];
 
 /// The heading above the timeline.

@@ -16,7 +16,7 @@ use vestibule_engine::{
 
 /// Buys until the run closes, then checks that every group with a sale still responds.
 pub async fn buy(client: Client, user: UserId, options: Options, shop: Shop, dice: Dice) {
-    let mut buyer = Buyer { client, shop: shop.clone(), user, think_max: options.think_max, dice };
+    let mut buyer = Buyer::new(client, user, &options, shop.clone(), dice);
     let catalogue = shop.await_catalogue().await;
     while shop.stage() < Stage::Closing {
         buyer.think().await;
@@ -37,10 +37,18 @@ pub(super) struct Buyer {
     pub(super) user: UserId,
     think_max: Duration,
     pub(super) dice: Dice,
+    /// The random choices of ticket types, promo codes and the counter.
+    pub(super) box_office: Dice,
 }
 
 impl Buyer {
-    async fn think(&mut self) {
+    pub(super) fn new(client: Client, user: UserId, options: &Options, shop: Shop, mut dice: Dice) -> Self {
+        // A run without clerks draws nothing for them.
+        let box_office = Dice::new(if shop.clerks > 0 { dice.number() } else { 0 }, "box office");
+        Self { client, shop, user, think_max: options.think_max, dice, box_office }
+    }
+
+    pub(super) async fn think(&mut self) {
         let think_max = u64::try_from(self.think_max.as_millis()).unwrap_or(u64::MAX);
         tokio::time::sleep(self.dice.millis(0..=think_max)).await;
     }
@@ -136,13 +144,23 @@ impl Buyer {
     pub(super) async fn order(&mut self, hold: HoldView, options: &Options) {
         let group = hold.showtime.group();
         let request = PlaceOrder { hold: hold.hold, user: self.user, email: "buyer@example.org".to_owned() };
-        let command = match hold.hold.counter().is_multiple_of(4) {
-            true => ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, name: "Ann Byrne".to_owned() }),
-            false => ShardCommand::PlaceOrder(request),
+        let priced = self.priced_order(&hold, &request).await;
+        // A late payment must take the code's use again, so buyers with a code are often late.
+        let is_late =
+            priced.as_ref().is_some_and(|it| it.selection.promo_code.is_some()) && self.box_office.percent(25);
+        let command = match priced {
+            Some(priced) => ShardCommand::PlacePricedOrder(Box::new(priced)),
+            None if hold.hold.counter().is_multiple_of(4) => {
+                ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, name: "Ann Byrne".to_owned() })
+            }
+            None => ShardCommand::PlaceOrder(request),
         };
         let Some(Ok(Outcome::Ordered { order })) = self.client.shard(group, command).await else {
             return;
         };
+        if is_late {
+            tokio::time::sleep(options.payment_ttl).await;
+        }
         self.think().await;
         match self.dice.within(0..=99) {
             0..=11 => self.pay_by_transfer(&order).await,
@@ -208,8 +226,20 @@ impl Buyer {
             let request = RenameOrder { order: order.order, name: "Anna Byrne".to_owned() };
             self.client.shard(group, ShardCommand::RenameOrder(request)).await;
         }
+        self.after_payment(order).await;
+    }
+
+    /// Exchanges, uses and refunds an order's tickets.
+    pub(super) async fn after_payment(&mut self, mut order: Box<OrderView>) {
         if order.state == OrderState::Completed && self.dice.percent(40) {
             self.use_pass(&order).await;
+        }
+        while order.state == OrderState::Completed && self.shop.has_ticket_types() && self.box_office.percent(35) {
+            let Some(exchanged) = self.exchange(&order).await else { break };
+            order = exchanged;
+            if self.box_office.percent(30) {
+                self.use_pass(&order).await;
+            }
         }
         if order.state == OrderState::Completed && self.dice.percent(50) {
             self.think().await;
@@ -236,8 +266,13 @@ impl Buyer {
 
     async fn pay_due_refunds(&mut self, order: &OrderView) {
         for amount in due(order) {
-            self.refund(order, amount).await;
+            if self.shop.has_ticket_types() && self.box_office.percent(40) {
+                self.pay_out(order.order, amount).await;
+            } else {
+                self.refund(order, amount).await;
+            }
         }
+        self.read_receipts(order.order).await;
     }
 
     async fn refund(&mut self, order: &OrderView, amount: Money) {

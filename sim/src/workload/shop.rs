@@ -35,6 +35,10 @@ pub struct Shop {
     pub(crate) groups_planned: Arc<AtomicU32>,
     /// Whether organisers leave the sale alone once it is open.
     pub(crate) is_organiser_idle: bool,
+    /// Clerks at each gateway.
+    pub(crate) clerks: usize,
+    /// Whether ticket types and promo codes are on offer.
+    has_ticket_types: Arc<AtomicBool>,
     /// The hold most recently shared with other buyers.
     shared_hold: Arc<Mutex<Option<HoldId>>>,
     /// Events sent to sinks that the checkers have not seen yet.
@@ -54,6 +58,8 @@ impl Shop {
             has_sold,
             groups_planned,
             is_organiser_idle: false,
+            clerks: 0,
+            has_ticket_types: Arc::default(),
             shared_hold: some_hold,
             sent,
         }
@@ -82,6 +88,15 @@ impl Shop {
     /// Whether enough has been sold for the run to be conclusive.
     pub(crate) fn has_sold(&self) -> bool {
         self.has_sold.load(Ordering::SeqCst)
+    }
+
+    pub(super) fn note_has_ticket_types(&self) {
+        self.has_ticket_types.store(true, Ordering::SeqCst);
+    }
+
+    /// Whether ticket types and promo codes are on offer. Until then, nobody uses the counter either.
+    pub(super) fn has_ticket_types(&self) -> bool {
+        self.has_ticket_types.load(Ordering::SeqCst)
     }
 
     /// The catalogue, once it is on sale.

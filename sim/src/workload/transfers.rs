@@ -37,7 +37,7 @@ impl Buyer {
     }
 
     /// Records one line of a bank statement. Returns the refunds then due for the order.
-    async fn transfer(&mut self, order: OrderId, amount: Money) -> Vec<Money> {
+    pub(super) async fn transfer(&mut self, order: OrderId, amount: Money) -> Vec<Money> {
         let (group, payment) = (order.group(), PaymentId(self.dice.number()));
         let request =
             RecordTransfer { order, payment, amount, at: NOW, line: payment.to_string(), memo: String::new() };

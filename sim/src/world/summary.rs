@@ -31,7 +31,7 @@ pub struct Summary {
     pub elapsed: Duration,
     /// Each group's last applied index and its state at that index.
     pub states: BTreeMap<GroupId, (u64, String)>,
-    /// Successful client calls, by command.
+    /// Successful client calls, by command. The cases of the box office are counted as `box-office/…`.
     pub operations: BTreeMap<String, u64>,
     /// The number of commands that shards applied during the sale.
     pub commands: u64,

@@ -1,0 +1,109 @@
+//! For each clerk and payment method, the cash-up equals the payments and payouts that the clerk's commands caused.
+
+use super::{Checker, Look, accepted_command};
+use std::collections::BTreeMap;
+use vestibule_engine::{
+    CounterFilter, CounterMethod, CounterPayment, Event, GroupId, HoldId, OrganisationId, Outcome, Settlement,
+    ShardAnswer, ShardCommand, ShardQuery, Tender, Timestamp, UserId,
+};
+
+type Drawers = BTreeMap<(UserId, Tender), i64>;
+
+/// Checks that the cash-up agrees with the money that changed hands at the counter.
+#[derive(Default)]
+pub(super) struct CashUp {
+    /// The one organisation that sells.
+    organisation: OrganisationId,
+    /// How each sold hold was paid.
+    sales: BTreeMap<HoldId, Tender>,
+    drawers: BTreeMap<GroupId, Drawers>,
+}
+
+impl CashUp {
+    /// The clerk and the payment method of a command that can move money at the counter.
+    fn drawer_of(&mut self, command: &ShardCommand, outcome: &Outcome) -> Option<(UserId, Tender)> {
+        match (command, outcome) {
+            (ShardCommand::SellAtCounter(sale), _) => {
+                let CounterPayment::Now(tender) = sale.payment else { return None };
+                self.sales.insert(sale.hold, tender);
+                Some((sale.clerk, tender))
+            }
+            (ShardCommand::VoidSale(void), Outcome::Ordered { order }) => {
+                Some((void.clerk, *self.sales.get(&order.hold)?))
+            }
+            (ShardCommand::RefundAtCounter(refund), _) => Some((refund.clerk, refund.tender)),
+            (ShardCommand::ExchangeSeats(exchange), _) => {
+                let Settlement::Now(tender) = exchange.settlement else { return None };
+                Some((exchange.clerk, tender))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Checker for CashUp {
+    fn name(&self) -> &'static str {
+        "cash-up"
+    }
+
+    fn observe(&mut self, look: &Look) -> Result<(), String> {
+        for played in &look.played {
+            for reported in &played.commands {
+                let (Some(command), Ok(outcome)) = (accepted_command(reported), &reported.reply.result) else {
+                    continue;
+                };
+                if let ShardCommand::CreateShowtime(request) = command {
+                    self.organisation = request.organisation;
+                }
+                let Some(drawer) = self.drawer_of(command, outcome) else { continue };
+                let moved = reported.events.iter().map(|record| match record.event {
+                    Event::PaymentSucceeded { amount, .. } => amount.amount,
+                    Event::PaymentRefunded { amount, .. } => -amount.amount,
+                    _ => 0,
+                });
+                *self.drawers.entry(played.group).or_default().entry(drawer).or_default() += moved.sum::<i64>();
+            }
+        }
+        Ok(())
+    }
+
+    fn finish(&mut self, last: &Look) -> Result<(), String> {
+        for ((node, group), replica) in &last.replicas {
+            let Some(mut missing) = self.drawers.get(group).cloned() else { continue };
+            let (organisation, until) = (self.organisation, Timestamp(u64::MAX));
+            let mut filter = CounterFilter { organisation, until, ..CounterFilter::default() };
+            while let ShardAnswer::CounterEntries(page) = replica.ask(&ShardQuery::CounterEntries(filter))? {
+                for entry in page.entries {
+                    if let CounterMethod::Tender(tender) = entry.method {
+                        *missing.entry((entry.clerk, tender)).or_default() -= entry.amount.amount;
+                    }
+                }
+                let Some(next) = page.next else { break };
+                filter.after = Some(next);
+            }
+            if let Some(((clerk, tender), amount)) = missing.iter().find(|(_, amount)| **amount != 0) {
+                return Err(format!("node {node}: the cash-up of {clerk} in {group} is off by {amount} in {tender:?}"));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::stage::Stage;
+    use super::*;
+
+    #[test]
+    fn detects_entry_without_payment() {
+        let (stage, mut look) = Stage::box_office();
+        let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        let finish = |look: &Look| {
+            let mut checker = CashUp::default();
+            checker.observe(look).and_then(|()| checker.finish(&last))
+        };
+        finish(&look).expect("the replica matches the log");
+        look.played.pop();
+        finish(&look).expect_err("the surcharge of the exchange is missing from the log");
+    }
+}

@@ -1,0 +1,197 @@
+//! Counter workload: clerks hold seats, including blocked ones, and sell, void, pay out and exchange them. A clerk is a
+//! [`Buyer`] who acts for the customer, so counter orders are also scanned, transferred and refunded.
+
+use super::buyers::Buyer;
+use super::{Client, Shop, Stage};
+use crate::dice::Dice;
+use crate::options::Options;
+use std::time::Duration;
+use tokio::time::sleep;
+use vestibule_engine::{
+    AreaId, BestSeats, BlockSeats, COUNTER_HOLD_TTL, CounterPayment, Exchange, ExchangeSeats, HoldAtCounter, HoldView,
+    LineState, Money, OrderId, OrderState, OrderView, Outcome, PaymentId, RefundAtCounter, ReleaseHold, SeatChoice,
+    SeatId, SellAtCounter, Settlement, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Tender, Timestamp,
+    UnblockSeats, UserId, VoidSale,
+};
+
+/// Seat states in [`vestibule_engine::SeatsView`].
+const FREE: u8 = 0;
+const BLOCKED: u8 = 3;
+
+/// Serves customers until the run closes.
+pub(crate) async fn run_counter(client: Client, user: UserId, options: Options, shop: Shop, dice: Dice) {
+    let mut clerk = Buyer::new(client, user, &options, shop.clone(), dice);
+    let catalogue = shop.await_catalogue().await;
+    while shop.stage() < Stage::Closing {
+        sleep(clerk.box_office.millis(100..=600)).await;
+        if shop.has_ticket_types() {
+            let showtime = *clerk.box_office.pick(&catalogue.showtimes);
+            clerk.serve(showtime).await;
+        }
+    }
+}
+
+impl Buyer {
+    fn new_payment_id(&mut self) -> PaymentId {
+        PaymentId(self.box_office.number())
+    }
+
+    fn tender(&mut self) -> Tender {
+        *self.box_office.pick(&[Tender::Cash, Tender::Terminal])
+    }
+
+    /// Chooses a few free or blocked seats, or else standing places. Until the run is conclusive, the counter leaves
+    /// half of the seats to online buyers.
+    async fn choose_at_counter(&mut self, showtime: ShowtimeId) -> Option<SeatChoice> {
+        let answer = self.client.read(showtime.group(), ShardQuery::Seats(showtime), false).await;
+        let Some(ShardAnswer::Seats(Some(view))) = answer else { return None };
+        let in_state = |wanted: u8| -> Vec<SeatId> {
+            view.states.iter().zip(0..).filter(|(state, _)| **state == wanted).map(|(_, seat)| SeatId(seat)).collect()
+        };
+        let (free, blocked) = (in_state(FREE), in_state(BLOCKED));
+        if !self.shop.has_sold() && 2 * free.len() < view.states.len() {
+            return None;
+        }
+        let seats = if !blocked.is_empty() && self.box_office.percent(50) { blocked } else { free };
+        let quantity = self.box_office.within(1..=3) as u32;
+        Some(if seats.is_empty() || self.box_office.percent(20) {
+            SeatChoice::Area { area: AreaId(self.box_office.index(view.areas.len()) as u16), quantity }
+        } else {
+            SeatChoice::Named((0..quantity).map(|_| *self.box_office.pick(&seats)).collect())
+        })
+    }
+
+    async fn hold_at_counter(&self, request: HoldAtCounter) -> Option<Box<HoldView>> {
+        match self.client.shard(request.showtime.group(), ShardCommand::HoldAtCounter(Box::new(request))).await? {
+            Ok(Outcome::Held { hold }) => Some(hold),
+            _ => None,
+        }
+    }
+
+    fn new_customer(&mut self, showtime: ShowtimeId, choice: SeatChoice) -> HoldAtCounter {
+        let customer = UserId::counter_customer(self.box_office.number());
+        HoldAtCounter { showtime, customer, add: Some(choice), remove: None, channel: None }
+    }
+
+    /// Sends a command that uses up a counter hold. If it fails, releases the hold, which would outlast the run.
+    async fn use_hold(&self, hold: &HoldView, command: Option<ShardCommand>) -> Option<Box<OrderView>> {
+        let group = hold.hold.group();
+        if let Some(command) = command
+            && let Some(Ok(Outcome::Ordered { order })) = self.client.shard(group, command).await
+        {
+            return Some(order);
+        }
+        let release = ShardCommand::ReleaseHold(ReleaseHold { hold: hold.hold, user: hold.user });
+        while self.client.shard(group, release.clone()).await.is_none() && self.shop.stage() < Stage::Closing {
+            sleep(Duration::from_millis(100)).await;
+        }
+        None
+    }
+
+    /// Serves one customer, for whom the seats are sometimes blocked first.
+    async fn serve(&mut self, showtime: ShowtimeId) {
+        let Some(choice) = self.choose_at_counter(showtime).await else { return };
+        let seats = match &choice {
+            SeatChoice::Named(seats) if self.box_office.percent(25) => seats.clone(),
+            _ => return self.sell(showtime, choice).await,
+        };
+        let block = BlockSeats { showtime, seats: seats.clone(), reason: "house seats".to_owned(), channel: None };
+        self.client.shard(showtime.group(), ShardCommand::BlockSeats(block)).await;
+        self.sell(showtime, choice).await;
+        self.client.shard(showtime.group(), ShardCommand::UnblockSeats(UnblockSeats { showtime, seats })).await;
+    }
+
+    async fn sell(&mut self, showtime: ShowtimeId, choice: SeatChoice) {
+        let request = self.new_customer(showtime, choice);
+        let Some(mut hold) = self.hold_at_counter(request.clone()).await else { return };
+        // The simulator's clocks are skewed, so take the time from the log.
+        let held_at = hold.expires_at.0 - COUNTER_HOLD_TTL.0;
+        if self.box_office.percent(30) {
+            let (quantity, together) = (self.box_office.within(1..=2) as u32, false);
+            let best =
+                BestSeats { quantity, category: None, section: None, accessible: false, companion: false, together };
+            let seat = hold.places.seats.first().filter(|_| self.box_office.percent(50));
+            let (add, remove) = (Some(SeatChoice::Best(best)), seat.map(|&seat| SeatChoice::Named(vec![seat])));
+            hold = self.hold_at_counter(HoldAtCounter { add, remove, ..request }).await.unwrap_or(hold);
+        }
+        self.think().await;
+        let payment = match self.box_office.within(0..=9) {
+            0..=5 => CounterPayment::Now(self.tender()),
+            6..=7 => CounterPayment::Invoice { pay_by: Timestamp(held_at + self.box_office.within(2_000..=6_000)) },
+            _ => CounterPayment::Complimentary { reason: "press".to_owned() },
+        };
+        let sale = self.select(&hold, 30).await.map(|(selection, expected_total)| {
+            let (email, name) = (self.box_office.percent(30).then(|| "walk-in@example.org".to_owned()), None);
+            let (hold, customer, clerk, payment_id) = (hold.hold, hold.user, self.user, self.new_payment_id());
+            let sale =
+                SellAtCounter { hold, customer, clerk, selection, expected_total, payment, payment_id, email, name };
+            ShardCommand::SellAtCounter(Box::new(sale))
+        });
+        let Some(order) = self.use_hold(&hold, sale).await else { return };
+        self.think().await;
+        let id = order.order;
+        if self.box_office.percent(35) {
+            return self.void(id).await;
+        }
+        if order.state == OrderState::PendingPayment {
+            sleep(self.box_office.millis(0..=4_000)).await;
+            for amount in self.transfer(id, order.total).await {
+                self.pay_out(id, amount).await;
+            }
+        } else {
+            self.after_payment(order).await;
+        }
+        // This is refused if the order has changed since the sale.
+        if self.box_office.percent(30) {
+            self.void(id).await;
+        }
+    }
+
+    /// Voids a sale, sometimes twice.
+    async fn void(&mut self, order: OrderId) {
+        for _ in 0..*self.box_office.pick(&[1, 1, 2]) {
+            let request = VoidSale { order, clerk: self.user, refund_id: self.new_payment_id() };
+            self.client.shard(order.group(), ShardCommand::VoidSale(request)).await;
+        }
+        self.read_receipts(order).await;
+    }
+
+    /// Pays out a due refund. If that fails, [`closing`](super::closing) pays it.
+    pub(super) async fn pay_out(&mut self, order: OrderId, amount: Money) {
+        let (clerk, refund_id, tender) = (self.user, self.new_payment_id(), self.tender());
+        let request = RefundAtCounter { order, clerk, refund_id, amount, tender, memo: String::new() };
+        self.client.shard(order.group(), ShardCommand::RefundAtCounter(request)).await;
+    }
+
+    /// Exchanges one or two tickets of a completed order, sometimes for a seat that the order had before.
+    pub(super) async fn exchange(&mut self, order: &OrderView) -> Option<Box<OrderView>> {
+        let (id, group) = (order.order, order.order.group());
+        let answer = self.client.read(group, ShardQuery::OrderLines(id), true).await;
+        let Some(ShardAnswer::OrderLines(Some(all))) = answer else { return None };
+        let (void, valid): (Vec<_>, Vec<_>) = all.lines.iter().partition(|line| line.state == LineState::Void);
+        let spots = valid.iter().take(self.box_office.within(1..=2) as usize).map(|line| line.spot).collect();
+        let choice = match void.iter().find_map(|line| line.spot.as_seat()) {
+            Some(seat) if self.box_office.percent(50) => SeatChoice::Named(vec![seat]),
+            _ => self.choose_at_counter(order.showtime).await?,
+        };
+        let request = self.new_customer(order.showtime, choice);
+        let hold = self.hold_at_counter(request).await?;
+        let types = self.choose_types(&hold, false);
+        let exchange = Exchange { order: id, spots, hold: hold.hold, customer: hold.user, types };
+        let command = match self.client.read(group, ShardQuery::ExchangeQuote(Box::new(exchange.clone())), true).await {
+            Some(ShardAnswer::ExchangeQuote(quote)) => {
+                // A refused exchange is sent anyway, so that the command must refuse it too.
+                let expected_difference = quote.map_or(hold.total, |quote| quote.difference);
+                let (now, refunds) =
+                    (Settlement::Now(self.tender()), if expected_difference.amount > 0 { 1 } else { 8 });
+                let settlement =
+                    *self.box_office.weighted(&[(now, 8), (Settlement::Refund, refunds), (Settlement::Waive, 4)]);
+                let (clerk, payment_id) = (self.user, self.new_payment_id());
+                let request = ExchangeSeats { exchange, clerk, expected_difference, settlement, payment_id };
+                Some(ShardCommand::ExchangeSeats(Box::new(request)))
+            }
+            _ => None,
+        };
+        self.use_hold(&hold, command).await
+    }
+}
