@@ -281,8 +281,10 @@ fn print_banner(
     let what = match on_sale {
         Some(on_sale) => format!(
             "Three shows are on sale: {} with {} seats has a queue, one has a draw that opens in three minutes, and one \
-             has no queue. A fourth is sold out and has a waitlist.",
-            on_sale.venue, on_sale.seats
+             has no queue. A fourth is sold out and has a waitlist. The promo code {} takes 10 % off.",
+            on_sale.venue,
+            on_sale.seats,
+            crate::demo_pricing::PROMO_CODE
         ),
         None => format!("Resumed the demo from the data in {}.", root.display()),
     };

@@ -1,6 +1,7 @@
 //! Adds realistic details to the demo's shows: a picture, a running time, an address, a contact, tax terms, and a bank
 //! account for transfers.
 
+use crate::demo_pricing::add_pricing;
 use crate::sale::DAY;
 use anyhow::Context;
 use std::time::{Duration, SystemTime};
@@ -72,6 +73,7 @@ pub(crate) async fn add_details(client: &Client, token: &Token) -> anyhow::Resul
         if SHOW_DETAILS.iter().any(|details| details.title == event.text.title) {
             describe_show(client, token, &event.event_id, &event.text.title).await?;
             enable_transfers(client, token, &event.event_id).await?;
+            add_pricing(client, token, &event.event_id).await?;
         }
     }
     Ok(())

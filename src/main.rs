@@ -28,6 +28,7 @@ mod ctl;
 mod demo;
 mod demo_details;
 mod demo_nodes;
+mod demo_pricing;
 mod demo_room;
 mod demo_shows;
 mod demo_waitlist;

@@ -38,6 +38,9 @@ pub(crate) fn run(command: PlanCommand) -> anyhow::Result<ExitCode> {
                 let known = price.price.as_ref().map_or("several prices".to_owned(), ToString::to_string);
                 eprintln!("{}: {known}", price.category);
             }
+            for listed in &list.ticket_types {
+                listed.prices.iter().for_each(|(category, price)| eprintln!("{category}, {}: {price}", listed.name));
+            }
             print!("{}", list.plan);
         }
     }

@@ -65,6 +65,8 @@ const LATER_EVENT_TYPES: &[&str] = &[
     "orders.reopened",
     "orders.buyer.changed",
     "showtimes.prices.changed",
+    "orders.voided",
+    "orders.exchanged",
 ];
 
 /// The event types that an organisation can receive.
@@ -157,6 +159,8 @@ struct PrivateData {
     user_id: Option<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pass_ids: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    voided_pass_ids: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     door: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -355,7 +359,12 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         Event::OrderReopened { order, places, pay_by, .. } => {
             Data { expires_at: Some(Time(*pay_by)), ..about(PrivateData::order(*order), Some(named(places))) }
         }
-        Event::BuyerChanged { order } => about(PrivateData::order(*order), None),
+        Event::BuyerChanged { order } | Event::SaleVoided { order } => about(PrivateData::order(*order), None),
+        Event::SeatsExchanged { order, voided, added, difference } => {
+            let (amount, currency) = (Some(difference.amount), Some(difference.currency.to_string()));
+            let voided_pass_ids = PrivateData::passes(*order, voided).pass_ids;
+            about(PrivateData { voided_pass_ids, amount, currency, ..PrivateData::passes(*order, added) }, None)
+        }
         Event::PricesChanged { prices } => {
             let named = map.categories.iter().zip(prices).map(|(category, &price)| (&*category.name, price.into()));
             Data { prices: Some(named.collect()), ..Data::default() }

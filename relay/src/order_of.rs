@@ -26,6 +26,8 @@ pub(crate) fn order_of(event: &Event) -> Option<OrderId> {
         | Event::TicketsWithdrawn { order, .. }
         | Event::OrderRefunded { order, .. }
         | Event::BuyerChanged { order }
+        | Event::SaleVoided { order }
+        | Event::SeatsExchanged { order, .. }
         | Event::PassesVoided { order, .. }
         | Event::PassScanned { order, .. }
         | Event::PassTransferChanged { order, .. }

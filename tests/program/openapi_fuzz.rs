@@ -199,7 +199,8 @@ impl Demo {
 
     /// An API key with all available scopes.
     fn api_key(&self) -> Value {
-        let scopes = ["door", "scan", "orders", "money", "reports", "sales", "post", "audit", "privacy", "buyers"];
+        let scopes =
+            ["door", "scan", "counter", "orders", "money", "reports", "sales", "post", "audit", "privacy", "buyers"];
         let end = format!("{:.0}", jiff::Timestamp::now() + jiff::SignedDuration::from_hours(24));
         self.post(&self.ctl_token(&[]), "/api-keys", &json!({"name": "Shop", "scopes": scopes, "expiresAt": end}))
     }

@@ -373,6 +373,7 @@ mod tests {
             (details.organiser.cash_up, details.organiser.order.sale) = Default::default();
             (details.organiser.report.breakdown, details.organiser.guest_list.ticket_types) = Default::default();
             details.organiser.planner.venue_dates.clear();
+            details.organiser.planner.ticket_types.clear();
             (details.performance, details.organiser.change, details.organiser.settings) = Default::default();
             (details.organiser.planner.labels, details.organiser.planner.has_bank_account) = Default::default();
             (details.room, details.rooms, details.room_exit) = Default::default();

@@ -106,6 +106,7 @@ fn template(view: &View, details: &PageDetails) -> &'static str {
         View::Api(_) => "api.html",
         View::Canceled(_) => "canceled.html",
         View::ChangeShow(_) => "organiser/change.html",
+        View::DescribeShow(_) if details.organiser.change.pricing.is_some() => "organiser/pricing.html",
         View::DescribeShow(_) => "organiser/about.html",
         View::Sandbox(_) => "sandbox.html",
         View::PaidElsewhere(_) => "paid-elsewhere.html",
@@ -190,6 +191,7 @@ fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
         View::Evenings(_) if details.settings.is_some() => Serde(&details.settings).into(),
         View::Evenings(_) => Serde(&details.statistics).into(),
         View::ChangeShow(_) => Serde(&details.change).into(),
+        View::DescribeShow(_) if details.change.pricing.is_some() => Serde(&details.change.pricing).into(),
         View::Planner(_) => Serde(&details.planner).into(),
         View::Post(crate::views::NotificationsPage::Messages { .. }) => {
             context! { recipients => Serde(&details.message_recipients) }

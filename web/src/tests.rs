@@ -350,6 +350,12 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
     if let Some(seller) = &mut about.seller {
         (seller.name, seller.email, seller.returns) = (other(), Some(other()), Some(other()));
     }
+    if let Some(page) = &mut details.organiser.change.pricing {
+        page.bands.iter_mut().for_each(|band| band.0 = other());
+        page.types.iter_mut().for_each(|row| (row.name, row.condition) = (other(), other()));
+        page.codes.iter_mut().flat_map(|row| &mut row.unlocks).for_each(|name| *name = other());
+    }
+    details.organiser.planner.ticket_types.iter_mut().for_each(|row| row.name = other());
     details.pay.email_form.rejected.iter_mut().for_each(|email| *email = other());
     details.ticket.wrong_code.iter_mut().for_each(|(code, _)| *code = other());
     for row in &mut details.ticket.passes.rows {

@@ -7,9 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
 use std::str::FromStr;
 use utoipa::ToSchema;
-use vestibule_engine::{
-    Currency, Money, PricingOptions, PromoCodeView, PromoEffect, SeatMap, TaxRate, TicketAudience, TicketType,
-};
+use vestibule_engine::{Currency, Money, PromoCodeView, PromoEffect, SeatMap, TaxRate, TicketAudience, TicketType};
 
 /// A tax rate in percent, from 0 to 100 with up to three decimals, such as `19` or `8.875`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ToSchema)]
@@ -138,8 +136,8 @@ pub struct TicketTypeList {
 }
 
 impl TicketTypeList {
-    pub fn new(options: &PricingOptions, map: &SeatMap, currency: Currency) -> Self {
-        Self { version: options.version, items: TicketTypeBody::list(&options.types, map, currency) }
+    pub fn new(version: u64, items: Vec<TicketTypeBody>) -> Self {
+        Self { version, items }
     }
 }
 
@@ -148,8 +146,6 @@ impl TicketTypeList {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct TicketTypeInput {
-    /// The type's number. If present, it must be the type's position in the list, from 1.
-    pub ticket_type: Option<u8>,
     #[schema(min_length = 1, max_length = 60)]
     pub name: String,
     /// What the holder must show at the door.
@@ -172,24 +168,28 @@ pub struct TicketTypeInput {
     pub retired: bool,
 }
 
-/// The body of `PUT /showtimes/{showtime}/ticket-types`.
+/// The body of `POST /showtimes/{showtime}/ticket-types`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct TicketTypesInput {
-    /// The version that this list is based on; 0 if the showtime has no types yet.
+    /// The version that was read with the list that this one replaces.
     pub version: u64,
-    /// All types. A type keeps its position for ever, because tickets refer to it: retire it instead of removing it.
+    /// All types. A type's position is its number, to which tickets refer: never reorder types, and retire one
+    /// instead of removing it.
     #[schema(max_items = 30)]
     pub items: Vec<TicketTypeInput>,
 }
 
-/// The body of `PUT /showtimes/{showtime}/promo-codes/{code}`. It has exactly one of `percentOff`, `amountOff` and
+/// The body of `POST /showtimes/{showtime}/promo-codes`. It has exactly one of `percentOff`, `amountOff` and
 /// `unlocksTicketType`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct PromoCodeInput {
+    /// Letters from A to Z, digits and dashes. Case and white space are ignored.
+    #[schema(min_length = 3, max_length = 32)]
+    pub code: String,
     #[schema(minimum = 1, maximum = 100)]
     pub percent_off: Option<u8>,
     /// The discount for the whole order.

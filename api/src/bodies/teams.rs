@@ -56,8 +56,8 @@ pub struct TeamBody {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ApiKeyInput {
     pub name: String,
-    /// Any of `shows`, `door`, `scan`, `orders`, `money`, `reports`, `sales`, `post` (emails and webhooks), `audit`,
-    /// `privacy`, `buyers` and `openid`. Each operation names the scope that it needs in `x-scope`.
+    /// Any of `shows`, `door`, `scan`, `counter`, `orders`, `money`, `reports`, `sales`, `post` (emails and webhooks),
+    /// `audit`, `privacy`, `buyers` and `openid`. Each operation names the scope that it needs in `x-scope`.
     pub scopes: Vec<String>,
     /// The expiry time, at most one year from now.
     pub expires_at: Time,

@@ -16,6 +16,7 @@ mod notifications;
 mod operators;
 mod organisers;
 mod pass_transfers;
+mod pricing;
 mod problems;
 mod receipts;
 mod rooms;
@@ -85,6 +86,7 @@ const GROUPS: &[&[Group]] = &[
     waitlist::GROUPS,
     organisers::GROUPS,
     amend::GROUPS,
+    pricing::GROUPS,
     settings::GROUPS,
     rooms::GROUPS,
     pass_transfers::GROUPS,

@@ -22,6 +22,8 @@ const PAYLOADS: &[(&str, &[&str], &str)] = &[
     ),
     ("OrderRefunded", &["orders.refunded"], "orderId userId amount currency"),
     ("OrderReopened", &["orders.reopened"], "orderId seatIds areas? expiresAt"),
+    ("OrderVoided", &["orders.voided"], "orderId"),
+    ("OrderExchanged", &["orders.exchanged"], "orderId passIds voidedPassIds amount currency"),
     ("BuyerChanged", &["orders.buyer.changed"], "orderId"),
     (
         "Payment",
@@ -61,7 +63,7 @@ fn field(name: &str) -> RefOr<Schema> {
         }
         "amount" | "total" => integer().description(Some("In minor units.")).into(),
         "entrants" | "from" | "quantity" | "rounds" | "sequence" | "to" => integer().into(),
-        "passIds" | "seatIds" => ArrayBuilder::new().items(text()).into(),
+        "passIds" | "seatIds" | "voidedPassIds" => ArrayBuilder::new().items(text()).into(),
         "areas" => ArrayBuilder::new().items(object("area quantity").build()).into(),
         "removed" => object("seatIds areas?").into(),
         "prices" => {

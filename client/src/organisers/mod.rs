@@ -9,6 +9,7 @@ mod entry;
 mod events;
 mod ledger;
 mod mail;
+mod pricing;
 mod queue;
 mod receipts;
 mod reports;

@@ -16,6 +16,8 @@ const MESSAGES: &[(&str, &str)] = &[
     ("bytes of a passkey", "a passkey's public key can have at most {max} bytes: use another authenticator"),
     ("changes of prices", "a showtime's prices can change at most {max} times: replace the showtime to set others"),
     ("contacts", "a shard can notify at most {max} waiting buyers: poll the queue ticket instead"),
+    ("corrections of the invoice", "an invoice's address can be corrected at most {max} times: contact the organiser"),
+    ("counter entries of the order", "an order can have at most {max} counter entries: refund it and sell again"),
     ("currencies of the order", "an order can receive at most {max} foreign currencies: pay in its own currency"),
     ("doors", "a showtime can have at most {max} doors: use the name of an existing door"),
     ("drafts", "an organisation can have at most {max} drafts: publish or delete one"),
@@ -26,6 +28,10 @@ const MESSAGES: &[(&str, &str)] = &[
     ("invitation codes", "a showtime can have at most {max} invitation codes: add fewer, or use the existing ones"),
     ("invitations", "an organisation can have at most {max} open invitations: revoke one"),
     ("issuers", "a cluster can have at most {max} public URLs: use an existing one"),
+    (
+        "lines of the order",
+        "an order can have at most {max} tickets, exchanged ones included: refund it and sell again",
+    ),
     ("links of the order", "an order's ticket link can be renewed at most {max} times: keep the current link"),
     ("members", "an organisation can have at most {max} members: remove one"),
     ("messages to ticket holders", "a showtime can send at most {max} messages: write to the guest list yourself"),
@@ -41,6 +47,8 @@ const MESSAGES: &[(&str, &str)] = &[
     ("people who have passed a gate", "a shard can admit at most {max} people to restricted sales: use another shard"),
     ("pictures", "a shard can store at most {max} bytes of pictures: remove one, or tell the operator"),
     ("pictures of the organisation", "an organisation can store at most {max} bytes of pictures per shard: remove one"),
+    ("promo codes", "a showtime can have at most {max} promo codes, ended ones included: change an existing one"),
+    ("receipts of the order", "an order can have at most {max} receipts and credit notes: refund whole tickets"),
     ("recovery codes", "an account can have at most {max} recovery codes: send fewer"),
     ("refunds of the order", "an order can have at most {max} refunds: pay the rest back outside the order"),
     ("roles of the user", "a user can have at most {max} roles: revoke one"),
@@ -67,6 +75,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ("users", "a cluster can have at most {max} users: use another cluster"),
     ("venues", "a cluster can have at most {max} venues: use an existing one"),
     ("versions of the seat map", "a venue's seat map can have at most {max} versions: create a new venue"),
+    ("versions of the tax terms", "a showtime's tax terms can have at most {max} versions: keep the current ones"),
 ];
 
 /// A fixed limit that a request has reached.

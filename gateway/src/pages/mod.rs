@@ -179,6 +179,9 @@ table! {
     POST "/organiser/showtimes/{showtime}/sale/returns" Organisation(Sales, "sale") => organiser::terms::set_return_terms;
     GET "/organiser/showtimes/{showtime}/waitlist" Organisation(Sales) => organiser::waitlist::show_page;
     POST "/organiser/showtimes/{showtime}/waitlist" Organisation(Sales, "sale") => organiser::waitlist::save;
+    GET "/organiser/showtimes/{showtime}/pricing" Organisation(Sales) => organiser::pricing::show_page;
+    POST "/organiser/showtimes/{showtime}/pricing/type" Organisation(Sales, "ticket-types") => organiser::pricing::save_type;
+    POST "/organiser/showtimes/{showtime}/pricing/code" Organisation(Sales, "promo-code") => organiser::pricing::save_code;
     GET "/organiser/showtimes/{showtime}/change" Organisation(Sales) => organiser::change::show_page;
     POST "/organiser/showtimes/{showtime}/change/move" Organisation(Sales, "move") => organiser::change::reschedule;
     POST "/organiser/showtimes/{showtime}/change/prices" Organisation(Sales, "prices") => organiser::change::reprice;

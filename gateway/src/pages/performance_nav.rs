@@ -29,5 +29,6 @@ pub(super) async fn load_performance_nav(app: &AppState, caller: Caller, path: &
     let records = event.on_offer().skip(position.saturating_sub(DATES_MAX / 2)).take(DATES_MAX);
     let dates = records.map(|record| (record.showtime.to_string(), moment(record.starts_at, event.zone(record.venue))));
     let (dates, is_canceled) = (dates.collect(), showtime.terms().cancellation.is_some());
-    Some(PerformanceNav { show: show(&showtime, Some(&event)), is_canceled, dates })
+    let has_pricing = app.pricing.is_available().await.unwrap_or(true);
+    Some(PerformanceNav { show: show(&showtime, Some(&event)), is_canceled, has_pricing, dates })
 }

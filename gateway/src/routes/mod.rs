@@ -26,6 +26,7 @@ mod pagination;
 mod pass_transfers;
 mod payments;
 mod preview;
+mod pricing;
 mod queue;
 mod queue_control;
 mod receipts;
@@ -208,6 +209,10 @@ table! {
     DELETE "/showtimes/{showtime}/waitlist/{entry}" Owner => waitlist::leave;
     GET "/showtimes/{showtime}/waitlist" Organisation(Sales) => waitlist::show;
     PATCH "/showtimes/{showtime}/waitlist" Organisation(Sales, "sale") => waitlist::change;
+    GET "/showtimes/{showtime}/ticket-types" Organisation(Sales) => pricing::list_types;
+    POST "/showtimes/{showtime}/ticket-types" Organisation(Sales, "ticket-types") => pricing::set_types;
+    GET "/showtimes/{showtime}/promo-codes" Organisation(Sales) => pricing::list_codes;
+    POST "/showtimes/{showtime}/promo-codes" Organisation(Sales, "promo-code") => pricing::save_code;
     GET "/showtimes/{showtime}/seats" Anybody => seats::show;
     GET "/showtimes/{showtime}/live" Anybody => live::seats::watch;
     POST "/showtimes/{showtime}/holds" Owner => holds::create;

@@ -51,13 +51,19 @@ fn question_body((question, number): (&Question, usize)) -> SeatQuestion<'_> {
 
 fn render_preview(file: &VenueFile) -> Result<Vec<u8>, Problem> {
     let map = file.map.as_ref();
+    // The released preview has no field for ticket types.
+    let mut warnings = file.warnings.clone();
+    for listed in &file.ticket_types {
+        let message = format!("“{}” is a ticket type: add it to the showtime with setTicketTypes", listed.name);
+        warnings.push("file".into(), "the file".into(), message);
+    }
     let preview = Preview {
         name: map.map(|map| map.name.as_str()),
         seats: map.map_or(0, SeatMap::seat_count),
         sections: map.map(sections).unwrap_or_default(),
         categories: map.map(|map| categories(map, &file.prices)).unwrap_or_default(),
         areas: map.map(areas_on_sale).unwrap_or_default(),
-        problems: [remarks(&file.problems, Severity::Error), remarks(&file.warnings, Severity::Warning)].concat(),
+        problems: [remarks(&file.problems, Severity::Error), remarks(&warnings, Severity::Warning)].concat(),
         questions: file.questions.iter().zip(1..).map(question_body).collect(),
         plan: file.plan.as_deref().filter(|_| file.problems.is_empty()),
     };

@@ -13,6 +13,7 @@ use super::operations::OperationsService;
 use super::organisations::OrganisationService;
 use super::passes::PassService;
 use super::payments::PaymentService;
+use super::pricing::PricingService;
 use super::queue::QueueService;
 use super::receipts::ReceiptService;
 use super::rooms::RoomService;
@@ -38,6 +39,7 @@ pub(crate) struct AppState {
     pub(crate) sso: Arc<SsoService>,
     pub(crate) catalogue: Arc<CatalogueService>,
     pub(crate) queue: Arc<QueueService>,
+    pub(crate) pricing: Arc<PricingService>,
     pub(crate) sales: Arc<SalesService>,
     pub(crate) rooms: Arc<RoomService>,
     pub(crate) inventory: Arc<InventoryService>,
@@ -71,7 +73,8 @@ impl AppState {
         let sso = SsoService::new(&ctx, &notifications, &sessions);
         let catalogue = CatalogueService::new(&ctx, &sessions);
         let queue = QueueService::new(&ctx, &notifications, &sessions);
-        let sales = SalesService::new(&ctx, &queue);
+        let pricing = PricingService::new(&ctx);
+        let sales = SalesService::new(&ctx, &queue, &pricing);
         let rooms = RoomService::new(&ctx, &queue);
         let inventory = InventoryService::new(&ctx, &sales);
         let payments = PaymentService::new(&ctx);
@@ -94,6 +97,7 @@ impl AppState {
             sso,
             catalogue,
             queue,
+            pricing,
             sales,
             rooms,
             inventory,

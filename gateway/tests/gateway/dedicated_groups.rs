@@ -99,6 +99,9 @@ async fn unused_sale_moves_with_its_settings() {
     };
     tell("POST", "blocks", json!({"seats": ["Circle-A-1"], "reason": "press"})).await;
     tell("PATCH", "prices", json!({"prices": {"Stalls": eur(9_000)}})).await;
+    let child = json!({"name": "Child", "prices": {"Stalls": eur(2_000)}});
+    let types = tell("POST", "ticket-types", json!({"version": 0, "items": [child]})).await;
+    let code = tell("POST", "promo-codes", json!({"code": "KIDS", "unlocksTicketType": 1, "maxUses": 5})).await;
     world.post(&format!("/showtimes/{old}/queue/open")).token(&token).send().await.expect(StatusCode::OK);
     let before = read(&world, &token, &format!("/showtimes/{old}")).await;
 
@@ -121,6 +124,8 @@ async fn unused_sale_moves_with_its_settings() {
     {
         assert_eq!(after.pointer(member).unwrap(), before.pointer(member).unwrap(), "{member}");
     }
+    assert_eq!(read(&world, &token, &format!("/showtimes/{new}/ticket-types")).await, types);
+    assert_eq!(read(&world, &token, &format!("/showtimes/{new}/promo-codes")).await["items"], json!([code]));
     assert_eq!(world.actual_seats(new)["states"]["Circle-A-1"], "blocked");
     let mut buyer = Browser::new(&world);
     assert!(buyer.open(&format!("/showtimes/{old}")).await.contains(new), "the old page leads to the new one");

@@ -54,6 +54,7 @@ mod pass_transfers;
 mod payment_emails;
 mod payment_pages;
 mod presence;
+mod pricing_settings;
 mod privacy;
 mod providers;
 mod queue_pages;

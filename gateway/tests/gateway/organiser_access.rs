@@ -163,6 +163,8 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
         (_, "/events/{event}/facts") if right.method != "GET" => json!({"ageMin": 12}),
         ("POST", "/showtimes/{showtime}/move") => json!({"startsAt": "2026-12-26T19:30:00Z"}),
         ("PATCH", "/showtimes/{showtime}/prices") => json!({"prices": {"Stalls": support::eur(100)}}),
+        ("POST", "/showtimes/{showtime}/ticket-types") => json!({"version": 0, "items": []}),
+        ("POST", "/showtimes/{showtime}/promo-codes") => json!({"code": "FRIENDS", "percentOff": 10}),
         ("POST", "/showtimes/{showtime}/cancel") => json!({"reason": "Storm"}),
         ("PATCH", "/orders/{order}") => json!({"email": "ann@example.org"}),
         ("POST", "/orders/{order}/refunds") => json!({"reason": "ill"}),

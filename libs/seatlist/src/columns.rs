@@ -72,6 +72,9 @@ const NAMES: &str = "nr no num number numero nummer name label letter bezeichnun
 const IDS: &str = "id code index";
 /// Prefixes of header words that indicate a reduced price.
 const REDUCED: &str = "ermaßig ermassig ermaessig reduziert reduced concession discount reduit";
+/// Header words that name the people who pay a reduced price.
+const REDUCED_FOR: &str = "child children kids junior youth student students senior seniors kinder kinderpreis \
+                           jugend schuler studenten studierende senioren";
 /// Header words that are ignored.
 const FILLERS: &str = "der the of in inkl incl brutto gross mwst vat eur euro chf usd gbp";
 
@@ -97,6 +100,20 @@ fn title_keyword(title: &str) -> String {
 }
 
 impl Column {
+    /// The ticket type of a column with reduced prices: “Child” for “Child price (€)”. `None` if the column may hold
+    /// the amounts taken off instead of prices.
+    pub(crate) fn ticket_type_name(&self) -> Option<String> {
+        let is_name = |word: &&str| {
+            let plain = normalise(word);
+            plain.split_whitespace().any(|it| !is_in(it, FILLERS) && !is_in(it, "price prices preis preise prix"))
+        };
+        let name = self.title.split([' ', '_']).filter(is_name).collect::<Vec<_>>().join(" ");
+        let title = normalise(&self.title);
+        let has = |words: &str| title.split_whitespace().any(|word| is_in(word, words));
+        let is_deduction = has("discount discounts ermaßigung ermassigung ermaessigung") && !has("price preis");
+        (!is_deduction && !self.title.contains('%')).then_some(name)
+    }
+
     fn new(at: usize, title: &str) -> Self {
         let (all, keyword) = (words(title), title_keyword(title));
         let has = |words: &str| all.iter().any(|word| is_in(word, words));
@@ -178,7 +195,14 @@ impl Columns {
 
     /// Columns with reduced prices.
     pub(crate) fn reduced_price_columns(&self) -> impl Iterator<Item = &Column> {
-        let is_reduced = |word: &str| word == "erm" || REDUCED.split(' ').any(|stem| word.starts_with(stem));
+        // “Kind” means child only in German.
+        let is_german = self.at(Field::Price).is_some_and(|price| normalise(&price.title).contains("preis"));
+        let is_reduced = move |word: &str| {
+            word == "erm"
+                || is_german && word == "kind"
+                || is_in(word, REDUCED_FOR)
+                || REDUCED.split(' ').any(|stem| word.starts_with(stem))
+        };
         self.0
             .iter()
             .filter(move |column| column.field.is_none() && normalise(&column.title).split(' ').any(is_reduced))

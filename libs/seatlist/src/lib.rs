@@ -17,10 +17,12 @@ mod line;
 mod parser;
 mod prices;
 mod seat_names;
+mod ticket_types;
 mod workbook;
 
 pub use parser::{CategoryPrice, SEATS_MAX, SeatList};
 pub use prices::{Price, PriceError, whole_number};
+pub use ticket_types::ListedTicketType;
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

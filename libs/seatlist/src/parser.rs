@@ -4,6 +4,7 @@ use crate::columns::{Columns, Field, normalise};
 use crate::line::{Cell, Line};
 use crate::prices::{self, Price};
 use crate::seat_names;
+use crate::ticket_types::{ListedTicketType, TicketTypeColumns};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use vestibule_engine::plan::{
@@ -29,6 +30,8 @@ pub struct SeatList {
     pub plan: String,
     /// Prices by category, in the order of the list.
     pub prices: Vec<CategoryPrice>,
+    /// The columns with reduced prices, such as “Concession” and “Child”.
+    pub ticket_types: Vec<ListedTicketType>,
     /// Errors that must be fixed before the list can become a venue.
     pub problems: PlanProblems,
     /// Input that was accepted but should be reviewed.
@@ -78,6 +81,7 @@ pub(crate) struct SeatListParser {
     prices: Vec<CategoryPrice>,
     /// Each category's index in `prices`, and the line where its price first appeared.
     priced: BTreeMap<String, (usize, u64)>,
+    ticket_types: TicketTypeColumns,
 }
 
 impl SeatListParser {
@@ -113,14 +117,12 @@ impl SeatListParser {
             let title = title.filter(|title| !title.starts_with("sep=") && check_text(title, NAME_LEN_MAX).is_ok());
             self.title = self.title.or_else(|| title.cloned());
         }
-        let others: Vec<String> = self.columns.superseded().map(|column| format!("“{}”", column.title)).collect();
+        self.ticket_types = TicketTypeColumns::new(&self.columns);
+        let unread = self.columns.reduced_price_columns().filter(|column| !self.ticket_types.reads(column));
+        let others: Vec<String> =
+            self.columns.superseded().chain(unread).map(|column| format!("“{}”", column.title)).collect();
         if !others.is_empty() {
             self.warn_about_file(&format!("these columns are not read: {}", others.join(", ")));
-        }
-        for title in self.columns.reduced_price_columns().map(|column| column.title.clone()).collect::<Vec<_>>() {
-            self.warn_about_file(&format!(
-                "the prices under “{title}” are not used: every seat is sold at its full price"
-            ));
         }
         if self.columns.at(Field::Section).is_none() {
             let seat = self.columns.at(Field::Seat).map(|column| normalise(&column.title)).unwrap_or_default();
@@ -178,7 +180,8 @@ impl SeatListParser {
             }
         }
         let plan = lay_out_with_areas(self.title.as_deref().unwrap_or("Seat list"), &seats, &areas);
-        SeatList { plan, prices: self.prices, problems: self.problems, warnings: self.warnings, questions }
+        let (prices, ticket_types) = (self.prices, self.ticket_types.finish());
+        SeatList { plan, prices, ticket_types, problems: self.problems, warnings: self.warnings, questions }
     }
 
     /// Warns about a text-only line that was not used as a section heading. It may be a remark about seats.
@@ -426,7 +429,7 @@ impl SeatListParser {
             }
         }
         let is_reduced_price = |at, text: &str| {
-            text.contains(|letter: char| letter.is_ascii_digit())
+            (text.contains(|letter: char| letter.is_ascii_digit()) || !prices::has_no_price(text))
                 && self.columns.reduced_price_columns().any(|it| it.at == at)
         };
         for (at, cell) in line.filled() {
@@ -506,27 +509,15 @@ impl SeatListParser {
         if let Some(price) = price.filter(|_| !category.is_empty()) {
             self.record_price(line, &category, price);
         }
+        if !category.is_empty() {
+            self.ticket_types.record(line, &category, &mut self.warnings);
+        }
         category
     }
 
     fn price(&mut self, line: &Line) -> Option<Price> {
-        let column = self.columns.at(Field::Price)?;
-        let (of_column, cell) = (prices::currency_of_title(&column.title), line.cell(column.at));
-        let price = match cell {
-            Cell::Empty | Cell::Formula => return None,
-            Cell::Number(number) => prices::of_number(*number),
-            Cell::Date(date) => Err(format!("“{date}” is a date, not a price")),
-            Cell::Text(text) => prices::price(text),
-        };
-        match price {
-            Ok(Price { thousandths, currency }) => {
-                Some(Price { thousandths, currency: currency.or(of_column.map(str::to_owned)) })
-            }
-            Err(reason) => {
-                self.warn(line, Field::Price, reason);
-                None
-            }
-        }
+        let price = prices::of_cell(self.columns.at(Field::Price)?, line)?;
+        price.map_err(|reason| self.warn(line, Field::Price, reason)).ok()
     }
 
     fn record_price(&mut self, line: &Line, category: &str, price: Price) {

@@ -1,5 +1,7 @@
 //! Parses prices and integers in local notations, for seat lists and forms.
 
+use crate::columns::Column;
+use crate::line::{Cell, Line};
 use std::fmt;
 use unicode_normalization::UnicodeNormalization;
 
@@ -184,6 +186,18 @@ pub(crate) fn price(text: &str) -> Result<Price, String> {
             None => format!("“{text}” is not a price"),
         }
     })
+}
+
+/// A line's price in a column, whose title may name the currency. `None` if the cell is empty.
+pub(crate) fn of_cell(column: &Column, line: &Line) -> Option<Result<Price, String>> {
+    let found = match line.cell(column.at) {
+        Cell::Empty | Cell::Formula => return None,
+        Cell::Number(number) => of_number(*number),
+        Cell::Date(date) => Err(format!("“{date}” is a date, not a price")),
+        Cell::Text(text) => price(text),
+    };
+    let of_column = || currency_of_title(&column.title).map(str::to_owned);
+    Some(found.map(|Price { thousandths, currency }| Price { thousandths, currency: currency.or_else(of_column) }))
 }
 
 /// Converts a numeric cell, which has no separators, to a price.

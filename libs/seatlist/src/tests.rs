@@ -30,6 +30,9 @@ fn transcript(list: &SeatList) -> String {
     for it in &list.prices {
         out += &format!("{} costs {}\n", it.category, it.price.as_ref().map_or("?".to_owned(), Price::to_string));
     }
+    for it in &list.ticket_types {
+        out.extend(it.prices.iter().map(|(category, price)| format!("{} in {category} costs {price}\n", it.name)));
+    }
     for (kind, problems) in [("problem", &list.problems), ("warning", &list.warnings)] {
         out += &problems.named.iter().map(|problem| format!("{kind} {problem}\n")).collect::<String>();
     }

@@ -156,6 +156,11 @@ fn example(kind: &str) -> (Event, &'static str) {
             "An order's payment was reversed. Its passes are invalid until it is paid.",
         ),
         (Event::BuyerChanged { order }, "Staff changed an order's name or email address."),
+        (Event::SaleVoided { order }, "A box office sale was voided."),
+        (
+            Event::SeatsExchanged { order, voided: vec![spot], added: vec![spot], difference: total },
+            "Staff replaced `voidedPassIds` with `passIds`. `amount` was paid, or is refunded if it is negative.",
+        ),
         (Event::PricesChanged { prices: vec![total] }, "The prices for new holds changed."),
     ];
     examples.into_iter().find(|(event, _)| event.kind() == kind).unwrap_or_else(|| panic!("add an example of {kind}"))

@@ -17,11 +17,12 @@ const ERROR_KEYS: &str = "short long common credentials password code passkey of
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key confirm-key retention close reopen venue event \
     draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller tax billing-address mail webhook entry erase \
+    ticket-types promo-code-end \
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details something-new";
 /// Each change as `action|field|before|after|label`.
-const CHANGES: [&str; 16] = [
+const CHANGES: [&str; 17] = [
     "prices|price|€48|€52.50|Stalls",
     "prices|price|€30|€32|",
     "move|starts|Fri 12 March 2027, 19:30|Fri 19 March 2027, 19:30|",
@@ -30,6 +31,7 @@ const CHANGES: [&str; 16] = [
     "sale|hold|600|480|",
     "sale|per-order|8|6|",
     "sale|per-buyer|8|6|",
+    "promo-code|promo-code||FRIENDS10|",
     "queue|rate|600|300|",
     "queue|active|500|250|",
     "refund|refund||€48|",
@@ -39,9 +41,9 @@ const CHANGES: [&str; 16] = [
     "bank|iban|DE89…3000|IE29…5678|",
     "something-new|something-new|1|2|",
 ];
-const SCOPES: [&str; 13] = [
+const SCOPES: [&str; 14] = [
     "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid",
-    "scan",
+    "scan", "counter",
 ];
 const CHALLENGE: &str =
     r#"{"parameters":{"algorithm":"PBKDF2/SHA-256","cost":1,"keyLength":32,"keyPrefix":"0","nonce":"00","salt":"00"}}"#;

@@ -77,8 +77,6 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         restricted: 54,
         kept_back: 2,
     };
-    let message = "the prices under “Concession” are not used: every seat is sold at its full price".to_owned();
-    let notes = [notes, vec![PlanNote { place: "the file".to_owned(), message }]].concat();
     let venue_step = VenueStep { taken: Some(taken.clone()), notes, drawing: Some(drawing), ..choose };
     step("venue-taken", PlanStep::House(Box::new(venue_step)), none());
 

@@ -26,6 +26,8 @@ mod office;
 mod passes;
 #[path = "planner.rs"]
 mod planner;
+#[path = "pricing.rs"]
+mod pricing;
 #[path = "queue_banner.rs"]
 mod queue_banner;
 #[path = "receipts.rs"]
@@ -185,6 +187,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     identity::add_all(&mut samples);
     room_exit::add_all(&mut samples);
     waitlist::add_all(&mut samples);
+    pricing::add_all(&mut samples);
     rooms::add_all(&mut samples);
     settings::add_all(&mut samples);
     receipts::add_all(&mut samples);

@@ -74,7 +74,6 @@ plan-blocked = { $count ->
    *[other] { $count } Plätze sind gesperrt
 }
 plan-notes = Hinweise zum Import
-plan-note-concessions = Ermäßigte Preise (Spalte „{ $column }“) wurden nicht importiert. Alle Plätze werden zum vollen Preis verkauft.
 plan-fix = Fehler in der Datei
 plan-other-venue = Anderen Saalplan verwenden
 plan-from-file = Saalplan hochladen

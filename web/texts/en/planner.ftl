@@ -74,7 +74,6 @@ plan-blocked = { $count ->
    *[other] { $count } seats are on hold
 }
 plan-notes = Import notes
-plan-note-concessions = Concession prices (column “{ $column }”) weren’t imported. All seats will be sold at full price.
 plan-fix = Errors in the file
 plan-other-venue = Use a different seating plan
 plan-from-file = Upload a seating plan

@@ -200,6 +200,19 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_return_terms(token, showtime, &with!(ReturnTermsChange::default(), until: Some(None)), key);
     }
 
+    let bare_type = TicketTypeSettings::new("Child", BTreeMap::from([(text(), money())]));
+    let full_type = with!(bare_type.clone(), condition: text(), max_per_order: Some(2), tax_rate: Some("7".to_owned()), retired: true);
+    let promo = with!(PromoCodeSettings::new("FRIENDS"), percent_off: Some(10), amount_off: Some(money()),
+        unlocks_ticket_type: Some(1), max_uses: Some(5), ends_at: Some(time));
+    calls! {
+        ticket_types(token, showtime);
+        set_ticket_types(token, showtime, 1, std::slice::from_ref(&bare_type), key);
+        set_ticket_types(token, showtime, 1, std::slice::from_ref(&full_type), key);
+        promo_codes(token, showtime);
+        save_promo_code(token, showtime, &PromoCodeSettings::new("FRIENDS"), key);
+        save_promo_code(token, showtime, &promo, key);
+    }
+
     let position = json!({"x": 1, "y": 1});
     let flags = json!({"wheelchair": true, "companion": true, "restrictedView": true, "stepFree": true, "gapAfter": true, "keptBack": true});
     let seat =

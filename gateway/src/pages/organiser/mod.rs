@@ -6,6 +6,7 @@
 //! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
 //!   (redirects).
 //! - Orders: `orders` (search), `order_export`, `order`, `order_sale`, `order_transactions` and `refund_confirmation`.
+//! - `pricing` and `pricing_forms` manage ticket types and promo codes.
 //! - Reporting: `report` (sales and guest list), `demand` and `finance` (ledger and manual bookings).
 //! - `arrivals` shows check-ins by door and pairs scanners.
 //! - `rooms` and `room_form` manage waiting rooms for outside sites, whose queues also use `console`.
@@ -30,6 +31,8 @@ mod order_sale;
 mod order_transactions;
 pub(super) mod orders;
 pub(super) mod planner;
+pub(super) mod pricing;
+mod pricing_forms;
 mod profile_form;
 mod refund_confirmation;
 pub(super) mod report;

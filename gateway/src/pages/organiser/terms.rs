@@ -166,7 +166,7 @@ async fn copy_limits_and_respond(
 }
 
 /// The other dates of a show that have not begun.
-fn other_dates(app: &AppState, id: ShowtimeId, cached_event: &CachedEvent) -> Vec<ShowtimeId> {
+pub(super) fn other_dates(app: &AppState, id: ShowtimeId, cached_event: &CachedEvent) -> Vec<ShowtimeId> {
     let now = app.ctx.clock.now();
     let others = cached_event.on_offer().filter(|other| other.showtime != id && other.starts_at > now);
     others.map(|other| other.showtime).take(DATES_MAX).collect()

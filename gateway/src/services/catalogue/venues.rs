@@ -19,7 +19,7 @@ use vestibule_engine::{
     ChangeProfile, CreateVenue, DescribeVenue, DirectoryCommand, Outcome, Profile, ProfileOf, SeatMap, Timestamp,
     VenueDetails, VenueId,
 };
-use vestibule_seatlist::CategoryPrice;
+use vestibule_seatlist::{CategoryPrice, ListedTicketType};
 
 /// The venue profile field that stores when the venue was created, in Unix milliseconds.
 const CREATED_AT_FIELD: &str = "createdAt";
@@ -29,6 +29,7 @@ const CREATED_AT_FIELD: &str = "createdAt";
 pub(crate) struct VenueFile {
     pub(crate) map: Option<SeatMap>,
     pub(crate) prices: Vec<CategoryPrice>,
+    pub(crate) ticket_types: Vec<ListedTicketType>,
     /// Errors that prevent creating the venue.
     pub(crate) problems: PlanProblems,
     pub(crate) warnings: PlanProblems,
@@ -100,7 +101,8 @@ fn parse_seat_list(file: &[u8], answers: &Answers) -> Result<VenueFile, Error> {
         Err(_) => (None, list.problems),
     };
     let plan = Some(RawValue::from_string(list.plan)?);
-    Ok(VenueFile { map, prices: list.prices, problems, warnings: list.warnings, questions: list.questions, plan })
+    let (prices, ticket_types) = (list.prices, list.ticket_types);
+    Ok(VenueFile { map, prices, ticket_types, problems, warnings: list.warnings, questions: list.questions, plan })
 }
 
 /// The details of a new venue.

@@ -5,10 +5,13 @@ use super::sale_settings::SaleChange;
 use crate::cache::Layout;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::time_zones;
+use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use vestibule_api::time::time_text;
-use vestibule_engine::{Currency, EventDetails, Method, Money, Sale, ShowtimeId, Timestamp, VenueDetails, VenueId};
+use vestibule_engine::{
+    Currency, EventDetails, Method, Money, Sale, ShowtimeId, TicketType, Timestamp, VenueDetails, VenueId,
+};
 
 /// The contents of a draft, stored as JSON. Every new field needs a default, and no field may be renamed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -24,6 +27,7 @@ pub(crate) struct Outline {
     pub(crate) currency: Option<Currency>,
     /// By category. Categories without a price yet are missing.
     pub(crate) prices: BTreeMap<String, Money>,
+    pub(crate) ticket_types: Vec<TicketTypeSpec>,
     /// The times apply to the first showtime. The other sales close at the same offset from their own start.
     pub(crate) sale: Sale,
     pub(crate) accessible: Option<AccessibleHours>,
@@ -117,6 +121,20 @@ impl Outline {
         Sale { closes_at: Some(closes_at), ..self.sale.clone() }
     }
 
+    /// The currency of the prices, if there are any.
+    pub(crate) fn price_currency(&self) -> Option<Currency> {
+        self.prices.values().next().map(|price| price.currency).or(self.currency)
+    }
+
+    /// Validates the ticket types for the draft's venue and currency.
+    pub(crate) fn resolve_ticket_types(&self, layout: Option<&Layout>) -> Result<Vec<TicketType>, ServiceError> {
+        match layout.zip(self.price_currency()) {
+            Some((layout, currency)) => TicketTypeSpec::resolve_all(&self.ticket_types, &layout.map, currency),
+            None if self.ticket_types.is_empty() => Ok(Vec::new()),
+            None => Err(out_of_bounds("items", "set the draft's venue and prices before its ticket types")),
+        }
+    }
+
     /// Applies a partial update to the sale settings.
     pub(crate) fn change_sale(&mut self, change: SaleChange) -> Result<(), ServiceError> {
         if change.limit_by_address == Some(true) {
@@ -166,7 +184,9 @@ impl Outline {
     /// Sets the venue, and drops prices for categories that it does not have.
     pub(crate) fn set_venue(&mut self, venue: VenueId, layout: &Layout) {
         self.venue = Some(venue);
-        self.prices.retain(|name, _| layout.map.categories.iter().any(|category| category.name == *name));
+        for prices in self.ticket_types.iter_mut().map(|it| &mut it.prices).chain([&mut self.prices]) {
+            prices.retain(|name, _| layout.map.categories.iter().any(|category| category.name == *name));
+        }
         if !self.has_pace {
             // At this rate the venue sells out in half an hour if each buyer takes one seat.
             let places = layout.map.areas.iter().map(|area| area.capacity).sum::<u32>();

@@ -16,6 +16,7 @@ use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::catalogue::events::check_event_details;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::{Caller, Organiser};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -256,6 +257,8 @@ impl SalesService {
         let accessible = outline.accessible.map(|accessible| accessible.hours);
         let (named, original) = (options.overlaps.as_ref(), outline.original);
         let how = SchedulingOptions { accessible, overlaps: named, original, is_hot: outline.crowd.is_hot() };
+        let types = outline.resolve_ticket_types(Some(&*layout))?;
+        self.pricing.store_pending_types((draft.organisation, id), venue, &outline.dates, types).await?;
         let applied = self.schedule_showtimes(request, Planned::Draft(publish), &layout, how).await?;
         self.evict_stale_layout(venue, &applied.result);
         if applied.result.is_ok() {
@@ -276,6 +279,10 @@ impl SalesService {
             // Request ids are derived from the showtime id, so the steps are idempotent across callers.
             let request = step(RequestId(record.showtime.0.into()), "published");
             self.provision_showtime(request, record, &layout, accessible).await?;
+        }
+        if !outline.ticket_types.is_empty() {
+            // If this fails, the background recovery deletes them.
+            let _ = self.pricing.delete_pending_types(draft.organisation, id).await;
         }
         let written = written.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime));
         if written.value != id {
@@ -354,11 +361,15 @@ impl SalesService {
         let (info, layout) = (&showtime.info, &showtime.layout);
         let names = layout.map.categories.iter().map(|category| category.name.clone());
         let hours = self.accessible_hours(&showtime).await?;
+        let types = self.ctx.cluster.pricing_options(id).await?.types;
         let (sale, prices) = (showtime.status().await?.view.sale.clone(), &showtime.terms().prices);
         let outline = Outline {
             venue: Some(info.venue),
             currency: prices.first().map(|price| price.currency),
             prices: names.zip(prices.iter().copied()).collect(),
+            ticket_types: (types.iter().filter(|it| !it.is_retired))
+                .map(|it| TicketTypeSpec::of(it, &layout.map, info.currency))
+                .collect(),
             sale,
             accessible: Some(AccessibleHours { hours }),
             has_pace: true,

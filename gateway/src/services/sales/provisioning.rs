@@ -195,6 +195,8 @@ impl SalesService {
         for command in inheritance.blocks(showtime, &layout.map) {
             self.ctx.cluster.shard(showtime.group(), RequestId(self.ctx.ids.draw()), command).await?.outcome()?;
         }
+        let replaced: Vec<ShowtimeId> = inheritance.ended().iter().map(|&(old, _)| old).collect();
+        Box::pin(self.pricing.provision(record, &replaced)).await?;
         self.init_accessible_hours(step(request, "accessible"), showtime, layout, accessible).await
     }
 

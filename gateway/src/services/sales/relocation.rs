@@ -19,13 +19,14 @@ use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::context::write_result::IntoWriteResult;
 use crate::tokens::Caller;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_api::Code;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     AwaitOpening, CloseUnused, CountAddresses, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Gate, OfferTransfer,
     OpenQueue, OrganisationId, Planned, PutSetting, QueueState, Refusal, RequestId, ScheduleShowtime, Secret,
-    SetQueueMessage, SetReturnTerms, SetWaitlistTerms, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
+    SetQueueMessage, SetReturnTerms, SetWaitlistTerms, Setting, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
     ShowtimeRecord, ShowtimeState, ShowtimeView, UserId,
 };
 
@@ -106,12 +107,11 @@ impl<'a> Relocation<'a> {
         Ok(relocation)
     }
 
-    /// An organisation's relocations in progress.
-    async fn list(sales: &'a SalesService, organisation: OrganisationId) -> Result<Vec<Self>, ServiceError> {
-        let settings = sales.ctx.cluster.settings(organisation).await?;
+    /// The relocations in progress, according to an organisation's settings.
+    fn list(sales: &'a SalesService, organisation: OrganisationId, settings: &BTreeMap<String, Setting>) -> Vec<Self> {
         let stored = settings.iter().filter(|(name, _)| name.starts_with(SETTING_PREFIX));
         let intents = stored.filter_map(|(_, setting)| serde_json::from_str(&setting.value.0).ok());
-        Ok(intents.map(|intent| Self { sales, organisation, intent }).collect())
+        intents.map(|intent| Self { sales, organisation, intent }).collect()
     }
 
     /// Takes all remaining steps, and returns the new id.
@@ -141,6 +141,7 @@ impl<'a> Relocation<'a> {
             self.sales.create_in_shard(self.intent.request, &record, &old.layout, Some(hours)).await?;
         }
         self.copy_settings(&old, &record).await?;
+        Box::pin(self.sales.pricing.inherit(old.id(), &record)).await?;
         self.sales.activate_showtime(self.intent.request, &record).await?;
         ctx.forwards.insert(old.id(), successor);
         Ok(Ok(successor))
@@ -326,7 +327,8 @@ impl SalesService {
         if view.state != QueueState::Closed || !is_unused(&view) {
             return Ok(id);
         }
-        for relocation in Relocation::list(self, showtime.info.organisation).await? {
+        let settings = self.ctx.cluster.settings(showtime.info.organisation).await?;
+        for relocation in Relocation::list(self, showtime.info.organisation, &settings) {
             if relocation.intent.showtime == id {
                 // The change applies whether the sale moves or stays.
                 let _ = relocation.run().await?;
@@ -335,7 +337,7 @@ impl SalesService {
         self.ctx.forwards.resolve_now(id).await
     }
 
-    /// Finishes interrupted relocations, forever.
+    /// Finishes interrupted relocations, and copies the ticket types of interrupted publications, forever.
     pub(crate) async fn run_relocation_recovery(&self) {
         let mut unchecked = Vec::new();
         loop {
@@ -347,8 +349,10 @@ impl SalesService {
                 unchecked.extend(all.into_iter().map(|record| record.organisation));
             }
             for organisation in unchecked.split_off(unchecked.len().saturating_sub(ORGANISATIONS_PER_ROUND)) {
-                let Ok(relocations) = Relocation::list(self, organisation).await else { break };
-                for relocation in relocations {
+                let Ok(settings) = self.ctx.cluster.settings(organisation).await else { break };
+                // After a failure, a later round tries again.
+                let _ = self.pricing.finish_pending_types(organisation, &settings).await;
+                for relocation in Relocation::list(self, organisation, &settings) {
                     let showtime = relocation.intent.showtime;
                     match relocation.run().await {
                         Ok(Ok(new)) => {

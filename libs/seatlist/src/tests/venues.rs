@@ -306,7 +306,8 @@ fn reduced_prices_block_no_seats_and_staff_seats_are_not_sold() {
             P | 2 | 1=29.00 2=29.00 3=29.00 4=29.00 5!32=29.00 6!32=29.00 7!32=29.00
             39.00 costs 39.00
             29.00 costs 29.00
-            warning the file: the prices under “Ermäßigt” are not used: every seat is sold at its full price
+            Ermäßigt in 29.00 costs 14.50
+            Ermäßigt in 39.00 costs 19.50
             warning question 1: “Intendanz” under “Bemerkung” is not understood; blocked: P 1 3
             warning question 2: “Feuerwehr” under “Bemerkung” is not understood; blocked: P 1 4
             warning question 3: “Arzt” under “Bemerkung” is not understood; blocked: P 2 5
@@ -326,6 +327,25 @@ fn standing_range_without_row_becomes_an_area() {
             A costs 89.00
             Stehplatz costs 65.00
             problem line 4, column Reihe: the seat has no row
+        "#]],
+    );
+}
+
+#[test]
+fn reduced_prices_become_ticket_types_unless_they_are_ambiguous() {
+    check(
+        "Row;Seat;Category;Price;Concession price (€);Child;Discount\n1;1;A;40;30;free;5\n1;2;A;40;25;;5\n2;1;B;20;15;50%;\n",
+        expect![[r#"
+            Seat list
+            Hall | 1 | 1=A 2=A
+            Hall | 2 | 1=B
+            A costs 40.00
+            B costs 20.00
+            Concession in B costs 15.00 EUR
+            Child in A costs 0.00
+            warning the file: these columns are not read: “Discount”
+            warning line 3, column Concession price (€): “A” costs 25.00 EUR here and 30.00 EUR in line 2
+            warning line 4, column Child: “50%” is not a price
         "#]],
     );
 }

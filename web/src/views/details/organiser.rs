@@ -48,10 +48,12 @@ pub struct OrganiserDetails {
     pub settings: Option<super::SettingsPage>,
 }
 
-/// A change of a showtime that awaits confirmation.
+/// A change of a showtime that awaits confirmation, or its ticket types and promo codes.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct ChangeDetails {
+    /// The ticket types and promo codes, which replace the page with the event's details.
+    pub pricing: Option<super::PricingPage>,
     /// The new start.
     pub new_start: Option<Moment>,
     /// The name of each price band that changes, with its old and its new price.
@@ -290,6 +292,8 @@ pub struct PlannerDetails {
     pub overlap_answers: BTreeMap<String, String>,
     /// For a copied showtime: whether it inherits the original's blocked seats.
     pub inherits_blocks: Option<bool>,
+    /// Prices step: the ticket types, followed by empty rows.
+    pub ticket_types: Vec<super::PlannedTypeRow>,
     /// Venue step: the labels of the seating plan.
     pub labels: super::PlanLabels,
     /// Venue step: when venues with the same name were created, by venue id.

@@ -93,6 +93,8 @@ pub struct PerformanceNav {
     pub show: Show,
     /// Whether it is cancelled.
     pub is_canceled: bool,
+    /// Whether the cluster has ticket types and promo codes.
+    pub has_pricing: bool,
     /// The id and start of the event's performances, soonest first.
     pub dates: Vec<(String, Moment)>,
 }

@@ -3,6 +3,7 @@
 
 use super::context::PlannerContext;
 use super::step::Step;
+use super::ticket_types;
 use crate::pages::form::Form;
 use crate::pages::organiser::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes as take_in_fields};
 use vestibule_web::views::{PlanStep, SavedField};
@@ -35,7 +36,8 @@ fn fields(context: &PlannerContext, step: Step) -> Vec<Field> {
                 Field::new(&format!("price-{at}"), &group.price).of_group(group.name)
             };
             let currency = Field::new("currency", &prices.currency);
-            [currency].into_iter().chain(prices.groups.into_iter().enumerate().map(price)).collect()
+            let full_prices = prices.groups.into_iter().enumerate().map(price);
+            [currency].into_iter().chain(full_prices).chain(ticket_types::fields(context)).collect()
         }
         PlanStep::Schedule(schedule) => vec![
             Field::new("method", &schedule.method),

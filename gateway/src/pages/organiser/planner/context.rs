@@ -23,6 +23,8 @@ pub(super) struct PlannerContext {
     pub(super) conflicts: Option<Vec<SavedField>>,
     /// The title of the existing event, if the draft adds a showtime to one.
     pub(super) existing_title: Option<String>,
+    /// Whether the cluster has ticket types.
+    pub(super) has_pricing: bool,
     pub(super) now: Timestamp,
 }
 
@@ -35,6 +37,7 @@ impl PlannerContext {
             Some(event) => Some(with_retry(|| app.catalogue.get_event(event, Some(caller))).await?.0.details.title),
             None => None,
         };
+        let has_pricing = with_retry(|| app.pricing.is_available()).await?;
         let (outline, now) = (draft.outline.clone(), app.ctx.clock.now());
         let (app, theirs) = (Arc::clone(app), None);
         Ok(Self {
@@ -46,6 +49,7 @@ impl PlannerContext {
             layout,
             conflicts: theirs,
             existing_title: known,
+            has_pricing,
             now,
         })
     }
@@ -67,6 +71,7 @@ impl PlannerContext {
             layout: None,
             conflicts: theirs,
             existing_title: None,
+            has_pricing: false,
             now,
         })
     }

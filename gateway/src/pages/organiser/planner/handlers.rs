@@ -2,7 +2,7 @@
 
 use super::context::PlannerContext;
 use super::step::{Step, path_of};
-use super::{changes, limits, prices, publish, schedule, show, venue};
+use super::{changes, limits, prices, publish, schedule, show, ticket_types, venue};
 use crate::drand::with_round;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
@@ -166,6 +166,9 @@ pub(crate) async fn save(
             Err(refused) => problem = Some(refused),
         }
     }
+    if step == Step::Prices {
+        visit.details.organiser.planner.ticket_types = ticket_types::rows(&context, Some(&form));
+    }
     let now = match step {
         Step::Venue => PlanStep::House(Box::new(venue::view(&context, Some(&form), seen))),
         step => context.view(step, Some(&form)),
@@ -176,7 +179,7 @@ pub(crate) async fn save(
 /// Renders a step after an edit conflict, with both users' values. Nothing is saved until the form is resubmitted.
 async fn render_conflict(
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     draft: Draft,
     step: Step,
     form: &Form,
@@ -184,6 +187,9 @@ async fn render_conflict(
     let mut context = PlannerContext::from_draft(&visit.app, caller, draft).await?;
     let mut both = form.clone();
     context.conflicts = Some(changes::merge_step_changes(&context, step, &mut both));
+    if step == Step::Prices {
+        visit.details.organiser.planner.ticket_types = ticket_types::rows(&context, Some(&both));
+    }
     let now = context.view(step, Some(&both));
     context.render_page(visit, now, FieldErrors::new(), None).await
 }

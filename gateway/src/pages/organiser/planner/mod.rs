@@ -24,5 +24,6 @@ mod review;
 mod schedule;
 mod show;
 mod step;
+mod ticket_types;
 pub(super) mod transfers;
 pub(super) mod venue;

@@ -2,7 +2,7 @@
 
 use super::context::PlannerContext;
 use super::step::Step;
-use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, venue};
+use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, ticket_types, venue};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::FieldErrors;
@@ -34,6 +34,9 @@ impl PlannerContext {
             }
             visit.details.organiser.planner.venue_dates =
                 venue::creation_dates(&self.app, &self.venues, &step.venues).await;
+        }
+        if matches!(step_view, PlanStep::Prices(_)) && visit.details.organiser.planner.ticket_types.is_empty() {
+            visit.details.organiser.planner.ticket_types = ticket_types::rows(&self, None);
         }
         if let PlanStep::Review(_) = step_view {
             visit.details.organiser.planner.has_draw = self.outline.sale.lots_until().is_some();

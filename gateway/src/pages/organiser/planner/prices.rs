@@ -1,8 +1,8 @@
 //! The prices step. A category without a price is not an error here; the review step lists it.
 
 use super::context::PlannerContext;
-use super::currency;
 use super::venue::seats_by_category;
+use super::{currency, ticket_types};
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
 use crate::pages::view_models::money;
@@ -52,6 +52,7 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErro
             Err(error) => drop(wrong.insert(field, error)),
         }
     }
+    ticket_types::apply_form(context, form, currency, |text| parse_amount(text, code), &mut wrong);
     wrong
 }
 

@@ -2,7 +2,7 @@
 
 use super::context::PlannerContext;
 use super::local_time::{VenueTimeZone, ZONES};
-use super::{currency, drawing, questions};
+use super::{currency, drawing, questions, ticket_types};
 use crate::cache::Layout;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
@@ -19,7 +19,7 @@ use vestibule_engine::{
     AREA_CAPACITY_MAX, Currency, Money, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatMap, VenueDetails,
     VenueId,
 };
-use vestibule_seatlist::CategoryPrice;
+use vestibule_seatlist::{CategoryPrice, ListedTicketType};
 use vestibule_web::minor_digits;
 use vestibule_web::views::{
     ChosenVenue, Drawing, Moment, PlanNote, PlannerDetails, PlannerFieldError, VenueChoice, VenuePart, VenueStep,
@@ -51,6 +51,7 @@ pub(super) async fn apply_form(
     context.outline.notes = parsed.notes.into_iter().map(|note| [note.place, note.message]).collect();
     set_venue(context, venue, &before).await?;
     set_prices(context, &parsed.prices);
+    ticket_types::import(context, &parsed.types);
     Ok(wrong)
 }
 
@@ -61,6 +62,7 @@ pub(in crate::pages::organiser) struct ParsedVenue {
     /// Warnings about its file.
     pub(in crate::pages::organiser) notes: Vec<PlanNote>,
     prices: Vec<CategoryPrice>,
+    types: Vec<ListedTicketType>,
 }
 
 /// Reads a new venue from a file or from seat counts. Returns `None` after recording errors in `wrong`, or questions
@@ -103,7 +105,7 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
             return Ok(None);
         }
     };
-    let FileContent { map, notes, drawing, prices, unanswered: open } = made;
+    let FileContent { map, notes, drawing, prices, types, unanswered: open } = made;
     let Some(map) = map else {
         (seen.notes, seen.drawing) = (notes, drawing);
         wrong.insert("file".to_owned(), PlannerFieldError::File);
@@ -127,7 +129,7 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
         (details.questions, details.encoded_file) = (asked.into_iter().map(questions::view).collect(), file);
         return Ok(None);
     }
-    Ok(Some(ParsedVenue { details: new, map, notes, prices }))
+    Ok(Some(ParsedVenue { details: new, map, notes, prices, types }))
 }
 
 /// The number of seats and places for sale in each venue. Only for the newest venues, since each must be loaded.
@@ -208,19 +210,21 @@ struct FileContent {
     notes: Vec<PlanNote>,
     drawing: Option<Drawing>,
     prices: Vec<CategoryPrice>,
+    types: Vec<ListedTicketType>,
     /// The file's questions and the compressed file, unless all questions are answered.
     unanswered: Option<(Vec<Question>, String)>,
 }
 
 fn inspect_upload(file: &[u8], answers: &Answers) -> Result<FileContent, Problem> {
-    let VenueFile { map, prices, problems, warnings, plan, questions: asked } = parse_venue_file(file, false, answers)?;
+    let VenueFile { map, prices, ticket_types: types, problems, warnings, plan, questions: asked } =
+        parse_venue_file(file, false, answers)?;
     if problems.is_empty() {
         let is_answered = (1..=asked.len()).all(|number| answers.contains_key(&number));
         let open = if is_answered { None } else { Some((asked, questions::encode_file(file)?)) };
-        return Ok(FileContent { map, notes: notes_of(&warnings), drawing: None, prices, unanswered: open });
+        return Ok(FileContent { map, notes: notes_of(&warnings), drawing: None, prices, types, unanswered: open });
     }
     let drawing = plan.and_then(|plan| drawing::draw_invalid_plan(plan.get(), &problems));
-    Ok(FileContent { map: None, notes: notes_of(&problems), drawing, prices, unanswered: None })
+    Ok(FileContent { map: None, notes: notes_of(&problems), drawing, prices, types, unanswered: None })
 }
 
 fn notes_of(problems: &PlanProblems) -> Vec<PlanNote> {

@@ -1,0 +1,235 @@
+//! A showtime's ticket types and promo codes. The query parameter `type` or `code` opens the form for one of them, and
+//! `new` opens an empty form.
+
+use super::cancelled;
+use super::change::field_of;
+use super::edited_fields::FieldErrors;
+use super::planner::local_time::VenueTimeZone;
+use super::pricing_forms::{audience_name, code_values, parse_code, parse_type, type_values};
+use super::terms::other_dates;
+use crate::cache::CachedEvent;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::view_models::{moment, money, show};
+use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::tokens::Caller;
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_api::Code;
+use vestibule_api::bodies::pricing::TaxPercent;
+use vestibule_cluster::CallError;
+use vestibule_engine::{Money, PromoCodeView, PromoEffect, ShowtimeId, TicketType, TicketTypeId};
+use vestibule_web::View;
+use vestibule_web::views::{DescribeShow, Forms, Moment, PricingPage, PromoCodeRow, TicketTypeRow};
+
+/// The open form, and the result of the last submission.
+#[derive(Default)]
+struct PageState<'a> {
+    /// `type` or `code`, with the number or code that is edited.
+    editor: Option<(&'static str, &'a str)>,
+    done: Option<&'a str>,
+    submitted: Option<&'a Form>,
+    wrong: FieldErrors,
+    problem: Option<Problem>,
+    failed_dates: Vec<Moment>,
+}
+
+impl<'a> PageState<'a> {
+    fn of_form(kind: &'static str, form: &'a Form) -> Self {
+        Self { editor: Some((kind, form.text("edited"))), submitted: Some(form), ..Self::default() }
+    }
+
+    /// Shows the problem next to its field, if the form has that field.
+    fn with_problem(mut self, problem: Problem) -> Self {
+        let (name, error) = match field_of(&problem) {
+            "name" => ("type-name", "type-name"),
+            "condition" => ("type-condition", "text"),
+            "code" => ("promo-code", "promo-code"),
+            "maxUses" => ("promo-max", "promo-max"),
+            _ => return Self { problem: Some(problem), ..self },
+        };
+        self.wrong.insert(name.to_owned(), error);
+        self
+    }
+}
+
+/// `GET /organiser/showtimes/{id}/pricing`
+pub(crate) async fn show_page(
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    visit: Visit,
+    query: Query,
+) -> Result<Response, Problem> {
+    let new = ["type", "code"].into_iter().find(|kind| query.text("new") == Some(*kind)).map(|kind| (kind, ""));
+    let editor = new.or(["type", "code"].into_iter().find_map(|kind| Some((kind, query.text(kind)?))));
+    render(id, caller, visit, PageState { editor, done: query.text("done"), ..PageState::default() }).await
+}
+
+/// `POST /organiser/showtimes/{id}/pricing/type`
+pub(crate) async fn save_type(
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let (app, mut state) = (visit.app.clone(), PageState::of_form("type", &form));
+    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let spec = match parse_type(&form, &showtime) {
+        Ok(spec) => spec,
+        Err(wrong) => return render(id, caller, visit, PageState { wrong, ..state }).await,
+    };
+    let (version, edited) =
+        (form.parsed::<u64>("version").unwrap_or_default(), form.parsed("edited").map(TicketTypeId));
+    if let Err(problem) = with_retry(|| app.pricing.save_ticket_type(caller, id, version, edited, &spec)).await {
+        return render(id, caller, visit, state.with_problem(problem)).await;
+    }
+    let others = if form.has("all") { other_dates(&app, id, &event) } else { Vec::new() };
+    for other in others {
+        if app.pricing.copy_ticket_type(caller, other, form.text("former-name"), &spec).await.is_err() {
+            state.failed_dates.extend(date_of(&event, other));
+        }
+    }
+    finish(id, caller, visit, state, "ticket-type").await
+}
+
+/// `POST /organiser/showtimes/{id}/pricing/code`: with `end`, only ends the code.
+pub(crate) async fn save_code(
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let (app, mut state) = (visit.app.clone(), PageState::of_form("code", &form));
+    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let others = if form.has("all") { other_dates(&app, id, &event) } else { Vec::new() };
+    if form.has("end") {
+        with_retry(|| app.pricing.end_promo_code(caller, id, form.text("edited"))).await?;
+        for other in others {
+            if app.pricing.end_promo_code(caller, other, form.text("edited")).await.is_err() {
+                state.failed_dates.extend(date_of(&event, other));
+            }
+        }
+        return finish(id, caller, visit, state, "promo-ended").await;
+    }
+    let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
+    let promo = match parse_code(&form, showtime.info.currency, &clock) {
+        Ok(promo) => promo,
+        Err(wrong) => return render(id, caller, visit, PageState { wrong, ..state }).await,
+    };
+    let codes = with_retry(|| app.pricing.list_promo_codes(caller, id)).await?;
+    // A new code must not replace another. An identical one means that the form was sent twice.
+    if form.text("edited") != promo.code && codes.iter().any(|it| it.promo.code == promo.code && it.promo != promo) {
+        state.wrong.insert("promo-code".to_owned(), "exists");
+        return render(id, caller, visit, state).await;
+    }
+    let key = IdempotencyKey::new(None);
+    if let Err(problem) = with_retry(|| app.pricing.save_promo_code(caller, id, &key, &promo)).await {
+        return render(id, caller, visit, state.with_problem(problem)).await;
+    }
+    for other in others {
+        if app.pricing.copy_promo_code(caller, (id, other), &promo).await.is_err() {
+            state.failed_dates.extend(date_of(&event, other));
+        }
+    }
+    finish(id, caller, visit, state, "promo-code").await
+}
+
+fn date_of(event: &CachedEvent, id: ShowtimeId) -> Option<Moment> {
+    let record = event.on_offer().find(|record| record.showtime == id)?;
+    Some(moment(record.starts_at, event.zone(record.venue)))
+}
+
+/// Returns to the lists, or shows the form again so that the dates that failed can be retried.
+async fn finish(
+    id: ShowtimeId,
+    caller: Caller,
+    visit: Visit,
+    state: PageState<'_>,
+    done: &str,
+) -> Result<Response, Problem> {
+    if state.failed_dates.is_empty() {
+        return visit.redirect(&format!("/organiser/showtimes/{id}/pricing?done={done}"), None, None);
+    }
+    render(id, caller, visit, state).await
+}
+
+async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageState<'_>) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    if let Some(path) = cancelled::redirect_path(&showtime).await {
+        return visit.redirect(&path, None, None);
+    }
+    if !app.pricing.is_available().await.unwrap_or(true) {
+        return Err(ServiceError::from(CallError::Upgrading).into());
+    }
+    let (_, options) = with_retry(|| app.pricing.get_ticket_types(caller, id)).await?;
+    let codes = with_retry(|| app.pricing.list_promo_codes(caller, id)).await?;
+    let (currency, zone, now) = (showtime.info.currency, event.zone(showtime.info.venue), app.ctx.clock.now());
+    let (kind, edited) = state.editor.unwrap_or_default();
+    let edited_type = edited.parse().ok().and_then(|number| TicketTypeId(number).find_in(&options.types));
+    let saved = match kind {
+        "type" => edited_type.map(|it| type_values(it, currency)),
+        _ => (codes.iter().find(|view| view.promo.code == edited))
+            .map(|view| code_values(&view.promo, currency, &VenueTimeZone::of(zone))),
+    };
+    let edited = if saved.is_some() { edited.to_owned() } else { String::new() };
+    let mut forms = Forms::default();
+    forms.values = match state.submitted {
+        Some(form) => form.to_resend().into_iter().collect(),
+        None => saved.unwrap_or_default(),
+    };
+    (forms.wrong, forms.done) = (state.wrong, state.done.map(str::to_owned));
+    let price = |amount: i64| money(Money { amount, currency });
+    let type_row = |it: &TicketType| TicketTypeRow {
+        name: it.name.clone(),
+        condition: it.condition.clone(),
+        prices: it.prices.iter().map(|amount| amount.map(price)).collect(),
+        audience: audience_name(it.audience),
+        per_order_max: it.per_order_max,
+        tax_percent: it.tax_rate.map(|rate| TaxPercent(rate).to_string()),
+        is_retired: it.is_retired,
+    };
+    let code_row = |view: &PromoCodeView| {
+        let (percent, amount, unlocks) = match view.promo.effect {
+            PromoEffect::Percent(percent) => (Some(percent), None, None),
+            PromoEffect::Amount(amount) => (None, Some(price(amount)), None),
+            PromoEffect::Unlock(it) => (None, None, it.find_in(&options.types).map(|it| it.name.clone())),
+        };
+        PromoCodeRow {
+            code: view.promo.code.clone(),
+            percent,
+            amount,
+            unlocks,
+            uses: view.uses,
+            uses_max: view.promo.uses_max,
+            until: view.promo.until.map(|until| moment(until, zone)),
+            has_ended: view.promo.until.is_some_and(|until| until <= now),
+        }
+    };
+    let has_conflict = state.problem.as_ref().is_some_and(|problem| problem.code() == Code::VersionMismatch);
+    let status = match &state.problem {
+        Some(problem) => problem.status(),
+        None if forms.wrong.is_empty() => StatusCode::OK,
+        None => StatusCode::UNPROCESSABLE_ENTITY,
+    };
+    let names = showtime.layout.map.categories.iter().map(|category| category.name.clone());
+    visit.details.organiser.change.pricing = Some(PricingPage {
+        bands: names.zip(showtime.terms().prices.iter().copied().map(money)).collect(),
+        currency: currency.to_string(),
+        version: options.version,
+        types: options.types.iter().map(type_row).collect(),
+        codes: codes.iter().map(code_row).collect(),
+        editor: kind,
+        edited,
+        other_dates: other_dates(&app, id, &event).len() as u64,
+        failed_dates: state.failed_dates,
+        has_conflict,
+    });
+    visit.add_showtime_info(&showtime, Some(&event));
+    let notice = state.problem.as_ref().filter(|_| !has_conflict).and_then(error_notice);
+    let view = DescribeShow { show: show(&showtime, Some(&event)), forms, zones: Vec::new() };
+    visit.render(status, &View::DescribeShow(view), FrameSettings { notice, ..FrameSettings::default() }).await
+}

@@ -1,0 +1,112 @@
+//! API handlers for ticket types and promo codes.
+
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::http::extract::{Body, Id};
+use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{AppState, TicketTypeSpec};
+use crate::tokens::Caller;
+use axum::extract::State;
+use axum::response::Response;
+use http::StatusCode;
+use std::sync::Arc;
+use vestibule_api::bodies::pricing::{
+    PromoCodeBody, PromoCodeInput, PromoCodeList, TicketTypeBody, TicketTypeList, TicketTypesInput,
+};
+use vestibule_cluster::CallError;
+use vestibule_engine::{Money, PromoCode, PromoEffect, ShowtimeId, TicketTypeId, normalise_promo_code};
+
+/// `GET /showtimes/{id}/ticket-types`, also of a draft.
+pub(super) async fn list_types(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let list = match app.pricing.get_ticket_types(caller, id).await {
+        Err(error) if error.is_not_found() => {
+            let draft = app.sales.get_own_draft(caller, id).await?;
+            let mut items = Vec::new();
+            if let Some(layout) = app.sales.draft_layout(&draft.outline).await? {
+                // After a change of the draft's currency, a type is listed in the one in which it was entered.
+                for (spec, number) in draft.outline.ticket_types.iter().zip(1..=u8::MAX) {
+                    let entered = spec.prices.values().next().map(|price| price.currency);
+                    let Some(currency) = entered.or(draft.outline.price_currency()) else { continue };
+                    let mut body = TicketTypeBody::list(&[spec.resolve(&layout.map, currency)?], &layout.map, currency);
+                    body.iter_mut().for_each(|body| body.ticket_type = number);
+                    items.append(&mut body);
+                }
+            }
+            TicketTypeList::new(draft.version, items)
+        }
+        found => {
+            let (showtime, options) = found?;
+            let items = TicketTypeBody::list(&options.types, &showtime.layout.map, showtime.info.currency);
+            TicketTypeList::new(options.version, items)
+        }
+    };
+    json(StatusCode::OK, &list)
+}
+
+/// `POST /showtimes/{id}/ticket-types`, also of a draft.
+pub(super) async fn set_types(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<TicketTypesInput>,
+) -> Result<Response, Problem> {
+    let specs: Vec<TicketTypeSpec> = input.items.into_iter().map(TicketTypeSpec::from).collect();
+    let is_replayed = match app.pricing.set_ticket_types(caller, id, &key, input.version, &specs).await {
+        Err(error) if error.is_not_found() => {
+            let mut draft = app.sales.get_own_draft(caller, id).await?;
+            if !app.pricing.is_available().await? {
+                return Err(ServiceError::from(CallError::Upgrading).into());
+            }
+            (draft.version, draft.outline.ticket_types) = (input.version, specs);
+            let layout = app.sales.draft_layout(&draft.outline).await?;
+            draft.outline.resolve_ticket_types(layout.as_deref())?;
+            app.sales.save_draft(caller, &key, &draft).await?.replayed
+        }
+        written => written?.replayed,
+    };
+    Ok(replayed(list_types(State(app), Id(id), caller).await?, is_replayed))
+}
+
+/// `GET /showtimes/{id}/promo-codes`
+pub(super) async fn list_codes(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
+    json(StatusCode::OK, &PromoCodeList::new(&app.pricing.list_promo_codes(caller, id).await?, showtime.info.currency))
+}
+
+/// `POST /showtimes/{id}/promo-codes`
+pub(super) async fn save_code(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<PromoCodeInput>,
+) -> Result<Response, Problem> {
+    let currency = app.ctx.get_own_showtime(caller, id).await?.1.info.currency;
+    let effect = match (input.percent_off, input.amount_off.map(Money::from), input.unlocks_ticket_type) {
+        (Some(percent), None, None) => PromoEffect::Percent(percent),
+        (None, Some(money), None) if money.currency == currency => PromoEffect::Amount(money.amount),
+        (None, Some(_), None) => return Err(out_of_bounds("amountOff", format!("expected {currency}")).into()),
+        (None, None, Some(number)) => PromoEffect::Unlock(TicketTypeId(number)),
+        _ => {
+            let reason = "expected exactly one of percentOff, amountOff and unlocksTicketType";
+            return Err(out_of_bounds("percentOff", reason).into());
+        }
+    };
+    let (code, until) = (normalise_promo_code(&input.code), input.ends_at.map(|time| time.0));
+    let promo = PromoCode { code, effect, uses_max: input.max_uses, until };
+    let written = app.pricing.save_promo_code(caller, id, &key, &promo).await?;
+    let codes = app.pricing.list_promo_codes(caller, id).await?;
+    let saved = codes.iter().find(|view| view.promo.code == promo.code);
+    let saved = saved.ok_or_else(|| Problem::internal("a saved promo code is missing"))?;
+    Ok(replayed(json(StatusCode::OK, &PromoCodeBody::new(saved, currency))?, written.replayed))
+}

@@ -1,0 +1,87 @@
+//! Reads and changes a showtime's promo codes.
+
+use super::service::PricingService;
+use super::ticket_types::find_by_name;
+use crate::common::audit_notes;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::write_result::WriteResult;
+use crate::tokens::Caller;
+use vestibule_engine::{
+    PRICE_MAX, PromoCode, PromoCodeView, PromoEffect, PutPromoCode, ShardCommand, ShowtimeId, TicketType,
+};
+
+/// A code of a showtime with the types `from`, for one with the types `to`. `None` if that lacks the type it unlocks.
+pub(super) fn for_other_types(promo: &PromoCode, from: &[TicketType], to: &[TicketType]) -> Option<PromoCode> {
+    let effect = match promo.effect {
+        PromoEffect::Unlock(it) if from != to => PromoEffect::Unlock(find_by_name(to, &it.find_in(from)?.name)?),
+        effect => effect,
+    };
+    Some(PromoCode { effect, ..promo.clone() })
+}
+
+impl PricingService {
+    /// The codes of a showtime of the caller's organisation, in alphabetical order.
+    pub(crate) async fn list_promo_codes(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Vec<PromoCodeView>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        Ok(self.ctx.cluster.promo_codes(id).await?)
+    }
+
+    /// Creates or replaces a code, which keeps its uses.
+    pub(crate) async fn save_promo_code(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        promo: &PromoCode,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        // The engine's messages name its own fields.
+        let (field, is_valid) = match promo.effect {
+            PromoEffect::Percent(percent) => ("percentOff", (1..=100).contains(&percent)),
+            PromoEffect::Amount(amount) => ("amountOff", (1..=PRICE_MAX).contains(&amount)),
+            PromoEffect::Unlock(it) => {
+                ("unlocksTicketType", it.find_in(&self.ctx.cluster.pricing_options(id).await?.types).is_some())
+            }
+        };
+        if !is_valid {
+            let reason = "expected 1 to 100 percent, a positive amount, or one of the showtime's ticket types";
+            return Err(out_of_bounds(field, reason));
+        }
+        let command = ShardCommand::PutPromoCode(PutPromoCode { showtime: id, promo: promo.clone() });
+        let written = self.change(&showtime, key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        audit_notes::change("promo-code", "", promo.code.as_str());
+        Ok(written)
+    }
+
+    /// Saves a code of the showtime `from` in another date of the event, where it has a limit of its own.
+    pub(crate) async fn copy_promo_code(
+        &self,
+        caller: Caller,
+        (from, to): (ShowtimeId, ShowtimeId),
+        promo: &PromoCode,
+    ) -> Result<(), ServiceError> {
+        let (source, source_options) = self.get_ticket_types(caller, from).await?;
+        let (target, target_options) = self.get_ticket_types(caller, to).await?;
+        if matches!(promo.effect, PromoEffect::Amount(_)) && source.info.currency != target.info.currency {
+            return Err(out_of_bounds("amountOff", "the other date has a different currency"));
+        }
+        let promo = for_other_types(promo, &source_options.types, &target_options.types)
+            .ok_or_else(|| out_of_bounds("unlocksTicketType", "the other date has no such ticket type"))?;
+        self.save_promo_code(caller, to, &IdempotencyKey::new(None), &promo).await.map(drop)
+    }
+
+    /// Ends a code now, unless the showtime lacks it or it has ended.
+    pub(crate) async fn end_promo_code(&self, caller: Caller, id: ShowtimeId, code: &str) -> Result<(), ServiceError> {
+        let (codes, now) = (self.list_promo_codes(caller, id).await?, self.ctx.clock.now());
+        let is_running = |promo: &PromoCode| promo.code == code && promo.until.is_none_or(|until| until > now);
+        let Some(promo) = codes.into_iter().map(|view| view.promo).find(is_running) else { return Ok(()) };
+        audit_notes::action("promo-code-end");
+        let ended = PromoCode { until: Some(now), ..promo };
+        self.save_promo_code(caller, id, &IdempotencyKey::new(None), &ended).await.map(drop)
+    }
+}

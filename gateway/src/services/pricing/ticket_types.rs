@@ -1,0 +1,92 @@
+//! Reads and changes a showtime's ticket types.
+
+use super::service::PricingService;
+use super::ticket_type_spec::TicketTypeSpec;
+use crate::cache::Showtime;
+use crate::common::audit_notes;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::write_result::WriteResult;
+use crate::tokens::Caller;
+use std::sync::Arc;
+use vestibule_engine::{Money, PricingOptions, SetTicketTypes, ShardCommand, ShowtimeId, TicketType, TicketTypeId};
+
+/// The type with this name, preferring one that is on sale.
+pub(super) fn find_by_name(types: &[TicketType], name: &str) -> Option<TicketTypeId> {
+    let named = types.iter().zip(1..=u8::MAX).filter(|(it, _)| it.name.eq_ignore_ascii_case(name));
+    named.min_by_key(|(it, _)| it.is_retired).map(|(_, number)| TicketTypeId(number))
+}
+
+impl PricingService {
+    /// A showtime of the caller's organisation, with its uncached ticket types.
+    pub(crate) async fn get_ticket_types(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<(Arc<Showtime>, PricingOptions), ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        Ok((showtime, self.ctx.cluster.pricing_options(id).await?))
+    }
+
+    /// Replaces the types. Fails if they have changed since `version`.
+    pub(crate) async fn set_ticket_types(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        version: u64,
+        specs: &[TicketTypeSpec],
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let (showtime, before) = self.get_ticket_types(caller, id).await?;
+        let (map, currency) = (&showtime.layout.map, showtime.info.currency);
+        let types = TicketTypeSpec::resolve_all(specs, map, currency)?;
+        let request = key.request_id(&*self.ctx.ids, caller.organiser()?.user);
+        let command = ShardCommand::SetTicketTypes(SetTicketTypes { showtime: id, version, types: types.clone() });
+        let written = self.change(&showtime, request, command).await?;
+        for (old, new) in before.types.iter().zip(&types) {
+            for (category, (&from, &to)) in map.categories.iter().zip(old.prices.iter().zip(&new.prices)) {
+                if let (Some(from), Some(to)) = (from, to) {
+                    let [from, to] = [from, to].map(|amount| Money { amount, currency });
+                    audit_notes::price(&format!("{}, {}", new.name, category.name), from, to);
+                }
+            }
+        }
+        Ok(written)
+    }
+
+    /// Changes the type `edited`, or adds a type. Repeating it changes nothing.
+    pub(crate) async fn save_ticket_type(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        version: u64,
+        edited: Option<TicketTypeId>,
+        spec: &TicketTypeSpec,
+    ) -> Result<(), ServiceError> {
+        let (showtime, options) = self.get_ticket_types(caller, id).await?;
+        let of = |it: &TicketType| TicketTypeSpec::of(it, &showtime.layout.map, showtime.info.currency);
+        let mut specs: Vec<TicketTypeSpec> = options.types.iter().map(of).collect();
+        match edited.and_then(|it| usize::from(it.0).checked_sub(1)).filter(|&index| index < specs.len()) {
+            Some(index) => specs[index] = spec.clone(),
+            None if specs.contains(spec) => {}
+            None => specs.push(spec.clone()),
+        }
+        self.set_ticket_types(caller, id, &IdempotencyKey::new(None), version, &specs).await.map(drop)
+    }
+
+    /// Saves a type in another date of the event, where it replaces the type with its former or its new name.
+    pub(crate) async fn copy_ticket_type(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        former_name: &str,
+        spec: &TicketTypeSpec,
+    ) -> Result<(), ServiceError> {
+        let (_, PricingOptions { version, types, .. }) = self.get_ticket_types(caller, id).await?;
+        let edited = find_by_name(&types, former_name).or_else(|| find_by_name(&types, &spec.name));
+        if edited.is_none() && spec.is_retired {
+            return Ok(());
+        }
+        self.save_ticket_type(caller, id, version, edited, spec).await
+    }
+}

@@ -1,0 +1,78 @@
+//! Samples of the organiser's ticket types and promo codes.
+
+use super::queue_banner::copy_sample;
+use super::{OPENING, Sample, euros, moment, show};
+use vestibule_web::View;
+use vestibule_web::views::{
+    DescribeShow, Forms, PageDetails, PlannedTypeRow, PricingPage, PromoCodeRow, TicketTypeRow,
+};
+
+fn full_page() -> PricingPage {
+    let row = |name: &str, audience, prices: [Option<i64>; 2]| TicketTypeRow {
+        name: name.to_owned(),
+        prices: prices.map(|price| price.map(euros)).into(),
+        audience,
+        ..TicketTypeRow::default()
+    };
+    let code =
+        |code: &str, uses, uses_max| PromoCodeRow { code: code.to_owned(), uses, uses_max, ..Default::default() };
+    PricingPage {
+        bands: vec![("Stalls".to_owned(), euros(72)), ("Circle".to_owned(), euros(48))],
+        currency: "EUR".to_owned(),
+        version: 4,
+        types: vec![
+            TicketTypeRow {
+                condition: "Student ID".to_owned(),
+                per_order_max: Some(4),
+                tax_percent: Some("5.5".to_owned()),
+                ..row("Concession", "anybody", [Some(54), Some(36)])
+            },
+            row("Companion", "companion", [Some(0), Some(0)]),
+            row("Member", "code", [Some(60), None]),
+            TicketTypeRow { is_retired: true, ..row("School class", "counter", [None, Some(12)]) },
+        ],
+        codes: vec![
+            PromoCodeRow { percent: Some(10), ..code("FRIENDS10", 37, Some(100)) },
+            PromoCodeRow { unlocks: Some("Member".to_owned()), ..code("MEMBERS", 20, Some(20)) },
+            PromoCodeRow {
+                amount: Some(euros(5)),
+                until: Some(moment(OPENING)),
+                has_ended: true,
+                ..code("RADIO", 8, None)
+            },
+        ],
+        other_dates: 3,
+        ..PricingPage::default()
+    }
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    let editor = |editor, edited: &str| PricingPage { editor, edited: edited.to_owned(), ..full_page() };
+    let type_errors = [("type-name", "type-name"), ("type-price-0", "type-prices"), ("type-tax", "type-tax")];
+    let code_errors = [("promo-code", "promo-code"), ("promo-value", "promo-percent"), ("promo-max", "promo-max")];
+    let pages: [(&str, PricingPage, &[(&str, &'static str)]); 8] = [
+        ("empty", PricingPage { types: Vec::new(), codes: Vec::new(), ..full_page() }, &[]),
+        ("ticket-type", full_page(), &[]),
+        ("promo-code", full_page(), &[]),
+        ("promo-ended", full_page(), &[]),
+        ("new-type", editor("type", ""), &type_errors),
+        ("edit-type", PricingPage { has_conflict: true, ..editor("type", "1") }, &[]),
+        ("new-code", editor("code", ""), &code_errors),
+        (
+            "edit-code",
+            PricingPage { failed_dates: vec![moment(OPENING)], ..editor("code", "FRIENDS10") },
+            &[("promo-value", "promo-unlock")],
+        ),
+    ];
+    for (name, page, errors) in pages {
+        let (mut forms, mut details, mut frame) = (Forms::default(), PageDetails::default(), samples[0].frame.clone());
+        forms.wrong.extend(errors.iter().map(|&(field, error)| (field.to_owned(), error)));
+        (forms.done, details.organiser.change.pricing) = (Some(name.to_owned()), Some(page));
+        frame.path = format!("/organiser/showtimes/{}/pricing", show().showtime);
+        let view = View::DescribeShow(DescribeShow { show: show(), forms, zones: Vec::new() });
+        samples.push(Sample { name: format!("pricing-{name}"), view, frame, details });
+    }
+    let row = |name: &str, price: &str| PlannedTypeRow { name: name.to_owned(), prices: vec![price.to_owned(); 3] };
+    copy_sample(samples, "plan-prices-all", "types").details.organiser.planner.ticket_types =
+        vec![row("Concession", "36.00"), row("", ""), row("", "")];
+}

@@ -1,0 +1,78 @@
+//! The organiser's ticket types and promo codes.
+
+use crate::views::{Moment, Money};
+use serde::Serialize;
+
+/// A performance's ticket types and promo codes, or the form for one of them.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct PricingPage {
+    /// The name and the full price of each price band.
+    pub bands: Vec<(String, Money)>,
+    /// The ISO 4217 currency code.
+    pub currency: String,
+    /// The version of `types`.
+    pub version: u64,
+    /// The types, in the order of their numbers.
+    pub types: Vec<TicketTypeRow>,
+    /// The codes, in alphabetical order.
+    pub codes: Vec<PromoCodeRow>,
+    /// The open form: `type`, `code`, or empty for none.
+    pub editor: &'static str,
+    /// The number of the type, or the code, that the form changes. Empty for a new one.
+    pub edited: String,
+    /// The number of the event's other upcoming performances.
+    pub other_dates: u64,
+    /// The performances that a change for all dates did not reach.
+    pub failed_dates: Vec<Moment>,
+    /// Whether somebody else changed the types after the form was loaded.
+    pub has_conflict: bool,
+}
+
+/// A ticket type in the organiser's list.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct TicketTypeRow {
+    /// The name.
+    pub name: String,
+    /// What the holder must show at the door.
+    pub condition: String,
+    /// The price in each band, where it is offered.
+    pub prices: Vec<Option<Money>>,
+    /// Who may choose it: `anybody`, `code`, `counter` or `companion`.
+    pub audience: &'static str,
+    /// The limit per order.
+    pub per_order_max: Option<u32>,
+    /// Its own tax rate.
+    pub tax_percent: Option<String>,
+    /// Whether it is no longer sold.
+    pub is_retired: bool,
+}
+
+/// A promo code in the organiser's list. It has one of `percent`, `amount` and `unlocks`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct PromoCodeRow {
+    /// The code.
+    pub code: String,
+    /// The discount in percent.
+    pub percent: Option<u8>,
+    /// The discount per order.
+    pub amount: Option<Money>,
+    /// The name of the ticket type that it unlocks.
+    pub unlocks: Option<String>,
+    /// The orders that use it.
+    pub uses: u32,
+    /// How many orders may use it.
+    pub uses_max: Option<u32>,
+    /// When it ends.
+    pub until: Option<Moment>,
+    /// Whether that time has passed.
+    pub has_ended: bool,
+}
+
+/// The form fields of a ticket type in the new sale wizard.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct PlannedTypeRow {
+    /// The name.
+    pub name: String,
+    /// The price in each band.
+    pub prices: Vec<String>,
+}
