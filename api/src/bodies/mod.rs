@@ -16,6 +16,7 @@ pub mod catalogue;
 pub mod check_in;
 pub mod cluster;
 pub mod compact_seat_map;
+pub mod counter;
 pub mod drafts;
 pub mod draw;
 pub mod health;

@@ -20,7 +20,7 @@ pub struct OrderBody {
     pub showtime_id: String,
     #[schema(value_type = OrderStates)]
     pub state: &'static str,
-    /// The address that the tickets are sent to.
+    /// The address that the tickets are sent to. Empty for a counter sale without one.
     pub email: String,
     /// The buyer's name, if it was given.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -54,6 +54,11 @@ pub struct PaymentBody {
     pub refund: bool,
 }
 
+/// An order's email address. It is empty for a counter sale without one, which the engine stores like an erased one.
+pub fn contact_email(order: &OrderView) -> &str {
+    if order.user.is_counter_customer() && order.email == vestibule_engine::ERASED_ADDRESS { "" } else { &order.email }
+}
+
 impl OrderBody {
     pub fn new(order: &OrderView, name: Option<&str>, seating: Seating<'_>) -> Self {
         let payments = order.payments.iter().map(|payment| PaymentBody {
@@ -68,7 +73,7 @@ impl OrderBody {
             hold_id: order.hold.to_string(),
             showtime_id: order.showtime.to_string(),
             state: order.state.as_str(),
-            email: order.email.clone(),
+            email: contact_email(order).to_owned(),
             name: name.map(str::to_owned),
             places: PlacesBody::new(&order.places, seating),
             total: order.total.into(),

@@ -10,6 +10,7 @@ mod amend;
 mod buyers;
 mod call;
 mod check_in;
+mod counter;
 mod identity;
 mod money;
 mod notifications;
@@ -91,6 +92,7 @@ const GROUPS: &[&[Group]] = &[
     rooms::GROUPS,
     pass_transfers::GROUPS,
     check_in::GROUPS,
+    counter::GROUPS,
     money::GROUPS,
     receipts::GROUPS,
     notifications::GROUPS,

@@ -5,6 +5,7 @@ mod blocked;
 mod box_office;
 mod cash_up;
 mod check_in;
+mod counter;
 mod entry;
 mod events;
 mod ledger;

@@ -91,7 +91,7 @@ pub(super) async fn release(
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
 
-fn hold_response(status: StatusCode, written: &WriteResult<HoldWithShowtime>) -> Result<Response, Problem> {
+pub(super) fn hold_response(status: StatusCode, written: &WriteResult<HoldWithShowtime>) -> Result<Response, Problem> {
     Ok(replayed(json(status, &hold_body(&written.value))?, written.replayed))
 }
 
@@ -112,7 +112,7 @@ fn with_seen_cookie(
     Ok(response)
 }
 
-fn parse_seat_request(input: HoldInput) -> Result<SeatRequest, Problem> {
+pub(super) fn parse_seat_request(input: HoldInput) -> Result<SeatRequest, Problem> {
     let accessible = input.accessible;
     match (input.seats, input.best, input.area, input.quantity) {
         (Some(labels), None, None, None) => Ok(SeatRequest::Seats { labels, accessible: accessible == Some(true) }),

@@ -7,6 +7,7 @@ use super::catalogue::CatalogueService;
 use super::check_in::CheckInService;
 use super::checkout::CheckoutService;
 use super::context::Context;
+use super::counter::CounterService;
 use super::inventory::InventoryService;
 use super::notifications::NotificationService;
 use super::operations::OperationsService;
@@ -47,6 +48,7 @@ pub(crate) struct AppState {
     pub(crate) bank_transfers: Arc<BankTransferService>,
     pub(crate) checkout: Arc<CheckoutService>,
     pub(crate) passes: Arc<PassService>,
+    pub(crate) counter: Arc<CounterService>,
     pub(crate) back_office: Arc<BackOfficeService>,
     pub(crate) check_in: Arc<CheckInService>,
     pub(crate) receipts: Arc<ReceiptService>,
@@ -82,6 +84,7 @@ impl AppState {
         let checkout = CheckoutService::new(&ctx, &notifications, &sessions, &queue, &sales, &inventory, &payments);
         let passes = PassService::new(&ctx, &notifications, &payments, &checkout);
         let back_office = BackOfficeService::new(&ctx, &sales, &payments);
+        let counter = CounterService::new(&ctx, &notifications, &payments);
         let check_in = CheckInService::new(&ctx, &organisations);
         let receipts = ReceiptService::new(&ctx, &notifications, &back_office);
         Self {
@@ -105,6 +108,7 @@ impl AppState {
             bank_transfers,
             checkout,
             passes,
+            counter,
             back_office,
             check_in,
             receipts,

@@ -1,0 +1,166 @@
+//! Counter sales and seat exchanges.
+
+use crate::bodies::quotes::{QuoteBody, TicketChoice};
+use crate::bodies::seating::Seating;
+use crate::money::{MoneyBody, MoneyInput};
+use crate::time::Time;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use vestibule_engine::{ExchangeQuote, Settlement, Tender};
+
+/// A counter hold with its ticket types and promo code.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct CounterQuoteInput {
+    pub hold_id: String,
+    /// The ticket types. Places that are not named have the full price.
+    #[serde(default)]
+    #[schema(max_items = 100)]
+    pub tickets: Vec<TicketChoice>,
+    pub promo_code: Option<String>,
+}
+
+/// A sale at the counter.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct CounterSaleInput {
+    /// A counter hold.
+    pub hold_id: String,
+    /// The ticket types. Places that are not named have the full price.
+    #[serde(default)]
+    #[schema(max_items = 100)]
+    pub tickets: Vec<TicketChoice>,
+    pub promo_code: Option<String>,
+    /// The quoted total.
+    pub expected_total: MoneyInput,
+    pub method: CounterSaleMethod,
+    /// With `invoice`: the payment deadline. By default that of a bank transfer, or else 14 days, but no later than the
+    /// start of the showtime.
+    pub pay_by: Option<Time>,
+    /// The address that the tickets are sent to.
+    pub email: Option<String>,
+    /// The customer's name.
+    pub name: Option<String>,
+}
+
+/// How a counter sale is paid. An invoiced order has no valid passes until its bank transfer is recorded.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum CounterSaleMethod {
+    Cash,
+    Terminal,
+    Invoice,
+}
+
+impl CounterSaleMethod {
+    /// How the money changes hands. `None` for an invoice.
+    pub const fn tender(self) -> Option<Tender> {
+        match self {
+            Self::Cash => Some(Tender::Cash),
+            Self::Terminal => Some(Tender::Terminal),
+            Self::Invoice => None,
+        }
+    }
+}
+
+/// Complimentary tickets.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ComplimentarySaleInput {
+    /// A counter hold.
+    pub hold_id: String,
+    /// The ticket types. Places that are not named have the full price.
+    #[serde(default)]
+    #[schema(max_items = 100)]
+    pub tickets: Vec<TicketChoice>,
+    /// The quoted total, which is waived.
+    pub expected_total: MoneyInput,
+    /// Why the tickets are free.
+    #[schema(min_length = 1, max_length = 200)]
+    pub reason: String,
+    /// The address that the tickets are sent to.
+    pub email: Option<String>,
+    /// The guest's name.
+    pub name: Option<String>,
+}
+
+/// Passes of an order, and the counter hold whose places would replace them.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ExchangeQuoteInput {
+    /// 1 to 100 unused passes that the buyer has.
+    pub pass_ids: Vec<String>,
+    /// A counter hold in the order's showtime.
+    pub hold_id: String,
+    /// The types of the new tickets. Places that are not named have the full price.
+    #[serde(default)]
+    #[schema(max_items = 100)]
+    pub tickets: Vec<TicketChoice>,
+}
+
+/// An exchange of seats.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ExchangeInput {
+    /// 1 to 100 unused passes that the buyer has.
+    pub pass_ids: Vec<String>,
+    /// A counter hold in the order's showtime.
+    pub hold_id: String,
+    /// The types of the new tickets. Places that are not named have the full price.
+    #[serde(default)]
+    #[schema(max_items = 100)]
+    pub tickets: Vec<TicketChoice>,
+    /// The quoted difference, also if it is waived.
+    pub expected_difference: MoneyInput,
+    pub settlement: ExchangeSettlement,
+}
+
+/// What happens to the difference: `cash` and `terminal` take it or pay it out at the counter, `refund` makes a negative
+/// one due like any refund, and `waive` moves no money.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum ExchangeSettlement {
+    Cash,
+    Terminal,
+    Refund,
+    Waive,
+}
+
+impl From<ExchangeSettlement> for Settlement {
+    fn from(settlement: ExchangeSettlement) -> Self {
+        match settlement {
+            ExchangeSettlement::Cash => Self::Now(Tender::Cash),
+            ExchangeSettlement::Terminal => Self::Now(Tender::Terminal),
+            ExchangeSettlement::Refund => Self::Refund,
+            ExchangeSettlement::Waive => Self::Waive,
+        }
+    }
+}
+
+/// The price of an exchange.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ExchangeQuoteBody {
+    /// The new tickets, which inherit the discount of the old ones.
+    pub quote: QuoteBody,
+    /// The price of the old tickets.
+    pub old_total: MoneyBody,
+    /// Positive if the customer owes it, negative if the customer gets it back.
+    pub difference: MoneyBody,
+}
+
+impl ExchangeQuoteBody {
+    /// Describes a quote. The prices of `seating` are not used.
+    pub fn new(quote: &ExchangeQuote, seating: Seating<'_>) -> Self {
+        let (old_total, difference) = (quote.old.into(), quote.difference.into());
+        Self { quote: QuoteBody::new(&quote.new, seating), old_total, difference }
+    }
+}

@@ -1,0 +1,193 @@
+//! API handlers for counter sales and seat exchanges.
+
+use super::holds::{hold_response, parse_seat_request};
+use super::orders::order_response;
+use crate::common::error::no_such_hold;
+use crate::common::idempotency::IdempotencyKey;
+use crate::http::extract::{Body, Id, NoBody};
+use crate::http::language::ReaderLanguage;
+use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{
+    AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, parse_pass_ids, ticket_types_by_spot,
+};
+use crate::tokens::Caller;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use http::StatusCode;
+use std::sync::Arc;
+use vestibule_api::bodies::counter::{
+    ComplimentarySaleInput, CounterQuoteInput, CounterSaleInput, ExchangeInput, ExchangeQuoteBody, ExchangeQuoteInput,
+};
+use vestibule_api::bodies::holds::{ChangeInput, HoldInput};
+use vestibule_api::bodies::quotes::{QuoteBody, TicketChoice};
+use vestibule_engine::{CounterPayment, HoldId, OrderId, ShowtimeId, TicketSelection};
+
+/// `POST /showtimes/{id}/counter-holds`
+pub(super) async fn create_hold(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<HoldInput>,
+) -> Result<Response, Problem> {
+    let written = app.counter.create_hold(caller, id, parse_change(Some(input), None)?, &key).await?;
+    hold_response(StatusCode::CREATED, &written)
+}
+
+/// `PATCH /counter-holds/{id}`
+pub(super) async fn change_hold(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<HoldId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<ChangeInput>,
+) -> Result<Response, Problem> {
+    let written = app.counter.change_hold(caller, id, parse_change(input.add, input.remove)?, &key).await?;
+    hold_response(StatusCode::OK, &written)
+}
+
+/// `DELETE /counter-holds/{id}`
+pub(super) async fn release_hold(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<HoldId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    _: NoBody,
+) -> Result<Response, Problem> {
+    let written = app.counter.release_hold(caller, id, &key).await?;
+    Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
+}
+
+/// `POST /showtimes/{id}/counter-quotes`
+pub(super) async fn quote(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    Body(input): Body<CounterQuoteInput>,
+) -> Result<Response, Problem> {
+    let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
+    let types = ticket_types_by_spot(&input.tickets, &showtime.layout)?;
+    let selection = TicketSelection { types, promo_code: input.promo_code };
+    let quote = app.counter.quote(caller, id, parse_hold_id(&input.hold_id)?, selection).await?;
+    json(StatusCode::OK, &QuoteBody::new(&quote, showtime.seating(&[])))
+}
+
+/// `POST /showtimes/{id}/counter-sales`
+pub(super) async fn sell(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    ReaderLanguage(language): ReaderLanguage,
+    Body(input): Body<CounterSaleInput>,
+) -> Result<Response, Problem> {
+    let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
+    let payment = match (input.method.tender(), input.pay_by) {
+        (Some(tender), None) => CounterPayment::Now(tender),
+        (Some(_), Some(_)) => return Err(Problem::malformed("payBy needs the method invoice").with("field", "payBy")),
+        (None, Some(pay_by)) => CounterPayment::Invoice { pay_by: pay_by.0 },
+        (None, None) => CounterPayment::Invoice { pay_by: app.counter.invoice_deadline(&showtime).await? },
+    };
+    let types = ticket_types_by_spot(&input.tickets, &showtime.layout)?;
+    let sale = CounterSale {
+        hold: parse_hold_id(&input.hold_id)?,
+        selection: TicketSelection { types, promo_code: input.promo_code },
+        expected_total: input.expected_total.into(),
+        payment,
+        email: input.email,
+        name: input.name,
+        language,
+    };
+    let written = app.counter.sell(caller, id, sale, &key).await?;
+    order_response(StatusCode::CREATED, &written.value, written.replayed)
+}
+
+/// `POST /showtimes/{id}/complimentary-sales`. It is a route of its own because only these sales are audited.
+pub(super) async fn give_complimentary(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    ReaderLanguage(language): ReaderLanguage,
+    Body(input): Body<ComplimentarySaleInput>,
+) -> Result<Response, Problem> {
+    let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
+    let sale = CounterSale {
+        hold: parse_hold_id(&input.hold_id)?,
+        selection: TicketSelection { types: ticket_types_by_spot(&input.tickets, &showtime.layout)?, promo_code: None },
+        expected_total: input.expected_total.into(),
+        payment: CounterPayment::Complimentary { reason: input.reason },
+        email: input.email,
+        name: input.name,
+        language,
+    };
+    let written = app.counter.sell(caller, id, sale, &key).await?;
+    order_response(StatusCode::CREATED, &written.value, written.replayed)
+}
+
+/// `POST /orders/{id}/void`
+pub(super) async fn void_sale(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    _: NoBody,
+) -> Result<Response, Problem> {
+    let written = app.counter.void_sale(caller, id, &key).await?;
+    order_response(StatusCode::OK, &written.value, written.replayed)
+}
+
+/// `POST /orders/{id}/exchange-quotes`
+pub(super) async fn quote_exchange(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    Body(input): Body<ExchangeQuoteInput>,
+) -> Result<Response, Problem> {
+    let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
+    let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
+    let quote = app.counter.quote_exchange(caller, &order, wanted).await?;
+    json(StatusCode::OK, &ExchangeQuoteBody::new(&quote, order.showtime.seating(&[])))
+}
+
+/// `POST /orders/{id}/exchanges`
+pub(super) async fn exchange_seats(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<ExchangeInput>,
+) -> Result<Response, Problem> {
+    let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
+    let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
+    let terms = (input.expected_difference.into(), input.settlement.into());
+    let written = app.counter.exchange_seats(caller, &order, wanted, terms, &key).await?;
+    order_response(StatusCode::OK, &written.value, written.replayed)
+}
+
+fn parse_hold_id(text: &str) -> Result<HoldId, Problem> {
+    text.parse().map_err(|_| no_such_hold().into())
+}
+
+fn parse_change(mut add: Option<HoldInput>, remove: Option<HoldInput>) -> Result<CounterHoldChange, Problem> {
+    if add.iter().chain(&remove).any(|part| part.code.is_some()) {
+        return Err(Problem::malformed("the counter needs no code: name the channel instead").with("field", "code"));
+    }
+    let channel = add.as_mut().and_then(|add| add.channel.take());
+    let (add, remove) = (add.map(parse_seat_request).transpose()?, remove.map(parse_seat_request).transpose()?);
+    Ok(CounterHoldChange { add, remove, channel })
+}
+
+fn parse_exchange(
+    order: &OrderWithShowtime,
+    pass_ids: &[String],
+    hold: &str,
+    tickets: &[TicketChoice],
+) -> Result<ExchangeRequest, Problem> {
+    Ok(ExchangeRequest {
+        spots: parse_pass_ids(order.order.order, pass_ids)?,
+        hold: parse_hold_id(hold)?,
+        types: ticket_types_by_spot(tickets, &order.showtime.layout)?,
+    })
+}

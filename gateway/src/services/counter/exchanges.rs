@@ -1,0 +1,73 @@
+//! Seat exchanges within one showtime.
+
+use super::service::{CounterService, payment_id_of};
+use crate::common::audit_notes;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::orders::{OrderWithShowtime, extract_order};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::Caller;
+use vestibule_engine::{
+    Exchange, ExchangeQuote, ExchangeSeats, HoldId, Money, Settlement, ShardCommand, SpotId, TicketTypeId,
+};
+
+/// The lines of an order to void, and the counter hold whose places replace them.
+#[derive(Debug, Clone)]
+pub(crate) struct ExchangeRequest {
+    pub(crate) spots: Vec<SpotId>,
+    pub(crate) hold: HoldId,
+    pub(crate) types: Vec<(SpotId, TicketTypeId)>,
+}
+
+impl CounterService {
+    pub(crate) async fn quote_exchange(
+        &self,
+        caller: Caller,
+        order: &OrderWithShowtime,
+        wanted: ExchangeRequest,
+    ) -> Result<ExchangeQuote, ServiceError> {
+        let exchange = self.resolve_exchange(caller, order, wanted).await?;
+        Ok(self.ctx.cluster.exchange_quote(exchange).await?)
+    }
+
+    /// Exchanges seats, and settles the difference that the clerk saw.
+    pub(crate) async fn exchange_seats(
+        &self,
+        caller: Caller,
+        order: &OrderWithShowtime,
+        wanted: ExchangeRequest,
+        (difference, settlement): (Money, Settlement),
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        key.required()?;
+        let exchange = self.resolve_exchange(caller, order, wanted).await?;
+        let request = key.request_id(&*self.ctx.ids, caller.user);
+        let command = ShardCommand::ExchangeSeats(Box::new(ExchangeSeats {
+            exchange,
+            clerk: caller.user,
+            expected_difference: difference,
+            settlement,
+            payment_id: payment_id_of(request),
+        }));
+        let applied = self.ctx.cluster.shard(order.showtime.group(), request, command).await?;
+        let WriteResult { value, replayed, index } = applied.into_write_result(None, extract_order)?;
+        match (settlement, difference.amount) {
+            (_, 0) => {}
+            (Settlement::Waive, _) => audit_notes::action("exchange-waived"),
+            (_, 1..) => audit_notes::amount("payment", difference),
+            (_, amount) => audit_notes::amount("refund", Money { amount: amount.saturating_neg(), ..difference }),
+        }
+        Ok(WriteResult { value: self.ctx.with_showtime(value, order.name.clone()).await?, replayed, index })
+    }
+
+    /// The hold must be in the order's showtime, so this also checks that the order is the caller's organisation's.
+    async fn resolve_exchange(
+        &self,
+        caller: Caller,
+        order: &OrderWithShowtime,
+        ExchangeRequest { spots, hold, types }: ExchangeRequest,
+    ) -> Result<Exchange, ServiceError> {
+        let (customer, _) = self.get_customer(caller, hold, Some(order.order.showtime)).await?;
+        Ok(Exchange { order: order.order.order, spots, hold, customer, types })
+    }
+}

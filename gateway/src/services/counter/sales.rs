@@ -1,0 +1,125 @@
+//! Quoting, selling and voiding at the counter.
+
+use super::service::{CounterService, payment_id_of};
+use crate::cache::{SeatWrite, Showtime};
+use crate::common::audit_notes;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation;
+use crate::services::context::orders::{OrderWithShowtime, extract_order};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::Caller;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    CounterPayment, HoldId, Money, OrderId, OrderState, Quote, QuoteRequest, SellAtCounter, ShardAnswer, ShardCommand,
+    ShardQuery, ShowtimeId, TicketSelection, Timestamp, VoidSale,
+};
+use vestibule_web::Language;
+
+const DAY_MILLIS: u64 = 24 * 60 * 60 * 1_000;
+/// The days for paying an invoice, if the showtime offers no bank transfers online.
+const INVOICE_DAYS: u64 = 14;
+
+/// A sale as the clerk entered it.
+#[derive(Debug, Clone)]
+pub(crate) struct CounterSale {
+    pub(crate) hold: HoldId,
+    pub(crate) selection: TicketSelection,
+    pub(crate) expected_total: Money,
+    pub(crate) payment: CounterPayment,
+    pub(crate) email: Option<String>,
+    pub(crate) name: Option<String>,
+    /// The language of the customer's emails.
+    pub(crate) language: Language,
+}
+
+impl CounterService {
+    /// Prices a counter hold of this showtime.
+    pub(crate) async fn quote(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        hold: HoldId,
+        selection: TicketSelection,
+    ) -> Result<Quote, ServiceError> {
+        let (user, _) = self.get_customer(caller, hold, Some(id)).await?;
+        Ok(self.ctx.cluster.quote(QuoteRequest { hold, user, selection }).await?)
+    }
+
+    /// The default deadline of an invoice. It is the end of a day, so that a retry sends the same command.
+    pub(crate) async fn invoice_deadline(&self, showtime: &Showtime) -> Result<Timestamp, ServiceError> {
+        let now = self.ctx.clock.now();
+        if showtime.starts_at() <= now {
+            return Err(out_of_bounds("payBy", "the showtime has started, so an invoice needs its own deadline"));
+        }
+        let usual = Timestamp((now.0 / DAY_MILLIS + 1 + INVOICE_DAYS) * DAY_MILLIS - 1).min(showtime.starts_at());
+        Ok(self.payments.bank_transfer_deadline(showtime).await?.unwrap_or(usual))
+    }
+
+    /// Sells a counter hold. The hold is not read first, so a retry gets the original response.
+    pub(crate) async fn sell(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        sale: CounterSale,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        key.required()?;
+        let CounterSale { hold, selection, expected_total, payment, email, name, language } = sale;
+        let (customer, showtime) = self.get_customer(caller, hold, Some(id)).await?;
+        let email = email.as_deref().map(validation::parse_email).transpose()?;
+        let name = name.as_deref().map(validation::parse_buyer_name).transpose()?;
+        if let CounterPayment::Complimentary { reason } = &payment {
+            validation::check_name("reason", reason)?;
+        }
+        let (request, has_email) = (key.request_id(&*self.ctx.ids, caller.user), email.is_some());
+        let command = ShardCommand::SellAtCounter(Box::new(SellAtCounter {
+            hold,
+            customer,
+            clerk: caller.user,
+            selection,
+            expected_total,
+            payment,
+            payment_id: payment_id_of(request),
+            email,
+            name: name.clone(),
+        }));
+        let applied = self.ctx.cluster.shard(hold.group(), request, command).await?;
+        let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
+        if !replayed && order.state == OrderState::Completed {
+            showtime.record_write(SeatWrite::Purchased(order.order));
+        }
+        if has_email {
+            self.notifications.record_order_language(order.order, language).await?;
+        }
+        Ok(WriteResult { value: self.ctx.with_showtime(order, name).await?, replayed, index })
+    }
+
+    /// The order that a counter hold has become, if it was sold.
+    pub(crate) async fn find_sale(&self, caller: Caller, hold: HoldId) -> Result<Option<OrderId>, ServiceError> {
+        let (user, showtime) = self.get_customer(caller, hold, None).await?;
+        let query = ShardQuery::Buyer { showtime: showtime.id(), user };
+        match self.ctx.cluster.ask_shard(hold.group(), &query, Consistency::Linearizable).await? {
+            (ShardAnswer::Buyer(Some(buyer)), _) => Ok(buyer.orders.last().copied()),
+            _ => Ok(None),
+        }
+    }
+
+    /// Undoes a counter sale.
+    pub(crate) async fn void_sale(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let (before, _) = self.ctx.get_organisation_order(caller, id).await?;
+        let request = key.request_id(&*self.ctx.ids, caller.user);
+        let command = VoidSale { order: id, clerk: caller.user, refund_id: payment_id_of(request) };
+        let applied = self.ctx.cluster.shard(id.group(), request, ShardCommand::VoidSale(command)).await?;
+        let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
+        if order.refunded.amount > before.order.refunded.amount {
+            audit_notes::amount("refund", order.refunded);
+        }
+        Ok(WriteResult { value: self.ctx.with_showtime(order, before.name).await?, replayed, index })
+    }
+}
