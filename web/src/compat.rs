@@ -218,6 +218,7 @@ fn page_details(old: Details) -> PageDetails {
                 successor: old.successor,
                 payments_max: old.office.payments_max,
             },
+            counter: None,
             terms: TermsDetails {
                 has_email_limit: old.by_address,
                 other_dates: old.office.other_dates,
@@ -242,6 +243,8 @@ fn page_details(old: Details) -> PageDetails {
             order: OrderDetails {
                 corrections: Default::default(),
                 audit_entries: old.deeds,
+                can_exchange: false,
+                can_void: false,
                 notes: old.office.notes,
                 sale: Default::default(),
                 bounce: old.office.bounce,

@@ -69,6 +69,9 @@ fn template(view: &View, details: &PageDetails) -> &'static str {
     if let Some(page) = &details.waitlist.page {
         return page.template();
     }
+    if let Some(page) = &details.organiser.counter {
+        return page.template();
+    }
     match view {
         _ if details.room_exit.is_some() => "room-exit.html",
         View::Home(_) => "home.html",
@@ -186,6 +189,7 @@ fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
         View::SalesReport(_) => Serde(&details.report).into(),
         View::Money(_) => Serde(&details.finance).into(),
         View::Evenings(_) if details.cash_up.is_some() => Serde(&details.cash_up).into(),
+        View::Evenings(_) if details.counter.is_some() => Serde(&details.counter).into(),
         View::Evenings(_) if details.check_in.arrivals.is_some() => Serde(&details.check_in.arrivals).into(),
         View::Evenings(_) if details.check_in.scanner.is_some() => Serde(&details.check_in.scanner).into(),
         View::Evenings(_) if details.settings.is_some() => Serde(&details.settings).into(),

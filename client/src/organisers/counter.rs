@@ -4,7 +4,8 @@ use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
     Client, ComplimentarySale, CounterBasket, CounterSale, Error, Exchange, ExchangeQuote, ExchangeSettlement,
-    HoldChoice, HoldDetails, HoldId, HoldRequest, IdempotencyKey, Money, OrderDetails, OrderId, Quote, ShowtimeId, Token,
+    HoldChoice, HoldDetails, HoldId, HoldRequest, IdempotencyKey, Money, OrderDetails, OrderId, Quote, ShowtimeId,
+    Token,
 };
 use http::Method;
 use serde_json::json;

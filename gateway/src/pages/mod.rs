@@ -199,6 +199,12 @@ table! {
     POST "/organiser/settings/venues/new" Organisation(Sales, "venue") => organiser::venues::create;
     GET "/organiser/settings/venues/{venue}" Organisation(Sales) => organiser::venues::show_one;
     POST "/organiser/settings/venues/{venue}" Organisation(Sales, "venue") => organiser::venues::save;
+    GET "/organiser/box-office" Organisation(Counter) => organiser::counter::performances::list;
+    GET "/organiser/box-office/{showtime}" Organisation(Counter) => organiser::counter::handlers::show_page;
+    POST "/organiser/box-office/{showtime}" Organisation(Counter) => organiser::counter::handlers::submit;
+    POST "/organiser/box-office/{showtime}/complimentary" Organisation(Counter, "complimentary") => organiser::counter::handlers::give_complimentary;
+    POST "/organiser/box-office/{showtime}/void" Organisation(Counter, "void") => organiser::counter::handlers::void_sale;
+    POST "/organiser/box-office/{showtime}/exchange" Organisation(Counter, "exchange") => organiser::counter::handlers::exchange_seats;
     GET "/organiser/rooms" Organisation(Sales) => organiser::rooms::list;
     POST "/organiser/rooms" Organisation(Sales, "room") => organiser::rooms::create;
     GET "/organiser/rooms/{room}" Organisation(Sales) => organiser::rooms::show_one;

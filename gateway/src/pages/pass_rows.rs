@@ -63,6 +63,11 @@ pub(super) fn staff_rows(all: &OrderLines, layout: &Layout, zone: Option<&str>) 
     all.lines.iter().map(staff_row).filter(|row| row.sent_to.is_some() || row.is_used).collect()
 }
 
+/// Whether the box office can exchange a line: the buyer has it, paid for and unused.
+pub(super) fn can_exchange(line: &OrderLine) -> bool {
+    line.state == vestibule_engine::LineState::Valid && line.shows_code_to(PassHolder::Buyer) && !line.is_used
+}
+
 /// The confirmation that a successful form has put into the URL.
 pub(super) fn confirmation(query: &Query) -> Option<&'static str> {
     PASS_CONFIRMATIONS.into_iter().find(|known| Some(*known) == query.text("done"))

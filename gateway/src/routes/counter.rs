@@ -1,7 +1,7 @@
 //! API handlers for counter sales and seat exchanges.
 
 use super::holds::{hold_response, parse_seat_request};
-use super::orders::order_response;
+use super::orders::{order_body, order_response};
 use crate::common::error::no_such_hold;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
@@ -100,7 +100,7 @@ pub(super) async fn sell(
         language,
     };
     let written = app.counter.sell(caller, id, sale, &key).await?;
-    order_response(StatusCode::CREATED, &written.value, written.replayed)
+    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await)?, written.replayed))
 }
 
 /// `POST /showtimes/{id}/complimentary-sales`. It is a route of its own because only these sales are audited.
@@ -123,7 +123,7 @@ pub(super) async fn give_complimentary(
         language,
     };
     let written = app.counter.sell(caller, id, sale, &key).await?;
-    order_response(StatusCode::CREATED, &written.value, written.replayed)
+    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await)?, written.replayed))
 }
 
 /// `POST /orders/{id}/void`
@@ -135,7 +135,7 @@ pub(super) async fn void_sale(
     _: NoBody,
 ) -> Result<Response, Problem> {
     let written = app.counter.void_sale(caller, id, &key).await?;
-    order_response(StatusCode::OK, &written.value, written.replayed)
+    order_response(&app, &written.value, written.replayed).await
 }
 
 /// `POST /orders/{id}/exchange-quotes`
@@ -163,7 +163,7 @@ pub(super) async fn exchange_seats(
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
     let terms = (input.expected_difference.into(), input.settlement.into());
     let written = app.counter.exchange_seats(caller, &order, wanted, terms, &key).await?;
-    order_response(StatusCode::OK, &written.value, written.replayed)
+    order_response(&app, &written.value, written.replayed).await
 }
 
 fn parse_hold_id(text: &str) -> Result<HoldId, Problem> {

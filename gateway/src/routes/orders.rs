@@ -18,6 +18,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::order_lines::{OrderPassBody, OrderPassList};
+use vestibule_api::bodies::orders::contact_email;
 use vestibule_api::bodies::orders::{OrderBody, Payer, PlacesInput, RefundInput, RefundedBody};
 use vestibule_api::bodies::passes::{PassBody, PassState};
 use vestibule_api::bodies::quotes::{QuoteBody, QuoteInput};
@@ -186,7 +187,11 @@ pub(super) fn pass_body(
         code: pass.code,
         seat,
         area,
-        holder: received.map(|transfer| &transfer.email).or(name.as_ref()).unwrap_or(&order.email).clone(),
+        holder: received
+            .map(|transfer| &transfer.email)
+            .or(name.as_ref())
+            .map_or(contact_email(order), String::as_str)
+            .to_owned(),
         generation: pass.generation,
     };
     OrderPassBody::new(body, line.as_ref(), sent.as_ref())

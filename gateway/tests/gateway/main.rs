@@ -27,6 +27,7 @@ mod compact;
 mod concurrent_edits;
 mod conditional_changes;
 mod console;
+mod counter;
 mod dedicated_groups;
 mod demand;
 mod drafts;

@@ -132,7 +132,7 @@ async fn queue_actions_can_be_undone() {
 }
 
 /// A valid body for this call, if it needs one.
-fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
+fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> Value {
     match (right.method, right.path.strip_prefix("/api/v1").unwrap_or(right.path)) {
         ("POST", "/venues") => support::venue(),
         ("POST", "/rooms") => json!({"name": "Shop", "returnUrls": ["https://shop.example/"]}),
@@ -143,6 +143,19 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
             "eventId": event, "venueId": venue, "startsAt": "2026-12-24T19:30:00Z",
             "prices": {"Stalls": support::eur(100), "Circle": support::eur(100)},
         }),
+        ("POST", "/showtimes/{showtime}/counter-holds") => json!({"seats": ["Stalls-B-2"]}),
+        ("PATCH", "/counter-holds/{hold}") => json!({"add": {"seats": ["Stalls-B-3"]}}),
+        ("POST", "/showtimes/{showtime}/counter-quotes") => json!({"holdId": hold}),
+        ("POST", "/showtimes/{showtime}/counter-sales") => {
+            json!({"holdId": hold, "expectedTotal": support::eur(1), "method": "cash"})
+        }
+        ("POST", "/showtimes/{showtime}/complimentary-sales") => {
+            json!({"holdId": hold, "expectedTotal": support::eur(1), "reason": "Press"})
+        }
+        ("POST", "/orders/{order}/exchange-quotes") => json!({"passIds": [], "holdId": hold}),
+        ("POST", "/orders/{order}/exchanges") => {
+            json!({"passIds": [], "holdId": hold, "expectedDifference": support::eur(0), "settlement": "waive"})
+        }
         ("POST", "/showtimes/{showtime}/checkins") => json!({"door": "North", "code": "X", "nonce": "1"}),
         ("POST", "/showtimes/{showtime}/checkins/batch") => json!({"scans": []}),
         ("POST", "/showtimes/{showtime}/scanners") => json!({"door": "North"}),
@@ -220,6 +233,9 @@ async fn organisations_are_isolated() {
     pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
     let info = world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
     let (event, venue) = (info["eventId"].as_str().unwrap(), info["venueId"].as_str().unwrap());
+    let counter_holds = format!("/showtimes/{showtime}/counter-holds");
+    let counter_hold =
+        text(&fixture.staff("POST", &counter_holds, json!({"seats": ["Stalls-B-1"]})).await.json()["holdId"]);
     let own = world.organizer().await;
     let other = world.gateway.organizer_token("Opera").await.unwrap().token;
 
@@ -229,6 +245,7 @@ async fn organisations_are_isolated() {
         let path = right.path.replace("{showtime}", showtime).replace("{event}", event).replace("{venue}", venue);
         let path = path
             .replace("{order}", order["orderId"].as_str().unwrap())
+            .replace("{hold}", &counter_hold)
             .replace("{member}", &member)
             .replace("{invitation}", &text(&invitation["invitationId"]))
             .replace("{key}", &key)
@@ -260,7 +277,7 @@ async fn organisations_are_isolated() {
                 let call = call.header("content-type", "application/x-www-form-urlencoded");
                 return call.body(form).send().await.status;
             }
-            match body_of(&right, event, venue, &hook) {
+            match body_of(&right, event, venue, &hook, &counter_hold) {
                 Value::Null => call.send().await.status,
                 body => call.json(body).send().await.status,
             }

@@ -7,17 +7,20 @@ use crate::email_template::EmailTemplate;
 use crate::error::ComposeError;
 use crate::notice::{Notice, PendingTransfer, Repayment, RepaymentRoute};
 use crate::organisation::bank_details;
-use crate::passes::RETURN_REASON;
+use crate::passes::{RETURN_REASON, lines_if_supported};
 use crate::reader::ShowtimeSeats;
 use vestibule_engine::{
-    BY_CASH, BY_TERMINAL, BY_TRANSFER, Event, EventRecord, Money, News, OrderChanged, OrderId, OrderState, OrderView,
-    PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction, TransactionKind, TransactionState,
+    BY_CASH, BY_TERMINAL, BY_TRANSFER, CounterEntryKind, Event, EventRecord, Money, News, OrderChanged, OrderId,
+    OrderState, OrderView, PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction,
+    TransactionKind, TransactionState,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
 
 /// The engine's reason for a refund that is due because a payment does not settle its order.
 const WRONG_AMOUNT: &str = "the amount is not that of the order";
+/// The engine's reasons for the refunds of a voided sale and of an exchange, which have their own emails.
+const COUNTER_REASONS: [&str; 2] = ["the sale was voided", "the seats were exchanged"];
 
 impl Composer {
     /// Composes the email for an order event, if one is needed.
@@ -42,6 +45,9 @@ impl Composer {
                 return Ok(None);
             }
             Event::PaymentRefunded { refund, .. } if manual_refund(&history, refund).is_none() => return Ok(None),
+            Event::PaymentRefunded { refund, .. } if self.settles_void_or_exchange(order, refund).await? => {
+                return Ok(None);
+            }
             Event::BuyerInformed { news, .. } if self.has_opted_out(news, order.showtime, &order.email).await => {
                 return Ok(None);
             }
@@ -58,6 +64,13 @@ impl Composer {
         let mut email = self.compose_for(&record.event, booking, &occasion, order.email.clone()).await?;
         email.order = Some((id, self.reader().keys().await?.1.tag(id)));
         Ok(Some(email))
+    }
+
+    /// Whether a refund was paid out as part of a void or an exchange.
+    async fn settles_void_or_exchange(&self, order: &OrderView, refund: PaymentId) -> Result<bool, ComposeError> {
+        let Some(lines) = lines_if_supported(self.cluster(), order.order).await? else { return Ok(false) };
+        let kind = lines.counter.entries.iter().find(|entry| entry.payment == refund).map(|entry| entry.kind);
+        Ok(matches!(kind, Some(CounterEntryKind::Void | CounterEntryKind::Exchange)))
     }
 
     async fn news_reason(&self, news: News, facts: &OrderFacts<'_>) -> Result<Option<EmailReason>, ComposeError> {
@@ -131,6 +144,10 @@ impl OrderFacts<'_> {
             }
             Event::TransferReminderDue { .. } => self.notice("transfer-reminder", Vec::new()),
             Event::TransferDeadlineChanged { .. } => self.notice("transfer-deadline", Vec::new()),
+            Event::RefundDue { ref reason, .. } if COUNTER_REASONS.contains(&reason.as_str()) => None,
+            Event::SeatsExchanged { difference, .. } => self.exchanged(difference),
+            // A voided invoice is announced for its `OrderCanceled`.
+            Event::SaleVoided { .. } if order.state != OrderState::Canceled => self.notice("voided", Vec::new()),
             // The cancellation email covers these.
             Event::RefundDue { ref reason, .. } if show.is_canceled && *reason == show.reason => None,
             Event::OrderCanceled { .. } if show.is_canceled => None,
@@ -169,6 +186,15 @@ impl OrderFacts<'_> {
             }
             _ => None,
         }
+    }
+
+    /// Sends the tickets after an exchange, and announces a refund that was not paid out at the counter.
+    fn exchanged(&self, difference: Money) -> Option<EmailReason> {
+        let is_paid_out = self.order.payments.iter().any(|it| it.refund && it.at == self.at);
+        let back = self.repayment(Money { amount: -difference.amount, ..difference }).filter(|_| !is_paid_out);
+        let lines = back.map(|back| back.sentence(self.booking)).into_iter().collect();
+        let notice = Notice { name: "exchanged", lines, transfer: None, shows_tickets: true };
+        self.booking.has_tickets().then_some(EmailReason::Notice(notice))
     }
 
     /// Confirms a return.

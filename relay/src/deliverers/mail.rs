@@ -93,6 +93,8 @@ impl MailDeliverer {
                 | Event::TransferReminderDue { order, .. }
                 | Event::EntryReversed { order, .. }
                 | Event::TicketsWithdrawn { order }
+                | Event::SeatsExchanged { order, .. }
+                | Event::SaleVoided { order }
                 | Event::PassesReturned { order, .. }
                 | Event::RefundDue { order, .. }
                 | Event::PaymentRefunded { order, .. }

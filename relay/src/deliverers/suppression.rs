@@ -14,6 +14,7 @@ fn is_suppressible(event: &Event) -> bool {
         | Event::QueueRecalled { .. }
         | Event::WaitlistOffered { .. }
         | Event::TicketsWithdrawn { .. }
+        | Event::SaleVoided { .. }
         | Event::TransferredPassVoided { .. }
         | Event::PassesReturned { .. }
         | Event::RefundDue { .. }

@@ -20,7 +20,8 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     ticket-types promo-code-end \
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
-    webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details something-new";
+    webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \
+    complimentary void exchange exchange-waived something-new";
 /// Each change as `action|field|before|after|label`.
 const CHANGES: [&str; 17] = [
     "prices|price|€48|€52.50|Stalls",

@@ -12,6 +12,8 @@ mod cash_up;
 mod check_in;
 #[path = "cluster.rs"]
 mod cluster;
+#[path = "counter.rs"]
+mod counter;
 #[path = "details.rs"]
 mod details;
 #[path = "identity.rs"]
@@ -179,6 +181,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     seat_selection::add_all(&mut samples);
     office::add_all(&mut samples);
     check_in::add_all(&mut samples, language);
+    counter::add_all(&mut samples, language);
     money::add_all(&mut samples);
     cash_up::add_all(&mut samples);
     notifications::add_all(&mut samples);

@@ -71,6 +71,32 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         seats_details(showtime, Some("ab-1"));
     }
 
+    let choices = || vec![TicketChoice::seat(text(), 1), TicketChoice::area(text(), 2, 1)];
+    let (basket, named) = (CounterBasket::new(hold.clone()), HoldRequest::Seats { seats: seats.to_vec() });
+    let typed = with!(basket.clone(), tickets: choices());
+    let discounted = with!(typed.clone(), promo_code: Some(text()));
+    let invoiced = CounterSale::new(discounted.clone(), money(), CounterSaleMethod::Invoice);
+    let exchange = Exchange::new(vec![PassId::from("pass_1")], hold.clone());
+    calls! {
+        hold_at_counter(token, showtime, &HoldChoice::new(named.clone()), key);
+        change_counter_hold(token, hold, Some(&HoldChoice::new(named.clone())), Some(&named), key);
+        release_counter_hold(token, hold, key);
+        quote_at_counter(token, showtime, &basket);
+        quote_at_counter(token, showtime, &discounted);
+        sell_at_counter(token, showtime, &CounterSale::new(basket.clone(), money(), CounterSaleMethod::Cash), key);
+        sell_at_counter(token, showtime, &CounterSale::new(basket.clone(), money(), CounterSaleMethod::Terminal), key);
+        sell_at_counter(token, showtime, &with!(invoiced.clone(), pay_by: Some(time), email: Some(text()), name: Some(text())), key);
+        give_complimentary(token, showtime, &ComplimentarySale::new(basket.clone(), money(), text()), key);
+        give_complimentary(token, showtime, &with!(ComplimentarySale::new(typed.clone(), money(), text()), email: Some(text()), name: Some(text())), key);
+        void_sale(token, order, key);
+        quote_exchange(token, order, &exchange);
+        quote_exchange(token, order, &with!(exchange.clone(), tickets: choices()));
+        exchange_seats(token, order, &with!(exchange.clone(), tickets: choices()), &money(), ExchangeSettlement::Cash, key);
+        exchange_seats(token, order, &exchange, &money(), ExchangeSettlement::Terminal, key);
+        exchange_seats(token, order, &exchange, &money(), ExchangeSettlement::Refund, key);
+        exchange_seats(token, order, &exchange, &money(), ExchangeSettlement::Waive, key);
+    }
+
     let entry = &EntryId::from("entry_1");
     let contact = with!(Contact::default(), email: Some(text()), phone: Some(text()), push: Some(text()));
     let new_entry = &with!(NewWaitlistEntry::new(1), category: Some(text()), together: true, contact: contact);

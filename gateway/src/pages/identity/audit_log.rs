@@ -40,7 +40,8 @@ const FILTER_FIELDS: [&str; 4] = ["category", "user", "from", "to"];
 const CATEGORIES: [(&str, &str); 3] = [
     (
         "orders",
-        "refund transfer reversal sync cancel-order readdress link resend statement statement-undo resolve-payment",
+        "refund transfer reversal sync cancel-order readdress link resend statement statement-undo resolve-payment \
+         complimentary void exchange",
     ),
     (
         "events",

@@ -8,6 +8,7 @@
 //! - Orders: `orders` (search), `order_export`, `order`, `order_sale`, `order_transactions` and `refund_confirmation`.
 //! - `pricing` and `pricing_forms` manage ticket types and promo codes.
 //! - Reporting: `report` (sales and guest list), `demand` and `finance` (ledger and manual bookings).
+//! - `counter` is the box office: sales, voids and exchanges.
 //! - `arrivals` shows check-ins by door and pairs scanners.
 //! - `rooms` and `room_form` manage waiting rooms for outside sites, whose queues also use `console`.
 //! - Settings: `settings` (the organisation), `tax`, `venues` and `notifications` (emails and webhooks). `profile_form`
@@ -19,6 +20,7 @@ pub(super) mod arrivals;
 mod cancelled;
 pub(super) mod change;
 pub(super) mod console;
+pub(super) mod counter;
 pub(super) mod demand;
 mod edit_conflicts;
 mod edited_fields;

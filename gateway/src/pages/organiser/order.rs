@@ -11,7 +11,7 @@ use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::identity::audit_log;
-use crate::pages::pass_rows::staff_rows;
+use crate::pages::pass_rows::{can_exchange, staff_rows};
 use crate::pages::receipt_views::add_receipts;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{items, line_items, moment, money, order_number, show};
@@ -22,6 +22,7 @@ use axum::response::Response;
 use futures::future::BoxFuture;
 use http::StatusCode;
 use vestibule_api::Code;
+use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::{
     BUYER_LEN_MAX, Money, OrderChanged, OrderId, OrderNote, OrderState, OrderView, PaymentOutcome, Places, Timestamp,
     is_same_email,
@@ -174,9 +175,11 @@ pub(crate) async fn change_buyer(
     let app = visit.app.clone();
     let (OrderWithShowtime { order, name, .. }, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
     let mut both = form.clone();
-    let conflicts = merge_concurrent_changes(fields(&order.email, name.as_deref()), &mut both);
+    let conflicts = merge_concurrent_changes(fields(contact_email(&order), name.as_deref()), &mut both);
     let typed = |name: &str| both.text(name).to_owned();
-    if !conflicts.is_empty() && (typed("email"), typed("name")) != (order.email.clone(), name.unwrap_or_default()) {
+    if !conflicts.is_empty()
+        && (typed("email"), typed("name")) != (contact_email(&order).to_owned(), name.unwrap_or_default())
+    {
         let typed = Some((typed("email"), typed("name")));
         return render_order(id, caller, visit, Extras { typed, conflicts: Some(conflicts), ..Extras::default() })
             .await;
@@ -184,7 +187,9 @@ pub(crate) async fn change_buyer(
     let form = both;
     // An empty name means no change, since an order may have none.
     let (email, name) = (form.text("email"), Some(form.text("name")).filter(|name| !name.is_empty()));
-    match with_retry(|| app.back_office.update_order_buyer(caller, id, (Some(email), name), &form.key)).await {
+    // A counter sale may stay without an address.
+    let address = Some(email).filter(|email| !email.is_empty() || name.is_none() || !contact_email(&order).is_empty());
+    match with_retry(|| app.back_office.update_order_buyer(caller, id, (address, name), &form.key)).await {
         Ok(written) => redirect_to_order(visit, id, OrderDone::Address, written.index),
         Err(problem) => {
             let typed = Some((email.to_owned(), name.unwrap_or_default().to_owned()));
@@ -285,7 +290,8 @@ pub(super) fn render_order(
             _ => FieldProblem::Wrong,
         };
         let wrong = extras.refused.as_ref().and_then(|problem| problem.member("field")?.as_str()).unwrap_or_default();
-        let (email, called) = extras.typed.unwrap_or_else(|| (order.email.clone(), name.clone().unwrap_or_default()));
+        let (email, called) =
+            extras.typed.unwrap_or_else(|| (contact_email(&order).to_owned(), name.clone().unwrap_or_default()));
         let field =
             |field: &str, value: String| FormField { problem: (wrong == field).then(|| error(field, &value)), value };
         let (email, called) = (field("email", email), field("name", called));
@@ -305,7 +311,7 @@ pub(super) fn render_order(
             notes.into_iter().filter_map(|note| note_view(note, &order, &history, &at)).collect();
         let is_beside = is_beside || visit.details.organiser.order.is_refunded_before;
         let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
-        visit.details.form.version = field_fingerprints(&fields(&order.email, name.as_deref()));
+        visit.details.form.version = field_fingerprints(&fields(contact_email(&order), name.as_deref()));
         visit.details.form.conflicts = extras.conflicts;
         // The page must work while the directory, which stores the audit log, is unavailable.
         let audit_entries = app.organisations.list_audit_entries(
@@ -324,6 +330,8 @@ pub(super) fn render_order(
         visit.details.ticket.number = order_number(id);
         add_receipts(&mut visit, &order, &showtime, path_of(id), zone.as_deref()).await;
         if let Some(lines) = with_retry(|| app.passes.get_lines_for_staff(caller, id)).await? {
+            visit.details.organiser.order.can_exchange = lines.lines.iter().any(can_exchange);
+            visit.details.organiser.order.can_void = lines.counter.voidable_until.is_some();
             visit.details.ticket.passes.rows = staff_rows(&lines, &showtime.layout, zone.as_deref());
             let mut clerks = crate::services::ClerkNames::new();
             if !lines.counter.entries.is_empty() {
@@ -341,7 +349,7 @@ pub(super) fn render_order(
         let view = OrganiserOrder {
             order: id.to_string(),
             email,
-            address: order.email.clone(),
+            address: contact_email(&order).to_owned(),
             name,
             called,
             standing: order_status_view(&order),

@@ -9,6 +9,7 @@ use crate::services::{AppState, OrderWithShowtime, RefundPreview, format_places}
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::Places;
 use vestibule_web::View;
 use vestibule_web::views::{Money, RefundQuestion, RefundRow};
@@ -59,7 +60,7 @@ async fn row(app: &AppState, here: &OrderWithShowtime, places: &Places, amount: 
     let OrderWithShowtime { order, name, showtime } = here;
     RefundRow {
         show: show(showtime, load_event(app, showtime).await.as_deref()),
-        email: order.email.clone(),
+        email: contact_email(order).to_owned(),
         name: name.clone(),
         places: format_places(places, &showtime.layout),
         amount,

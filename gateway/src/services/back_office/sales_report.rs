@@ -18,9 +18,9 @@ use std::sync::Arc;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    BlockView, BoughtView, Calls, ERASED_ADDRESS, Money, OrderFilter, OrderId, OrderLine, OrderState, OrderView,
-    PLAN_BLOCK_REASON, PassHolder, Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer,
-    ShardQuery, ShowtimeId, Timestamp, plain,
+    BlockView, BoughtView, Calls, Money, OrderFilter, OrderId, OrderLine, OrderState, OrderView, PLAN_BLOCK_REASON,
+    PassHolder, Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer, ShardQuery,
+    ShowtimeId, Timestamp, plain,
 };
 use vestibule_web::Language;
 
@@ -255,7 +255,7 @@ impl BackOfficeService {
 
 /// An order's email address as lists show it: empty for a customer at the counter who gave none.
 pub(crate) fn listed_email(order: &OrderView) -> String {
-    if order.user.is_counter_customer() && order.email == ERASED_ADDRESS { String::new() } else { order.email.clone() }
+    vestibule_api::bodies::orders::contact_email(order).to_owned()
 }
 
 /// The number of valid tickets of each type other than the full price, by name.

@@ -6,6 +6,7 @@ use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::normalise_search;
 use crate::tokens::Caller;
+use vestibule_api::bodies::orders::contact_email;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{BoughtView, ExactAddress, OrderFilter, OrderState, PassHolder, ShowtimeId};
 
@@ -53,7 +54,7 @@ impl CheckInService {
                         place: PassPlace::new(&showtime.layout, order.order, line.spot)?
                             .with_type(&line.type_name, &line.condition),
                         name: name.clone(),
-                        email: order.email.clone(),
+                        email: contact_email(&order).to_owned(),
                         is_transferred: !line.shows_code_to(PassHolder::Buyer),
                         is_inside: line.inside.is_some(),
                     })

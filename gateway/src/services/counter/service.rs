@@ -19,7 +19,11 @@ impl CounterService {
         notifications: &Arc<NotificationService>,
         payments: &Arc<PaymentService>,
     ) -> Arc<Self> {
-        Arc::new(Self { ctx: Arc::clone(ctx), notifications: Arc::clone(notifications), payments: Arc::clone(payments) })
+        Arc::new(Self {
+            ctx: Arc::clone(ctx),
+            notifications: Arc::clone(notifications),
+            payments: Arc::clone(payments),
+        })
     }
 }
 

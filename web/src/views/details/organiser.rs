@@ -32,6 +32,8 @@ pub struct OrganiserDetails {
     pub guest_list: GuestListDetails,
     /// For the check-in page and the scanner.
     pub check_in: CheckInDetails,
+    /// A page of the box office.
+    pub counter: Option<super::CounterPage>,
     /// For the sales report.
     pub report: ReportDetails,
     /// For the finance page.
@@ -167,6 +169,10 @@ pub struct OrderDetails {
     pub sale: super::OrderSaleDetails,
     /// The mail server's response, if the last email bounced.
     pub bounce: Option<String>,
+    /// Whether the order has a ticket that the box office can exchange.
+    pub can_exchange: bool,
+    /// Whether the order is a counter sale that can still be voided.
+    pub can_void: bool,
     /// Whether the tickets were just sent again.
     pub is_resent: bool,
     /// Whether a new email address was refused because it has too many tickets.

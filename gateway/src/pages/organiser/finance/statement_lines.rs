@@ -21,6 +21,7 @@ use http::StatusCode;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::{Money, OrderId, PaymentId};
 use vestibule_payments::bank::statement::{Entry, LINES_MAX};
 use vestibule_web::views::{StatementPage, StatementRow, StatementRowNote};
@@ -178,7 +179,7 @@ async fn look_up(
         }
         let share = if at + 1 == orders.len() { rest } else { outstanding_amount(&here.order).min(rest) };
         rest -= share;
-        let name = here.name.unwrap_or_else(|| here.order.email.clone());
+        let name = here.name.unwrap_or_else(|| contact_email(&here.order).to_owned());
         let buyer = Some((name, money(here.order.total), order_status_view(&here.order)));
         rows.push((StatementRow { buyer, ..line.row("check", Some(order)) }, share));
     }

@@ -1,0 +1,97 @@
+//! Prices the basket of the box office, and builds its view.
+
+use super::fields::Fields;
+use crate::cache::Layout;
+use crate::pages::view_models::{moment, money, seat_sort_key};
+use vestibule_engine::{BlockView, HoldView, Money, Quote, QuotedLine, SpotId, TicketType, TicketTypeId};
+use vestibule_notifications::seats;
+use vestibule_web::minor_digits;
+use vestibule_web::views::{CounterBasket, CounterLine, CounterTicket};
+
+/// The banknotes that the suggested cash amounts are rounded up to. Without decimals, they count in hundreds.
+const BANKNOTES: [i64; 5] = [5, 10, 20, 50, 100];
+const SUGGESTIONS_MAX: usize = 3;
+
+/// A place at the full price, before its type is filled in.
+pub(super) fn ticket(layout: &Layout, spot: SpotId, price: Money) -> CounterTicket {
+    CounterTicket {
+        spot: spot.0,
+        seat: spot.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)),
+        area: spot.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.name.clone()),
+        kind: spot.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat)),
+        type_name: String::new(),
+        condition: String::new(),
+        price: money(price),
+    }
+}
+
+/// The types on sale that have a price for a place.
+fn offered_types(layout: &Layout, types: &[TicketType], spot: SpotId) -> Vec<u8> {
+    let category = match spot.as_seat() {
+        Some(seat) => layout.index.category(seat),
+        None => spot.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.category),
+    };
+    let has_price = |it: &TicketType| category.and_then(|id| *it.prices.get(usize::from(id.0))?).is_some();
+    types.iter().zip(1..=u8::MAX).filter(|&(it, _)| !it.is_retired && has_price(it)).map(|(_, id)| id).collect()
+}
+
+/// The type of each held place: the first one offered among "set all to", the form's choice and the type of the ticket
+/// that the place replaces.
+pub(super) fn choose_types(
+    layout: &Layout,
+    types: &[TicketType],
+    hold: &HoldView,
+    fields: &Fields,
+    replaced: &[TicketTypeId],
+) -> Vec<(SpotId, TicketTypeId)> {
+    let choose = |(index, spot): (usize, SpotId)| {
+        let offered = offered_types(layout, types, spot);
+        let wishes = [fields.parsed("all").map(TicketTypeId), fields.ticket_type(spot), replaced.get(index).copied()];
+        let chosen = wishes.into_iter().flatten().find(|it| *it == TicketTypeId::FULL_PRICE || offered.contains(&it.0));
+        (spot, chosen.unwrap_or_default())
+    };
+    hold.places.spots().into_iter().enumerate().map(choose).collect()
+}
+
+pub(super) fn basket_view(
+    layout: &Layout,
+    types: &[TicketType],
+    blocks: &[BlockView],
+    (hold, quote): (&HoldView, &Quote),
+    zone: Option<&str>,
+) -> CounterBasket {
+    let mut lines = quote.lines.clone();
+    lines.sort_by_cached_key(|line| line.spot.as_seat().map(|seat| seat_sort_key(layout, seat)).ok_or(line.spot));
+    let line = |line: QuotedLine| {
+        let mut ticket = ticket(layout, line.spot, Money { amount: line.price, ..quote.total });
+        if let Some(chosen) = line.ticket_type.find_in(types) {
+            (ticket.type_name, ticket.condition) = (chosen.name.clone(), chosen.condition.clone());
+        }
+        let block = line.spot.as_seat().and_then(|seat| blocks.iter().find(|block| block.seats.contains(&seat)));
+        CounterLine {
+            ticket,
+            ticket_type: line.ticket_type.0,
+            offered: offered_types(layout, types, line.spot),
+            block: block.map(|block| block.reason.clone()),
+        }
+    };
+    CounterBasket {
+        hold: hold.hold.to_string(),
+        expires_at: moment(hold.expires_at, zone),
+        lines: lines.into_iter().map(line).collect(),
+        total: money(quote.total),
+        discount: money(quote.discount),
+        notes: round_amounts(quote.total).into_iter().map(|amount| money(Money { amount, ..quote.total })).collect(),
+    }
+}
+
+/// The amounts above a total that a customer is likely to hand over.
+fn round_amounts(total: Money) -> Vec<i64> {
+    let unit = 10_i64.pow(minor_digits(&total.currency.to_string()).max(2));
+    let round_up = |note: i64| (total.amount + note * unit - 1) / (note * unit) * note * unit;
+    let mut amounts: Vec<i64> = BANKNOTES.into_iter().map(round_up).filter(|&amount| amount > total.amount).collect();
+    amounts.sort_unstable();
+    amounts.dedup();
+    amounts.truncate(SUGGESTIONS_MAX);
+    amounts
+}

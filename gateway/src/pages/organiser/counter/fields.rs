@@ -1,0 +1,104 @@
+//! The values of the box office form. They come from a submission, or from the page's URL.
+
+use crate::pages::form::Form;
+use std::collections::BTreeMap;
+use std::str::FromStr;
+use vestibule_engine::{SEATS_PER_HOLD_MAX, ShowtimeId, SpotId, TicketSelection, TicketTypeId};
+
+/// `type-{spot}` is the ticket type of a place in the basket.
+const TYPE_PREFIX: &str = "type-";
+/// `old-{spot}` marks a ticket to be exchanged.
+const OLD_PREFIX: &str = "old-";
+/// The other fields that the page's URL keeps. Personal data stays out of it.
+const IN_URL: [&str; 10] = ["hold", "order", "chosen", "sold", "paid", "only", "last", "promo", "from", "channel"];
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Fields(pub(super) BTreeMap<String, String>);
+
+impl Fields {
+    pub(super) fn of_form(form: &Form) -> Self {
+        Self(form.fields_with_prefix("").map(|(name, value)| (name.to_owned(), value.to_owned())).collect())
+    }
+
+    pub(super) fn of_query(query: &str) -> Self {
+        Self(form_urlencoded::parse(query.as_bytes()).into_owned().filter(|(name, _)| is_in_url(name)).collect())
+    }
+
+    /// The URL at which a GET shows these values.
+    pub(super) fn url(&self, id: ShowtimeId) -> String {
+        let kept = self.0.iter().filter(|(name, value)| is_in_url(name) && !value.is_empty());
+        let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(kept).finish();
+        format!("/organiser/box-office/{id}{}{query}", if query.is_empty() { "" } else { "?" })
+    }
+
+    /// A field's value, unless it is missing or empty.
+    pub(super) fn get(&self, name: &str) -> Option<&str> {
+        self.0.get(name).map(String::as_str).filter(|value| !value.is_empty())
+    }
+
+    pub(super) fn parsed<T: FromStr>(&self, name: &str) -> Option<T> {
+        self.get(name)?.parse().ok()
+    }
+
+    pub(super) fn set(&mut self, name: &str, value: impl ToString) {
+        self.0.insert(name.to_owned(), value.to_string());
+    }
+
+    pub(super) fn remove(&mut self, name: &str) {
+        self.0.remove(name);
+    }
+
+    /// Keeps only the named fields.
+    pub(super) fn keep(&mut self, names: &[&str]) {
+        self.0.retain(|name, _| names.contains(&name.as_str()));
+    }
+
+    pub(super) fn ticket_type(&self, spot: SpotId) -> Option<TicketTypeId> {
+        self.parsed(&type_field(spot)).map(TicketTypeId)
+    }
+
+    /// Replaces the types of all places.
+    pub(super) fn set_types(&mut self, types: &[(SpotId, TicketTypeId)]) {
+        self.0.retain(|name, _| !name.starts_with(TYPE_PREFIX));
+        self.0.extend(types.iter().map(|&(spot, chosen)| (type_field(spot), chosen.0.to_string())));
+    }
+
+    /// Gives each standing place after a released one the type that it had, since their numbers move up.
+    pub(super) fn remove_standing_type(&mut self, spot: SpotId) {
+        let Some((area, first)) = spot.as_standing() else { return };
+        for index in first..SEATS_PER_HOLD_MAX as u16 {
+            let name = type_field(SpotId::standing(area, index));
+            match self.ticket_type(SpotId::standing(area, index + 1)) {
+                Some(next) => self.set(&name, next.0),
+                None => self.remove(&name),
+            }
+        }
+    }
+
+    pub(super) fn selection(&self) -> TicketSelection {
+        let types = self.spots(TYPE_PREFIX).into_iter().filter_map(|spot| Some((spot, self.ticket_type(spot)?)));
+        TicketSelection { types: types.collect(), promo_code: self.get("promo").map(str::to_owned) }
+    }
+
+    /// The tickets to be exchanged.
+    pub(super) fn old_spots(&self) -> Vec<SpotId> {
+        self.spots(OLD_PREFIX)
+    }
+
+    fn spots(&self, prefix: &str) -> Vec<SpotId> {
+        self.0.keys().filter_map(|name| name.strip_prefix(prefix)?.parse().ok().map(SpotId)).collect()
+    }
+}
+
+fn type_field(spot: SpotId) -> String {
+    format!("{TYPE_PREFIX}{}", spot.0)
+}
+
+fn is_in_url(name: &str) -> bool {
+    IN_URL.contains(&name) || name.starts_with(TYPE_PREFIX) || name.starts_with(OLD_PREFIX)
+}
+
+/// Parses the numbers of places, separated by commas.
+pub(super) fn parse_spots(list: &str) -> Vec<SpotId> {
+    list.split(',').filter_map(|spot| spot.parse().ok().map(SpotId)).collect()
+}

@@ -1,0 +1,116 @@
+//! An order at the box office: the result of its sale, void or exchange, or the tickets that it can exchange.
+
+use super::basket::ticket;
+use super::fields::{Fields, parse_spots};
+use crate::cache::Layout;
+use crate::common::error::{ServiceError, no_such_order};
+use crate::pages::pass_rows::{can_exchange, sort_passes};
+use crate::pages::view_models::{moment, money, order_number};
+use crate::services::{AppState, OrderWithShowtime};
+use crate::tokens::Caller;
+use vestibule_api::bodies::orders::contact_email;
+use vestibule_engine::{
+    CounterEntryKind, CounterMethod, Money, OrderId, OrderLine, OrderLines, OrderState, ShowtimeId, SpotId, Tender,
+};
+use vestibule_notifications::passes::OrderPass;
+use vestibule_web::views::{CounterExchange, CounterResult, CounterTicket};
+
+/// An order of the page's showtime, with its lines.
+pub(super) async fn load_order(
+    app: &AppState,
+    caller: Caller,
+    showtime: ShowtimeId,
+    id: OrderId,
+) -> Result<(OrderWithShowtime, Box<OrderLines>), ServiceError> {
+    let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
+    let lines = app.ctx.cluster.order_lines(id).await?.filter(|lines| lines.showtime == showtime);
+    Ok((order, lines.ok_or_else(no_such_order)?))
+}
+
+fn line_ticket(layout: &Layout, line: &OrderLine) -> CounterTicket {
+    let (type_name, condition) = (line.type_name.clone(), line.condition.clone());
+    CounterTicket { type_name, condition, ..ticket(layout, line.spot, line.price) }
+}
+
+/// The lines to be exchanged. Until the clerk has chosen, these are all that can be.
+pub(super) fn chosen_lines<'a>(lines: &'a OrderLines, fields: &Fields) -> Vec<&'a OrderLine> {
+    let (has_chosen, chosen) = (fields.get("chosen").is_some(), fields.old_spots());
+    lines.lines.iter().filter(|line| can_exchange(line) && (!has_chosen || chosen.contains(&line.spot))).collect()
+}
+
+pub(super) fn exchange_view(
+    OrderWithShowtime { order, name, showtime, .. }: &OrderWithShowtime,
+    lines: &OrderLines,
+    chosen: &[SpotId],
+) -> CounterExchange {
+    let row = |line: &OrderLine| {
+        (line_ticket(&showtime.layout, line), can_exchange(line).then(|| chosen.contains(&line.spot)))
+    };
+    CounterExchange {
+        order: (order.order.to_string(), order_number(order.order)),
+        buyer: name.clone().unwrap_or_else(|| contact_email(order).to_owned()),
+        tickets: lines.lines.iter().filter(|line| line.state.is_valid()).map(row).collect(),
+        quote: None,
+    }
+}
+
+/// The latest sale, void or exchange of an order. `None` if it has never been at the counter.
+pub(super) async fn load_result(
+    app: &AppState,
+    caller: Caller,
+    (showtime, id): (ShowtimeId, OrderId),
+    fields: &Fields,
+    zone: Option<&str>,
+) -> Result<Option<CounterResult>, ServiceError> {
+    let (OrderWithShowtime { order, name, showtime, .. }, lines) = load_order(app, caller, showtime, id).await?;
+    let latest = lines.counter.entries.iter().rev().find_map(|entry| match entry.kind {
+        CounterEntryKind::Sale => Some(("sale", entry)),
+        CounterEntryKind::Void => Some(("void", entry)),
+        CounterEntryKind::Exchange => Some(("exchange", entry)),
+        CounterEntryKind::Refund | CounterEntryKind::Reversal => None,
+    });
+    let Some((kind, entry)) = latest else { return Ok(None) };
+    let passes = match order.state {
+        OrderState::Completed => app.checkout.get_order_passes(caller, id).await?.1.passes,
+        _ => Vec::new(),
+    };
+    let has_receipts = !app.ctx.cluster.order_receipts(id).await?.receipts.is_empty();
+    let is_cash_sale = kind == "sale" && entry.method == CounterMethod::Tender(Tender::Cash);
+    let paid = fields.parsed::<i64>("paid").filter(|&paid| is_cash_sale && paid > entry.amount.amount);
+    Ok(Some(CounterResult {
+        order: (id.to_string(), order_number(id)),
+        kind,
+        method: match entry.method {
+            CounterMethod::Tender(Tender::Cash) => "cash",
+            CounterMethod::Tender(Tender::Terminal) => "terminal",
+            CounterMethod::Invoice => "invoice",
+            CounterMethod::Complimentary => "complimentary",
+            CounterMethod::NoPayment => "none",
+        },
+        amount: money(entry.amount),
+        change: paid.map(|paid| money(Money { amount: paid - entry.amount.amount, ..entry.amount })),
+        pay_by: (order.state == OrderState::PendingPayment).then(|| moment(order.pay_by, zone)),
+        refund_due: money(order.refund_due),
+        name,
+        email: contact_email(&order).to_owned(),
+        tickets: printable_tickets(passes, &showtime.layout, fields.get("only").map(parse_spots)),
+        can_void: lines.counter.voidable_until.is_some(),
+        has_receipts,
+    }))
+}
+
+/// The passes that have a code. After an exchange, `only` has the new places. Their standing places have been
+/// renumbered, so any standing place stands for all of its area.
+fn printable_tickets(
+    mut passes: Vec<OrderPass>,
+    layout: &Layout,
+    only: Option<Vec<SpotId>>,
+) -> Vec<(CounterTicket, String, String)> {
+    sort_passes(&mut passes, layout);
+    let place = |spot: SpotId| spot.as_standing().map_or(spot, |(area, _)| SpotId::standing(area, 0));
+    let printable = |pass: OrderPass| {
+        let line = pass.line.filter(|line| only.as_ref().is_none_or(|only| only.contains(&place(line.spot))))?;
+        Some((line_ticket(layout, &line), pass.number, pass.pass.code?))
+    };
+    passes.into_iter().filter_map(printable).collect()
+}

@@ -1,0 +1,152 @@
+//! Samples of the box office.
+
+use super::office::copy_sample;
+use super::{SATURDAY, Sample, moment, show};
+use vestibule_web::views::{
+    COUNTER_ERRORS, CounterBasket, CounterExchange, CounterForm, CounterLine, CounterPage, CounterPerformance,
+    CounterResult, CounterSource, CounterTicket, Money, PageDetails, SeatKind, SeatName, ShowtimeListPage,
+};
+use vestibule_web::{Frame, Language, View};
+
+pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
+    let sale = copy_sample(samples, "office-order", "counter");
+    (sale.details.organiser.order.can_exchange, sale.details.organiser.order.can_void) = (true, true);
+    if let View::HouseOrder(order) = &mut sale.view {
+        (order.name, order.address) = (None, String::new());
+    }
+    let mut add = |name: &str, page: CounterPage| {
+        let (mut frame, mut details) = (Frame::new(language, "/organiser/box-office", "key-1"), PageDetails::default());
+        frame.house = Some("Theatre Royal".to_owned());
+        details.channels.mail = true;
+        details.organiser.counter = Some(page);
+        let view = View::Evenings(ShowtimeListPage::default());
+        samples.push(Sample { name: format!("counter-{name}"), view, frame, details });
+    };
+    let row = |is_today, left| CounterPerformance { show: show(), is_today, left };
+    let rows = vec![row(true, Some(112)), row(false, Some(0)), row(false, None)];
+    add("performances", CounterPage::Performances { rows, is_upgrading: false });
+    add("no-performances", CounterPage::Performances { rows: Vec::new(), is_upgrading: false });
+    add("upgrading", CounterPage::Performances { rows: Vec::new(), is_upgrading: true });
+
+    let mut add = |name: &str, form: CounterForm| add(name, CounterPage::Sale(Box::new(form)));
+    add("empty", form());
+    add("standing", CounterForm { example: None, is_today: false, ..form() });
+    add("canceled", CounterForm { is_canceled: true, ..form() });
+    add("basket", CounterForm { basket: Some(basket(3)), ..form() });
+    add("class", CounterForm { basket: Some(basket(28)), has_started: true, is_today: true, ..form() });
+    for &error in COUNTER_ERRORS {
+        add(&format!("error-{error}"), CounterForm { basket: Some(basket(1)), error: Some(error), ..form() });
+    }
+    add("exchange", CounterForm { exchange: Some(exchange(None)), ..form() });
+    add("exchange-unchosen", CounterForm { basket: Some(basket(2)), exchange: Some(exchange(None)), ..form() });
+    for (name, difference) in [("dearer", 1_500), ("cheaper", -1_500), ("even", 0)] {
+        let exchange = Some(exchange(Some(difference)));
+        add(&format!("exchange-{name}"), CounterForm { basket: Some(basket(2)), exchange, ..form() });
+    }
+    let results = [
+        ("sale", "cash", 8_500),
+        ("sale", "terminal", 8_500),
+        ("sale", "invoice", 8_500),
+        ("sale", "complimentary", 0),
+        ("void", "cash", -8_500),
+        ("void", "terminal", -8_500),
+        ("void", "invoice", -8_500),
+        ("exchange", "cash", 1_500),
+        ("exchange", "none", 0),
+    ];
+    for (kind, method, amount) in results {
+        add(&format!("{kind}-{method}"), CounterForm { result: Some(result(kind, method, amount)), ..form() });
+    }
+}
+
+fn eur(amount: i64) -> Money {
+    Money { amount, currency: "EUR".to_owned() }
+}
+
+fn form() -> CounterForm {
+    let source =
+        |name: &str, is_area, price, left| CounterSource { name: name.to_owned(), is_area, price: eur(price), left };
+    CounterForm {
+        show: show(),
+        venue: "venue_1".to_owned(),
+        is_today: true,
+        has_started: false,
+        is_canceled: false,
+        example: Some("Stalls A 1".to_owned()),
+        sources: vec![
+            source("Stalls", false, 4_500, 112),
+            source("Circle", false, 3_000, 0),
+            source("Floor", true, 2_000, 40),
+        ],
+        channels: vec!["Press".to_owned()],
+        blocks: vec![("Press".to_owned(), vec![1, 2])],
+        types: vec![(1, "Concession".to_owned()), (2, "Child".to_owned())],
+        has_promo_codes: true,
+        digits: 2,
+        fields: [("last".to_owned(), "order_8F3K21".to_owned())].into(),
+        basket: None,
+        exchange: None,
+        result: None,
+        error: None,
+    }
+}
+
+/// The first ticket is a wheelchair space, the second a concession on a companion seat, and the third a standing place.
+fn ticket(spot: u32) -> CounterTicket {
+    let seat = SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: (spot + 1).to_string() };
+    let text = |text: &str| if spot == 1 { text.to_owned() } else { String::new() };
+    CounterTicket {
+        spot,
+        seat: (spot != 2).then_some(seat),
+        area: (spot == 2).then(|| "Floor".to_owned()),
+        kind: [SeatKind::Wheelchair, SeatKind::Companion].get(spot as usize).copied(),
+        type_name: text("Concession"),
+        condition: text("Student ID"),
+        price: eur(3_000),
+    }
+}
+
+fn basket(count: u32) -> CounterBasket {
+    let line = |spot| CounterLine {
+        ticket: ticket(spot),
+        ticket_type: u8::from(spot == 1),
+        offered: if spot == 2 { Vec::new() } else { vec![1, 2] },
+        block: (spot == 1).then(|| "Press".to_owned()),
+    };
+    CounterBasket {
+        hold: "hold_3".to_owned(),
+        expires_at: moment(SATURDAY),
+        lines: (0..count).map(line).collect(),
+        total: eur(i64::from(count) * 3_000),
+        discount: eur(500),
+        notes: vec![eur(10_000)],
+    }
+}
+
+fn exchange(difference: Option<i64>) -> CounterExchange {
+    CounterExchange {
+        order: ("order_8F3K22".to_owned(), "1-0042".to_owned()),
+        buyer: "Ann Example".to_owned(),
+        tickets: vec![(ticket(5), Some(difference.is_some())), (ticket(6), Some(false)), (ticket(7), None)],
+        quote: difference.map(|difference| (eur(6_000 - difference), eur(difference))),
+    }
+}
+
+fn result(kind: &'static str, method: &'static str, amount: i64) -> CounterResult {
+    let has_tickets = kind != "void" && method != "invoice";
+    let printed = |spot| (ticket(spot), format!("1-0042-{}", spot + 1), format!("VST1:SAMPLE{spot}"));
+    CounterResult {
+        order: ("order_8F3K22".to_owned(), "1-0042".to_owned()),
+        kind,
+        method,
+        amount: eur(amount),
+        change: ((kind, method) == ("sale", "cash")).then(|| eur(1_500)),
+        pay_by: ((kind, method) == ("sale", "invoice")).then(|| moment(SATURDAY)),
+        refund_due: eur(if method == "none" { 1_500 } else { 0 }),
+        name: Some("Ann Example".to_owned()),
+        email: if method == "cash" { String::new() } else { "ann@example.org".to_owned() },
+        tickets: (0..3).filter(|_| has_tickets).map(printed).collect(),
+        can_void: kind == "sale",
+        has_receipts: method != "invoice",
+    }
+}

@@ -1,0 +1,214 @@
+//! The box office page, where clerks sell tickets and exchange seats.
+
+use super::SeatKind;
+use crate::views::{Moment, Money, SeatName, Show};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The errors that the box office explains in its own words: problem codes, and the names of invalid fields.
+pub const COUNTER_ERRORS: &[&str] = &[
+    "seats_unavailable",
+    "no_seats_fit",
+    "area_full",
+    "too_many_seats",
+    "no_such_seat",
+    "hold_gone",
+    "amount_changed",
+    "promo_code_unknown",
+    "promo_code_expired",
+    "promo_code_used_up",
+    "ticket_type_not_available",
+    "void_period_over",
+    "order_changed",
+    "pass_used",
+    "pass_transferred",
+    "pass_not_valid",
+    "seat_refunded_before",
+    "wrong_order_state",
+    "outcome_unknown",
+    "upgrading",
+    "email",
+    "name",
+    "reason",
+    "tendered",
+    "spots",
+];
+
+/// A page of the box office, which replaces the list of showtimes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(untagged)]
+#[non_exhaustive]
+pub enum CounterPage {
+    /// The choice of a performance (`/organiser/box-office`).
+    Performances {
+        /// Today's and later performances, in order.
+        rows: Vec<CounterPerformance>,
+        /// Whether the cluster's version is too old for counter sales.
+        is_upgrading: bool,
+    },
+    /// Selling for one performance (`/organiser/box-office/{showtime}`).
+    Sale(Box<CounterForm>),
+}
+
+impl CounterPage {
+    pub(crate) const fn template(&self) -> &'static str {
+        match self {
+            Self::Performances { .. } => "organiser/counter/performances.html",
+            Self::Sale(_) => "organiser/counter/sale.html",
+        }
+    }
+}
+
+/// A performance that the box office can sell.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterPerformance {
+    /// The event, time and venue.
+    pub show: Show,
+    /// Whether it is today at its venue.
+    pub is_today: bool,
+    /// The available places, if they are known.
+    pub left: Option<u64>,
+}
+
+/// The seat picker, and beside it the basket or the last result.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterForm {
+    /// The performance.
+    pub show: Show,
+    /// Its venue's id.
+    pub venue: String,
+    /// Whether the performance is today at its venue.
+    pub is_today: bool,
+    /// Whether it has started, after which there are no invoices.
+    pub has_started: bool,
+    /// Whether it was cancelled.
+    pub is_canceled: bool,
+    /// The first seat as a clerk would type it. `None` if the venue has only standing places.
+    pub example: Option<String>,
+    /// The price bands that have seats, and the standing areas.
+    pub sources: Vec<CounterSource>,
+    /// The sales channels that have seats.
+    pub channels: Vec<String>,
+    /// Each block's reason and seat numbers, for the map. Empty in the response to a form.
+    pub blocks: Vec<(String, Vec<u32>)>,
+    /// The number and name of each ticket type on sale, without the full price.
+    pub types: Vec<(u8, String)>,
+    /// Whether the performance has promo codes.
+    pub has_promo_codes: bool,
+    /// The number of decimals of its currency.
+    pub digits: u32,
+    /// The form's values, by field name.
+    pub fields: BTreeMap<String, String>,
+    /// The customer's seats.
+    pub basket: Option<CounterBasket>,
+    /// The order whose seats are being exchanged.
+    pub exchange: Option<CounterExchange>,
+    /// The sale, void or exchange that was just completed.
+    pub result: Option<CounterResult>,
+    /// One of [`COUNTER_ERRORS`].
+    pub error: Option<&'static str>,
+}
+
+/// A price band or a standing area to take places from.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterSource {
+    /// Its name.
+    pub name: String,
+    /// Whether it is a standing area.
+    pub is_area: bool,
+    /// The full price.
+    pub price: Money,
+    /// The available places.
+    pub left: u32,
+}
+
+/// A customer's hold with its price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterBasket {
+    /// The hold's id.
+    pub hold: String,
+    /// When it expires.
+    pub expires_at: Moment,
+    /// Its places.
+    pub lines: Vec<CounterLine>,
+    /// The amount to pay.
+    pub total: Money,
+    /// The amount that a promo code takes off.
+    pub discount: Money,
+    /// Round amounts above the total that the customer may hand over.
+    pub notes: Vec<Money>,
+}
+
+/// A place in the basket.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterLine {
+    /// The place and its price.
+    pub ticket: CounterTicket,
+    /// The chosen type's number.
+    pub ticket_type: u8,
+    /// The numbers of the types that have a price for this place, without the full price.
+    pub offered: Vec<u8>,
+    /// The reason for which the seat is blocked.
+    pub block: Option<String>,
+}
+
+/// A seat or standing place with its type and price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterTicket {
+    /// The number that identifies it in forms.
+    pub spot: u32,
+    /// The seat.
+    pub seat: Option<SeatName>,
+    /// The standing area.
+    pub area: Option<String>,
+    /// Whether it is a wheelchair space or a companion seat.
+    pub kind: Option<SeatKind>,
+    /// The ticket type's name. Empty for the full price.
+    pub type_name: String,
+    /// What the holder must show.
+    pub condition: String,
+    /// The price after any discount.
+    pub price: Money,
+}
+
+/// An order whose seats are being exchanged.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterExchange {
+    /// The order's id and number.
+    pub order: (String, String),
+    /// The buyer's name or email address. It may be empty.
+    pub buyer: String,
+    /// The valid tickets. Each has whether it is chosen, or `None` if it cannot be exchanged.
+    pub tickets: Vec<(CounterTicket, Option<bool>)>,
+    /// The price of the chosen tickets, and the difference that the customer owes. `None` until both sides are chosen.
+    pub quote: Option<(Money, Money)>,
+}
+
+/// The latest sale, void or exchange of an order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterResult {
+    /// The order's id and number.
+    pub order: (String, String),
+    /// `sale`, `void` or `exchange`.
+    pub kind: &'static str,
+    /// `cash`, `terminal`, `invoice`, `complimentary` or `none`.
+    pub method: &'static str,
+    /// The amount that was taken or invoiced. Negative if it was paid out.
+    pub amount: Money,
+    /// The change for the cash that was handed over.
+    pub change: Option<Money>,
+    /// The deadline of an unpaid invoice.
+    pub pay_by: Option<Moment>,
+    /// The amount that has yet to be refunded.
+    pub refund_due: Money,
+    /// The customer's name.
+    pub name: Option<String>,
+    /// The customer's email address. It may be empty.
+    pub email: String,
+    /// The tickets to print, each with its number and its code.
+    pub tickets: Vec<(CounterTicket, String, String)>,
+    /// Whether the sale can still be voided.
+    pub can_void: bool,
+    /// Whether the order has a receipt.
+    pub has_receipts: bool,
+}
