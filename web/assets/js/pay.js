@@ -19,6 +19,8 @@ let sent;
 /** Ends the pause before the next try. @type {(() => void) | undefined} */
 let retryNow;
 let isRefreshing = false;
+/** Counts the requests for a new total, so that only the latest response is shown. */
+let quotes = 0;
 
 /** @param {string} name */
 function field(name) {
@@ -55,6 +57,7 @@ async function pay() {
   if (sent) return retryNow?.();
   const body = fields();
   sent = body;
+  quotes += 1;
   const button = /** @type {HTMLElement} */ (one("[data-order]", form));
   lock(true);
   /** @type {HTMLDialogElement | null} */ (one("dialog#more-time"))?.close();
@@ -100,7 +103,7 @@ function handleResponse({ page, url, status, redirected }) {
 /** Disables the form's fields while a payment may be in flight. @param {boolean} isLocked */
 function lock(isLocked) {
   form.toggleAttribute("data-sent", isLocked);
-  for (const control of all("input:not([type=hidden]), button:not([data-order])", form)) control.toggleAttribute("disabled", isLocked);
+  for (const control of all("input:not([type=hidden]), select, button:not([data-order])", form)) control.toggleAttribute("disabled", isLocked);
 }
 
 /** @param {number} tried the number of attempts so far */
@@ -133,6 +136,36 @@ function show(page, names) {
   return true;
 }
 
+/**
+ * The live parts that depend on the ticket types and the promo code. The payment methods change only if the order
+ * becomes free or stops being free.
+ * @param {Document} page
+ * @param {boolean} withFields whether to include the fields in which the buyer chooses them
+ */
+function pricedParts(page, withFields) {
+  const isFree = (/** @type {ParentNode} */ inside) => one("[name=card][value=free]", inside) !== null;
+  return ["summary", "refusal", ...(withFields ? ["choices"] : []), ...(isFree(page) === isFree(form) ? [] : ["methods"])];
+}
+
+/**
+ * Shows the total for the chosen ticket types and promo code. If that fails, the server refuses to charge any other
+ * total than the one that is shown.
+ * @param {boolean} isCodeApplied
+ */
+async function updateTotal(isCodeApplied) {
+  const body = fields();
+  body.set("go", "look");
+  // A code that is still being typed is not tried.
+  const promo = field("promo");
+  if (promo && !isCodeApplied) body.set("promo", promo.defaultValue);
+  const request = ++quotes;
+  const response = await fetchPage(form.dataset.aside ?? "", { method: "POST", body });
+  if (request !== quotes || sent) return;
+  if (!response?.ok || !show(response.page, pricedParts(response.page, isCodeApplied))) return refreshHold();
+  if (isCodeApplied) (one("[open] #promo", form) ?? one("[data-choices] summary", form))?.focus();
+  announce(one(".total", form)?.textContent ?? "");
+}
+
 /** Refreshes the checkout after the hold has ended or changed in another tab. Form input is preserved. */
 async function refreshHold() {
   if (isRefreshing) return;
@@ -143,7 +176,7 @@ async function refreshHold() {
     const response = await fetchPage(form.dataset.aside ?? "", { method: "POST", body });
     if (sent) break;
     if (response && response.status < 500 && response.status !== 429) {
-      if (!show(response.page, ["clock", "event", "notice", "summary"])) {
+      if (!show(response.page, ["clock", "event", "notice", ...pricedParts(response.page, true)])) {
         location.assign(response.redirected ? response.url : `/showtimes/${form.dataset.showtime}?pay=1`);
         break;
       }
@@ -158,13 +191,25 @@ async function refreshHold() {
 // ------------------------------------------------------------------------------------------------------------------
 
 form.addEventListener("submit", (event) => {
-  if (event.submitter?.hasAttribute("formaction")) return;
+  const isCodeApplied = event.submitter?.hasAttribute("data-apply");
+  if (event.submitter?.hasAttribute("formaction") && !isCodeApplied) return;
   event.preventDefault();
+  if (isCodeApplied) return void updateTotal(true);
   // Enter in a field does not order seats that are no longer held.
   if (one("[data-order]", form)) pay();
 });
 form.addEventListener("input", saveInput);
-form.addEventListener("change", () => sent || labelButton());
+form.addEventListener("keydown", (event) => {
+  // Enter in the promo code field applies the code instead of paying.
+  if (event.key !== "Enter" || event.target !== field("promo")) return;
+  event.preventDefault();
+  updateTotal(true);
+});
+form.addEventListener("change", ({ target }) => {
+  if (sent) return;
+  labelButton();
+  if (target instanceof HTMLSelectElement) updateTotal(false);
+});
 labelButton();
 form.addEventListener("click", ({ target }) => {
   const email = field("email");

@@ -1,4 +1,5 @@
 import { Door } from "../../assets/js/scanner/door.js";
+import { decodeCode, OfflineList } from "../../assets/js/scanner/offline-list.js";
 import { Store } from "../../assets/js/scanner/store.js";
 import { equal, test } from "./harness.js";
 
@@ -35,4 +36,13 @@ await test("an offline door remembers the server's refusals", async () => {
   await scan(code(1, 1), "replaced");
   await scan(code(2, 1), "void");
   equal([await scan(code(1, 1)), await scan(code(1, 2)), await scan(code(2, 1))], ["replaced", "valid", "void"]);
+});
+
+await test("the offline list names the type of a pass, also after a transfer", async () => {
+  // Place 1 has the full price, and place 2 has type 1. Both are in their first generation.
+  const passes = btoa(String.fromCharCode(0, 1, 8, 0, 2, 0x88, 0x80, 32));
+  const ticketTypes = [{ name: "Concession", condition: "Student ID" }];
+  const list = new OfflineList({ keys: [], showtimes: [{ showtimeId: "showtime_0000000000000", canceled: false, passes, ticketTypes }] }, null);
+  const found = [code(1, 1), code(2, 1), code(2, 2)].map((text) => list.find(/** @type {Uint8Array} */ (decodeCode(text))));
+  equal(found.map(({ result, ticketType }) => `${result} ${ticketType?.name ?? "full"}`), ["valid full", "valid Concession", "valid Concession"]);
 });

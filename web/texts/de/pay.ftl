@@ -104,6 +104,23 @@ notice-card_declined-next = Es wurde nichts abgebucht, und Ihre Plätze bleiben 
 notice-payment_in_progress = Für diese Bestellung läuft bereits eine Zahlung.
 notice-payment_in_progress-next = Es wird nichts doppelt abgebucht. Das Ergebnis sehen Sie gleich hier.
 
+## Ticketarten und Aktionscodes
+
+reduced-available = Ermäßigungen erhältlich
+reduced-at-checkout = Ermäßigungen wählen Sie im nächsten Schritt.
+choices-head = Ihre Karten
+choices-place = { $area }, Karte { $number }
+choices-full-price = Normalpreis
+choices-update = Summe aktualisieren
+promo-ask = Sie haben einen Aktionscode?
+promo-label = Aktionscode
+promo-apply = Einlösen
+promo-applied = Wir haben Ihren Code angerechnet.
+promo-unused = Ihr Code ist gültig. Wählen Sie eine Ticketart, für die er gilt.
+promo-remove = Ändern oder entfernen Sie ihn, um fortzufahren.
+discount = Rabatt
+discount-code = Rabatt ({ $code })
+
 ## Refusals of ticket types, promo codes, voids and exchanges, by problem code. `$max` is the problem's `max`.
 
 pricing-promo_code_unknown = Diesen Aktionscode kennen wir nicht.
@@ -112,14 +129,14 @@ pricing-promo_code_used_up = Dieser Aktionscode ist aufgebraucht.
 pricing-too_many_tries = Sie haben zu viele Codes ausprobiert. Bitte warten Sie einige Minuten.
 pricing-ticket_type_not_available = Eine gewählte Ticketart ist für diesen Platz nicht erhältlich.
 pricing-ticket_type_limit = { $max ->
-    [one] Sie können nur ein Ticket dieser Art bestellen.
-   *[other] Sie können höchstens { $max } Tickets dieser Art bestellen.
+    [one] Sie können nur eine Karte dieser Art bestellen.
+   *[other] Sie können höchstens { $max } Karten dieser Art bestellen.
 }
-pricing-wheelchair_space_required = Zu jedem Begleitticket gehört ein Rollstuhlplatz in derselben Bestellung.
+pricing-wheelchair_space_required = Zu jeder Begleitkarte gehört ein Rollstuhlplatz in derselben Bestellung.
 pricing-amount_changed = Der Gesamtbetrag hat sich geändert. Bitte prüfen Sie ihn, bevor Sie fortfahren.
 pricing-not_counter_sale = Nur Verkäufe an der Kasse lassen sich stornieren. Erstatten Sie diese Bestellung stattdessen.
 pricing-void_period_over = Verkäufe lassen sich 30 Minuten lang stornieren. Erstatten Sie diese Bestellung stattdessen.
 pricing-order_changed = Diese Bestellung wurde seit dem Verkauf geändert und lässt sich nicht mehr stornieren. Erstatten Sie sie stattdessen.
-pricing-pass_refunded = Dieses Ticket wurde erstattet und lässt sich nicht umtauschen.
+pricing-pass_refunded = Diese Karte wurde erstattet und lässt sich nicht umtauschen.
 pricing-seat_refunded_before = Dieser Platz wurde aus dieser Bestellung erstattet. Verkaufen Sie ihn in einer neuen Bestellung.
 pricing-difference_unpaid = Die neuen Plätze kosten mehr. Kassieren Sie die Differenz oder erlassen Sie sie.

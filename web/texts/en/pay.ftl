@@ -104,6 +104,23 @@ notice-card_declined-next = You haven’t been charged, and we’re still holdin
 notice-payment_in_progress = A payment for this order is already in progress.
 notice-payment_in_progress-next = You won’t be charged twice. The result will appear here shortly.
 
+## Ticket types and promo codes
+
+reduced-available = Reduced prices available
+reduced-at-checkout = Reduced prices can be chosen at checkout.
+choices-head = Your tickets
+choices-place = { $area }, ticket { $number }
+choices-full-price = Full price
+choices-update = Update total
+promo-ask = Have a promo code?
+promo-label = Promo code
+promo-apply = Apply
+promo-applied = We’ve applied your code.
+promo-unused = Your code is valid. Choose a ticket type that it applies to.
+promo-remove = Change or remove it to continue.
+discount = Discount
+discount-code = Discount ({ $code })
+
 ## Refusals of ticket types, promo codes, voids and exchanges, by problem code. `$max` is the problem's `max`.
 
 pricing-promo_code_unknown = We don’t recognise this promo code.

@@ -4,7 +4,7 @@
 import { decodeCode, identify, OfflineList } from "./offline-list.js";
 
 /** @typedef {{door: string, nonce: string, action: "in" | "out" | "undo", code?: string, passId?: string, undoNonce?: string, offlineAt?: string}} Scan */
-/** @typedef {{result: string, pass?: {passId: string, seat: string, category: string} | null, firstDoor?: string | null, firstAt?: string | null}} Result */
+/** @typedef {{result: string, pass?: {passId: string, seat: string, category: string, ticketTypeName?: string | null, condition?: string | null} | null, ticketType?: import("./offline-list.js").TicketType, firstDoor?: string | null, firstAt?: string | null}} Result */
 /** @typedef {Result & {nonce: string, door: string, at: string}} Conflict */
 /** @typedef {{pass: string, generation: number, code: string, nonce: string, isInside?: boolean, isVoid?: boolean, door?: string | null, at?: string | null, syncedAt: number | null}} Mark */
 
@@ -140,7 +140,7 @@ export class Door {
   async scanOffline(scan, mark) {
     const { code, nonce, action, door } = scan;
     if (!code || !this.list) return { result: "unchecked" };
-    const { result, isInside } = await this.list.check(code);
+    const { result, isInside, ticketType } = await this.list.check(code);
     // The holder of a pass that became void inside the venue can still leave.
     if (result !== "valid" && (action === "in" || !["void", "unpaid", "canceled"].includes(result))) return { result };
     const id = /** @type {NonNullable<ReturnType<typeof identify>>} */ (identify(code));
@@ -153,7 +153,7 @@ export class Door {
       table("marks").put({ ...mark, ...id, code, nonce, isInside: action === "in", door, at, syncedAt: null });
     });
     await this.refreshStatus();
-    return { result: "valid" };
+    return { result: "valid", ticketType };
   }
 
   /** Checks the connection, sends the queue and refreshes the list. */

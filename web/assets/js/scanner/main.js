@@ -94,7 +94,7 @@ function hideVerdict() {
 }
 
 /** @param {string} action @param {import("./door.js").Result} decision @param {boolean} isOffline */
-function showVerdict(action, { result, pass, firstDoor, firstAt }, isOffline) {
+function showVerdict(action, { result, pass, ticketType, firstDoor, firstAt }, isOffline) {
   const isValid = result === "valid";
   const isUndecided = ["unchecked", "failed"].includes(result);
   const tone = isValid ? action === "in" ? "yes" : "left" : result === "alreadyUsed" ? "again" : "no";
@@ -105,9 +105,13 @@ function showVerdict(action, { result, pass, firstDoor, firstAt }, isOffline) {
   element("verdict-title").textContent = text(isValid ? `valid-${action}` : tone === "again" ? "used" : isUndecided ? "undecided" : "refused");
   element("verdict-reason").textContent = tone === "no" ? text(`reason-${result}`) : since;
   element("verdict-place").textContent = pass ? `${pass.seat} · ${pass.category}` : isOffline && !isUndecided ? text("checked-offline") : "";
+  const [type, condition] = [pass?.ticketTypeName ?? ticketType?.name, pass?.condition ?? ticketType?.condition];
+  element("verdict-type").hidden = !type || tone !== "yes";
+  element("verdict-type").replaceChildren(create("b", type ?? ""), condition ?? "");
   signal(tone === "again" ? "no" : tone, isPressed("sound"));
   clearTimeout(hideTimer);
-  if (isValid) hideTimer = setTimeout(hideVerdict, VALID_SHOWN_MS);
+  // Staff need time to check a condition, so that verdict stays until the next scan.
+  if (isValid && !(condition && tone === "yes")) hideTimer = setTimeout(hideVerdict, VALID_SHOWN_MS);
 }
 
 /** @param {Parameters<Door["scan"]>[0]} wish */
@@ -184,7 +188,7 @@ async function search() {
       record({ passId: pass.passId, action: mode() });
     };
     const obstacle = transferred ? "transferred" : inside === (mode() === "out") ? "" : inside ? "used" : "reason-notInside";
-    const details = create("p", create("b", name ?? email), create("br"), pass.seat, create("br"), create("small", name ? email : ""));
+    const details = create("p", create("b", name ?? email), create("br"), [pass.seat, pass.ticketTypeName].filter(Boolean).join(" · "), create("br"), create("small", name ? email : ""));
     return create("li", details, obstacle ? text(obstacle) : button);
   }));
 }

@@ -1,7 +1,8 @@
 // Verifies entry codes on the device and looks them up in the list from `GET /showtimes/{id}/door`. docs/api.md
 // specifies the code, and the OpenAPI document the list.
 
-/** @typedef {{keys: {number: number, publicKey: string}[], showtimes: {showtimeId: string, canceled: boolean, passes: string}[]}} ListBody */
+/** @typedef {{keys: {number: number, publicKey: string}[], showtimes: {showtimeId: string, canceled: boolean, passes: string, ticketTypes?: TicketType[]}[]}} ListBody */
+/** @typedef {{name: string, condition: string}} TicketType */
 
 const BASE45 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
 const BASE32 = "0123456789abcdefghjkmnpqrstvwxyz";
@@ -31,7 +32,7 @@ export function identify(code) {
   return bytes && { pass: bytes.slice(2, 22).join(), generation: new DataView(bytes.buffer).getUint16(22) };
 }
 
-/** Maps "order:spot" to a pass's packed generation and state. @param {string} base64 */
+/** Maps "order:spot" to a pass's packed type, generation and state. @param {string} base64 */
 function decodePasses(base64) {
   const bytes = toBytes(base64);
   /** @type {Map<string, number>} */
@@ -68,13 +69,13 @@ export class OfflineList {
   /** @param {ListBody} body @param {Map<number, CryptoKey> | null} keys */
   constructor(body, keys) {
     this.keys = keys;
-    this.showtimes = new Map(body.showtimes.map(({ showtimeId, canceled, passes }) => [showtimeId, { canceled, passes: decodePasses(passes) }]));
+    this.showtimes = new Map(body.showtimes.map(({ showtimeId, canceled, passes, ticketTypes = [] }) => [showtimeId, { canceled, passes: decodePasses(passes), ticketTypes }]));
   }
 
   /**
    * Verifies a code's signature and looks the code up.
    * @param {string} code
-   * @returns {Promise<{result: string, isInside: boolean}>}
+   * @returns {Promise<ReturnType<OfflineList["find"]>>}
    */
   async check(code) {
     const bytes = decodeCode(code);
@@ -84,7 +85,11 @@ export class OfflineList {
     return isSigned ? this.find(bytes) : { result: "invalidSignature", isInside: false };
   }
 
-  /** Looks up a code whose signature is known to be correct. @param {Uint8Array} bytes */
+  /**
+   * Looks up a code whose signature is known to be correct.
+   * @param {Uint8Array} bytes
+   * @returns {{result: string, isInside: boolean, ticketType?: TicketType}}
+   */
   find(bytes) {
     const view = new DataView(bytes.buffer);
     const digits = [...view.getBigUint64(2).toString(32).padStart(13, "0")].map((digit) => BASE32[parseInt(digit, 32)]);
@@ -92,10 +97,12 @@ export class OfflineList {
     if (!showtime) return { result: "wrongShowtime", isInside: false };
     if (showtime.canceled) return { result: "canceled", isInside: false };
     const status = showtime.passes.get(`${BigInt.asUintN(48, view.getBigUint64(10))}:${view.getUint32(18)}`);
-    const generation = view.getUint16(22);
-    // The pass was sold or transferred after the list was made.
-    if (status === undefined || generation > status >> 3) return { result: "valid", isInside: false };
-    if (generation < status >> 3) return { result: "replaced", isInside: false };
-    return { result: STATES[status & 3] ?? "void", isInside: (status & 4) !== 0 };
+    // The pass was sold after the list was made.
+    if (status === undefined) return { result: "valid", isInside: false };
+    const [generation, listed, ticketType] = [view.getUint16(22), (status >> 3) & 0xffff, showtime.ticketTypes[(status >> 19) - 1]];
+    // The pass was transferred after the list was made.
+    if (generation > listed) return { result: "valid", isInside: false, ticketType };
+    if (generation < listed) return { result: "replaced", isInside: false };
+    return { result: STATES[status & 3] ?? "void", isInside: (status & 4) !== 0, ticketType };
   }
 }
