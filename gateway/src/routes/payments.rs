@@ -205,7 +205,7 @@ pub(super) async fn refund_at_counter(
     let way = Tender::from(input.method).way();
     let moved = ManualTransaction { amount: input.amount.into(), day: None, note: input.reference.unwrap_or_default() };
     let written = app.bank_transfers.record_manual_refund(caller, id, (moved, way), &key).await?;
-    order_response(StatusCode::OK, &written.value, written.replayed)
+    order_response(&app, &written.value, written.replayed).await
 }
 
 /// `GET /showtimes/{id}/transfer`

@@ -21,12 +21,13 @@ async fn offer_types(shop: &Shop) {
         {"name": "Patron", "prices": {"Stalls": eur(7_000)}},
     ]);
     let path = format!("/showtimes/{}/ticket-types", shop.showtime);
-    let response = shop.staff("PUT", &path, json!({"version": 0, "items": items})).await;
+    let response = shop.staff("POST", &path, json!({"version": 0, "items": items})).await;
     assert!(response.status.is_success(), "{}", response.line());
 }
 
-async fn offer_code(shop: &Shop, code: &str, terms: Value) {
-    let response = shop.staff("PUT", &format!("/showtimes/{}/promo-codes/{code}", shop.showtime), terms).await;
+async fn offer_code(shop: &Shop, code: &str, mut terms: Value) {
+    terms["code"] = code.into();
+    let response = shop.staff("POST", &format!("/showtimes/{}/promo-codes", shop.showtime), terms).await;
     assert!(response.status.is_success(), "{}", response.line());
 }
 
