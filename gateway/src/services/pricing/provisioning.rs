@@ -1,4 +1,4 @@
-//! Gives a new showtime the ticket types of its draft, and the types, codes and tax terms of the sale that it replaces.
+//! Gives a new showtime the ticket types of its draft, and the types and codes of the sale that it replaces.
 //!
 //! Publishing deletes the draft before its showtimes exist in their shards. The draft's types therefore wait in a
 //! setting of the organisation, so that any gateway can finish an interrupted publication.
@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, Millis, OrganisationId, PromoCode, PromoCodeView,
-    PutPromoCode, PutSetting, Refusal, RequestId, Secret, SetTaxTerms, SetTicketTypes, Setting, ShardCommand,
-    ShowtimeId, ShowtimeRecord, ShowtimeState, TicketType, Timestamp, VenueId,
+    PutPromoCode, PutSetting, Refusal, RequestId, Secret, SetTicketTypes, Setting, ShardCommand, ShowtimeId,
+    ShowtimeRecord, ShowtimeState, TicketType, Timestamp, VenueId,
 };
 
 /// The prefix of the settings that hold [`PendingTypes`].
@@ -99,7 +99,7 @@ impl PricingService {
         Ok(())
     }
 
-    /// Copies the types, codes and tax terms that a successor lacks. Limited codes have only their remaining uses.
+    /// Copies the types and codes that a successor lacks. Limited codes have only their remaining uses.
     pub(in crate::services) async fn inherit(
         &self,
         old: ShowtimeId,
@@ -107,9 +107,6 @@ impl PricingService {
     ) -> Result<(), ServiceError> {
         let (cluster, showtime) = (&self.ctx.cluster, record.showtime);
         let (source, target) = (cluster.pricing_options(old).await?, cluster.pricing_options(showtime).await?);
-        if let Some(terms) = source.tax.filter(|_| target.tax.is_none()) {
-            self.copy_to(showtime, ShardCommand::SetTaxTerms(SetTaxTerms { showtime, terms })).await?;
-        }
         let currency = self.ctx.cache.showtime(old).await?.info.currency;
         if record.prices.first().is_none_or(|price| price.currency != currency) {
             return Ok(());
@@ -192,7 +189,7 @@ impl PricingService {
                 event = "pricing_copy_refused",
                 %showtime,
                 %refusal,
-                "a new showtime refused its ticket types, a promo code or its tax terms"
+                "a new showtime refused its ticket types or a promo code"
             ),
         }
         if let Some(cached) = self.ctx.cache.cached_showtime(showtime) {
