@@ -22,7 +22,7 @@ impl Context {
         showtime: ShowtimeId,
         terms: TaxTerms,
     ) -> Result<(), ServiceError> {
-        let command = ShardCommand::SetTaxTerms(SetTaxTerms { showtime, terms });
+        let command = ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms }));
         self.cluster.tell_shard(showtime.group(), command).await?.outcome()?;
         Ok(())
     }
