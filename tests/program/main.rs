@@ -6,6 +6,7 @@ mod support;
 mod backup;
 mod backup_storage;
 mod bootstrap;
+mod box_office;
 #[cfg(feature = "brokers")]
 mod brokers;
 mod cluster;

@@ -47,7 +47,7 @@ pub(crate) use back_office::ledger::{
 pub(crate) use back_office::order_list::{OrderList, OrderListFilter, OrderSort};
 pub(crate) use back_office::revenue_report::{RevenueReport, RevenueTotals};
 pub(crate) use back_office::sales_report::{
-    ShowtimeBreakdown, ShowtimeGuestList, count_ticket_types, listed_email, named_blocks, quantity, wheelchair_spaces,
+    ShowtimeBreakdown, ShowtimeGuestList, count_ticket_types, named_blocks, quantity, wheelchair_spaces,
 };
 pub(crate) use back_office::totals::Amounts;
 pub(crate) use bank_transfers::bank_statements::{MatchedStatement, StatementFile};

@@ -202,7 +202,7 @@ async fn set_up_pricing(shop: &Shop) {
     for command in [
         ShardCommand::SetTicketTypes(SetTicketTypes { showtime, version: 0, types: vec![child] }),
         ShardCommand::PutPromoCode(PutPromoCode { showtime, promo }),
-        ShardCommand::SetTaxTerms(SetTaxTerms { showtime, terms }),
+        ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms })),
     ] {
         let request = RequestId(shop.world.ids.draw());
         shop.world.calls().shard(showtime.group(), request, command).await.unwrap().result.unwrap();

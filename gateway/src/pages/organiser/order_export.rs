@@ -10,11 +10,12 @@ use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::show;
 use crate::pages::visit::with_retry;
 use crate::routes::{export_response, slug};
-use crate::services::{AppState, OrderList, OrderListFilter, OrderWithShowtime, format_places, listed_email};
+use crate::services::{AppState, OrderList, OrderListFilter, OrderWithShowtime, format_places};
 use crate::tokens::Caller;
 use axum::response::Response;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::ShowtimeId;
 use vestibule_web::Language;
 use vestibule_web::views::OrderStatusView;
@@ -65,7 +66,7 @@ fn table(list: &OrderList, performances: &BTreeMap<ShowtimeId, [String; 2]>, lan
             Cell::Text(placed.strftime("%H:%M:%S").to_string()),
             Cell::Text(words.entry(status).or_insert_with(|| export_text("orders", status, language)).clone()),
             Cell::Text(name.clone().unwrap_or_default()),
-            Cell::Text(listed_email(order)),
+            Cell::Text(contact_email(order).to_owned()),
             Cell::Text(title),
             Cell::Text(starts),
             Cell::Text(format_places(&order.places, &showtime.layout).join("; ")),

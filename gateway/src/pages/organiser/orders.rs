@@ -11,9 +11,7 @@ use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::routes::parse_format;
-use crate::services::{
-    AppState, OrderListFilter, OrderSort, OrderWithShowtime, RefundSelection, format_places, listed_email,
-};
+use crate::services::{AppState, OrderListFilter, OrderSort, OrderWithShowtime, RefundSelection, format_places};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -22,6 +20,7 @@ use jiff::civil::Date;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_api::Code;
+use vestibule_api::bodies::orders::contact_email;
 use vestibule_api::words::order_state;
 use vestibule_engine::OrderId;
 use vestibule_web::View;
@@ -226,7 +225,7 @@ async fn row(app: &AppState, here: &OrderWithShowtime, zone: &str) -> FoundOrder
     let show = show(showtime, cached_event.as_deref());
     FoundOrder {
         order: order.order.to_string(),
-        email: listed_email(order),
+        email: contact_email(order).to_owned(),
         name: name.clone(),
         places: format_places(&order.places, &showtime.layout),
         standing: order_status_view(order),

@@ -1,6 +1,5 @@
 //! The money that an organisation holds for its buyers: refunds due and part payments.
 
-use super::sales_report::listed_email;
 use super::service::BackOfficeService;
 use super::totals::{Amounts, Totals};
 use crate::common::error::ServiceError;
@@ -8,6 +7,7 @@ use crate::services::payments::refund_routing::NextRefundStatus;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeMap;
+use vestibule_api::bodies::orders::contact_email;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{DueRefund, GroupId, Money, MoneyFilter, MoneyView, OrderId, OrganisationId, PaymentId};
 
@@ -88,7 +88,13 @@ impl BackOfficeService {
             let later = DueRefund { refund: PaymentId(0), amount, failures: 0, ..planned };
             view.refund = Some(if planned.amount.currency == amount.currency { planned } else { later });
             let status = self.payments.next_refund_status(organisation, &view)?;
-            Some(Debt { order: view.order.order, email: listed_email(&view.order), amount, status, is_unallocated })
+            Some(Debt {
+                order: view.order.order,
+                email: contact_email(&view.order).to_owned(),
+                amount,
+                status,
+                is_unallocated,
+            })
         };
         owed.into_iter().filter_map(debt).collect()
     }

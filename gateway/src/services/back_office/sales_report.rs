@@ -15,12 +15,13 @@ use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp as Instant};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use vestibule_api::bodies::orders::contact_email;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    BlockView, BoughtView, Calls, Money, OrderFilter, OrderId, OrderLine, OrderState, OrderView, PLAN_BLOCK_REASON,
-    PassHolder, Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer, ShardQuery,
-    ShowtimeId, Timestamp, plain,
+    BlockView, BoughtView, Calls, Money, OrderFilter, OrderId, OrderLine, OrderState, PLAN_BLOCK_REASON, PassHolder,
+    Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer, ShardQuery, ShowtimeId, Timestamp,
+    plain,
 };
 use vestibule_web::Language;
 
@@ -208,7 +209,7 @@ impl BackOfficeService {
             list.extend(orders.into_iter().map(|BoughtView { order, name, .. }| Guest {
                 order: order.order,
                 name,
-                email: listed_email(&order),
+                email: contact_email(&order).to_owned(),
                 places: order.places,
                 sent: Places::default(),
                 ticket_types: Vec::new(),
@@ -251,11 +252,6 @@ impl BackOfficeService {
         let orders = self.ctx.cluster.orders_with_transfers(id).await?;
         stream::iter(orders).take(GUESTS_MAX).map(read).buffered(CONCURRENCY).try_collect().await
     }
-}
-
-/// An order's email address as lists show it: empty for a customer at the counter who gave none.
-pub(crate) fn listed_email(order: &OrderView) -> String {
-    vestibule_api::bodies::orders::contact_email(order).to_owned()
 }
 
 /// The number of valid tickets of each type other than the full price, by name.
