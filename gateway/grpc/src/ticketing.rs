@@ -123,9 +123,13 @@ impl Ticketing for Api {
 
     async fn place_order(&self, request: Request<v1::PlaceOrderRequest>) -> Reply<v1::Order> {
         let (caller, request) = self.split(request);
+        let choice = |it: &v1::TicketChoice| json!({"seat": it.seat, "area": it.area, "quantity": it.quantity, "ticketType": it.ticket_type});
+        let tickets: Vec<_> = request.tickets.iter().map(choice).collect();
+        let total = request.expected_total.map(|it| json!({"amount": it.amount, "currency": it.currency}));
         let body = json!({
             "holdId": request.hold_id, "email": request.email, "name": request.name,
             "externalReference": request.external_reference,
+            "tickets": tickets, "promoCode": request.promo_code, "expectedTotal": total,
         });
         unary(&caller, Call::post("/orders", &[]).body(body), messages::order).await
     }

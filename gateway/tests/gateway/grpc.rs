@@ -47,7 +47,14 @@ async fn buyer_pays_and_is_checked_in() {
         email: "ann@example.org".into(),
         name: name.clone(),
         external_reference: reference.clone(),
+        ..Default::default()
     };
+    let unknown_type = v1::TicketChoice { seat: Some(hold.seats[0].id.clone()), ticket_type: 1, ..Default::default() };
+    let priced =
+        v1::PlaceOrderRequest { tickets: vec![unknown_type], expected_total: price.clone(), ..request.clone() };
+    let mut refused = world.rpc("PlaceOrder").token(&token).key("priced").grpc(&priced).await;
+    let refusal = refused.next().await.unwrap_err();
+    assert!(refusal.message().contains("ticket type is not available"), "{refusal}");
     let order: v1::Order = as_buyer("PlaceOrder").grpc(&request).await.message().await;
     assert_eq!(order.state(), OrderState::PendingPayment);
     assert_eq!((order.name, order.external_reference, &order.total), (name, reference, &price));

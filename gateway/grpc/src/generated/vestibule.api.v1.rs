@@ -312,7 +312,7 @@ pub struct AreaPlaces {
     pub price: ::core::option::Option<Money>,
 }
 /// Asks for an order. Emails use the language of the metadata `accept-language`.
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct PlaceOrderRequest {
     #[prost(string, tag = "1")]
     pub hold_id: ::prost::alloc::string::String,
@@ -325,6 +325,27 @@ pub struct PlaceOrderRequest {
     /// The shop's own identifier of the order.
     #[prost(string, optional, tag = "4")]
     pub external_reference: ::core::option::Option<::prost::alloc::string::String>,
+    /// The ticket types. Places that are not named have the full price.
+    #[prost(message, repeated, tag = "5")]
+    pub tickets: ::prost::alloc::vec::Vec<TicketChoice>,
+    #[prost(string, optional, tag = "6")]
+    pub promo_code: ::core::option::Option<::prost::alloc::string::String>,
+    /// The total that the buyer saw. Required with `tickets` or `promo_code`.
+    #[prost(message, optional, tag = "7")]
+    pub expected_total: ::core::option::Option<Money>,
+}
+/// The ticket type of a seat, or of standing places. Set either `seat`, or `area` with `quantity`.
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct TicketChoice {
+    #[prost(string, optional, tag = "1")]
+    pub seat: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "2")]
+    pub area: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "3")]
+    pub quantity: ::core::option::Option<u32>,
+    /// The type's number. 0 is the full price.
+    #[prost(uint32, tag = "4")]
+    pub ticket_type: u32,
 }
 /// Names an order.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
