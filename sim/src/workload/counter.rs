@@ -17,6 +17,8 @@ use vestibule_engine::{
 /// Seat states in [`vestibule_engine::SeatsView`].
 const FREE: u8 = 0;
 const BLOCKED: u8 = 3;
+/// Until a run is conclusive, the counter leaves this many seats to online buyers.
+const SEATS_LEFT_MIN: usize = 50;
 
 /// Serves customers until the run closes.
 pub(crate) async fn run_counter(client: Client, user: UserId, options: Options, shop: Shop, dice: Dice) {
@@ -40,19 +42,18 @@ impl Buyer {
         *self.box_office.pick(&[Tender::Cash, Tender::Terminal])
     }
 
-    /// Chooses a few free or blocked seats, or else standing places. Until the run is conclusive, the counter leaves
-    /// half of the seats to online buyers.
-    async fn choose_at_counter(&mut self, showtime: ShowtimeId) -> Option<SeatChoice> {
+    /// Chooses a few seats or standing places. `blocked_percent` is the chance that it prefers blocked seats.
+    async fn choose_at_counter(&mut self, showtime: ShowtimeId, blocked_percent: u64) -> Option<SeatChoice> {
         let answer = self.client.read(showtime.group(), ShardQuery::Seats(showtime), false).await;
         let Some(ShardAnswer::Seats(Some(view))) = answer else { return None };
         let in_state = |wanted: u8| -> Vec<SeatId> {
             view.states.iter().zip(0..).filter(|(state, _)| **state == wanted).map(|(_, seat)| SeatId(seat)).collect()
         };
         let (free, blocked) = (in_state(FREE), in_state(BLOCKED));
-        if !self.shop.has_sold() && 2 * free.len() < view.states.len() {
+        if !self.shop.has_sold() && free.len() < SEATS_LEFT_MIN {
             return None;
         }
-        let seats = if !blocked.is_empty() && self.box_office.percent(50) { blocked } else { free };
+        let seats = if !blocked.is_empty() && self.box_office.percent(blocked_percent) { blocked } else { free };
         let quantity = self.box_office.within(1..=3) as u32;
         Some(if seats.is_empty() || self.box_office.percent(20) {
             SeatChoice::Area { area: AreaId(self.box_office.index(view.areas.len()) as u16), quantity }
@@ -90,9 +91,10 @@ impl Buyer {
 
     /// Serves one customer, for whom the seats are sometimes blocked first.
     async fn serve(&mut self, showtime: ShowtimeId) {
-        let Some(choice) = self.choose_at_counter(showtime).await else { return };
+        let blocks = self.box_office.percent(25);
+        let Some(choice) = self.choose_at_counter(showtime, if blocks { 0 } else { 50 }).await else { return };
         let seats = match &choice {
-            SeatChoice::Named(seats) if self.box_office.percent(25) => seats.clone(),
+            SeatChoice::Named(seats) if blocks => seats.clone(),
             _ => return self.sell(showtime, choice).await,
         };
         let block = BlockSeats { showtime, seats: seats.clone(), reason: "house seats".to_owned(), channel: None };
@@ -172,7 +174,7 @@ impl Buyer {
         let spots = valid.iter().take(self.box_office.within(1..=2) as usize).map(|line| line.spot).collect();
         let choice = match void.iter().find_map(|line| line.spot.as_seat()) {
             Some(seat) if self.box_office.percent(50) => SeatChoice::Named(vec![seat]),
-            _ => self.choose_at_counter(order.showtime).await?,
+            _ => self.choose_at_counter(order.showtime, 50).await?,
         };
         let request = self.new_customer(order.showtime, choice);
         let hold = self.hold_at_counter(request).await?;

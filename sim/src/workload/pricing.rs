@@ -152,7 +152,9 @@ impl Buyer {
 
     /// The order with types and a code, if the buyer chooses any.
     pub(super) async fn priced_order(&mut self, hold: &HoldView, order: &PlaceOrder) -> Option<PlacePricedOrder> {
-        if !self.shop.has_ticket_types() || self.box_office.percent(35) {
+        // A run is conclusive only after a few plain orders.
+        let percent = if self.shop.has_sold() { 70 } else { 30 };
+        if !self.shop.has_ticket_types() || !self.box_office.percent(percent) {
             return None;
         }
         // The buyer may have changed the hold since `hold` was read.
