@@ -3,7 +3,7 @@
 use super::service::{CounterService, payment_id_of};
 use crate::cache::{SeatWrite, Showtime};
 use crate::common::audit_notes;
-use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::error::{ServiceError, no_such_order, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
@@ -11,11 +11,13 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CounterPayment, HoldId, Money, OrderId, OrderState, Quote, QuoteRequest, SellAtCounter, ShardAnswer, ShardCommand,
-    ShardQuery, ShowtimeId, TicketSelection, Timestamp, VoidSale,
+    CounterPayment, HoldId, Level, Money, OrderId, OrderLines, OrderState, OrderView, Quote, QuoteRequest,
+    SellAtCounter, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection, Timestamp, VoidSale,
 };
 use vestibule_web::Language;
 
+/// The cluster level that counter sales need.
+const COUNTER_LEVEL: Level = 4;
 const DAY_MILLIS: u64 = 24 * 60 * 60 * 1_000;
 /// The days for paying an invoice, if the showtime offers no bank transfers online.
 const INVOICE_DAYS: u64 = 14;
@@ -34,6 +36,27 @@ pub(crate) struct CounterSale {
 }
 
 impl CounterService {
+    /// Whether the cluster's level allows counter sales.
+    pub(crate) async fn is_supported(&self) -> Result<bool, ServiceError> {
+        Ok(self.ctx.cluster.level().await? >= Some(COUNTER_LEVEL))
+    }
+
+    /// An order of this showtime, with its lines and its history at the counter.
+    pub(crate) async fn get_order(
+        &self,
+        caller: Caller,
+        showtime: ShowtimeId,
+        id: OrderId,
+    ) -> Result<(OrderWithShowtime, Box<OrderLines>), ServiceError> {
+        let (order, _) = self.ctx.get_organisation_order(caller, id).await?;
+        let lines = self.ctx.cluster.order_lines(id).await?.filter(|lines| lines.showtime == showtime);
+        Ok((order, lines.ok_or_else(no_such_order)?))
+    }
+
+    pub(crate) async fn has_receipts(&self, order: &OrderView) -> Result<bool, ServiceError> {
+        Ok(!self.ctx.cluster.order_receipts(order.order).await?.receipts.is_empty())
+    }
+
     /// Prices a counter hold of this showtime.
     pub(crate) async fn quote(
         &self,

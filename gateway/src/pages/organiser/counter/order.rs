@@ -3,7 +3,7 @@
 use super::basket::ticket;
 use super::fields::{Fields, parse_spots};
 use crate::cache::Layout;
-use crate::common::error::{ServiceError, no_such_order};
+use crate::common::error::ServiceError;
 use crate::pages::pass_rows::{can_exchange, sort_passes};
 use crate::pages::view_models::{moment, money, order_number};
 use crate::services::{AppState, OrderWithShowtime};
@@ -14,18 +14,6 @@ use vestibule_engine::{
 };
 use vestibule_notifications::passes::OrderPass;
 use vestibule_web::views::{CounterExchange, CounterResult, CounterTicket};
-
-/// An order of the page's showtime, with its lines.
-pub(super) async fn load_order(
-    app: &AppState,
-    caller: Caller,
-    showtime: ShowtimeId,
-    id: OrderId,
-) -> Result<(OrderWithShowtime, Box<OrderLines>), ServiceError> {
-    let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
-    let lines = app.ctx.cluster.order_lines(id).await?.filter(|lines| lines.showtime == showtime);
-    Ok((order, lines.ok_or_else(no_such_order)?))
-}
 
 fn line_ticket(layout: &Layout, line: &OrderLine) -> CounterTicket {
     let (type_name, condition) = (line.type_name.clone(), line.condition.clone());
@@ -62,7 +50,7 @@ pub(super) async fn load_result(
     fields: &Fields,
     zone: Option<&str>,
 ) -> Result<Option<CounterResult>, ServiceError> {
-    let (OrderWithShowtime { order, name, showtime, .. }, lines) = load_order(app, caller, showtime, id).await?;
+    let (OrderWithShowtime { order, name, showtime, .. }, lines) = app.counter.get_order(caller, showtime, id).await?;
     let latest = lines.counter.entries.iter().rev().find_map(|entry| match entry.kind {
         CounterEntryKind::Sale => Some(("sale", entry)),
         CounterEntryKind::Void => Some(("void", entry)),
@@ -74,7 +62,7 @@ pub(super) async fn load_result(
         OrderState::Completed => app.checkout.get_order_passes(caller, id).await?.1.passes,
         _ => Vec::new(),
     };
-    let has_receipts = !app.ctx.cluster.order_receipts(id).await?.receipts.is_empty();
+    let has_receipts = app.counter.has_receipts(&order).await?;
     let is_cash_sale = kind == "sale" && entry.method == CounterMethod::Tender(Tender::Cash);
     let paid = fields.parsed::<i64>("paid").filter(|&paid| is_cash_sale && paid > entry.amount.amount);
     Ok(Some(CounterResult {

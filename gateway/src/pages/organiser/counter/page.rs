@@ -2,7 +2,7 @@
 
 use super::basket::{basket_view, choose_types};
 use super::fields::Fields;
-use super::order::{chosen_lines, exchange_view, load_order, load_result};
+use super::order::{chosen_lines, exchange_view, load_result};
 use crate::cache::Showtime;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
@@ -137,7 +137,7 @@ async fn load_basket(
 ) -> Result<(Option<(Box<HoldView>, Quote)>, Option<CounterExchange>), Problem> {
     let id = showtime.id();
     let order = match fields.parsed::<OrderId>("order") {
-        Some(order) => Some(with_retry(|| load_order(app, caller, id, order)).await?),
+        Some(order) => Some(with_retry(|| app.counter.get_order(caller, id, order)).await?),
         None => None,
     };
     let chosen = order.as_ref().map(|(_, lines)| chosen_lines(lines, fields)).unwrap_or_default();

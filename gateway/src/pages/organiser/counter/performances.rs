@@ -1,6 +1,5 @@
 //! The start page of the box office: today's performances, then the next ones.
 
-use crate::common::error::ServiceError;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
 use crate::pages::showtime_context::available_count;
@@ -11,12 +10,10 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use futures::future::join_all;
 use http::StatusCode;
-use vestibule_engine::{EventFilter, EventId, Level, ShowtimeId, Timestamp};
+use vestibule_engine::{EventFilter, EventId, ShowtimeId, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{CounterPage, CounterPerformance, Show, ShowtimeListPage};
 
-/// The cluster level that counter sales need.
-const COUNTER_LEVEL: Level = 4;
 const EVENTS_MAX: u32 = 1_000;
 const PERFORMANCES_MAX: usize = 1_000;
 /// The number of performances whose available places are read.
@@ -29,8 +26,7 @@ const LONGEST_DAY_MILLIS: u64 = 25 * 60 * 60 * 1_000;
 /// `GET /organiser/box-office`
 pub(crate) async fn list(caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
-    let is_upgrading =
-        with_retry(|| async { app.ctx.cluster.level().await.map_err(ServiceError::from) }).await? < Some(COUNTER_LEVEL);
+    let is_upgrading = !with_retry(|| app.counter.is_supported()).await?;
     let from = Some(Timestamp(app.ctx.clock.now().0.saturating_sub(LONGEST_DAY_MILLIS)));
     let filter = EventFilter { organisation: Some(organisation), from, limit: EVENTS_MAX, ..EventFilter::default() };
     let found = with_retry(|| app.ctx.list_events(filter.clone())).await?;
