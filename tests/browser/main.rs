@@ -3,6 +3,7 @@
 mod admission;
 mod axe;
 mod cluster;
+mod counter;
 mod driver;
 mod identity;
 mod mail;
