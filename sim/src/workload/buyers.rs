@@ -255,7 +255,7 @@ impl Buyer {
             } else {
                 ShardCommand::RefundOrder(RefundOrder { order, seats, reason })
             };
-            let refunded = self.client.shard(group, request).await;
+            let refunded = self.client.shard(order.group(), request).await;
             if let Some(Ok(Outcome::Ordered { order })) = refunded {
                 self.pay_due_refunds(&order).await;
             }
