@@ -119,15 +119,12 @@ impl Passes {
                 (pass.is_pending, pass.renewals) = (is_sent, pass.renewals + u16::from(is_sent));
                 pass.is_given_away |= state == PassTransferState::Accepted;
             }
-            Event::PassesReturned { order, spots, .. } => {
-                if !spots.iter().filter_map(|spot| self.passes.get(&(*order, *spot))).all(Pass::is_returnable) {
-                    return Err("a used, transferred or refunded pass was returned");
-                }
+            Event::PassesReturned { order, spots, .. } | Event::SeatsExchanged { order, voided: spots, .. }
+                if !spots.iter().filter_map(|spot| self.passes.get(&(*order, *spot))).all(Pass::is_returnable) =>
+            {
+                return Err("a used, transferred or refunded pass was returned or exchanged");
             }
             Event::SeatsExchanged { order, voided, added, .. } => {
-                if !voided.iter().filter_map(|spot| self.passes.get(&(*order, *spot))).all(Pass::is_returnable) {
-                    return Err("a used, transferred or refunded pass was exchanged");
-                }
                 self.void(*order, voided.clone());
                 for &spot in added {
                     let pass = self.passes.entry((*order, spot)).or_default();
