@@ -63,5 +63,5 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     (journal.query, journal.rows, journal.count) = ("from=2027-01-01&to=2027-01-31".to_owned(), rows(), 212);
     journal.totals =
         vec![("7".to_owned(), [2_000, 140, 2_140].map(euros)), ("19".to_owned(), [100, 19, 119].map(euros))];
-    add_variant(samples, "finance", "receipts").organiser.finance.receipts = Some(journal);
+    add_variant(samples, "money-books", "receipts").organiser.finance.receipts = Some(journal);
 }
