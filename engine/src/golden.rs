@@ -4,7 +4,7 @@
 
 mod samples;
 
-pub(crate) use samples::sale;
+pub(crate) use samples::{box_office_refusals, sale};
 
 use crate::precedence::{name_of, variants};
 use crate::{
@@ -132,7 +132,8 @@ fn variants_are_numbered_as_in_version_1() {
 
 #[test]
 fn refusal_encoding_matches_version_1() {
-    let lines: Vec<String> = crate::transcript::refusals().chain(samples::refusals()).map(value_line).collect();
+    let lines: Vec<String> =
+        crate::transcript::refusals().chain(samples::refusals()).chain(box_office_refusals()).map(value_line).collect();
     check_complete::<Refusal>("refusals-v1.txt", &lines);
     check("refusals-v1.txt", include_str!("../tests/fixtures/refusals-v1.txt"), &lines);
 }

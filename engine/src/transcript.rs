@@ -106,7 +106,9 @@ fn next_refusal(refusal: &Refusal) -> Option<Refusal> {
         Refusal::NoSuchDelivery => Some(Refusal::Denied(crate::Denial::NotEligible)),
         Refusal::Denied(_) => Some(Refusal::Pass(crate::PassRefusal::Used)),
         Refusal::Pass(_) => Some(Refusal::WaitlistNotOpen),
-        Refusal::WaitlistNotOpen => None,
+        Refusal::WaitlistNotOpen => Some(Refusal::Pricing(crate::PricingRefusal::PromoCodeUsedUp)),
+        Refusal::Pricing(_) => Some(Refusal::Counter(crate::CounterRefusal::OrderChanged)),
+        Refusal::Counter(_) => None,
     }
 }
 

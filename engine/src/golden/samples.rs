@@ -111,6 +111,27 @@ pub(super) fn refusals() -> Vec<Refusal> {
     ]
 }
 
+/// The variants of the box office's refusals that the general samples lack. The values are those of the transcripts.
+pub(crate) fn box_office_refusals() -> impl Iterator<Item = Refusal> {
+    let pricing = [
+        PricingRefusal::PlaceNotHeld(SpotId(9)),
+        PricingRefusal::TypeNotAvailable(TicketTypeId(2)),
+        PricingRefusal::TypeLimit { ticket_type: TicketTypeId(2), max: 1 },
+        PricingRefusal::CompanionNeedsWheelchairSpace,
+        PricingRefusal::PromoCodeUnknown,
+        PricingRefusal::PromoCodeExpired,
+        PricingRefusal::AmountChanged(eur(2_000)),
+    ];
+    let counter = [
+        CounterRefusal::NotCounterSale,
+        CounterRefusal::VoidPeriodOver,
+        CounterRefusal::TicketRefunded,
+        CounterRefusal::SeatRefundedBefore,
+        CounterRefusal::DifferenceUnpaid,
+    ];
+    pricing.map(Refusal::Pricing).into_iter().chain(counter.map(Refusal::Counter))
+}
+
 pub(super) fn outcomes() -> Vec<Outcome> {
     let hold = HoldView {
         hold: HOLD,
@@ -177,7 +198,13 @@ pub(super) fn outcomes() -> Vec<Outcome> {
         Outcome::Busy { until: AT },
         Outcome::Parked { parked: vec![true, false] },
         Outcome::Mended { count: 300, has_more: true },
-        Outcome::Scanned { results: vec![ScanResult { verdict: ScanVerdict::AlreadyUsed, earlier: Some(check_in()) }] },
+        Outcome::Scanned {
+            results: vec![ScanResult {
+                verdict: ScanVerdict::AlreadyUsed,
+                earlier: Some(check_in()),
+                ticket_type: TicketTypeId(2),
+            }],
+        },
         Outcome::PassTransfer {
             transfer: Box::new(PassTransfer {
                 number: 3,
@@ -326,5 +353,8 @@ pub(super) fn events() -> Vec<Event> {
         Event::AccountNotified {
             notice: Box::new(crate::AccountNotice::Changed(crate::UserId(1), crate::SecurityChange::Password)),
         },
+        Event::PricingChanged,
+        Event::SaleVoided { order },
+        Event::SeatsExchanged { order, voided: vec![SpotId(9)], added: vec![SpotId(10)], difference: amount },
     ]
 }

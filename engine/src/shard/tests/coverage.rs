@@ -6,11 +6,15 @@
 use super::commands::ENTRIES;
 use super::*;
 use crate::directory::tests::precedence::reasons as directory_reasons;
+use crate::golden::box_office_refusals;
 use crate::precedence::name_of;
 use crate::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 22] = [
+const TRANSCRIPTS: [&str; 25] = [
+    include_str!("pricing.rs"),
+    include_str!("counter.rs"),
+    include_str!("receipts.rs"),
     include_str!("rooms.rs"),
     include_str!("shop_data.rs"),
     include_str!("passes.rs"),
@@ -41,7 +45,7 @@ fn every_refusal_is_in_a_transcript() {
     let of_the_shard: BTreeSet<String> = super::precedence::reasons().into_iter().map(|(_, refusal)| refusal).collect();
     let of_the_directory: BTreeSet<String> = directory_reasons().into_iter().map(|(_, refusal)| refusal).collect();
     let mut missing = Vec::new();
-    for refusal in refusals() {
+    for refusal in refusals().chain(box_office_refusals()) {
         let name = name_of(&refusal);
         if !of_the_shard.contains(&name) && refusal != Refusal::RequestIdReused {
             assert!(of_the_directory.contains(&name), "no command of any machine is refused with {name}");

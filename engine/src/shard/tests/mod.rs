@@ -13,6 +13,7 @@ mod bounds;
 mod commands;
 mod compression;
 mod corrections;
+mod counter;
 mod coverage;
 mod determinism;
 mod drawing;
@@ -31,13 +32,16 @@ mod passes;
 mod payments;
 mod precedence;
 mod presence;
+mod pricing;
 mod random;
+mod receipts;
 mod refusals;
 mod relays;
 mod rooms;
 mod shop_data;
 mod sinks;
 mod storage;
+mod sums;
 mod transactions;
 mod waitlist;
 
@@ -83,11 +87,18 @@ pub(super) fn showtime_id() -> ShowtimeId {
     ShowtimeId::new(GROUP, 1)
 }
 
+/// `@1` is a customer at the counter.
 fn user_id(name: &str) -> UserId {
+    if let Some(number) = name.strip_prefix('@') {
+        return UserId::counter_customer(number.parse().unwrap());
+    }
     UserId(name.bytes().fold(0, |id, byte| id << 8 | u128::from(byte)))
 }
 
 fn user_name(user: UserId) -> String {
+    if user.is_counter_customer() {
+        return format!("@{}", user.0 as u64);
+    }
     let bytes = user.0.to_be_bytes();
     String::from_utf8(bytes.into_iter().skip_while(|&byte| byte == 0).collect()).unwrap()
 }
@@ -246,6 +257,10 @@ impl World {
             "show" => {
                 self.apply(at, None, ShardCommand::Tick);
                 self.show(words[0], user)
+            }
+            "ask" => {
+                self.apply(at, None, ShardCommand::Tick);
+                self.ask(&words, user)
             }
             "find" => self.find(&words),
             _ => {

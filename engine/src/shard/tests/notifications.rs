@@ -118,22 +118,22 @@ fn announcement_resumes_after_reload() {
 #[test]
 fn unpaid_transfer_gets_messages_and_bank_details_from_level_4() {
     check(expect![[r#"
-        0s org raise 3                 => done
-        0s org sale passthrough        => created 1
-        0s org transfers 1 900000s     => done
-        0s repeat 3 u{} hold A{}       => h3 of u3: A3, 5000 until 300s
-        0s repeat 3 u{} order h{}      => o3 pendingPayment until 600s: A3, 5000
-        0s u1 pay o1 p1 ok 5000        => o1 completed: A1, 5000, captured 5000
-        0s u2 invoice o2               => o2 pendingPayment until 86400s: A2, 5000
-        1s org write Doors At six.     => done
-        1s org resend o2               => refused: the order is pendingPayment
-        2s org show news               => o1 Message(0)
-        3s org raise 4                 => done
-        3s org write Bar It is shut.   => done
-        4s org show news               => o2 Message(1), o1 Message(1)
-        5s org resend o2               => done
-        5s org resend o3               => refused: the order is pendingPayment
-        5s org show news               => o2 again
+        0s org raise 3               => done
+        0s org sale passthrough      => created 1
+        0s org transfers 1 900000s   => done
+        0s repeat 3 u{} hold A{}     => h3 of u3: A3, 5000 until 300s
+        0s repeat 3 u{} order h{}    => o3 pendingPayment until 600s: A3, 5000
+        0s u1 pay o1 p1 ok 5000      => o1 completed: A1, 5000, captured 5000
+        0s u2 invoice o2             => o2 pendingPayment until 86400s: A2, 5000
+        1s org write Doors At six.   => done
+        1s org resend o2             => refused: the order is pendingPayment
+        2s org show news             => o1 Message(0)
+        3s org raise 4               => done
+        3s org write Bar It is shut. => done
+        4s org show news             => o2 Message(1), o1 Message(1)
+        5s org resend o2             => done
+        5s org resend o3             => refused: the order is pendingPayment
+        5s org show news             => o2 again
     "#]]);
 }
 

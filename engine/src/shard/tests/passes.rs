@@ -3,7 +3,7 @@
 use super::*;
 use expect_test::expect;
 
-fn spot_name(spot: SpotId) -> String {
+pub(super) fn spot_name(spot: SpotId) -> String {
     spot.as_standing().map_or_else(|| seat_name(SeatId(spot.0)), |(_, index)| format!("floor{index}"))
 }
 

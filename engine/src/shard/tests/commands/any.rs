@@ -185,6 +185,10 @@ impl Targets {
         if let Some(offer) = model.first_offer().filter(|_| command == "ChangeHold") {
             hold = offer;
         }
+        // Only `HoldAtCounter` changes a counter hold, which may have blocked seats.
+        if command == "ChangeHold" && hold.1.is_counter_customer() {
+            hold.1 = user;
+        }
         let made = model.orders.len() as u64;
         let mut order = (OrderId::new(GROUP, (made + 2).saturating_sub(dice.below(6))), user);
         let (mut total, mut due, mut order_seats) = (eur(5_000), 1_000, vec![SeatId(dice.below(seats) as u32)]);

@@ -91,7 +91,7 @@ fn manual_entries(model: &Model) -> Vec<(OrderId, PaymentId)> {
     all.filter(|(_, it)| it.is_manual()).map(|(order, it)| (order, it.id)).collect()
 }
 
-fn add_open_refund(world: &mut World) {
+pub(super) fn add_open_refund(world: &mut World) {
     world.shard.due_refunds.get_mut(1).unwrap().refund = PaymentId(9);
     script(world, "5s gw askback o1 r9 500");
 }

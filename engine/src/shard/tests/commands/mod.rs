@@ -23,12 +23,14 @@ macro_rules! row {
 mod amend;
 pub(super) mod any;
 mod corrections;
+pub(super) mod counter;
 mod group;
 mod holds;
 pub(super) mod identity;
 mod money;
 mod notifications;
 mod passes;
+pub(super) mod pricing;
 mod queue;
 mod relays;
 mod rooms;
@@ -104,6 +106,8 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         transactions::entries(),
         corrections::entries(),
         passes::entries(),
+        pricing::entries(),
+        counter::entries(),
         notifications::entries(),
         relays::entries(),
         identity::entries(),
@@ -119,6 +123,15 @@ pub(super) fn read(verb: &str, line: Line<'_>) -> ShardCommand {
     (entry.read)(line)
 }
 
+/// Parses `who verb words…`, without options, for the first showtime.
+pub(super) fn read_plain(text: &str) -> ShardCommand {
+    let words: Vec<&str> = text.split(' ').collect();
+    let (who, user, verb, words) = (words[0], user_id(words[0]), words[1], &words[2..]);
+    let (showtime, known, area) = (SHOWTIME, TICKET, AreaId(0));
+    let (ticket, channel, price, capacity, blocked) = Default::default();
+    read(verb, Line { words, who, user, showtime, ticket, known, channel, area, price, capacity, blocked })
+}
+
 /// The samples of all commands, in application order.
 pub(super) fn samples() -> Vec<ShardCommand> {
     sorted_samples(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples))
@@ -132,6 +145,23 @@ pub(super) fn cases() -> Vec<Case<World, ShardCommand>> {
 
 /// A random command, usually one that can have an effect on an existing showtime.
 pub(super) fn random(dice: &mut SeededRng, model: &Model) -> ShardCommand {
+    random_among(dice, model, any_entry)
+}
+
+/// Like [`random`], for the commands with these names and weights.
+pub(super) fn random_of_mix(dice: &mut SeededRng, model: &Model, mix: &[(&str, usize)]) -> ShardCommand {
+    let names: Vec<&str> = mix.iter().flat_map(|&(name, weight)| vec![name; weight]).collect();
+    random_among(dice, model, |dice| {
+        let name = dice.pick(&names);
+        ENTRIES.iter().find(|entry| entry.0 == name).unwrap()
+    })
+}
+
+fn random_among(
+    dice: &mut SeededRng,
+    model: &Model,
+    any_entry: impl Fn(&mut SeededRng) -> &'static (&'static str, Entry),
+) -> ShardCommand {
     let known: Vec<ShowtimeId> = model.shows.keys().copied().collect();
     let unknown = ShowtimeId::new(GROUP, 9);
     loop {

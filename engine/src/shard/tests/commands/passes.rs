@@ -23,7 +23,7 @@ pub(super) fn entries() -> Vec<Entry> {
     ]
 }
 
-fn parse_spot(word: &str) -> SpotId {
+pub(super) fn parse_spot(word: &str) -> SpotId {
     match word.strip_prefix("floor") {
         Some(index) => SpotId::standing(AreaId(0), index.parse().unwrap()),
         None => SpotId::seat(seat_id(word)),

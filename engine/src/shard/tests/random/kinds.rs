@@ -26,8 +26,8 @@ macro_rules! kinds {
 }
 
 kinds! {
-    /// A shard's refusals. Excludes those of the directory, of identity commands, and of a queue with a hundred million
-    /// tickets.
+    /// A shard's refusals. Excludes those of the directory, of identity commands, of the box office, and of a queue with
+    /// a hundred million tickets.
     RefusalKind of Refusal:
     RequestIdReused OutOfBounds NoSuchShowtime NoSuchTicket NoSuchHold HoldGone NoSuchOrder NoSuchSeat NoSuchArea
     NoSuchEntry NoSuchSink AlreadyExists SaleRejects NoLine NoWaitlist WrongQueueState BeaconMissing NotCalledYet TicketOver NotAdmitted TooManySeats
@@ -35,11 +35,11 @@ kinds! {
     PaymentIdReused MoreThanDue AtCapacity SinkLapsed QueueFull HoldIsOffer PaymentInProgress
     SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled InUse NotLeased NoSuchDelivery Pass WaitlistNotOpen;
     elsewhere: NoSuchOrganisation NoSuchVenue NoSuchEvent NoSuchUser NoSuchNode NoSuchGroup VersionMismatch NoGroups
-    TooFewNodes NoSuchSignIn VenueTaken Denied
+    TooFewNodes NoSuchSignIn VenueTaken Denied Pricing Counter
 }
 
 kinds! {
-    /// A shard's events. Excludes those of the directory.
+    /// A shard's events. Excludes those of the directory and of the box office.
     EventKind of Event:
     ShowtimeCreated SaleUpdated PrequeueStarted QueueOpened QueuePaused QueueResumed QueueClosed QueueMessageSet
     DrawPublished QueueJoined QueueLeft QueueAdmitted AdmissionClaimed AdmissionExpired ClaimsMissed AdmissionDone
@@ -53,5 +53,5 @@ kinds! {
     RecipientInformed TransferredPassVoided PassesVoided OrderRefunded BuyerChanged AccountNotified;
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
-    PlacementChanged ShowtimeArchived ShowtimeMoved
+    PlacementChanged ShowtimeArchived ShowtimeMoved PricingChanged SaleVoided SeatsExchanged
 }

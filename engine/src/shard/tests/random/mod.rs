@@ -4,6 +4,7 @@
 //! points the changes are drained into a store, as in a checkpoint, or the machine is rebuilt from that store and the
 //! later commands. The rebuilt machine must be byte-identical, and the run continues with it.
 
+mod box_office;
 mod identity;
 mod kinds;
 mod notifications;
@@ -44,6 +45,8 @@ struct Coverage {
     events: BTreeMap<EventKind, u64>,
     /// The outcomes of identity commands, and eligibility refusals.
     identity_outcomes: BTreeSet<String>,
+    /// See [`box_office::details`].
+    details: BTreeSet<String>,
     replayed: u64,
     restarts: u64,
     forgotten: u64,
@@ -58,6 +61,8 @@ struct MachineAndModel {
     since: Vec<Step>,
     /// Whether an identity command has been applied.
     has_identity: bool,
+    /// Whether a command of the box office has been applied.
+    has_box_office: bool,
     /// A copy of the orders that is kept up to date only through the list of changes.
     replica: shop_data::OrderReplica,
 }
@@ -75,6 +80,7 @@ impl MachineAndModel {
             stored: DirtyRows::default(),
             since: Vec::new(),
             has_identity: false,
+            has_box_office: false,
             replica: Default::default(),
         }
     }
@@ -96,7 +102,11 @@ impl MachineAndModel {
     }
 
     fn apply(&mut self, at: Timestamp, envelope: &Envelope<ShardCommand>, tally: &mut Coverage) -> Result<(), String> {
-        let from = self.model.last_sequence() + 1;
+        let (from, kind) = (self.model.last_sequence() + 1, name_of(&envelope.command));
+        self.has_box_office |= box_office::OWN.iter().any(|it| it.0 == kind);
+        if self.has_box_office {
+            self.compare_quote(&envelope.command)?;
+        }
         let refund = self.predict_refund(at, &envelope.command);
         let reply = self.shard.apply(at, std::slice::from_ref(envelope)).remove(0);
         let wanted = self.model.apply(at, envelope);
@@ -120,10 +130,13 @@ impl MachineAndModel {
         self.shard.audit()?;
         self.compare_state()?;
         self.compare_shop_data()?;
+        if self.has_box_office {
+            self.compare_box_office()?;
+            tally.details.extend(box_office::details(&reply, self.model.events(from).unwrap_or_default()));
+        }
 
         self.compare_identity(&envelope.command, &reply, tally)?;
 
-        let kind = name_of(&envelope.command);
         *tally.commands.entry(kind.clone()).or_default() += 1;
         match &reply.result {
             Ok(_) => *tally.done.entry(kind).or_default() += 1,
@@ -374,18 +387,21 @@ fn run_steps(moves: &[RunStep], bounds: Bounds) -> Result<(), (usize, String)> {
 
 /// Shrinks a failing run by removing steps while it still fails.
 fn shrink(mut moves: Vec<RunStep>, mut reason: String, bounds: Bounds) -> (Vec<RunStep>, String) {
+    let is_raise =
+        |step: &RunStep| matches!(step, RunStep::Apply(_, it) if matches!(it.command, ShardCommand::RaiseLevel(_)));
     let mut chunk = moves.len().div_ceil(2);
     loop {
         let mut from = 0;
         while from < moves.len() {
             let mut fewer = moves.clone();
-            fewer.drain(from..(from + chunk).min(moves.len()));
+            // Without its level, a run could fail for another reason.
+            let keeps_level = !fewer.drain(from..(from + chunk).min(moves.len())).any(|step| is_raise(&step));
             match run_steps(&fewer, bounds) {
-                Err((index, why)) => {
+                Err((index, why)) if keeps_level => {
                     fewer.truncate(index + 1);
                     (moves, reason) = (fewer, why);
                 }
-                Ok(()) => from += chunk,
+                _ => from += chunk,
             }
         }
         if chunk == 1 {
@@ -422,6 +438,8 @@ struct CommandGenerator {
     favours_relays: Option<bool>,
     /// Identity commands are generated only if this is set.
     favours_identity: bool,
+    /// The commands of the box office are generated only if this is set.
+    favours_box_office: bool,
 }
 
 impl CommandGenerator {
@@ -476,7 +494,15 @@ impl CommandGenerator {
             2 | 3 => Some(true),
             _ => None,
         };
-        Self { dice, at: 0, made: Vec::new(), planned, favours_relays, favours_identity: false }
+        Self {
+            dice,
+            at: 0,
+            made: Vec::new(),
+            planned,
+            favours_relays,
+            favours_identity: false,
+            favours_box_office: false,
+        }
     }
 
     fn next(&mut self, model: &Model) -> Step {
@@ -496,10 +522,16 @@ impl CommandGenerator {
             // Contacts expire a day after the start.
             self.at += 86_400_000;
         }
+        if self.favours_box_office && dice.one_in(200) {
+            self.at += VOID_PERIOD.0;
+        }
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
         let command = match self.favours_relays.filter(|_| dice.one_in(3)) {
             Some(is_of_relays) => commands::random_of_topic(dice, model, is_of_relays),
             None if self.favours_identity && dice.one_in(4) => commands::identity::random(dice, model),
+            None if self.favours_box_office && !dice.one_in(4) => {
+                commands::random_of_mix(dice, model, &[box_office::OWN, box_office::RELATED].concat())
+            }
             None => commands::random(dice, model),
         };
         let fresh = Envelope { request, command };
