@@ -162,7 +162,7 @@ fn machine_and_model_agree_on_the_box_office() {
 }
 
 #[test]
-#[ignore = "long: just nightly"]
+#[ignore = "long: just long"]
 fn long_machine_and_model_agree_on_the_box_office() {
     const COMMANDS: u64 = 1_000_000;
     let tally = run_seeds(command_count(COMMANDS) / 8);
