@@ -66,8 +66,8 @@ pub(crate) async fn add_details(client: &Client, token: &Token) -> anyhow::Resul
     // The IBAN that examples use.
     seller.iban = Some("DE89370400440532013000".to_owned());
     client.change_seller(token, &seller, &client.new_key()).await?;
-    let mut tax = TaxTerms::new("Demo House GmbH", "Theatergasse 1\n10117 Berlin", "DH", "7");
-    tax.tax_id = "DE123456789".to_owned();
+    let mut tax = TaxTerms::new("Demo House GmbH", "Theatergasse 1\n1060 Vienna", "DH", "13");
+    tax.tax_id = "ATU12345678".to_owned();
     client.set_tax_terms(token, &tax, &client.new_key()).await?;
     for event in client.search_events(&EventSearch::default()).await?.items {
         if SHOW_DETAILS.iter().any(|details| details.title == event.text.title) {

@@ -7,6 +7,7 @@ use crate::common::error::ServiceError;
 use crate::common::time_zones;
 use crate::common::validation::order_number;
 use jiff::tz::TimeZone;
+use std::collections::BTreeMap;
 use vestibule_documents::{Receipt, isolate, receipts_pdf};
 use vestibule_engine::{
     Currency, Invoice, OrderView, ReceiptKind, ReceiptLine, Refusal, TaxRate, TaxReceipt, TaxTerms, Timestamp,
@@ -14,6 +15,9 @@ use vestibule_engine::{
 use vestibule_notifications::{File, seats};
 use vestibule_web::views::{Moment, Money};
 use vestibule_web::{Language, Words};
+
+/// The maximum number of seats that one row of a document lists.
+const ROW_SEATS_MAX: usize = 20;
 
 impl ReceiptService {
     /// Renders the documents of an order whose access has already been checked.
@@ -51,6 +55,28 @@ impl ReceiptService {
         let name = format!("{}-{}.pdf", words.word("export-receipts-file"), order_number(order.order));
         Ok(File { name, media_type: "application/pdf", bytes })
     }
+}
+
+/// What a line is for.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Place {
+    Row {
+        section: String,
+        row: String,
+    },
+    Area(String),
+    /// A refund that names no ticket.
+    WholeOrder,
+}
+
+/// A line's place, and its seat number if it has one.
+fn place_of(line: &ReceiptLine, layout: &Layout) -> (Place, String) {
+    let Some(spot) = line.spot else { return (Place::WholeOrder, String::new()) };
+    if let Some(name) = spot.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)) {
+        return (Place::Row { section: isolate(name.section), row: isolate(name.row) }, name.seat);
+    }
+    let area = spot.as_standing().and_then(|(area, _)| layout.map.area(area));
+    (Place::Area(area.map(|area| isolate(area.name.clone())).unwrap_or_default()), String::new())
 }
 
 /// What all documents of an order share.
@@ -92,27 +118,37 @@ impl Wording {
         receipt
     }
 
-    /// One row for each line. Equal neighbours, such as standing places, share a row.
+    /// Tickets of one type and price share a row if they are in the same seating row or standing area.
     fn items(&self, stored: &TaxReceipt, layout: &Layout) -> Vec<[String; 5]> {
-        let lines: Vec<_> =
-            stored.lines.iter().map(|line| (self.describe(line, layout), line.gross, line.rate)).collect();
+        let mut groups = BTreeMap::<_, Vec<String>>::new();
+        for line in &stored.lines {
+            let (place, seat) = place_of(line, layout);
+            groups.entry((line.rate, line.type_name.as_str(), place, line.gross)).or_default().push(seat);
+        }
         let mut rows = vec![["description", "quantity", "price", "rate", "amount"].map(|key| self.text(key))];
-        for equal in lines.chunk_by(|one, other| one == other) {
-            let (description, price, rate) = equal[0].clone();
-            let [price, amount] =
-                [price, price.saturating_mul(equal.len() as i64)].map(|it| self.money(it, stored.currency));
-            rows.push([description, equal.len().to_string(), price, self.rate(rate), amount]);
+        for ((rate, type_name, place, price), mut seats) in groups {
+            seats.sort_by_cached_key(|seat| (seat.len(), seat.clone()));
+            for seats in seats.chunks(if matches!(place, Place::Row { .. }) { ROW_SEATS_MAX } else { usize::MAX }) {
+                let amounts = [price, price.saturating_mul(seats.len() as i64)];
+                let [price, amount] = amounts.map(|amount| self.money(amount, stored.currency));
+                let description = self.describe(type_name, &place, seats);
+                rows.push([description, seats.len().to_string(), price, self.rate(rate), amount]);
+            }
         }
         rows
     }
 
-    fn describe(&self, line: &ReceiptLine, layout: &Layout) -> String {
-        let Some(spot) = line.spot else { return self.text("refund") };
-        let seat = spot.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat));
-        let area = spot.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.name.clone());
-        let place = seat.map(|name| self.words.seat(&name)).or(area).unwrap_or_default();
-        let kind = if line.type_name.is_empty() { self.text("full-price") } else { isolate(line.type_name.clone()) };
-        self.words.say("export-receipt-ticket", &[("place", &isolate(place)), ("type", &kind)])
+    fn describe(&self, type_name: &str, place: &Place, seats: &[String]) -> String {
+        let place = match place {
+            Place::Row { section, row } => {
+                let key = if seats.len() == 1 { "export-receipt-seat" } else { "export-receipt-seats" };
+                self.words.say(key, &[("section", section), ("row", row), ("seats", &seats.join(", "))])
+            }
+            Place::Area(name) => name.clone(),
+            Place::WholeOrder => return self.text("refund"),
+        };
+        let kind = if type_name.is_empty() { self.text("full-price") } else { isolate(type_name.to_owned()) };
+        self.words.say("export-receipt-ticket", &[("place", &place), ("type", &kind)])
     }
 
     fn totals(&self, stored: &TaxReceipt) -> Vec<[String; 4]> {
