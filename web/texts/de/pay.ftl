@@ -107,7 +107,7 @@ notice-payment_in_progress-next = Es wird nichts doppelt abgebucht. Das Ergebnis
 ## Ticketarten und Aktionscodes
 
 reduced-available = Ermäßigungen erhältlich
-reduced-at-checkout = Ermäßigungen wählen Sie im nächsten Schritt.
+reduced-at-checkout = Es gibt Ermäßigungen.
 choices-head = Ihre Karten
 choices-place = { $area }, Karte { $number }
 choices-full-price = Normalpreis
@@ -116,7 +116,7 @@ promo-ask = Sie haben einen Aktionscode?
 promo-label = Aktionscode
 promo-apply = Einlösen
 promo-applied = Wir haben Ihren Code angerechnet.
-promo-unused = Ihr Code ist gültig. Wählen Sie eine Ticketart, für die er gilt.
+promo-unused = Ihr Code ist gültig. Freigeschaltete Ticketarten finden Sie oben.
 promo-remove = Ändern oder entfernen Sie ihn, um fortzufahren.
 discount = Rabatt
 discount-code = Rabatt ({ $code })

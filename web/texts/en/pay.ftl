@@ -107,7 +107,7 @@ notice-payment_in_progress-next = You won’t be charged twice. The result will 
 ## Ticket types and promo codes
 
 reduced-available = Reduced prices available
-reduced-at-checkout = Reduced prices can be chosen at checkout.
+reduced-at-checkout = Reduced prices are available.
 choices-head = Your tickets
 choices-place = { $area }, ticket { $number }
 choices-full-price = Full price
@@ -116,7 +116,7 @@ promo-ask = Have a promo code?
 promo-label = Promo code
 promo-apply = Apply
 promo-applied = We’ve applied your code.
-promo-unused = Your code is valid. Choose a ticket type that it applies to.
+promo-unused = Your code is valid. Any ticket type that it unlocks is listed above.
 promo-remove = Change or remove it to continue.
 discount = Discount
 discount-code = Discount ({ $code })
