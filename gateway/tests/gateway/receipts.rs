@@ -2,10 +2,11 @@
 
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::RelayFixture;
-use crate::support::shop::{ORGANISATION, Order, Shop, lines, text};
+use crate::support::shop::{ORGANISATION, Order, SECOND, Shop, lines, text};
 use crate::support::{TestResponse, World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
+use vestibule_engine::ShowtimeId;
 
 const TAX_PAGE: &str = "/organiser/settings/tax";
 
@@ -153,4 +154,31 @@ async fn only_the_buyer_and_the_seller_reach_an_invoice() {
         );
     }
     assert_eq!(fixture.staff("POST", &path, address(6)).await.code(), "at_capacity");
+}
+
+#[tokio::test(start_paused = true)]
+async fn showtime_that_missed_the_terms_is_listed_and_updated() {
+    let fixture = RelayFixture::open().await;
+    let group = fixture.showtime.parse::<ShowtimeId>().unwrap().group();
+    fixture.world.cluster.unreachable_groups.lock().insert(group);
+    let saved = fixture.staff("POST", "/tax", terms("19")).await.expect(StatusCode::OK);
+    assert_eq!(saved["showtimesBehind"], json!([fixture.showtime]));
+    fixture.world.cluster.unreachable_groups.lock().clear();
+    fixture.world.advance(30 * SECOND).await;
+
+    let mut staff = signed_in(&fixture.world, ORGANISATION).await;
+    assert!(staff.open(TAX_PAGE).await.contains("One performance may not have these settings"));
+    assert!(staff.submit(TAX_PAGE, &[]).await.contains("saved your tax settings"));
+    assert_eq!(fixture.read("/tax").await, json!({"terms": saved["terms"], "showtimesBehind": []}));
+}
+
+#[tokio::test(start_paused = true)]
+async fn account_export_has_billing_addresses() {
+    let fixture = RelayFixture::open().await;
+    let token = fixture.person("ann@example.org").await.token;
+    let order = taxed_order(&fixture).await;
+    let address = json!({"name": "Acme", "address": "Cork", "taxId": "IE1"});
+    fixture.staff("POST", &format!("/orders/{}/billing-address", order.id), address).await.expect(StatusCode::OK);
+    let export = fixture.world.ok(&token, "GET /account/export", Value::Null).await;
+    assert_eq!(lines(&export["billingAddresses"], &["/name", "/address", "/taxId"]), ["Acme Cork IE1"]);
 }
