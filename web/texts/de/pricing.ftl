@@ -15,6 +15,7 @@ pricing-full = Normalpreis
 pricing-add-type = Ticketart hinzufügen
 pricing-edit-type = Ticketart bearbeiten
 pricing-save-type = Ticketart speichern
+pricing-edit = Bearbeiten
 pricing-cancel = Abbrechen
 pricing-prices = Preise ({ $currency })
 pricing-prices-hint = Lassen Sie Preiskategorien leer, in denen es diese Ticketart nicht gibt. Für kostenlose Tickets geben Sie 0 ein.
@@ -47,7 +48,7 @@ form-error-type-tax = Geben Sie einen Satz von 0 bis 100 ein, etwa 19 oder 5,5.
 form-done-ticket-type = Wir haben die Ticketart gespeichert.
 
 pricing-codes = Aktionscodes
-pricing-codes-text = Pro Bestellung gilt ein Code. Wählen Sie einen Code aus, um ihn zu ändern oder zu beenden.
+pricing-codes-text = Pro Bestellung gilt ein Code.
 pricing-codes-none = Mit einem Code geben Sie Rabatt oder schalten eine Ticketart frei.
 pricing-add-code = Aktionscode hinzufügen
 pricing-edit-code = Aktionscode bearbeiten

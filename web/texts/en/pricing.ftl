@@ -15,6 +15,7 @@ pricing-full = Full price
 pricing-add-type = Add ticket type
 pricing-edit-type = Edit ticket type
 pricing-save-type = Save ticket type
+pricing-edit = Edit
 pricing-cancel = Cancel
 pricing-prices = Prices ({ $currency })
 pricing-prices-hint = Leave a price band empty if this type isn’t offered there. Enter 0 for a free ticket.
@@ -47,7 +48,7 @@ form-error-type-tax = Enter a rate from 0 to 100, such as 19 or 5.5.
 form-done-ticket-type = We’ve saved the ticket type.
 
 pricing-codes = Promo codes
-pricing-codes-text = Each order can use one code. Select a code to change or end it.
+pricing-codes-text = Each order can use one code.
 pricing-codes-none = Give a discount or unlock a ticket type with a code.
 pricing-add-code = Add promo code
 pricing-edit-code = Edit promo code
