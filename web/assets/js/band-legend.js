@@ -12,7 +12,7 @@ export function showBands(bands) {
   original?.replaceWith(...bands.map((band, index) => {
     const entry = /** @type {HTMLElement} */ (original.cloneNode(true));
     entry.querySelector("circle")?.setAttribute("fill", `var(--c${(index % COLOURS) + 1})`);
-    entry.append(`: ${band}`);
+    entry.append(entry.textContent ? `: ${band}` : band);
     return entry;
   }));
 }

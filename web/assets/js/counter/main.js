@@ -52,6 +52,10 @@ document.addEventListener("submit", (event) => {
 form.addEventListener("change", ({ target }) => {
   if (target instanceof HTMLElement && "update" in target.dataset) submitter.send({ do: "update" });
 });
+// Not on `change`, which a field does not fire for keys that had to wait.
+form.addEventListener("focusout", ({ target }) => {
+  if (target instanceof HTMLInputElement && target.id === "promo" && target.value !== target.defaultValue && !submitter.isReplacing) submitter.send({ do: "update" });
+});
 form.addEventListener("input", showChange);
 form.addEventListener("click", ({ target }) => target instanceof Element && target.closest("#print") && print());
 // Opening a section moves on to its first control.

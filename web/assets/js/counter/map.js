@@ -1,4 +1,4 @@
-// The seat map of the box office. Unlike in the shop, blocked seats can be chosen, and one press is always enough.
+// The seat map of the box office. Unlike in the shop, blocked seats can be chosen, and a touch needs no confirmation.
 
 import { backoffDelay } from "../backoff.js";
 import { showBands } from "../band-legend.js";
@@ -11,6 +11,7 @@ import { text } from "../texts.js";
 import { BLOCKED, FREE, fetchVenue } from "../venue.js";
 
 const FINGER = 21; // distance between seats, in pixels, below which a finger cannot choose one
+const MOUSE = 8; // the same for a mouse
 const SECTIONS_MAX = 12; // with more sections, the map has no buttons for them
 
 export class CounterMap {
@@ -74,7 +75,7 @@ export class CounterMap {
     map.onPoint = (seat, x, y, pressed, touch) => {
       map.canvas.style.cursor = seat >= 0 && canPick(seat) ? "pointer" : "grab";
       if (seat < 0) return tooltip.hide();
-      if (touch && map.seatSize < FINGER) return map.zoom((FINGER * 1.5) / map.seatSize, x, y);
+      if (pressed && map.seatSize < (touch ? FINGER : MOUSE)) return map.zoom((FINGER * (touch ? 1.5 : 1)) / map.seatSize, x, y);
       if (!pressed || !canPick(seat)) return tooltip.show(seat, false, false);
       tooltip.hide();
       pick([seat]);

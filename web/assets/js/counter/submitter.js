@@ -18,6 +18,7 @@ export class Submitter {
     /** @type {(() => Promise<void> | void)[]} */
     this.queue = [];
     this.isIdle = true;
+    this.isReplacing = false; // removing a focused field makes some browsers fire its events
   }
 
   /**
@@ -94,7 +95,9 @@ export class Submitter {
     const entered = [...this.values()].filter(([id, value]) => value !== sent.get(id));
     const focused = document.activeElement;
     const [open, scrolled] = [all("details[open]", this.form).map((it) => it.id), one("#lines")?.scrollTop ?? 0];
+    this.isReplacing = true;
     for (const part of all("[data-part]")) part.replaceWith(one(`[data-part=${part.dataset.part}]`, page) ?? part);
+    this.isReplacing = false;
     for (const [id, value] of entered) {
       const field = /** @type {Field | null} */ (document.getElementById(id));
       if (field) Object.assign(field, typeof value === "boolean" ? { checked: value } : { value });
