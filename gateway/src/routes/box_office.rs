@@ -68,7 +68,7 @@ pub(super) async fn update_buyer(
 ) -> Result<Response, Problem> {
     let written =
         app.back_office.update_order_buyer(caller, id, (input.email.as_deref(), input.name.as_deref()), &key).await?;
-    Ok(replayed(json(StatusCode::OK, &order_body(&app, &written.value).await)?, written.replayed))
+    Ok(replayed(json(StatusCode::OK, &order_body(&app, &written.value).await?)?, written.replayed))
 }
 
 /// `POST /orders/{id}/link`: creates a link that opens the order's tickets on any device.

@@ -100,7 +100,7 @@ pub(super) async fn sell(
         language,
     };
     let written = app.counter.sell(caller, id, sale, &key).await?;
-    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await)?, written.replayed))
+    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await?)?, written.replayed))
 }
 
 /// `POST /showtimes/{id}/complimentary-sales`. It is a route of its own because only these sales are audited.
@@ -123,7 +123,7 @@ pub(super) async fn give_complimentary(
         language,
     };
     let written = app.counter.sell(caller, id, sale, &key).await?;
-    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await)?, written.replayed))
+    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await?)?, written.replayed))
 }
 
 /// `POST /orders/{id}/void`

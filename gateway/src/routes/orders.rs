@@ -58,7 +58,7 @@ pub(super) async fn create(
     let written = app.checkout.place_order(caller, hold, buyer, extras, language, &key).await?;
     let mut data = ShopData::default();
     data.reference = input.external_reference;
-    let body = ShopOrderBody::new(order_body(&app, &written.value).await, written.value.order.user, data);
+    let body = ShopOrderBody::new(order_body(&app, &written.value).await?, written.value.order.user, data);
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
@@ -135,7 +135,7 @@ pub(super) async fn refund_response(
     app: &AppState,
     written: WriteResult<OrderWithShowtime>,
 ) -> Result<Response, Problem> {
-    let order = order_body(app, &written.value).await;
+    let order = order_body(app, &written.value).await?;
     // The refund has succeeded, so a failed read must not fail the request.
     let by_hand = match app
         .bank_transfers
@@ -156,7 +156,7 @@ pub(super) async fn order_response(
     order: &OrderWithShowtime,
     was_replayed: bool,
 ) -> Result<Response, Problem> {
-    Ok(replayed(json(StatusCode::OK, &order_body(app, order).await)?, was_replayed))
+    Ok(replayed(json(StatusCode::OK, &order_body(app, order).await?)?, was_replayed))
 }
 
 /// Describes a pass. With `received`, the body is for that transfer's recipient and has neither a price nor the buyer.
@@ -219,12 +219,19 @@ fn parse_refund(input: RefundInput) -> Result<RefundRequest, Problem> {
     Ok(RefundRequest { part, keeps_places: input.keep_seats.unwrap_or(false), reason: input.reason })
 }
 
-/// Describes an order after a change. The change has succeeded, so a failed read only leaves out the places' prices.
-pub(super) async fn order_body(app: &AppState, loaded: &OrderWithShowtime) -> OrderBody {
-    match app.ctx.priced_lines_of(loaded).await {
-        Ok(lines) => priced_order_body(loaded, lines.as_ref()),
-        Err(_) => OrderBody::new(&loaded.order, loaded.name.as_deref(), loaded.showtime.seating(&[])),
+/// Describes an order after a change. If its lines cannot be read, list prices that add up take their place. Otherwise
+/// the client must repeat the request, because every place must have a price.
+pub(super) async fn order_body(app: &AppState, loaded: &OrderWithShowtime) -> Result<OrderBody, Problem> {
+    if let Ok(lines) = app.ctx.priced_lines_of(loaded).await {
+        return Ok(priced_order_body(loaded, lines.as_ref()));
     }
+    let OrderWithShowtime { order, showtime, .. } = loaded;
+    let kept = order.captured.amount - order.refunded.amount - order.refund_due.amount;
+    if [order.total.amount, kept].contains(&showtime.list_price_of(order.hold, &order.places)) {
+        return Ok(priced_order_body(loaded, None));
+    }
+    let detail = "the request has taken effect, but the order cannot be read: retry with the same idempotency key";
+    Err(Problem::new(Code::OutcomeUnknown, detail))
 }
 
 /// Describes an order with the prices of its lines, or without lines with the list prices of its hold.

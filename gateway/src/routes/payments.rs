@@ -64,7 +64,7 @@ pub(super) async fn pay(
             };
             json(
                 StatusCode::ACCEPTED,
-                &PaymentUnderWayBody { redirect_url, ..pending_body(&app, &here, Some(payment), status).await },
+                &PaymentUnderWayBody { redirect_url, ..pending_body(&app, &here, Some(payment), status).await? },
             )
         }
         PaymentMethod::Transfer {} => {
@@ -75,7 +75,7 @@ pub(super) async fn pay(
                 StatusCode::ACCEPTED,
                 &PaymentUnderWayBody {
                     transfer,
-                    ..pending_body(&app, &here, None, PaymentProgress::AwaitingTransfer).await
+                    ..pending_body(&app, &here, None, PaymentProgress::AwaitingTransfer).await?
                 },
             )
         }
@@ -91,7 +91,7 @@ async fn paid_response(
         order_id: here.order.order.to_string(),
         status: payment_status(*outcome),
         amount: here.order.total.into(),
-        order: order_body(app, here).await,
+        order: order_body(app, here).await?,
     };
     json(StatusCode::OK, &body)
 }
@@ -101,16 +101,16 @@ async fn pending_body(
     here: &OrderWithShowtime,
     payment: Option<PaymentId>,
     status: PaymentProgress,
-) -> PaymentUnderWayBody {
-    PaymentUnderWayBody {
+) -> Result<PaymentUnderWayBody, Problem> {
+    Ok(PaymentUnderWayBody {
         payment_id: payment.map(|payment| payment.to_string()),
         order_id: here.order.order.to_string(),
         status,
         redirect_url: None,
         transfer: None,
         amount: here.order.total.into(),
-        order: order_body(app, here).await,
-    }
+        order: order_body(app, here).await?,
+    })
 }
 
 fn transfer_body(BankTransferDetails { payee, reference, amount }: BankTransferDetails) -> Option<TransferBody> {
