@@ -109,6 +109,17 @@ async fn counter_cannot_use_a_buyers_hold() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn page_cannot_use_another_performances_hold() {
+    let fixture = RelayFixture::without_relay().await;
+    let (hold, other) =
+        (hold(&fixture, &["Stalls-A-1"]).await, fixture.world.showtime(json!({"method": "fifo"})).await);
+    let (mut clerk, path) = (signed_in(&fixture.world, ORGANISATION).await, format!("/organiser/box-office/{other}"));
+    clerk.open(&path).await;
+    assert_eq!(clerk.submit(&path, &[("do", "clear"), ("hold", &hold)]).await.status, 200);
+    assert_eq!(fixture.seat("A-1"), "held");
+}
+
+#[tokio::test(start_paused = true)]
 async fn voiding_complimentary_tickets_blocks_their_seats_again() {
     let fixture = RelayFixture::without_relay().await;
     post(&fixture, "blocks", json!({"seats": ["Stalls-A-1"], "reason": "Press"})).await.expect(StatusCode::OK);
@@ -164,7 +175,7 @@ async fn exchange_voids_the_old_pass_and_emails_the_new_one() {
     let passes = fixture.passes_of(&order).await;
     assert_eq!(lines(&passes, &["/seat/id", "/state"]), ["Stalls-B-2 valid", "Circle-A-1 void"]);
     let [email] = fixture.expect_emails().await;
-    assert_contains_all(&email.text, &["exchanged", "Stalls, row B, seat 2"]);
+    assert_contains_all(&email.text, &["exchanged", "Stalls, row\u{a0}B, seat\u{a0}2"]);
     assert_eq!(audited(&fixture).await, ["exchange"]);
 }
 

@@ -112,7 +112,7 @@ impl CounterService {
 
     /// The customer and showtime of a current or former counter hold of the caller's organisation. A buyer's hold, or one
     /// outside the showtime `within`, is not found.
-    pub(super) async fn get_customer(
+    pub(crate) async fn get_customer(
         &self,
         caller: Caller,
         id: HoldId,

@@ -104,7 +104,17 @@ impl Submission {
     async fn new(visit: &Visit, caller: Caller, id: ShowtimeId, form: &Form) -> Result<Self, Problem> {
         let (app, language) = (Arc::clone(&visit.app), visit.language);
         let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
-        Ok(Self { app, caller, showtime, language, key: form.key.clone(), fields: Fields::of_form(form) })
+        let mut fields = Fields::of_form(form);
+        // An API key may be limited to the showtime in the path, so a hold of another one is ignored.
+        if let Some(hold) = fields.parsed::<HoldId>("hold")
+            && let Err(problem) = with_retry(|| app.counter.get_customer(caller, hold, Some(id))).await
+        {
+            if problem.code().is_server_error() {
+                return Err(problem);
+            }
+            fields.remove("hold");
+        }
+        Ok(Self { app, caller, showtime, language, key: form.key.clone(), fields })
     }
 
     /// Redirects to the result of a completed order, or shows the form again.
