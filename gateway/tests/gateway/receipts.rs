@@ -128,7 +128,10 @@ async fn buyer_requests_an_invoice_through_the_ticket_link() {
     assert_eq!(fixture.world.plain("GET", &format!("{link}/receipts")).send().await.body, invoice);
     let mut staff = signed_in(&fixture.world, ORGANISATION).await;
     let page = staff.open(&format!("/organiser/orders/{}", order.id)).await;
-    assert!(page.contains("2 Mill Lane") && page.contains(&format!("/organiser/orders/{}/receipts", order.id)));
+    assert!(page.contains("2 Mill Lane"), "{}", page.html);
+    let download = page.link(&format!("/organiser/orders/{}/receipts", order.id));
+    let token = fixture.world.gateway.organizer_token(ORGANISATION).await.unwrap().token;
+    assert_eq!(fixture.world.plain("GET", &download).token(&token).send().await.body, invoice);
 }
 
 #[tokio::test(start_paused = true)]
@@ -153,7 +156,7 @@ async fn only_the_buyer_and_the_seller_reach_an_invoice() {
             address(number)["address"]
         );
     }
-    assert_eq!(fixture.staff("POST", &path, address(6)).await.code(), "at_capacity");
+    fixture.staff("POST", &path, address(6)).await.expect_problem(409, "limit_reached");
 }
 
 #[tokio::test(start_paused = true)]
@@ -164,7 +167,8 @@ async fn showtime_that_missed_the_terms_is_listed_and_updated() {
     let saved = fixture.staff("POST", "/tax", terms("19")).await.expect(StatusCode::OK);
     assert_eq!(saved["showtimesBehind"], json!([fixture.showtime]));
     fixture.world.cluster.unreachable_groups.lock().clear();
-    fixture.world.advance(30 * SECOND).await;
+    // The circuit breaker closes when its next probe succeeds.
+    fixture.run(30 * SECOND, SECOND).await;
 
     let mut staff = signed_in(&fixture.world, ORGANISATION).await;
     assert!(staff.open(TAX_PAGE).await.contains("One performance may not have these settings"));
