@@ -107,7 +107,7 @@ async fn save(visit: &mut Visit, order: &OrderView, by: UserId, form: &Form) -> 
         Some((field, "address")) => (field, "postal-address"),
         Some((field, _)) => (field, "text"),
         // The page says that the address can no longer be corrected.
-        None if problem.code() == Code::AtCapacity => return Ok(None),
+        None if problem.code() == Code::LimitReached => return Ok(None),
         None => return Err(problem),
     };
     let forms = &mut visit.details.ticket.receipts.get_or_insert_default().forms;
