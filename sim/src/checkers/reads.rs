@@ -13,7 +13,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::{Consistency, Position};
 use vestibule_engine::{
-    Directory, DirectoryAnswer, Envelope, GroupId, Shard, ShardAnswer, StateMachine, Timestamp, codec,
+    Directory, DirectoryAnswer, Envelope, GroupId, ReceiptFilter, Shard, ShardAnswer, ShardQuery, StateMachine,
+    TaxReceipt, Timestamp, codec,
 };
 use vestibule_raft::types::Batch;
 use vestibule_raft::wal::{EntryBody, LogPosition};
@@ -66,6 +67,24 @@ fn of_directory(directory: &Directory, request: &Ask, at: Timestamp) -> Option<C
     Some(Content::Directory(directory.query_at(at, query)))
 }
 
+/// A page of receipts, followed by the later pages as `read` returns them. A page ends sooner on a node that has
+/// compressed its orders, so only whole lists can be compared.
+fn all_receipts(ask: &Ask, first: &Content, read: impl Fn(&Ask) -> Option<Content>) -> Option<Vec<TaxReceipt>> {
+    let (Ask::Read(ShardQuery::Receipts(filter), consistency), Content::Shard(ShardAnswer::Receipts(first))) =
+        (ask, first)
+    else {
+        return None;
+    };
+    let (mut all, mut before) = (first.receipts.clone(), first.next);
+    while before.is_some() {
+        let ask = Ask::Read(ShardQuery::Receipts(ReceiptFilter { before, ..*filter }), *consistency);
+        let Some(Content::Shard(ShardAnswer::Receipts(page))) = read(&ask) else { return None };
+        all.extend(page.receipts);
+        before = page.next;
+    }
+    Some(all)
+}
+
 impl Reads {
     /// Replays the log of a group from its beginning, and repeats every query at its position.
     fn replay_queries<M: StateMachine>(
@@ -95,8 +114,10 @@ impl Reads {
                 let Read { call, term, content, .. } = known;
                 let right = read(&machine, &call.ask, machine.now());
                 let is_right = |at| read(&machine, &call.ask, at).as_ref() == Some(content);
+                let receipts = |page| all_receipts(&call.ask, page, |ask| read(&machine, ask, machine.now()));
                 // If a deadline is overdue, the result depends on the time.
                 let is_so = right.as_ref() == Some(content)
+                    || receipts(content).is_some_and(|all| right.as_ref().and_then(receipts) == Some(all))
                     || machine.next_due().is_some_and(|due| known.times().any(|at| at > due && is_right(at)));
                 if !is_so || log[&index].0.term != *term {
                     return Err(format!(

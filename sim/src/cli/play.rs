@@ -67,6 +67,9 @@ impl Run {
         let options = self.plan.options.to_string();
         let lines = if self.plan.options.scenario.is_some() { 1 } else { usize::MAX };
         options.lines().take(lines).for_each(|line| say!("{line}"));
+        if self.plan.clerks > 0 {
+            say!("  box office: {} clerks at each gateway", self.plan.clerks);
+        }
     }
 
     /// The arguments of a command for this run.
