@@ -27,6 +27,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     (priced.discount, priced.promo_code) = (Some(euros(10)), Some("SPRING".to_owned()));
     (sample.details.pay.choices, sample.details.pay.priced) = (Some(choices.clone()), Some(priced.clone()));
 
+    let (mut unused, standing) =
+        (choices.clone(), HoldItem::Places { area: "Floor".to_owned(), quantity: 1, price: euros(95) });
+    unused.places = vec![PlaceChoice::new("type-0".to_owned(), standing, options, 0)];
+    let pay = &mut add_variant(samples, "checkout-types", "unused-code").pay;
+    pay.choices = Some(unused);
+    pay.priced.iter_mut().for_each(|priced| priced.promo_code = None);
+
     for (index, refusal) in PRICING_REFUSALS.into_iter().enumerate() {
         let mut refused = choices.clone();
         (refused.is_code_accepted, refused.max) = (false, 2);
@@ -45,5 +52,6 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let sample = copy_sample(samples, "event", "reduced");
     let View::Event(event) = &sample.view else { unreachable!("the sample is an event") };
     sample.details.pay.reduced = event.showtimes.iter().map(|row| row.show.showtime.clone()).collect();
-    add_variant(samples, "seats", "reduced").pay.reduced = vec![String::new()];
+    let seats = add_variant(samples, "seats", "reduced");
+    (seats.pay.reduced, seats.seats.hold_seconds) = (vec!["showtime_13".to_owned()], 600);
 }

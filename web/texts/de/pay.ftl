@@ -121,7 +121,7 @@ promo-remove = Ändern oder entfernen Sie ihn, um fortzufahren.
 discount = Rabatt
 discount-code = Rabatt ({ $code })
 
-## Refusals of ticket types, promo codes, voids and exchanges, by problem code. `$max` is the problem's `max`.
+## Refusals of ticket types and promo codes, by problem code. `$max` is the problem's `max`.
 
 pricing-promo_code_unknown = Diesen Aktionscode kennen wir nicht.
 pricing-promo_code_expired = Dieser Aktionscode ist abgelaufen.
@@ -134,9 +134,3 @@ pricing-ticket_type_limit = { $max ->
 }
 pricing-wheelchair_space_required = Zu jeder Begleitkarte gehört ein Rollstuhlplatz in derselben Bestellung.
 pricing-amount_changed = Der Gesamtbetrag hat sich geändert. Bitte prüfen Sie ihn, bevor Sie fortfahren.
-pricing-not_counter_sale = Nur Verkäufe an der Kasse lassen sich stornieren. Erstatten Sie diese Bestellung stattdessen.
-pricing-void_period_over = Verkäufe lassen sich 30 Minuten lang stornieren. Erstatten Sie diese Bestellung stattdessen.
-pricing-order_changed = Diese Bestellung wurde seit dem Verkauf geändert und lässt sich nicht mehr stornieren. Erstatten Sie sie stattdessen.
-pricing-pass_refunded = Diese Karte wurde erstattet und lässt sich nicht umtauschen.
-pricing-seat_refunded_before = Dieser Platz wurde aus dieser Bestellung erstattet. Verkaufen Sie ihn in einer neuen Bestellung.
-pricing-difference_unpaid = Die neuen Plätze kosten mehr. Kassieren Sie die Differenz oder erlassen Sie sie.

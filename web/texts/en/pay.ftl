@@ -121,7 +121,7 @@ promo-remove = Change or remove it to continue.
 discount = Discount
 discount-code = Discount ({ $code })
 
-## Refusals of ticket types, promo codes, voids and exchanges, by problem code. `$max` is the problem's `max`.
+## Refusals of ticket types and promo codes, by problem code. `$max` is the problem's `max`.
 
 pricing-promo_code_unknown = We don’t recognise this promo code.
 pricing-promo_code_expired = This promo code has expired.
@@ -134,9 +134,3 @@ pricing-ticket_type_limit = { $max ->
 }
 pricing-wheelchair_space_required = Each companion ticket needs a wheelchair space in the same order.
 pricing-amount_changed = The total has changed. Please check it before you continue.
-pricing-not_counter_sale = Only box office sales can be voided. Refund this order instead.
-pricing-void_period_over = Sales can be voided for 30 minutes. Refund this order instead.
-pricing-order_changed = This order has changed since the sale, so it can’t be voided. Refund it instead.
-pricing-pass_refunded = This ticket has been refunded, so it can’t be exchanged.
-pricing-seat_refunded_before = This seat was refunded from this order. Sell it in a new order.
-pricing-difference_unpaid = The new seats cost more. Take the difference or waive it.
