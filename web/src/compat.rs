@@ -373,6 +373,8 @@ mod tests {
             (details.brand, details.is_branding_page) = Default::default();
             details.waitlist = Default::default();
             details.suspended_keys.clear();
+            details.organiser.counter = None;
+            (details.organiser.order.can_exchange, details.organiser.order.can_void) = (false, false);
             (details.organiser.cash_up, details.organiser.order.sale) = Default::default();
             (details.organiser.report.breakdown, details.organiser.guest_list.ticket_types) = Default::default();
             details.organiser.planner.venue_dates.clear();

@@ -395,6 +395,15 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
             row.earlier.iter_mut().for_each(|(door, _)| *door = other());
         }
     }
+    if let Some(crate::views::CounterPage::Sale(form)) = &mut details.organiser.counter {
+        form.fields.extend(["name", "email", "promo", "wanted", "last"].map(|name| (name.to_owned(), other())));
+        form.sources.iter_mut().for_each(|source| source.name = other());
+        form.types.iter_mut().for_each(|(_, name)| *name = other());
+        for line in form.basket.iter_mut().flat_map(|basket| &mut basket.lines) {
+            (line.block, line.ticket.seat, line.ticket.area) = (Some(other()), None, Some(other()));
+        }
+        form.result.iter_mut().for_each(|result| result.name = Some(other()));
+    }
     details.areas.iter_mut().for_each(|area| area.name = other());
     for block in details.organiser.blocked_seats.undo.iter_mut().chain(&mut details.organiser.blocked_seats.overlaps) {
         (block.words, block.reason, block.channel) = (other(), other(), Some(other()));

@@ -33,6 +33,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
     add("standing", CounterForm { example: None, is_today: false, ..form() });
     add("canceled", CounterForm { is_canceled: true, ..form() });
     add("basket", CounterForm { basket: Some(basket(3)), ..form() });
+    let undiscounted = Some(CounterBasket { discount: eur(0), ..basket(2) });
+    add("no-codes", CounterForm { basket: undiscounted, has_promo_codes: false, ..form() });
     add("class", CounterForm { basket: Some(basket(28)), has_started: true, is_today: true, ..form() });
     for &error in COUNTER_ERRORS {
         add(&format!("error-{error}"), CounterForm { basket: Some(basket(1)), error: Some(error), ..form() });
