@@ -8,7 +8,7 @@ use vestibule_web::views::{HoldItem, PRICING_REFUSALS, PassRow, PlaceChoice, Pri
 const CONDITION: &str = "Student or pensioner ID";
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
-    let sample = copy_sample(samples, "checkout", "types");
+    let sample = copy_sample(samples, "checkout", "checkout-types");
     let View::Checkout(checkout) = &mut sample.view else { unreachable!("the sample is a checkout") };
     let options = vec![
         TypeOption::new(1, "Concession".to_owned(), CONDITION.to_owned(), euros(70)),
@@ -49,7 +49,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     exchanged.is_exchanged = true;
     add_variant(samples, "order-tickets-used", "exchanged").ticket.passes.rows = vec![exchanged];
 
-    let sample = copy_sample(samples, "event", "reduced");
+    let sample = copy_sample(samples, "event", "event-reduced");
     let View::Event(event) = &sample.view else { unreachable!("the sample is an event") };
     sample.details.pay.reduced = event.showtimes.iter().map(|row| row.show.showtime.clone()).collect();
     let seats = add_variant(samples, "seats", "reduced");
