@@ -289,7 +289,7 @@ mod tests {
                 for mark in &page[..page.len() - 2] {
                     let Mark::Text(block, (_, y), ..) = mark else { continue };
                     assert!(y + block.height <= BOTTOM + 0.01, "{tickets} tickets overflow page {index}");
-                    texts.extend(block.paragraphs.iter().map(|lines| lines.text.as_str()));
+                    texts.extend(block.paragraphs.iter().map(|lines| lines.text.trim_end_matches('…')));
                 }
                 let here = texts.iter().filter(|text| text.starts_with("Seat ")).count();
                 assert_eq!(texts.contains(&"Description"), here > 0);
