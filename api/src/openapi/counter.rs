@@ -24,6 +24,7 @@ const HOLD_ERRORS: &[Code] = &[
     Code::NoSuchCategory,
     Code::OutOfBounds,
     Code::ShowtimeCanceled,
+    Code::Replaced,
 ];
 const QUOTE_ERRORS: &[Code] = &[
     Code::NoSuchHold,

@@ -2,7 +2,7 @@
 
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all};
-use crate::support::shop::{MINUTE, ORGANISATION, lines, text};
+use crate::support::shop::{MINUTE, ORGANISATION, SERVICES, Shop, lines, text};
 use crate::support::{TestResponse, World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -106,6 +106,43 @@ async fn counter_cannot_use_a_buyers_hold() {
     fixture.staff("DELETE", &format!("/counter-holds/{hold}"), Value::Null).await.expect_problem(404, "no_such_hold");
     let sale = json!({"holdId": hold, "expectedTotal": eur(5_000), "method": "cash"});
     post(&fixture, "counter-sales", sale).await.expect_problem(404, "no_such_hold");
+}
+
+#[tokio::test(start_paused = true)]
+async fn replaced_sale_and_its_sold_seats_are_not_sold_again() {
+    let fixture = RelayFixture::without_relay().await;
+    sell(&fixture, "Stalls-A-1", json!({"method": "cash"})).await;
+    let old = fixture.read(&format!("/showtimes/{}", fixture.showtime)).await;
+    let new = json!({
+        "eventId": old["eventId"], "venueId": old["venueId"], "startsAt": old["startsAt"], "prices": old["prices"],
+        "replaces": [fixture.showtime],
+    });
+    let new = text(&fixture.staff("POST", "/showtimes", new).await.expect(StatusCode::CREATED)["showtimeId"]);
+    let (path, free) = (format!("/showtimes/{new}/counter-holds"), json!({"seats": ["Stalls-A-2"]}));
+    post(&fixture, "counter-holds", free.clone()).await.expect_problem(409, "replaced");
+    fixture.staff("POST", &path, json!({"seats": ["Stalls-A-1"]})).await.expect_problem(409, "seats_unavailable");
+    fixture.staff("POST", &path, free).await.expect(StatusCode::CREATED);
+}
+
+#[tokio::test(start_paused = true)]
+async fn exchange_pays_nothing_out_for_a_disputed_order() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let order = shop.order("A-1").await;
+        fake.dispute(&shop.buy(&fake, &order).await);
+        shop.deliver_webhooks(&fake).await;
+        let path = format!("/showtimes/{}/counter-holds", shop.showtime);
+        let hold = shop.staff("POST", &path, json!({"seats": ["Circle-A-1"]})).await.expect(StatusCode::CREATED);
+        let passes = shop.read(&format!("/orders/{}/passes", order.id)).await;
+        let mut exchange = json!({
+            "passIds": [passes["items"][0]["passId"]], "holdId": hold["holdId"], "expectedDifference": eur(-2_500),
+            "settlement": "cash",
+        });
+        let refused = shop.book(&order, "exchanges", exchange.clone()).await.expect_problem(422, "out_of_bounds");
+        assert_eq!(refused["field"], "settlement");
+        exchange["settlement"] = "refund".into();
+        shop.book(&order, "exchanges", exchange).await.expect(StatusCode::OK);
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -123,4 +123,6 @@ counter-error-email = Geben Sie eine E-Mail-Adresse wie anna@example.org ein, od
 counter-error-name = Geben Sie einen Namen mit bis zu 100 Zeichen ein, oder lassen Sie das Feld leer.
 counter-error-reason = Geben Sie einen Grund für die Freikarten ein.
 counter-error-tendered = Der erhaltene Betrag muss mindestens die Summe decken.
+counter-error-settlement = Zu dieser Bestellung gibt es eine Rückbuchung oder eine externe Erstattung. Zahlen Sie nichts aus. Erstatten Sie wie bezahlt, oder tauschen Sie ohne Ausgleich.
+counter-error-replaced = Ein anderer Verkauf hat diesen ersetzt. Verkaufen Sie die Plätze dort.
 counter-error-spots = Wählen Sie die Karten, die Sie zurücknehmen.

@@ -2,10 +2,11 @@
 
 use super::service::{CounterService, payment_id_of};
 use crate::common::audit_notes;
-use crate::common::error::ServiceError;
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::payments::refund_routing::has_withdrawals;
 use crate::tokens::Caller;
 use vestibule_engine::{
     Exchange, ExchangeQuote, ExchangeSeats, HoldId, Money, Settlement, ShardCommand, SpotId, TicketTypeId,
@@ -42,6 +43,14 @@ impl CounterService {
         key.required()?;
         let exchange = self.resolve_exchange(caller, order, wanted).await?;
         let request = key.request_id(&*self.ctx.ids, caller.user);
+        if matches!(settlement, Settlement::Now(_)) && difference.amount < 0 {
+            // A payout would return the same money twice, whereas a refund is offset. A retry is not checked again.
+            let view = self.payments.get_order_transactions(order.order.order).await?;
+            if view.dealings.get(payment_id_of(request)).is_none() && has_withdrawals(&view, difference.currency) {
+                let reason = "the order has a dispute or an external refund: refund or waive the difference";
+                return Err(out_of_bounds("settlement", reason));
+            }
+        }
         let command = ShardCommand::ExchangeSeats(Box::new(ExchangeSeats {
             exchange,
             clerk: caller.user,

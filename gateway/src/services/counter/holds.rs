@@ -11,8 +11,8 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    HoldAnswer, HoldAtCounter, HoldId, Outcome, ReleaseHold, RequestId, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, UserId,
+    HoldAnswer, HoldAtCounter, HoldId, Outcome, ReleaseHold, RequestId, SeatChoice, ShardAnswer, ShardCommand,
+    ShardQuery, ShowtimeId, UserId,
 };
 
 /// The places to add to a counter hold, and those to release.
@@ -71,6 +71,13 @@ impl CounterService {
     ) -> Result<WriteResult<HoldWithShowtime>, ServiceError> {
         let add = add.map(|wanted| wanted.into_choice(&showtime.layout)).transpose()?;
         let remove = remove.map(|wanted| wanted.into_choice(&showtime.layout)).transpose()?;
+        // The engine lets the counter sell after closing, and sell blocked seats. It knows nothing of replaced sales.
+        if add.is_some() {
+            self.sales.check_not_replaced(showtime.id()).await?;
+        }
+        if let Some(SeatChoice::Named(seats)) = &add {
+            self.sales.check_not_sold_before(&showtime, seats).await?;
+        }
         let command = HoldAtCounter { showtime: showtime.id(), customer, add, remove, channel };
         let command = ShardCommand::HoldAtCounter(Box::new(command));
         let applied = self.ctx.cluster.shard(showtime.group(), request, command).await?;

@@ -3,6 +3,7 @@
 use crate::services::context::Context;
 use crate::services::notifications::NotificationService;
 use crate::services::payments::PaymentService;
+use crate::services::sales::SalesService;
 use std::sync::Arc;
 use vestibule_engine::{PaymentId, RequestId};
 
@@ -10,6 +11,7 @@ use vestibule_engine::{PaymentId, RequestId};
 pub(crate) struct CounterService {
     pub(super) ctx: Arc<Context>,
     pub(super) notifications: Arc<NotificationService>,
+    pub(super) sales: Arc<SalesService>,
     pub(super) payments: Arc<PaymentService>,
 }
 
@@ -17,11 +19,13 @@ impl CounterService {
     pub(in crate::services) fn new(
         ctx: &Arc<Context>,
         notifications: &Arc<NotificationService>,
+        sales: &Arc<SalesService>,
         payments: &Arc<PaymentService>,
     ) -> Arc<Self> {
         Arc::new(Self {
             ctx: Arc::clone(ctx),
             notifications: Arc::clone(notifications),
+            sales: Arc::clone(sales),
             payments: Arc::clone(payments),
         })
     }

@@ -150,6 +150,12 @@ impl Withdrawn {
     }
 }
 
+/// Whether the buyer has received, or may still receive, money that no refund has been offset against.
+pub(crate) fn has_withdrawals(view: &MoneyView, currency: Currency) -> bool {
+    let withdrawn = Withdrawn::of(view, currency);
+    withdrawn.not_offset > 0 || withdrawn.pending > 0
+}
+
 /// Everything that an order owes in the currency of `like`, including amounts that became due after its next refund
 /// was planned.
 pub(super) fn owed_in(view: &MoneyView, like: Money) -> i64 {

@@ -102,7 +102,7 @@ impl SalesService {
     }
 
     /// Fails if the sale has been replaced, and therefore must not reopen.
-    pub(super) async fn check_not_replaced(&self, id: ShowtimeId) -> Result<(), ServiceError> {
+    pub(in crate::services) async fn check_not_replaced(&self, id: ShowtimeId) -> Result<(), ServiceError> {
         match self.ctx.cluster.succession(id).await? {
             (_, Some(successor)) => Err(ServiceError::Replaced { successor }),
             _ => Ok(()),

@@ -32,6 +32,8 @@ pub const COUNTER_ERRORS: &[&str] = &[
     "reason",
     "tendered",
     "spots",
+    "settlement",
+    "replaced",
 ];
 
 /// A page of the box office, which replaces the list of showtimes.
