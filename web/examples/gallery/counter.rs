@@ -146,7 +146,7 @@ fn result(kind: &'static str, method: &'static str, amount: i64) -> CounterResul
         pay_by: ((kind, method) == ("sale", "invoice")).then(|| moment(SATURDAY)),
         refund_due: eur(if method == "none" { 1_500 } else { 0 }),
         name: Some("Ann Example".to_owned()),
-        email: if method == "cash" { String::new() } else { "ann@example.org".to_owned() },
+        email: if matches!(method, "cash" | "invoice") { String::new() } else { "ann@example.org".to_owned() },
         tickets: (0..3).filter(|_| has_tickets).map(printed).collect(),
         can_void: kind == "sale",
         has_receipts: method != "invoice",
