@@ -227,15 +227,8 @@ pub(super) fn order_page<'a>(
 /// Lists the lines of an order with their own prices, including refunded ones. Returns their sum, which differs from the
 /// order's total after an exchange.
 fn add_priced_lines(visit: &mut Visit, here: &OrderWithShowtime, all: OrderLines) -> Money {
-    let zero = Money::zero(here.order.total.currency);
-    let (mut total, mut discount, mut lines) = (zero, zero, Vec::new());
-    for line in all.lines.into_iter().filter(|line| !line.is_exchanged) {
-        total.amount += line.price.amount;
-        discount.amount += line.discount.amount;
-        lines.push((line.spot, Money { amount: line.price.amount + line.discount.amount, ..zero }, line.type_name));
-    }
-    visit.details.pay.priced = Some(view_models::priced_items(&here.showtime.layout, lines, discount, all.promo_code));
-    total
+    visit.details.pay.priced = Some(view_models::priced_order(&here.showtime.layout, &here.order, &all));
+    view_models::current_total(&here.order, Some(&all))
 }
 
 /// The line item for a refunded seat or standing place.

@@ -133,6 +133,24 @@ pub(super) fn spot_item(layout: &Layout, spot: SpotId, price: vestibule_engine::
     })
 }
 
+/// The price of an order's tickets, including refunded ones. After an exchange, the new ones count in place of the old.
+pub(super) fn current_total(order: &vestibule_engine::OrderView, all: Option<&OrderLines>) -> vestibule_engine::Money {
+    let Some(all) = all.filter(|all| all.lines.iter().any(|line| line.is_exchanged)) else { return order.total };
+    let prices = all.lines.iter().filter(|line| !line.is_exchanged).map(|line| line.price.amount);
+    vestibule_engine::Money { amount: prices.fold(0, i64::saturating_add), ..order.total }
+}
+
+/// The summary of an order's lines, without exchanged ones.
+pub(super) fn priced_order(layout: &Layout, order: &vestibule_engine::OrderView, all: &OrderLines) -> PricedItems {
+    let (mut discount, mut lines) = (vestibule_engine::Money::zero(order.total.currency), Vec::new());
+    for line in all.lines.iter().filter(|line| !line.is_exchanged) {
+        discount.amount += line.discount.amount;
+        let listed = vestibule_engine::Money { amount: line.price.amount + line.discount.amount, ..line.price };
+        lines.push((line.spot, listed, line.type_name.clone()));
+    }
+    priced_items(layout, lines, discount, all.promo_code.clone())
+}
+
 /// The summary of a quote or an order. Each line has a place, its price before the discount and its type's name.
 pub(super) fn priced_items(
     layout: &Layout,

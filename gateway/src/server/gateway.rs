@@ -10,15 +10,15 @@ use crate::common::site::Site;
 use crate::drand::DrandSources;
 use crate::http::csrf::InvalidOrigin;
 use crate::services::{AppState, run_beacon_delivery};
+use crate::tokens::{admin_user_id, organiser_user_id};
 use axum::Router;
 use parking_lot::Mutex;
-use sha2::{Digest, Sha256};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Cluster;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::seams::{Clock, Connector, IdSource};
-use vestibule_engine::{OrganisationId, Role, UserId};
+use vestibule_engine::{OrganisationId, Role};
 use vestibule_payments::Accounts;
 use vestibule_payments::direct::{Direct, PaymentProvider, Sandbox};
 
@@ -321,19 +321,4 @@ impl Gateway {
         let path = self.app.sessions.create_sign_in_link(admin_user_id(), Role::Admin, None, lives).await?;
         Ok(self.app.ctx.site().url(&path))
     }
-}
-
-/// The user id under which operators act for the named organisation.
-pub(super) fn organiser_user_id(name: &str) -> UserId {
-    derive_user_id(&format!("organizer\0{name}"))
-}
-
-pub(super) fn admin_user_id() -> UserId {
-    derive_user_id("admin")
-}
-
-fn derive_user_id(name: &str) -> UserId {
-    let mut bytes = [0; 16];
-    bytes.copy_from_slice(&Sha256::digest(name)[..16]);
-    UserId(u128::from_be_bytes(bytes))
 }

@@ -1,10 +1,10 @@
 //! [`Gateway`] methods with which operators set up an organisation.
 
-use super::gateway::{Gateway, GatewayError, admin_user_id, organiser_user_id};
+use super::gateway::{Gateway, GatewayError};
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
-use crate::tokens::{Caller, Grant, Staff};
+use crate::tokens::{Caller, Grant, Staff, admin_user_id, organiser_user_id};
 use vestibule_api::rights::Scopes;
 use vestibule_engine::{MemberRole, OrganisationId, Role};
 use vestibule_web::Language;

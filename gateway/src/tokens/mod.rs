@@ -24,10 +24,12 @@ mod claims;
 mod identity;
 mod issuer;
 mod key_ring;
+mod operator_ids;
 mod place_codes;
 mod verified_cache;
 mod verify;
 
 pub(crate) use caller::{AuthSource, Caller, Grant, Organiser, Staff};
 pub(crate) use issuer::{PlaceGrant, Tokens};
+pub(crate) use operator_ids::{admin_user_id, organiser_user_id};
 pub(crate) use verify::Verified;

@@ -91,6 +91,7 @@ async fn cash_up_agrees_with_the_ledger() {
     ] {
         let page = staff.open(&format!("/organiser/{path}")).await;
         assert!(texts.iter().all(|text| page.contains(text)), "{path}: {}", page.html);
+        assert!(!page.contains("former member"), "{path}: {}", page.html);
     }
 }
 
@@ -151,6 +152,10 @@ async fn clerk_pays_out_only_what_a_counter_order_is_owed() {
     let cash_up = world.ok(&members[1].token, "GET /cash-up", Value::Null).await;
     let own = cash_up["sums"].as_array().unwrap().iter().find(|sum| sum["clerkId"] == members[0].id).unwrap();
     assert!(own["clerkName"].is_string() && own["paidOut"] == eur(2_000), "{cash_up}");
+    let page = world.plain("GET", "/organiser/box-office/cash-up").token(&members[1].token).send().await;
+    let (page, name) = (String::from_utf8_lossy(&page.body), text(&own["clerkName"]));
+    assert!(!name.is_empty() && page.contains(&format!("<bdi>{name}</bdi></th>")), "{page}");
+    assert!(!page.contains("former member"), "{page}");
     assert_eq!(world.api(&members[2].token, "GET /cash-up", Value::Null).await.status, StatusCode::FORBIDDEN);
 }
 
@@ -169,6 +174,9 @@ async fn provider_refunds_only_its_share_of_an_order_with_a_surcharge() {
             shop.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
         }
         upgrade(&shop, &order).await;
+        let mut staff = signed_in(&shop.world, ORGANISATION).await;
+        assert!(staff.open("/organiser/orders").await.contains(">€50.00</td>"), "{}", staff.page.html);
+        assert!(staff.open(&format!("/organiser/orders/{}", order.id)).await.contains("order-total\"><b>€50.00"));
         let days = shop.read(&format!("/showtimes/{}/sales", shop.showtime)).await["days"].take();
         assert_eq!(lines(&days, &["/gross/amount", "/net/amount"]), ["5000 5000"]);
 
@@ -244,6 +252,23 @@ async fn reports_use_the_price_of_each_ticket() {
         let page = staff.open(&format!("/organiser{path}")).await;
         assert!(texts.iter().all(|text| page.contains(text)), "{path}: {}", page.html);
     }
+    let page = staff.open(&format!("/organiser/orders/{family}")).await;
+    for name in ["Full price", "Child"] {
+        assert!(page.contains(&format!("<span class=\"badge\"><bdi>{name}</bdi>")), "{}", page.html);
+    }
+
+    let sale = json!({"method": "invoice", "tickets": [{"seat": "Stalls-B-2", "ticketType": 1}]});
+    let school = sell(&shop, &["Stalls-B-2"], 2_000, sale).await;
+    let order = format!("/organiser/orders/{school}");
+    let link = staff.open(&order).await.link(&format!("{order}?invoice"));
+    let billing = [("billingName", "Hill School"), ("billingAddress", "2 Mill Lane")];
+    staff.submit(&format!("{order}/invoice"), &billing).await;
+    assert!(staff.open(&format!("/organiser/box-office/{}?sold={school}", shop.showtime)).await.contains(&link));
+    let page = staff.open(&link).await;
+    let texts = ["<h1>Pro forma invoice", "2 Mill Lane", "<bdi>Child</bdi>", "\"price\">€20.00"];
+    assert!(texts.iter().all(|text| page.contains(text)), "{}", page.html);
+    let page = staff.open("/organiser/box-office/cash-up").await;
+    assert!(page.contains("\"Invoiced\">€20.00") && !page.contains("\"Received\">€20.00"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]

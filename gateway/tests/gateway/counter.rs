@@ -282,6 +282,10 @@ async fn clerk_exchanges_a_seat_from_the_order_page() {
         assert!(clerk.send("POST", &format!("{path}/exchange"), body.clone()).await.contains("Seats exchanged"));
     }
     assert_eq!(fixture.read(&format!("/orders/{id}")).await["refunded"], eur(2_500));
+    for path in ["/organiser/orders".to_owned(), format!("/organiser/orders/{id}")] {
+        let page = clerk.open(&path).await;
+        assert!(page.contains(">Paid</span>") && !page.contains("Partially refunded"), "{}", page.html);
+    }
     assert_eq!(fixture.seat("A-1"), "available");
     let [email] = fixture.expect_emails().await;
     assert!(email.text.contains("Circle") && !email.text.contains("refund"), "{}", email.text);

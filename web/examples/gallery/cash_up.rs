@@ -66,6 +66,9 @@ fn add_orders(samples: &mut Vec<Sample>) {
     let sale = &mut add_variant(samples, "office-order", "voided").organiser.order.sale;
     sale.entries = vec![entry("sale", "complimentary", 2, 0), entry("void", "complimentary", -2, 0)];
     sale.reason = "Press".to_owned();
+    let unpaid = samples.iter().find(|it| !it.details.organiser.order.payee.is_empty()).map(|it| it.name.clone());
+    let unpaid = unpaid.expect("a sample awaits a transfer");
+    copy_sample(samples, &unpaid, "office-order-pro-forma").details.organiser.order.sale.shows_pro_forma = true;
 
     let sample = copy_sample(samples, "office-orders", "office-orders-counter");
     let View::FoundOrders(found) = &mut sample.view else { panic!("the sample is an order list") };

@@ -8,6 +8,7 @@ cash-up-clerk = Mitarbeiter
 cash-up-all-clerks = Alle Mitarbeiter
 cash-up-other-clerk = Systemadministrator oder früheres Mitglied
 cash-up-paid-out = Ausgezahlt
+cash-up-invoiced = In Rechnung gestellt
 cash-up-hint = In der Kasse sollten das Wechselgeld und der Saldo in bar liegen. „Ausgezahlt“ enthält auch Stornierungen. Rechnungen werden später per Überweisung bezahlt.
 cash-up-kind-sale = Verkauf
 cash-up-kind-void = Stornierung

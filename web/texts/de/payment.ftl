@@ -75,6 +75,7 @@ transfer-no-account = Die Bankverbindung ist gerade nicht verfügbar. Bitte wend
 transfer-other = Andere Zahlungsart wählen
 transfer-other-text = Zahlen Sie jetzt den vollen Betrag, und Sie erhalten Ihre Karten sofort. Bereits überwiesene Beträge erstatten wir.
 invoice = Proforma-Rechnung
+pro-forma-due = Die Zahlung ist bis { $when } fällig. Dies ist keine Rechnung im steuerlichen Sinn. Die Karten folgen nach der Zahlung.
 invoice-from = Von
 invoice-to = An
 invoice-date = Datum

@@ -8,6 +8,7 @@ cash-up-clerk = Clerk
 cash-up-all-clerks = All clerks
 cash-up-other-clerk = System administrator or former member
 cash-up-paid-out = Paid out
+cash-up-invoiced = Invoiced
 cash-up-hint = The drawer should hold your opening float plus the net cash. Paid out includes voided sales. Invoices are paid later, by bank transfer.
 cash-up-kind-sale = Sale
 cash-up-kind-void = Void

@@ -75,6 +75,7 @@ transfer-no-account = Our bank details aren’t available right now. Please cont
 transfer-other = Pay another way
 transfer-other-text = Pay the full amount now to get your tickets straight away. We’ll refund anything you’ve already sent.
 invoice = Pro forma invoice
+pro-forma-due = Payment is due by { $when }. This is not a tax invoice. The tickets follow the payment.
 invoice-from = From
 invoice-to = To
 invoice-date = Date

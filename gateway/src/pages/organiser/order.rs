@@ -2,7 +2,7 @@
 
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::edited_fields::{FieldErrors, RejectedForm};
-use super::order_sale::{omit_exchanged_seats, sale_view};
+use super::order_sale::{name_operator, omit_exchanged_seats, sale_view};
 use super::order_transactions::{corrections_view, order_status_view, payee_fields, payer_accounts, transactions_view};
 use super::planner::prices::parse_amount;
 use super::refund_confirmation::{refund_row, render_refund_confirmation};
@@ -14,7 +14,7 @@ use crate::pages::identity::audit_log;
 use crate::pages::pass_rows::{can_exchange, staff_rows};
 use crate::pages::receipt_views::add_receipts;
 use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{items, line_items, moment, money, order_number, show};
+use crate::pages::view_models::{current_total, items, line_items, moment, money, order_number, priced_order, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::services::{OrderWithShowtime, RefundSelection, format_places, refundable_amount};
 use crate::tokens::Caller;
@@ -59,6 +59,8 @@ pub(super) struct Extras<'a> {
     rejected_booking: Option<RejectedForm<'a>>,
     /// The result of a manual booking, as the suffix of a `book-done-` Fluent key.
     booked: Option<&'a str>,
+    /// Whether the pro forma invoice was asked for.
+    shows_pro_forma: bool,
 }
 
 impl<'a> Extras<'a> {
@@ -79,7 +81,8 @@ pub(crate) async fn show_one(
     let written = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|written| written.as_str() == did));
     let booked =
         query.text("booked").filter(|what| ["transfer", "own", "cancel", "sync", "reverse", "deadline"].contains(what));
-    render_order(id, caller, visit, Extras { done: written, booked, ..Extras::default() }).await
+    let shows_pro_forma = query.text("invoice").is_some();
+    render_order(id, caller, visit, Extras { done: written, booked, shows_pro_forma, ..Extras::default() }).await
 }
 
 /// `POST /organiser/orders/{order}/refund`: refunds the selected seats and places, an amount, or everything. The first
@@ -329,6 +332,7 @@ pub(super) fn render_order(
         }
         visit.details.ticket.number = order_number(id);
         add_receipts(&mut visit, &order, &showtime, path_of(id), zone.as_deref()).await;
+        let heading = app.ctx.organisation_name(showtime.info.organisation).await;
         if let Some(lines) = with_retry(|| app.passes.get_lines_for_staff(caller, id)).await? {
             visit.details.organiser.order.can_exchange = lines.lines.iter().any(can_exchange);
             visit.details.organiser.order.can_void = lines.counter.voidable_until.is_some();
@@ -338,22 +342,26 @@ pub(super) fn render_order(
                 let names = app.back_office.get_clerk_names(showtime.info.organisation);
                 clerks =
                     tokio::time::timeout(DIRECTORY_TIMEOUT, names).await.ok().and_then(Result::ok).unwrap_or(clerks);
+                name_operator(&mut clerks, heading.as_deref());
             }
             visit.details.organiser.order.sale = sale_view(&lines, &found, &clerks, &showtime.layout, zone.as_deref());
             omit_exchanged_seats(&mut history, &lines, &showtime.layout);
+            visit.details.pay.priced = extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines));
         }
+        visit.details.organiser.order.sale.shows_pro_forma = extras.shows_pro_forma;
         if order.state == OrderState::Completed {
             let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;
             visit.details.ticket.link = Some((app.ctx.site().url(&short_link(&code)), code));
         }
+        let total = current_total(&order, priced.as_ref());
         let view = OrganiserOrder {
             order: id.to_string(),
             email,
             address: contact_email(&order).to_owned(),
             name,
             called,
-            standing: order_status_view(&order),
-            total: money(order.total),
+            standing: order_status_view(&order, total),
+            total: money(total),
             items: match &priced {
                 Some(lines) => line_items(&order.places, lines, &showtime.layout),
                 None => items(&order.places, Some(order.hold), &showtime),
@@ -371,11 +379,7 @@ pub(super) fn render_order(
             None if extras.is_outdated || is_unbooked => StatusCode::CONFLICT,
             None => StatusCode::OK,
         };
-        let settings = FrameSettings {
-            heading: app.ctx.organisation_name(showtime.info.organisation).await,
-            notice,
-            ..FrameSettings::default()
-        };
+        let settings = FrameSettings { heading, notice, ..FrameSettings::default() };
         visit.render(status, &View::HouseOrder(view), settings).await
     })
 }

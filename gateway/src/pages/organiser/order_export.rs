@@ -7,7 +7,7 @@ use crate::common::time_zones;
 use crate::common::validation::order_number;
 use crate::http::problem::Problem;
 use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::show;
+use crate::pages::view_models::{current_total, show};
 use crate::pages::visit::with_retry;
 use crate::routes::{export_response, slug};
 use crate::services::{AppState, OrderList, OrderListFilter, OrderWithShowtime, format_places};
@@ -16,7 +16,7 @@ use axum::response::Response;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use vestibule_api::bodies::orders::contact_email;
-use vestibule_engine::ShowtimeId;
+use vestibule_engine::{OrderId, OrderLines, ShowtimeId};
 use vestibule_web::Language;
 use vestibule_web::views::OrderStatusView;
 
@@ -39,6 +39,7 @@ pub(super) async fn export_orders(
     if !list.is_complete {
         return Err(ServiceError::TooManyOrders.into());
     }
+    let lines = with_retry(|| app.ctx.get_priced_lines(&list.orders)).await?;
     let mut performances = BTreeMap::new();
     for OrderWithShowtime { order, showtime, .. } in &list.orders {
         if let Entry::Vacant(entry) = performances.entry(order.showtime) {
@@ -49,16 +50,21 @@ pub(super) async fn export_orders(
     }
     let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(Some(&list.zone)));
     let name = slug(&format!("{} {today}", export_text("orders", "file", language)));
-    export_response(app, move || table(&list, &performances, language), format, &name).await
+    export_response(app, move || table(&list, &lines, &performances, language), format, &name).await
 }
 
 /// `performances` has each showtime's title and local start time.
-fn table(list: &OrderList, performances: &BTreeMap<ShowtimeId, [String; 2]>, language: Language) -> Table {
+fn table(
+    list: &OrderList,
+    lines: &BTreeMap<OrderId, OrderLines>,
+    performances: &BTreeMap<ShowtimeId, [String; 2]>,
+    language: Language,
+) -> Table {
     let (zone, mut words) = (time_zones::named(Some(&list.zone)), BTreeMap::new());
     let mut rows = Vec::with_capacity(list.orders.len());
     for OrderWithShowtime { order, name, showtime } in &list.orders {
         let placed = time_zones::local(order.placed_at, &zone).unwrap_or_default();
-        let status = status_key(order_status_view(order));
+        let status = status_key(order_status_view(order, current_total(order, lines.get(&order.order))));
         let [title, starts] = performances.get(&order.showtime).cloned().unwrap_or_default();
         rows.push(vec![
             Cell::Text(order_number(order.order)),

@@ -2,11 +2,18 @@
 
 use super::order_transactions::order_id_and_number;
 use crate::cache::Layout;
-use crate::pages::view_models::{moment, money};
+use crate::pages::view_models::{moment, money, spot_item};
 use crate::services::{ClerkNames, OrderPaymentStatus, count_ticket_types, counter_payout_max, format_places};
+use crate::tokens::organiser_user_id;
+use std::collections::BTreeMap;
 use vestibule_api::bodies::cash_up::{kind_name, method_name};
 use vestibule_engine::{CounterEntry, CounterEntryKind, LineState, OrderLines, Places};
-use vestibule_web::views::{CashUpRow, OrderHistoryEntry, OrderHistoryEvent, OrderSaleDetails};
+use vestibule_web::views::{CashUpRow, HoldItem, OrderHistoryEntry, OrderHistoryEvent, OrderSaleDetails};
+
+/// Names whoever signs in with the organisation's sign-in link, as in the demo, after the organisation.
+pub(super) fn name_operator(clerks: &mut ClerkNames, organisation: Option<&str>) {
+    clerks.extend(organisation.map(|name| (organiser_user_id(name), name.to_owned())));
+}
 
 pub(super) fn counter_row(entry: &CounterEntry, clerks: &ClerkNames, zone: Option<&str>) -> CashUpRow {
     CashUpRow {
@@ -35,9 +42,26 @@ pub(super) fn sale_view(
     view.reason.clone_from(&lines.counter.reason);
     view.promo_code.clone_from(&lines.promo_code);
     view.ticket_types = count_ticket_types(&lines.lines);
+    view.place_types = place_types(lines, layout);
     view.exchanged = format_places(&void_places(lines, true), layout);
     view.is_payable_at_counter = counter_payout_max(&found.view, found.repayment).is_some();
     view
+}
+
+/// The ticket types of each seat and standing area. Empty if every ticket has the full price.
+fn place_types(all: &OrderLines, layout: &Layout) -> BTreeMap<String, BTreeMap<String, u64>> {
+    let mut places = BTreeMap::<String, BTreeMap<String, u64>>::new();
+    if all.lines.iter().all(|line| line.type_name.is_empty()) {
+        return places;
+    }
+    for line in all.lines.iter().filter(|line| line.state != LineState::Void) {
+        if let Some(HoldItem::Seat { id: place, .. } | HoldItem::Places { area: place, .. }) =
+            spot_item(layout, line.spot, line.price)
+        {
+            *places.entry(place).or_default().entry(line.type_name.clone()).or_default() += 1;
+        }
+    }
+    places
 }
 
 /// Removes exchanged seats from the history's list of cancelled tickets.

@@ -17,12 +17,12 @@ pub(super) fn order_id_and_number(order: OrderId) -> (String, String) {
     (order.to_string(), order_number(order))
 }
 
-/// The state of an order, as the box office shows it.
-pub(super) fn order_status_view(order: &OrderView) -> OrderStatusView {
+/// The state of an order, as the box office shows it. `total` is its total after any exchanges.
+pub(super) fn order_status_view(order: &OrderView, total: Money) -> OrderStatusView {
     match order.state {
         OrderState::PendingPayment => OrderStatusView::ToPay,
         // Refunding an overpayment does not make the order partially refunded.
-        OrderState::Completed if crate::services::refundable_amount(order).amount < order.total.amount => {
+        OrderState::Completed if crate::services::refundable_amount(order).amount < total.amount => {
             OrderStatusView::PartBack
         }
         OrderState::Completed => OrderStatusView::Paid,

@@ -8,7 +8,7 @@ use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{moment, money, show};
+use crate::pages::view_models::{current_total, moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::routes::parse_format;
 use crate::services::{AppState, OrderListFilter, OrderSort, OrderWithShowtime, RefundSelection, format_places};
@@ -22,7 +22,7 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_api::words::order_state;
-use vestibule_engine::OrderId;
+use vestibule_engine::{OrderId, OrderLines};
 use vestibule_web::View;
 use vestibule_web::views::{FoundOrder, FoundOrders, OrderSelection, OrderStatusView, Outcome, Search};
 
@@ -173,9 +173,10 @@ async fn render_page(
     {
         shows.push(show(&showtime, load_event(&app, &showtime).await.as_deref()));
     }
+    let lines = with_retry(|| app.ctx.get_priced_lines(orders)).await?;
     let mut rows = Vec::with_capacity(orders.len());
     for here in orders {
-        rows.push(row(&app, here, &found.zone).await);
+        rows.push(row(&app, here, lines.get(&here.order.order), &found.zone).await);
     }
     let ids: Vec<OrderId> = orders.iter().map(|here| here.order.order).collect();
     let methods = app.back_office.list_payment_methods(ids.clone()).await;
@@ -219,18 +220,19 @@ async fn render_page(
         .await
 }
 
-async fn row(app: &AppState, here: &OrderWithShowtime, zone: &str) -> FoundOrder {
+async fn row(app: &AppState, here: &OrderWithShowtime, lines: Option<&OrderLines>, zone: &str) -> FoundOrder {
     let OrderWithShowtime { order, name, showtime } = here;
     let cached_event: Option<Arc<CachedEvent>> = load_event(app, showtime).await;
     let show = show(showtime, cached_event.as_deref());
+    let total = current_total(order, lines);
     FoundOrder {
         order: order.order.to_string(),
         email: contact_email(order).to_owned(),
         name: name.clone(),
         places: format_places(&order.places, &showtime.layout),
-        standing: order_status_view(order),
+        standing: order_status_view(order, total),
         placed_at: moment(order.placed_at, Some(zone)),
-        total: money(order.total),
+        total: money(total),
         show,
     }
 }

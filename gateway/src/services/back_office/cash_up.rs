@@ -144,7 +144,9 @@ impl BackOfficeService {
     /// Access to the organisation must already have been checked.
     pub(crate) async fn get_clerk_names(&self, organisation: OrganisationId) -> Result<ClerkNames, ServiceError> {
         let team = self.ctx.cluster.team(organisation).await?;
-        let members = team.members.iter().map(|(&user, member)| (user, member.name.clone()));
+        let members = team.members.iter().map(|(&user, member)| {
+            (user, if member.name.trim().is_empty() { member.email.clone() } else { member.name.clone() })
+        });
         let keys = team.keys.iter().map(|(&id, key)| (KeyId(organisation, id).user(), key.name.clone()));
         Ok(members.chain(keys).collect())
     }

@@ -2,6 +2,7 @@
 
 use crate::views::{Moment, Money};
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// One day at the counter.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -65,6 +66,10 @@ pub struct OrderSaleDetails {
     pub promo_code: Option<String>,
     /// The number of valid tickets of each type other than the full price.
     pub ticket_types: Vec<(String, u64)>,
+    /// The number of tickets of each type, by seat id or standing area. The full price has an empty name.
+    pub place_types: BTreeMap<String, BTreeMap<String, u64>>,
+    /// Whether to show only the pro forma invoice, if the order awaits a bank transfer.
+    pub shows_pro_forma: bool,
     /// The places that were given up in exchanges.
     pub exchanged: Vec<String>,
     /// Whether a clerk may pay out the refund that is due.

@@ -2,7 +2,7 @@
 
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::organiser::order_sale::counter_row;
+use crate::pages::organiser::order_sale::{counter_row, name_operator};
 use crate::pages::view_models::money;
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::CashUp;
@@ -19,9 +19,10 @@ const ROWS_MAX: usize = 500;
 /// `GET /organiser/box-office/cash-up`
 pub(crate) async fn show_page(caller: Caller, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let (app, day) = (visit.app.clone(), query.day("day")?);
-    let cash_up = with_retry(|| app.back_office.get_cash_up(caller, day)).await?;
-    visit.details.organiser.cash_up = Some(app.ctx.file_pool.run(move || page_view(&cash_up)).await?);
+    let mut cash_up = with_retry(|| app.back_office.get_cash_up(caller, day)).await?;
     let heading = app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
+    name_operator(&mut cash_up.clerks, heading.as_deref());
+    visit.details.organiser.cash_up = Some(app.ctx.file_pool.run(move || page_view(&cash_up)).await?);
     let settings = FrameSettings { heading, ..FrameSettings::default() };
     visit.render(StatusCode::OK, &View::Evenings(ShowtimeListPage::default()), settings).await
 }

@@ -180,7 +180,7 @@ async fn look_up(
         let share = if at + 1 == orders.len() { rest } else { outstanding_amount(&here.order).min(rest) };
         rest -= share;
         let name = here.name.unwrap_or_else(|| contact_email(&here.order).to_owned());
-        let buyer = Some((name, money(here.order.total), order_status_view(&here.order)));
+        let buyer = Some((name, money(here.order.total), order_status_view(&here.order, here.order.total)));
         rows.push((StatementRow { buyer, ..line.row("check", Some(order)) }, share));
     }
     for (row, share) in rows {
