@@ -374,6 +374,7 @@ mod tests {
             details.waitlist = Default::default();
             details.suspended_keys.clear();
             details.organiser.counter = None;
+            details.organiser.message_recipients.clear();
             (details.organiser.order.can_exchange, details.organiser.order.can_void) = (false, false);
             (details.organiser.cash_up, details.organiser.order.sale) = Default::default();
             (details.organiser.report.breakdown, details.organiser.guest_list.ticket_types) = Default::default();

@@ -49,7 +49,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for (base, name, count, is_invoice, can_change) in [
         ("order-tickets", "receipt", 1, false, true),
         ("order-tickets", "invoice", 2, true, true),
-        ("order-refunding", "invoice", 2, true, false),
+        ("order-refunding", "receipts", 2, false, false),
         ("office-order", "invoice", 2, true, true),
         ("office-order", "no-receipt", 0, false, true),
     ] {
