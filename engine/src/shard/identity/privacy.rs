@@ -23,7 +23,11 @@ fn has_outstanding_money(order: &OrderView) -> bool {
 
 fn should_anonymise(order: &OrderView, what: ErasureLevel) -> bool {
     let is_unpaid = matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
-    !has_outstanding_money(order) && (what == ErasureLevel::All || what == ErasureLevel::Unpaid && is_unpaid)
+    // An order without an address does not bring the erasure back to its showtime, so it cannot wait for its refund.
+    let is_anonymous = order.user.is_counter_customer() && order.email == ERASED_ADDRESS;
+    let can_wait = !is_anonymous || order.state == OrderState::PendingPayment;
+    !(can_wait && has_outstanding_money(order))
+        && (what == ErasureLevel::All || what == ErasureLevel::Unpaid && is_unpaid)
 }
 
 impl Shard {

@@ -368,7 +368,9 @@ impl Model {
                 || self.counter.reasons.contains_key(&order.order)
                 || self.has_unused_billing_address(order.order)
                 || self.level >= 4 && self.has_free_text(order.order);
-            if is_personal && !is_open(order) && (is_unpaid || what == ErasureLevel::All) {
+            let is_anonymous = order.user.is_counter_customer() && order.email == ERASED_ADDRESS;
+            let waits = if is_anonymous { order.state == OrderState::PendingPayment } else { is_open(order) };
+            if is_personal && !waits && (is_unpaid || what == ErasureLevel::All) {
                 self.anonymise_order(index);
             }
         }

@@ -114,6 +114,21 @@ fn erasure_keeps_only_the_addresses_that_an_invoice_shows() {
 }
 
 #[test]
+fn name_on_an_order_without_an_address_is_erased_while_a_refund_is_due() {
+    check(expect![[r#"
+        0s org raise 4           => done
+        0s org sale passthrough  => created 1
+        1s @1 pick A1            => h1 of @1: A1, 5000 until 901s
+        1s @1 sell h1 5000 cash  => o1 completed: A1, 5000, captured 5000
+        1s org rename o1 Ann     => o1 completed: A1, 5000, captured 5000
+        2s org refund o1         => o1 refundDue: , 5000, captured 5000, due 5000
+        2s org find Ann          => o1 of Ann, erased@invalid
+        3s org people forget all => 1 changed
+        3s org find erased       => o1 of erased@invalid
+    "#]]);
+}
+
+#[test]
 fn refunds_that_keep_the_tickets_stop_at_the_bound_on_receipts() {
     let mut world = World { is_checked: false, ..World::new() };
     script(&mut world, "0s org raise 4; 0s org sale passthrough; 0s org tax 19000; 1s @1 pick A1");
