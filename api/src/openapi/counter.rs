@@ -61,6 +61,9 @@ fn counter() -> Vec<Call> {
             .takes::<HoldInput>(json!({"best": {"quantity": 3}}))
             .returns::<HoldBody>(201, "The hold")
             .errors(HOLD_ERRORS),
+        call("getCounterHold", "GET /counter-holds/{hold}", "Returns a counter hold that has not been sold.")
+            .returns::<HoldBody>(200, "The hold")
+            .errors(&[Code::HoldGone]),
         call("changeCounterHold", "PATCH /counter-holds/{hold}", "Adds and removes seats of a counter hold.")
             .requires_idempotency_key()
             .takes::<ChangeInput>(json!({"add": {"seats": ["Stalls-C-14"]}}))

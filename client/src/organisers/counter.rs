@@ -24,6 +24,11 @@ impl<C: Connector> Client<C> {
         self.fetch_json(call.token(token).key(key).json(choice)).await
     }
 
+    /// A counter hold that has not been sold.
+    pub async fn counter_hold(&self, token: &Token, hold: &HoldId) -> Result<HoldDetails, Error> {
+        self.fetch_json(Call::get(segments!["counter-holds", hold]).token(token)).await
+    }
+
     /// Adds and removes seats of a counter hold atomically.
     pub async fn change_counter_hold(
         &self,

@@ -392,7 +392,7 @@ pub struct PassDetails {
     pub price: Option<Money>,
     /// The number of the ticket type. 0 is the full price.
     #[serde(default)]
-    pub ticket_type: u8,
+    pub ticket_type: u16,
     /// The name of the ticket type. `None` for the full price.
     pub ticket_type_name: Option<String>,
     /// What the holder must show at the door.

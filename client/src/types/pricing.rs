@@ -60,7 +60,7 @@ impl TicketTypeSettings {
 #[non_exhaustive]
 pub struct TicketType {
     /// Its number within the showtime, from 1. The full price is 0.
-    pub ticket_type: u8,
+    pub ticket_type: u16,
     /// Its settings.
     #[serde(flatten)]
     pub settings: TicketTypeSettings,
@@ -85,13 +85,13 @@ pub struct PromoCodeSettings {
     pub code: String,
     /// The discount in percent.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub percent_off: Option<u8>,
+    pub percent_off: Option<u16>,
     /// The discount for the whole order.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount_off: Option<Money>,
     /// The number of a ticket type that buyers with this code may choose.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub unlocks_ticket_type: Option<u8>,
+    pub unlocks_ticket_type: Option<u16>,
     /// How many orders may use it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_uses: Option<u32>,

@@ -15,7 +15,7 @@ pub struct TicketChoice {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub area: Option<String>,
     /// The type's number. 0 is the full price.
-    pub ticket_type: u8,
+    pub ticket_type: u16,
     /// How many places of the area have this type.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub quantity: Option<u32>,
@@ -23,12 +23,12 @@ pub struct TicketChoice {
 
 impl TicketChoice {
     /// Chooses a type for a seat.
-    pub fn seat(label: impl Into<String>, ticket_type: u8) -> Self {
+    pub fn seat(label: impl Into<String>, ticket_type: u16) -> Self {
         Self { seat: Some(label.into()), area: None, ticket_type, quantity: None }
     }
 
     /// Chooses a type for some of an area's places.
-    pub fn area(name: impl Into<String>, quantity: u32, ticket_type: u8) -> Self {
+    pub fn area(name: impl Into<String>, quantity: u32, ticket_type: u16) -> Self {
         Self { seat: None, area: Some(name.into()), ticket_type, quantity: Some(quantity) }
     }
 }
@@ -60,7 +60,7 @@ pub struct QuotedTicket {
     /// The price category.
     pub category: String,
     /// The type's number. 0 is the full price.
-    pub ticket_type: u8,
+    pub ticket_type: u16,
     /// The price after the discount.
     pub price: Money,
     /// This ticket's share of the discount.

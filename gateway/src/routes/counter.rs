@@ -1,6 +1,6 @@
 //! API handlers for counter sales and seat exchanges.
 
-use super::holds::{hold_response, parse_seat_request};
+use super::holds::{hold_body, hold_response, parse_seat_request};
 use super::orders::{order_body, order_response};
 use crate::common::error::no_such_hold;
 use crate::common::idempotency::IdempotencyKey;
@@ -33,6 +33,15 @@ pub(super) async fn create_hold(
 ) -> Result<Response, Problem> {
     let written = app.counter.create_hold(caller, id, parse_change(Some(input), None)?, &key).await?;
     hold_response(StatusCode::CREATED, &written)
+}
+
+/// `GET /counter-holds/{id}`
+pub(super) async fn show_hold(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<HoldId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    json(StatusCode::OK, &hold_body(&app.counter.get_hold(caller, id).await?))
 }
 
 /// `PATCH /counter-holds/{id}`

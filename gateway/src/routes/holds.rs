@@ -95,7 +95,7 @@ pub(super) fn hold_response(status: StatusCode, written: &WriteResult<HoldWithSh
     Ok(replayed(json(status, &hold_body(&written.value))?, written.replayed))
 }
 
-fn hold_body(HoldWithShowtime { hold, showtime }: &HoldWithShowtime) -> HoldBody {
+pub(super) fn hold_body(HoldWithShowtime { hold, showtime }: &HoldWithShowtime) -> HoldBody {
     HoldBody::new(hold, showtime.seating(showtime.terms().prices_of(hold.hold)))
 }
 

@@ -223,6 +223,7 @@ table! {
     POST "/holds/{hold}/extend" Owner => holds::extend;
     POST "/holds/{hold}/quote" Owner => orders::quote;
     POST "/showtimes/{showtime}/counter-holds" Organisation(Counter) => counter::create_hold;
+    GET "/counter-holds/{hold}" Organisation(Counter) => counter::show_hold;
     PATCH "/counter-holds/{hold}" Organisation(Counter) => counter::change_hold;
     DELETE "/counter-holds/{hold}" Organisation(Counter) => counter::release_hold;
     POST "/showtimes/{showtime}/counter-quotes" Organisation(Counter) => counter::quote;

@@ -174,7 +174,7 @@ async fn provider_refunds_only_its_share_of_an_order_with_a_surcharge() {
             shop.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
         }
         upgrade(&shop, &order).await;
-        let mut staff = signed_in(&shop.world, ORGANISATION).await;
+        let mut staff = signed_in(&world, ORGANISATION).await;
         assert!(staff.open("/organiser/orders").await.contains(">€50.00</td>"), "{}", staff.page.html);
         assert!(staff.open(&format!("/organiser/orders/{}", order.id)).await.contains("order-total\"><b>€50.00"));
         let days = shop.read(&format!("/showtimes/{}/sales", shop.showtime)).await["days"].take();

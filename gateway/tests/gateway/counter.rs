@@ -70,7 +70,9 @@ async fn sale_needs_no_address_and_a_retry_sells_once() {
     post(&fixture, "queue/close", Value::Null).await.expect(StatusCode::OK);
     let hold = hold(&fixture, &["Stalls-A-1", "Stalls-A-2"]).await;
     let change = json!({"add": {"area": "Standing", "quantity": 1}});
-    fixture.staff("PATCH", &format!("/counter-holds/{hold}"), change).await.expect(StatusCode::OK);
+    let path = format!("/counter-holds/{hold}");
+    let changed = fixture.staff("PATCH", &path, change).await.expect(StatusCode::OK);
+    assert_eq!(fixture.staff("GET", &path, Value::Null).await.expect(StatusCode::OK), changed);
     let children = ["Stalls-A-1", "Stalls-A-2"].map(|seat| json!({"seat": seat, "ticketType": 1}));
     let mut sale = json!({"holdId": hold, "tickets": children, "promoCode": "half"});
     assert_eq!(post(&fixture, "counter-quotes", sale.clone()).await.expect(StatusCode::OK)["total"], eur(3_250));

@@ -32,10 +32,10 @@ async fn roles_grant_their_scopes_and_no_cluster_routes() {
     }
     expect_test::expect![[r#"
         door: shows door scan
-        staff: shows door orders scan
+        staff: shows door orders scan counter
         finance: shows orders money reports audit
-        organizer: shows door orders money reports sales post audit scan
-        admin: shows door orders money reports sales post audit privacy team scan
+        organizer: shows door orders money reports sales post audit scan counter
+        admin: shows door orders money reports sales post audit privacy team scan counter
     "#]]
     .assert_eq(&table);
 }
@@ -50,8 +50,13 @@ fn every_staff_change_has_audit_log_action() {
     let ends: BTreeSet<_> = unlogged.map(|duty| duty.path.rsplit('/').next().unwrap()).collect();
     // Scans would flood the log. Pairing a scanner adds an API key, which the engine logs.
     let check_in = ["checkins", "batch", "door", "scanners", "{scanner}"];
+    // Counter sales are recorded in the cash-up, and baskets and quotes change no order.
+    let counter = ["counter-holds", "{hold}", "{showtime}", "counter-quotes", "counter-sales", "exchange-quotes"];
     // A site ends a room's session after each purchase, as often as it creates buyers.
-    assert_eq!(ends, ["buyers", "{ticket}", "payout", "payouts", "preview"].into_iter().chain(check_in).collect());
+    assert_eq!(
+        ends,
+        ["buyers", "{ticket}", "payout", "payouts", "preview"].into_iter().chain(check_in).chain(counter).collect()
+    );
 }
 
 #[tokio::test(start_paused = true)]

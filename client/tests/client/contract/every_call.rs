@@ -80,6 +80,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     calls! {
         hold_at_counter(token, showtime, &HoldChoice::new(named.clone()), key);
         change_counter_hold(token, hold, Some(&HoldChoice::new(named.clone())), Some(&named), key);
+        counter_hold(token, hold);
         release_counter_hold(token, hold, key);
         quote_at_counter(token, showtime, &basket);
         quote_at_counter(token, showtime, &discounted);
