@@ -164,8 +164,9 @@ async fn provider_refunds_only_its_share_of_an_order_with_a_surcharge() {
     for service in [Some(Service::Stripe), Some(Service::Mollie), None] {
         let world = World::new();
         let fake = service.map(|service| world.fake(service, "https://pay.example"));
-        let gateway =
-            fake.as_ref().map_or_else(|| world.another_gateway(), |it| world.another_gateway_with_account(it));
+        let gateway = fake
+            .as_ref()
+            .map_or_else(|| world.another_gateway_configured(|it| it), |it| world.another_gateway_with_account(it));
         let shop = Shop::open(gateway, ORGANISATION).await;
         let order = shop.order_of(json!({"seats": ["Circle-A-1"]})).await;
         if let Some(fake) = &fake {
@@ -174,7 +175,7 @@ async fn provider_refunds_only_its_share_of_an_order_with_a_surcharge() {
             shop.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
         }
         upgrade(&shop, &order).await;
-        let mut staff = signed_in(&world, ORGANISATION).await;
+        let mut staff = signed_in(&shop.world, ORGANISATION).await;
         assert!(staff.open("/organiser/orders").await.contains(">€50.00</td>"), "{}", staff.page.html);
         assert!(staff.open(&format!("/organiser/orders/{}", order.id)).await.contains("order-total\"><b>€50.00"));
         let days = shop.read(&format!("/showtimes/{}/sales", shop.showtime)).await["days"].take();
