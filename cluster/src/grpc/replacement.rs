@@ -16,13 +16,19 @@ pub(super) struct NodeIdentity {
 pub(super) struct KnownNodes(BTreeMap<String, NodeIdentity>);
 
 impl KnownNodes {
-    /// Takes note of the reachable nodes. Returns `true` if none of them was known. Comparing names would miss a restore
-    /// that is repeated under the same name.
-    fn update(&mut self, reachable: BTreeMap<String, NodeIdentity>) -> bool {
+    /// Takes note of the reachable nodes. Returns `true` if none of them was known and they cannot belong to the known
+    /// cluster. Comparing only names would miss a restore that is repeated under the same name.
+    fn update(&mut self, reachable: BTreeMap<String, NodeIdentity>, seeds: &[String]) -> bool {
         let familiar = reachable.values().find(|node| self.0.values().any(|known| known == *node));
         let Some(name) = familiar.or(reachable.values().next()).map(|node| node.cluster.clone()) else { return false };
         let is_replaced = familiar.is_none() && !self.0.is_empty();
         if is_replaced {
+            // A member that has been down since the client started may be the first to return after an outage.
+            let is_namesake = self.0.values().any(|known| known.cluster == name);
+            let is_at_new_address = reachable.keys().all(|address| !self.0.contains_key(address));
+            if is_namesake && is_at_new_address && self.0.keys().any(|address| seeds.contains(address)) {
+                return false;
+            }
             self.0.clear();
         }
         self.0.extend(reachable.into_iter().filter(|(_, node)| node.cluster == name));
@@ -46,7 +52,7 @@ impl GrpcCluster {
     pub(super) fn detect_replacement(&self) {
         let (reachable, seeds) = (self.reachable_identities(), self.seeds());
         let mut known = lock(&self.known_nodes);
-        let is_replaced = known.update(reachable);
+        let is_replaced = known.update(reachable, &seeds);
         known.0.retain(|address, _| seeds.contains(address));
         if let Some(node) = known.0.values().next() {
             vestibule_trace::set_cluster_name(&node.cluster);
@@ -71,7 +77,8 @@ mod tests {
         let node = |word: &str| {
             (word[..1].to_owned(), NodeIdentity { cluster: word[1..2].to_owned(), incarnation: word[2..].to_owned() })
         };
-        rounds.map(|round| known.update(round.split_whitespace().map(node).collect()))
+        let seeds = ["1", "2"].map(str::to_owned);
+        rounds.map(|round| known.update(round.split_whitespace().map(node).collect(), &seeds))
     }
 
     #[test]
@@ -82,6 +89,19 @@ mod tests {
     #[test]
     fn restore_is_detected_once_even_under_the_same_name() {
         assert_eq!(replacements(["1Aa 2Ab", "1Bc", "1Bc 2Bd", "2Be"]), [false, true, false, true]);
+    }
+
+    #[test]
+    fn unseen_node_that_returns_first_is_no_replacement() {
+        assert_eq!(replacements(["1Aa", "2Ab", "1Aa 2Ab", "2Ab"]), [false; 4]);
+    }
+
+    #[test]
+    fn restore_that_begins_at_an_unseen_address_is_detected() {
+        assert_eq!(replacements(["1Aa", "2Ab", "1Ac 2Ab"]), [false, false, true]);
+        assert_eq!(replacements(["1Aa", "2Bb"]), [false, true]);
+        // The known node's address is no longer among the seeds.
+        assert_eq!(replacements(["3Aa", "2Ab"]), [false, true]);
     }
 
     #[test]
