@@ -10,7 +10,7 @@ use vestibule_api::bodies::cash_up::{kind_name, method_name};
 use vestibule_engine::{CounterEntry, CounterEntryKind, LineState, OrderLines, Places};
 use vestibule_web::views::{CashUpRow, HoldItem, OrderHistoryEntry, OrderHistoryEvent, OrderSaleDetails};
 
-/// Names whoever signs in with the organisation's sign-in link, as in the demo, after the organisation.
+/// Gives the user of the organisation's sign-in link, such as the demo's clerk, the organisation's name.
 pub(super) fn name_operator(clerks: &mut ClerkNames, organisation: Option<&str>) {
     clerks.extend(organisation.map(|name| (organiser_user_id(name), name.to_owned())));
 }
