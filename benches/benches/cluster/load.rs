@@ -1,12 +1,15 @@
 //! Closed-loop load generator: each client sends its next request as soon as it has a response.
 
 use crate::buyers::{Buyer, next_request};
+use crate::crowd::FROM_A_PAGE;
 use crate::gateway::{Gateway, OnSale};
 use crate::http::{Connection, Request};
 use crate::quantile;
+use crate::streams::read_seat_streams;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use tokio::task::JoinSet;
 use vestibule_cluster::{Cluster, GrpcCluster};
 use vestibule_engine::ShowtimeId;
 
@@ -75,6 +78,7 @@ impl Client for Buyer {
 /// A guest who holds and releases a seat over HTTP.
 pub(crate) struct HttpBuyer {
     connection: Connection,
+    /// The headers that authenticate the buyer.
     authorization: String,
     holds: String,
     wish: String,
@@ -84,12 +88,23 @@ pub(crate) struct HttpBuyer {
 impl HttpBuyer {
     /// Creates `count` buyers, each with their own connection, token and seat.
     pub(crate) async fn many(gateway: &Gateway, sale: &OnSale, count: u32) -> Vec<Self> {
+        Self::with_headers(gateway, sale, count, |token| format!("authorization: Bearer {token}\r\n")).await
+    }
+
+    /// Like [`Self::many`], for browsers: they send a session cookie, and each has the seat stream open until the
+    /// returned tasks are dropped.
+    pub(crate) async fn browsers(gateway: &Gateway, sale: &OnSale, count: u32) -> (Vec<Self>, JoinSet<()>) {
+        let headers = |token: &str| format!("{FROM_A_PAGE}cookie: session={token}\r\n");
+        (Self::with_headers(gateway, sale, count, headers).await, read_seat_streams(gateway, sale, count).await)
+    }
+
+    async fn with_headers(gateway: &Gateway, sale: &OnSale, count: u32, headers: fn(&str) -> String) -> Vec<Self> {
         assert!(count as usize <= sale.seats.len(), "there is a seat for everybody");
         let mut buyers = Vec::new();
         for seat in &sale.seats[..count as usize] {
             let mut connection = Connection::open(gateway.address).await.expect("the gateway accepts the connection");
             let guest = connection.send(Request::post("/api/v1/auth/guest", "", "")).await.expect("an answer");
-            let authorization = format!("authorization: Bearer {}\r\n", guest.text("accessToken"));
+            let authorization = headers(guest.text("accessToken"));
             let (holds, wish) = (sale.path("holds"), serde_json::json!({"seats": [seat]}).to_string());
             buyers.push(Self { connection, authorization, holds, wish, key: next_request().0 as u64 >> 1 });
         }
@@ -107,6 +122,33 @@ impl Client for HttpBuyer {
         let release = Request { method: "DELETE", ..Request::post(&path, &self.authorization, "") };
         let released = timed(times, self.connection.send(release)).await.expect("an answer");
         assert_eq!(released.status, 204, "{}", released.body());
+    }
+}
+
+/// Submits a queue's join form, each time as a new user.
+pub(crate) struct Joiner {
+    connection: Connection,
+    path: String,
+    headers: String,
+}
+
+impl Joiner {
+    pub(crate) async fn many(gateway: &Gateway, sale: &OnSale, count: u32) -> Vec<Self> {
+        let mut joiners = Vec::new();
+        for _ in 0..count {
+            let connection = Connection::open(gateway.address).await.expect("the gateway accepts the connection");
+            let headers = format!("{FROM_A_PAGE}content-type: application/x-www-form-urlencoded\r\n");
+            joiners.push(Self { connection, path: format!("/showtimes/{}/join", sale.showtime), headers });
+        }
+        joiners
+    }
+}
+
+impl Client for Joiner {
+    async fn round(&mut self, times: &mut Vec<Duration>) {
+        let form = format!("key={:032x}", next_request().0);
+        let joined = timed(times, self.connection.send(Request::post(&self.path, &self.headers, &form))).await;
+        assert_eq!(joined.expect("an answer").status, 303);
     }
 }
 

@@ -12,6 +12,7 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
+use tokio::task::JoinSet;
 use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::tungstenite::protocol::WebSocketConfig;
 use tokio_tungstenite::{WebSocketStream, client_async_with_config};
@@ -63,6 +64,16 @@ async fn open(address: SocketAddr, path: &str, is_seats: bool) -> Open {
 /// Opens `count` connections, a few at a time, so that connection set-up barely affects the results.
 async fn open_all(address: SocketAddr, path: &str, is_seats: bool, count: usize) -> Vec<Open> {
     futures::stream::iter(0..count).map(|_| open(address, path, is_seats)).buffer_unordered(OPENING_MAX).collect().await
+}
+
+/// Opens seat streams, and reads them until the tasks are dropped.
+pub(crate) async fn read_seat_streams(gateway: &Gateway, sale: &OnSale, count: u32) -> JoinSet<()> {
+    let mut readers = JoinSet::new();
+    for open in open_all(gateway.address, &sale.path("live"), true, count as usize).await {
+        let Open::Seats(reader) = open else { unreachable!("a seat stream was opened") };
+        readers.spawn(reader.for_each(async |_| ()));
+    }
+    readers
 }
 
 /// Runs the benchmark and prints the results.

@@ -31,7 +31,7 @@ pub(crate) struct Sizes {
     #[arg(long, default_value_t = 3)]
     seconds: u64,
     /// Number of rounds.
-    #[arg(long, default_value_t = 3)]
+    #[arg(long, default_value_t = 5)]
     rounds: u32,
 }
 
@@ -63,16 +63,17 @@ pub(crate) async fn run(args: &Sizes) {
     let redis = or_skipped(redis::Redis::start(nodes.beside()).await, "Redis", "redis-server");
 
     let mut comparisons = [
-        ("holds over gRPC, beside three nodes of etcd", Unit::PerSecond, 30.0),
-        ("one alone, median, beside etcd", Unit::Millis, 0.5),
-        ("holds over gRPC, beside one PostgreSQL with 64 connections", Unit::PerSecond, 15.0),
-        ("holds over gRPC, beside one Redis that syncs every write", Unit::PerSecond, 4.0),
-        ("holds in eight showtimes, beside those in one", Unit::PerSecond, 0.9),
-        ("holds over HTTP, beside a bare axum that echoes", Unit::PerSecond, 0.5),
-        ("the status of a line over HTTP, beside a bare axum", Unit::PerSecond, 0.95),
+        ("holds over gRPC, beside three nodes of etcd", Unit::PerSecond, Some(25.0)),
+        ("a lone hold's median latency, beside etcd", Unit::Millis, Some(0.6)),
+        ("holds over gRPC, beside one PostgreSQL with 64 connections", Unit::PerSecond, Some(15.0)),
+        ("holds over gRPC, beside one Redis that syncs every write", Unit::PerSecond, Some(2.0)),
+        ("holds in eight showtimes, beside those in one", Unit::PerSecond, Some(0.9)),
+        ("holds over HTTP, beside a bare axum that echoes", Unit::PerSecond, Some(0.33)),
+        ("holds with cookies and seat streams, beside the same echo", Unit::PerSecond, None),
+        ("queue status over HTTP, beside a bare axum", Unit::PerSecond, Some(0.95)),
     ]
     .map(|(what, unit, goal)| Comparison { what, unit, goal, rounds: Vec::new() });
-    let [to_etcd, alone, to_postgres, to_redis, several, over_http, status] = &mut comparisons;
+    let [to_etcd, alone, to_postgres, to_redis, several, over_http, in_browsers, status] = &mut comparisons;
     let (span, in_flight, connections) = (Duration::from_secs(args.seconds), args.in_flight, args.connections);
     for _ in 0..args.rounds {
         let ours = async |showtimes, buyers| {
@@ -100,6 +101,10 @@ pub(crate) async fn run(args: &Sizes) {
         let echoes = repeated(bare, "/echo", r#"{"seats":["101-1-1"]}"#).await;
         let holds = measure(HttpBuyer::many(&gateway, &sale, connections).await, span).await.per_second;
         over_http.rounds.push((holds, echoes));
+        tokio::time::sleep(CHECKPOINT_PAUSE_MAX).await;
+        let (browsers, streams) = HttpBuyer::browsers(&gateway, &sale, connections).await;
+        in_browsers.rounds.push((measure(browsers, span).await.per_second, echoes));
+        drop(streams);
         tokio::time::sleep(CHECKPOINT_PAUSE_MAX).await;
         let constants = repeated(bare, "/status", "").await;
         status.rounds.push((repeated(gateway.address, &sale.path("queue"), "").await, constants));

@@ -15,8 +15,8 @@ pub(super) enum Unit {
 pub(super) struct Comparison {
     pub(super) what: &'static str,
     pub(super) unit: Unit,
-    /// The target ratio.
-    pub(super) goal: f64,
+    /// The target ratio, if there is one.
+    pub(super) goal: Option<f64>,
     /// Vestibule's result and the peer's result for each round. Empty if the peer is not installed.
     pub(super) rounds: Vec<(f64, f64)>,
 }
@@ -29,8 +29,10 @@ impl Comparison {
         Some([*rounds.first()?, rounds[rounds.len() / 2], *rounds.last()?])
     }
 
-    fn is_met(&self, ratio: f64) -> bool {
-        if self.unit == Unit::PerSecond { ratio >= self.goal } else { ratio <= self.goal }
+    fn verdict(&self, ratio: f64) -> &'static str {
+        let Some(goal) = self.goal else { return "" };
+        let is_met = if self.unit == Unit::PerSecond { ratio >= goal } else { ratio <= goal };
+        if is_met { "met" } else { "missed" }
     }
 
     fn format_value(&self, value: f64) -> String {
@@ -45,13 +47,13 @@ fn ratio((ours, theirs): (f64, f64)) -> f64 {
 /// Renders a Markdown table, using the round with the median ratio.
 pub(super) fn table(comparisons: &[Comparison]) -> String {
     let row = |it: &Comparison| {
-        let Comparison { what, goal, .. } = it;
+        let (what, goal) = (it.what, it.goal.map(|goal| goal.to_string()).unwrap_or_default());
         let Some([lowest, median, highest]) = it.span() else {
             return format!("| {what} | SKIPPED | | | {goal} | |\n");
         };
         let (ours, theirs) = (it.format_value(median.0), it.format_value(median.1));
         let [lowest, median, highest] = [lowest, median, highest].map(ratio);
-        let verdict = if it.is_met(median) { "met" } else { "missed" };
+        let verdict = it.verdict(median);
         format!("| {what} | {ours} | {theirs} | {median:.2} ({lowest:.2} to {highest:.2}) | {goal} | {verdict} |\n")
     };
     let rows: String = comparisons.iter().map(row).collect();
@@ -79,8 +81,9 @@ pub(super) fn plot(comparisons: &[Comparison]) -> Result<String, std::fmt::Error
         let top = MARGIN + 12.0 + ROW_HEIGHT * row as f64;
         let better = if it.unit == Unit::Millis { " (less is better)" } else { "" };
         writeln!(svg, r#"<text x="{MARGIN}" y="{top}" font-weight="bold">{}{better}</text>"#, it.what)?;
-        let (right, ratio, goal) = (WIDTH - MARGIN, ours / theirs, it.goal);
-        writeln!(svg, r#"<text x="{right}" y="{top}" text-anchor="end">{ratio:.2} ×, goal {goal}</text>"#)?;
+        let (right, ratio) = (WIDTH - MARGIN, ours / theirs);
+        let goal = it.goal.map(|goal| format!(", goal {goal}")).unwrap_or_default();
+        writeln!(svg, r#"<text x="{right}" y="{top}" text-anchor="end">{ratio:.2} ×{goal}</text>"#)?;
         for (name, value, colour, y) in
             [("Vestibule", ours, "#1f5fbf", top + 8.0), ("Peer", theirs, "#8a8a8a", top + 28.0)]
         {

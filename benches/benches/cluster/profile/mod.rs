@@ -7,11 +7,11 @@ mod stages;
 
 use crate::buyers::open_showtime;
 use crate::gateway::{Gateway, OnSale, capture_output};
-use crate::load::{Client, FixedRequestClient, HttpBuyer, Measured, grpc_buyers, measure};
+use crate::load::{Client, FixedRequestClient, HttpBuyer, Joiner, Measured, grpc_buyers, measure};
 use crate::millis;
 use crate::peers::servers::find;
 use crate::processes::{Nodes, target_directory};
-use clap::Args;
+use clap::{Args, ValueEnum};
 use stages::{Frame, stage_of};
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Write};
@@ -24,6 +24,25 @@ pub(crate) struct Sizes {
     /// Sampling time per workload, in seconds.
     #[arg(long, default_value_t = 5)]
     seconds: u64,
+    /// The workloads to sample.
+    #[arg(
+        long,
+        value_delimiter = ',',
+        default_value = "lone,crowd,eight-showtimes,lone-http,http,browsers,joins,status"
+    )]
+    workloads: Vec<Workload>,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum Workload {
+    Lone,
+    Crowd,
+    EightShowtimes,
+    LoneHttp,
+    Http,
+    Browsers,
+    Joins,
+    Status,
 }
 
 /// The processor time between two samples.
@@ -118,16 +137,29 @@ pub(crate) async fn run(args: &Sizes) {
     let roles = nodes.pids().into_iter().map(|pid| (pid, "nodes"));
     let roles = roles.chain([(gateway.id(), "gateway"), (std::process::id(), "client")]).collect();
     let sampler = Sampler { roles, span: Duration::from_secs(args.seconds) };
-    print(&[
-        sampler.sample("gRPC, alone", grpc_buyers(&cluster, &showtimes[..1], 1)).await,
-        sampler.sample("gRPC, 1024", grpc_buyers(&cluster, &showtimes[..1], 1_024)).await,
-        sampler.sample("8 shows", grpc_buyers(&cluster, &showtimes, 1_024)).await,
-        sampler.sample("HTTP, alone", HttpBuyer::many(&gateway, &sale, 1).await).await,
-        sampler.sample("HTTP, 256", HttpBuyer::many(&gateway, &sale, 256).await).await,
-        sampler
-            .sample("status, 256", FixedRequestClient::many(gateway.address, &sale.path("queue"), "", 256).await)
-            .await,
-    ]);
+    let mut columns = Vec::new();
+    for workload in &args.workloads {
+        columns.push(match workload {
+            Workload::Lone => sampler.sample("gRPC, alone", grpc_buyers(&cluster, &showtimes[..1], 1)).await,
+            Workload::Crowd => sampler.sample("gRPC, 1024", grpc_buyers(&cluster, &showtimes[..1], 1_024)).await,
+            Workload::EightShowtimes => sampler.sample("8 shows", grpc_buyers(&cluster, &showtimes, 1_024)).await,
+            Workload::LoneHttp => sampler.sample("HTTP, alone", HttpBuyer::many(&gateway, &sale, 1).await).await,
+            Workload::Http => sampler.sample("HTTP, 256", HttpBuyer::many(&gateway, &sale, 256).await).await,
+            Workload::Browsers => {
+                let (browsers, _streams) = HttpBuyer::browsers(&gateway, &sale, 256).await;
+                sampler.sample("browsers", browsers).await
+            }
+            Workload::Joins => {
+                let queue = OnSale::with_queue(&nodes, &gateway, 20_000, 500).await;
+                sampler.sample("joins, 256", Joiner::many(&gateway, &queue, 256).await).await
+            }
+            Workload::Status => {
+                let clients = FixedRequestClient::many(gateway.address, &sale.path("queue"), "", 256).await;
+                sampler.sample("status, 256", clients).await
+            }
+        });
+    }
+    print(&columns);
 }
 
 /// Prints a Markdown table. Each role's stages are sorted by their largest share in any workload, in descending order.
