@@ -73,6 +73,14 @@ impl IdempotencyCache {
         Some(Reply { result, replayed: true })
     }
 
+    /// Loads the index entries of these requests into the processor's cache. The index is far larger than that cache,
+    /// and misses overlap only in a short loop such as this one.
+    pub(crate) fn prefetch(&self, ids: impl Iterator<Item = RequestId>) {
+        for id in ids {
+            std::hint::black_box(self.index.find(hash_of(id), |_| false));
+        }
+    }
+
     /// Whether a reply is cached for this id, regardless of the request body.
     pub(crate) fn contains(&self, id: RequestId, retention: Retention) -> bool {
         self.record_of(id, retention).is_some()

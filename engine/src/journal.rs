@@ -9,6 +9,7 @@ use crate::{Event, EventRecord, Millis, Sequence, ShowtimeId, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// A reader of a group's events.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -77,11 +78,19 @@ impl Journal {
 
     /// See [`StateMachine::events`](crate::StateMachine::events).
     pub(crate) fn events(&self, from: Sequence, count_max: usize) -> Result<Vec<EventRecord>, Sequence> {
+        Ok(self.numbers_from(from)?.take(count_max).filter_map(|number| self.record(number)).collect())
+    }
+
+    /// Copies the stored bytes of the same records.
+    pub(crate) fn encoded_events(&self, from: Sequence, count_max: usize) -> Result<Vec<Vec<u8>>, Sequence> {
+        let numbers = self.numbers_from(from)?.take(count_max);
+        Ok(numbers.filter_map(|number| self.records.get(number)).map(<[u8]>::to_vec).collect())
+    }
+
+    /// The record numbers of the events from `from` on, or else the oldest retained sequence.
+    fn numbers_from(&self, from: Sequence) -> Result<Range<u64>, Sequence> {
         let first = from.saturating_sub(1);
-        if first < self.records.first() {
-            return Err(self.records.first() + 1);
-        }
-        Ok((first..self.records.next()).take(count_max).filter_map(|number| self.record(number)).collect())
+        if first < self.records.first() { Err(self.records.first() + 1) } else { Ok(first..self.records.next()) }
     }
 
     /// The number of the last event of the oldest page.

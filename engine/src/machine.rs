@@ -79,6 +79,11 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
     /// `from` is older than that.
     fn events(&self, from: Sequence, count_max: usize) -> Result<Vec<EventRecord>, Sequence>;
 
+    /// Like [`events`](Self::events), with each record [encoded](crate::codec::encode).
+    fn encoded_events(&self, from: Sequence, count_max: usize) -> Result<Vec<Vec<u8>>, Sequence> {
+        Ok(self.events(from, count_max)?.iter().map(crate::codec::encode).collect())
+    }
+
     /// Returns the rows changed since the last call, for the storage layer to write.
     fn drain_dirty(&mut self) -> DirtyRows;
 

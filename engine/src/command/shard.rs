@@ -221,6 +221,8 @@ pub enum ShardCommand {
     SetTaxTerms(Box<crate::SetTaxTerms>),
     /// See [`SetBillingAddress`](crate::SetBillingAddress).
     SetBillingAddress(crate::SetBillingAddress),
+    /// See [`HoldWithLatestTicket`](crate::HoldWithLatestTicket).
+    HoldWithLatestTicket(crate::HoldWithLatestTicket),
 }
 
 impl ShardCommand {
@@ -324,6 +326,7 @@ impl ShardCommand {
             | Self::ExchangeSeats(_)
             | Self::SetTaxTerms(_)
             | Self::SetBillingAddress(_)
+            | Self::HoldWithLatestTicket(_)
             | Self::RefundPasses(_) => false,
         }
     }
@@ -415,6 +418,7 @@ impl ShardCommand {
             | Self::ExchangeSeats(_)
             | Self::SetTaxTerms(_)
             | Self::SetBillingAddress(_)
+            | Self::HoldWithLatestTicket(_)
             | Self::RefundPasses(_) => Needs::level(4),
             _ => Needs::level(1),
         }

@@ -354,6 +354,10 @@ impl StateMachine for Directory {
         self.state.journal.events(from, count_max)
     }
 
+    fn encoded_events(&self, from: Sequence, count_max: usize) -> Result<Vec<Vec<u8>>, Sequence> {
+        self.state.journal.encoded_events(from, count_max)
+    }
+
     fn drain_dirty(&mut self) -> DirtyRows {
         let mut rows = RowWriter::default();
         self.write_dirty(&mut rows);

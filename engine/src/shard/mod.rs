@@ -358,6 +358,7 @@ impl StateMachine for Shard {
         self.compensate_outage();
         self.run_due();
         self.state.evict_events();
+        self.state.idempotency.prefetch(batch.iter().filter_map(|envelope| envelope.request));
         batch.iter().map(|envelope| self.apply_one(envelope)).collect()
     }
 
@@ -411,6 +412,10 @@ impl StateMachine for Shard {
 
     fn events(&self, from: Sequence, count_max: usize) -> Result<Vec<EventRecord>, Sequence> {
         self.state.journal.events(from, count_max)
+    }
+
+    fn encoded_events(&self, from: Sequence, count_max: usize) -> Result<Vec<Vec<u8>>, Sequence> {
+        self.state.journal.encoded_events(from, count_max)
     }
 
     fn drain_dirty(&mut self) -> DirtyRows {

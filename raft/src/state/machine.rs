@@ -26,7 +26,7 @@ pub(crate) trait Machine: Send + Sync {
     fn tidy(&mut self, before: Timestamp) -> bool;
     fn opening_near(&self, at: Timestamp) -> Option<Timestamp>;
     fn last_sequence(&self) -> Sequence;
-    fn events(&self, from: Sequence, count_max: usize) -> Result<Unencoded<Vec<Bytes>>, Sequence>;
+    fn events(&self, from: Sequence, count_max: usize) -> Result<Vec<Vec<u8>>, Sequence>;
     fn drain_dirty(&mut self) -> DirtyRows;
     fn rows(&self) -> Vec<Row>;
     fn digest(&self) -> [u8; 32];
@@ -122,9 +122,8 @@ impl<M: StateMachine> Machine for TypedMachine<M> {
         self.machine.last_sequence()
     }
 
-    fn events(&self, from: Sequence, count_max: usize) -> Result<Unencoded<Vec<Bytes>>, Sequence> {
-        let events = self.machine.events(from, count_max)?;
-        Ok(Unencoded(Box::new(move || events.iter().map(|event| codec::encode(event).into()).collect())))
+    fn events(&self, from: Sequence, count_max: usize) -> Result<Vec<Vec<u8>>, Sequence> {
+        self.machine.encoded_events(from, count_max)
     }
 
     fn drain_dirty(&mut self) -> DirtyRows {

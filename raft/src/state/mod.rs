@@ -12,13 +12,15 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock, RwLock, RwLockReadGuard, RwLockWriteGuard};
 use std::time::Duration;
 use tokio::sync::{Notify, Semaphore, watch};
-use vestibule_engine::{DirtyRows, GroupId, Growth, Level, Sequence, Timestamp};
+use vestibule_engine::{DirtyRows, GroupId, Growth, Level, Millis, Sequence, Timestamp};
 
 /// After this many commands, changed rows move from the state machine to a backlog. This keeps each drain small, so a
 /// checkpoint never blocks the apply loop for long.
 const COMMANDS_PER_SLICE: usize = 512;
 /// The maximum number of events copied at once. Applying waits meanwhile.
 const EVENTS_PER_READ: usize = 64;
+/// While entries are applied, the ticker compares its timer with the wall clock this often.
+const TIMER_AGE_MAX: Millis = Millis(100);
 
 /// By default, data that is unchanged for this long is compressed.
 pub(crate) const COMPRESS_AFTER: Duration = Duration::from_secs(7 * 24 * 60 * 60);
@@ -45,11 +47,34 @@ pub struct Progress {
     pub history: u64,
 }
 
+/// The deadline for which a group's ticker waits.
+#[derive(Debug, Default)]
+pub(crate) struct AwaitedDeadline {
+    due: Option<Timestamp>,
+    /// The log time at which the ticker was last woken.
+    woken_at: Timestamp,
+}
+
+impl AwaitedDeadline {
+    /// Takes note of the next deadline at log time `now`. Returns whether the ticker must set its timer again: the
+    /// deadline is earlier, or the wall clock may have been adjusted since.
+    fn update(&mut self, next_due: Option<Timestamp>, now: Timestamp) -> bool {
+        let Some(next_due) = next_due else { return false };
+        let must_wake = self.due.is_none_or(|due| next_due < due) || now >= self.woken_at + TIMER_AGE_MAX;
+        if must_wake {
+            *self = Self { due: Some(next_due), woken_at: now };
+        }
+        must_wake
+    }
+}
+
 /// The applied state of one group on one node.
 pub struct GroupState {
     group: GroupId,
     applied: RwLock<Applied>,
     progress: watch::Sender<Progress>,
+    /// Wakes the ticker far less often than `progress` would.
+    awaited: watch::Sender<AwaitedDeadline>,
     /// Serialises multi-step queries, so that together they use at most one core.
     query_permits: Semaphore,
     /// Counts the changes, once the group is written to checkpoints.
@@ -165,6 +190,7 @@ impl GroupState {
             group,
             applied: RwLock::new(applied),
             progress,
+            awaited: watch::Sender::default(),
             query_permits: Semaphore::new(1),
             dirty_bytes: OnceLock::new(),
         }
@@ -191,6 +217,28 @@ impl GroupState {
     /// How far the group's log has been applied.
     pub fn progress(&self) -> Progress {
         *self.progress.borrow()
+    }
+
+    /// Subscribes to deadlines that are earlier than the one from [`Self::await_next_due`].
+    pub(crate) fn watch_earlier_deadline(&self) -> watch::Receiver<AwaitedDeadline> {
+        self.awaited.subscribe()
+    }
+
+    /// Returns the next deadline, and records that the ticker waits for it.
+    pub(crate) fn await_next_due(&self) -> Option<Timestamp> {
+        let mut due = None;
+        // Reading under this lock ensures that `publish` compares each later deadline with this one.
+        self.awaited.send_if_modified(|awaited| {
+            due = self.progress().next_due;
+            awaited.due = due;
+            false
+        });
+        due
+    }
+
+    fn publish(&self, progress: Progress, log_time: Timestamp) {
+        self.progress.send_replace(progress);
+        self.awaited.send_if_modified(|awaited| awaited.update(progress.next_due, log_time));
     }
 
     /// Answers an encoded query in as many steps as it needs. Entries may be applied between steps. Returns the
@@ -244,13 +292,13 @@ impl GroupState {
             let wanted = EVENTS_PER_READ.min(count_max - events.len());
             let step = self.read().machine.events(next, wanted);
             let found = match step {
-                Ok(found) => found.encode(),
+                Ok(found) => found,
                 // These events were evicted since the previous batch was copied. The next call reports the gap.
                 Err(_) if !events.is_empty() => return Ok(events),
                 Err(oldest) => return Err(oldest),
             };
             let is_last = found.len() < EVENTS_PER_READ;
-            events.extend(found);
+            events.extend(found.into_iter().map(Bytes::from));
             if is_last || events.len() >= count_max {
                 return Ok(events);
             }
@@ -328,7 +376,7 @@ impl GroupState {
         }
         let progress = applied.progress();
         drop(applied);
-        self.progress.send_replace(progress);
+        self.publish(progress, at);
         if let (Some(dirty_bytes), openraft::EntryPayload::Normal(batch)) = (self.dirty_bytes.get(), &entry.payload) {
             dirty_bytes.add(batch.bytes().len() as u64);
         }
@@ -364,12 +412,12 @@ impl GroupState {
     }
 
     pub(crate) fn replace(&self, mut new: Applied) {
-        let progress = new.progress();
+        let (progress, log_time) = (new.progress(), new.machine.now());
         let mut applied = self.write();
         new.machine.follow_up_to(applied.machine.program_level());
         *applied = new;
         drop(applied);
-        self.progress.send_replace(progress);
+        self.publish(progress, log_time);
     }
 }
 
@@ -407,6 +455,15 @@ mod tests {
     fn empty() -> GroupState {
         let machine = machine::load(GroupId::DIRECTORY, std::iter::empty()).expect("no rows are the empty state");
         GroupState::new(GroupId::DIRECTORY, Applied::new(machine, None, StoredMembership::default()))
+    }
+
+    #[test]
+    fn ticker_is_woken_for_earlier_deadlines_and_to_check_the_clock() {
+        let mut awaited = AwaitedDeadline::default();
+        let steps =
+            [(None, 1), (Some(900), 2), (Some(950), 3), (None, 4), (Some(900), 5), (Some(899), 6), (Some(950), 106)];
+        let woken = steps.map(|(due, now)| awaited.update(due.map(Timestamp), Timestamp(now)));
+        assert_eq!(woken, [false, true, false, false, false, true, true]);
     }
 
     #[test]
@@ -467,6 +524,10 @@ mod tests {
         let last = state.progress().last_sequence;
         let all = state.events(1, usize::MAX).expect("the events are retained");
         assert_eq!(all.len() as u64, last);
+        for (sequence, bytes) in (1..).zip(&all) {
+            let record: vestibule_engine::EventRecord = codec::decode(bytes).expect("the stored bytes are a record");
+            assert_eq!((record.sequence, &codec::encode(&record)[..]), (sequence, &bytes[..]));
+        }
         for count_max in [0, 1, EVENTS_PER_READ - 1, EVENTS_PER_READ, EVENTS_PER_READ + 1, 300] {
             assert_eq!(
                 state.events(7, count_max).expect("the events are retained"),

@@ -1,4 +1,4 @@
-//! `HoldSeats`: holds seats for a buyer, all or nothing.
+//! `HoldSeats` and `HoldWithLatestTicket`: hold seats for a buyer, all or nothing.
 
 use super::leave_queue::standing_of;
 use crate::group_state::{Events, check_text};
@@ -7,8 +7,8 @@ use crate::shard::hold::count;
 use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
 use crate::{
-    BestSeats, HoldSeats, Method, Outcome, Places, QueueState, Refusal, SEATS_PER_HOLD_MAX, SeatChoice, SeatId,
-    SeatList, ShowtimeId,
+    BestSeats, HoldSeats, HoldWithLatestTicket, Method, Outcome, Places, QueueState, Refusal, SEATS_PER_HOLD_MAX,
+    SeatChoice, SeatId, SeatList, ShowtimeId,
 };
 
 impl Shard {
@@ -75,6 +75,15 @@ impl Shard {
         }
         let hold = Box::new(self.live_hold(id).expect("the entry was just inserted").view(id));
         Ok(Outcome::Held { hold })
+    }
+
+    pub(crate) fn hold_with_latest_ticket(
+        &mut self,
+        args: &HoldWithLatestTicket,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let ticket = self.showtime(args.showtime).ok().and_then(|showtime| showtime.queue.ticket_of(args.user));
+        self.hold_seats(&args.clone().with_ticket(ticket), events)
     }
 
     /// Refreshes the best-seat cache before a search. This only affects speed: no reply, event or row depends on it.

@@ -59,6 +59,7 @@ impl Shard {
             ShardCommand::LeaveQueue(args) => self.leave_queue(args, events),
             ShardCommand::ClaimAdmission(args) => self.claim_admission(args, events),
             ShardCommand::HoldSeats(args) => self.hold_seats(args, events),
+            ShardCommand::HoldWithLatestTicket(args) => self.hold_with_latest_ticket(args, events),
             ShardCommand::ExtendHold(args) => self.extend_hold(args, events),
             ShardCommand::ReleaseHold(args) => self.release_hold(args, events),
             ShardCommand::PlaceOrder(args) => self.place_order(args, events),

@@ -155,6 +155,10 @@ impl Model {
     pub(super) fn execute_holds(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::HoldSeats(args) => self.hold(args),
+            ShardCommand::HoldWithLatestTicket(args) => {
+                let latest = self.shows.get(&args.showtime).and_then(|show| show.last_ticket(args.user));
+                self.hold(&args.clone().with_ticket(latest.map(|(number, _)| TicketNumber(number))))
+            }
             ShardCommand::ExtendHold(args) => self.extend(args),
             ShardCommand::ReleaseHold(args) => {
                 if self.hold_of(args.hold, args.user)?.order.is_some() {

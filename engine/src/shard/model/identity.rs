@@ -36,7 +36,7 @@ fn limit_refusal(what: &str) -> Refusal {
 
 impl ModelShowtime {
     /// The number and state of a user's latest queue ticket.
-    fn last_ticket(&self, user: UserId) -> Option<(u64, &ModelTicketState)> {
+    pub(super) fn last_ticket(&self, user: UserId) -> Option<(u64, &ModelTicketState)> {
         let index = self.tickets.iter().rposition(|ticket| ticket.user == user)?;
         Some((index as u64 + 1, &self.tickets[index].at))
     }

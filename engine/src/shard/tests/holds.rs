@@ -17,6 +17,22 @@ fn expired_hold_returns_the_seat() {
 }
 
 #[test]
+fn hold_without_a_ticket_number_uses_the_latest_ticket() {
+    check(expect![[r#"
+        0s org sale fifo rate=6000 room=1 => created 1
+        0s ann holdlatest A1              => x
+        0s ann join                       => x
+        0s bob join                       => x
+        1s ann holdlatest A1              => x
+        1s ann claim                      => x
+        1s bob holdlatest A1              => x
+        1s ann holdlatest A1              => x
+        2s ann leave                      => x
+        2s ann holdlatest A2              => x
+    "#]]);
+}
+
+#[test]
 fn refusal_lists_exactly_the_unavailable_seats() {
     check(expect![[r#"
         0s org sale passthrough    => created 1

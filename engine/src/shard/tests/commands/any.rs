@@ -159,7 +159,7 @@ impl Targets {
             // Prefer a ticket in the right state for the command, or at least an active one.
             let is_it = |at: &ModelTicketState| match command {
                 "ClaimAdmission" => matches!(at, ModelTicketState::Called(_)),
-                "HoldSeats" | "ExtendSession" => matches!(at, ModelTicketState::Shopping(_)),
+                "HoldSeats" | "HoldWithLatestTicket" | "ExtendSession" => matches!(at, ModelTicketState::Shopping(_)),
                 "JoinQueue" => matches!(at, ModelTicketState::Missed) || model.now.0.is_multiple_of(2),
                 _ => matches!(
                     at,

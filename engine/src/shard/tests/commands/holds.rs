@@ -5,6 +5,7 @@ use super::*;
 pub(super) fn entries() -> Vec<Entry> {
     vec![
         hold_seats(),
+        hold_with_latest_ticket(),
         change_hold(),
         extend_hold(),
         release_hold(),
@@ -108,6 +109,33 @@ fn hold_seats() -> Entry {
             let ticket = (!dice.one_in(12)).then_some(ticket);
             let (channel, choice) = (any::channel(dice), of.choice(dice));
             ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket, channel, choice })
+        },
+    }
+}
+
+/// The refusals that do not depend on the ticket are those of `HoldSeats`.
+fn hold_with_latest_ticket() -> Entry {
+    fn command(showtime: ShowtimeId, user: UserId, channel: Option<String>, choice: SeatChoice) -> ShardCommand {
+        ShardCommand::HoldWithLatestTicket(HoldWithLatestTicket { showtime, user, channel, choice })
+    }
+    Entry {
+        verb: "holdlatest",
+        read: |Line { words, user, showtime, channel, area, .. }| command(showtime, user, channel, choice(words, area)),
+        samples: vec![(9_996, command(SHOWTIME, USER, Some("press".into()), SeatChoice::Named(vec![SeatId(3)])))],
+        valid_cases: vec![(command(SHOWTIME, user_id("ann"), None, SeatChoice::Named(seats(&["B1"]))), no_setup)],
+        refusal_cases: |_| {
+            vec![
+                row!(HoldWithLatestTicket, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                row!(HoldWithLatestTicket, "NotAdmitted", |args| args.user = UserId(999)),
+                row!(HoldWithLatestTicket, "SeatsUnavailable", |args| args.choice = SeatChoice::Named(seats(&["A3"]))),
+            ]
+        },
+        weight: 20,
+        may_have_effect: |_, show| {
+            has_shopper(show) || show.sale.method == Method::Passthrough && show.state == QueueState::Open
+        },
+        generate: |dice, _, of @ &Targets { showtime, user, .. }| {
+            command(showtime, user, any::channel(dice), of.choice(dice))
         },
     }
 }
