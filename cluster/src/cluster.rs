@@ -1,5 +1,6 @@
 //! The transport-independent client interface of a cluster.
 
+use crate::wire::encode_message;
 use crate::{Isolation, NodeReach};
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
@@ -49,8 +50,9 @@ tokio::task_local! {
 
 /// Runs `work` with the gateway's request `id` attached to all its cluster calls, so that gateway and node logs can be
 /// correlated.
-pub async fn on_behalf_of<F: Future>(id: Arc<str>, work: F) -> F::Output {
-    REQUEST_ID.scope(id, work).await
+pub fn on_behalf_of<F: Future>(id: Arc<str>, work: F) -> impl Future<Output = F::Output> {
+    // The future of an `async fn` would have room for `work` twice.
+    REQUEST_ID.scope(id, work)
 }
 
 /// The `request_id` field of a call: the id of the request that this task works on, if any. In a sampled trace, a space
@@ -71,7 +73,7 @@ impl dyn Cluster {
         envelope: &Envelope<M::Command>,
         timeout: Duration,
     ) -> Result<(Reply, Position), ProposeError> {
-        self.propose_bytes(group, codec::encode(envelope), timeout).await
+        self.propose_bytes(group, encode_message(envelope), timeout).await
     }
 
     /// Sends a query to the group. Returns the answer and the log position that it reflects.

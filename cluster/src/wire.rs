@@ -1,10 +1,15 @@
 //! Limits and gRPC metadata shared by all calls to nodes.
 
+use serde::Serialize;
+use std::collections::VecDeque;
 use tonic::Request;
-use vestibule_engine::{LEVEL_MAX, Level};
+use vestibule_engine::{LEVEL_MAX, Level, codec};
 
 /// The largest message on a connection between nodes, in bytes.
 pub const MESSAGE_LEN_MAX: usize = 64 << 20;
+
+/// The largest batch of a session, in bytes. A single request or response may exceed it.
+const BATCH_LEN_MAX: usize = 1 << 20;
 
 /// The gRPC metadata key for the highest [`Level`] that the caller supports. Nodes and clients send it with every
 /// call, except in version 0.1.0.
@@ -27,4 +32,36 @@ pub fn with_level<T>(message: T) -> Request<T> {
     let mut request = Request::new(message);
     request.metadata_mut().insert(LEVEL_KEY, LEVEL_MAX.into());
     request
+}
+
+/// Encodes a command or a reply. Most fit into the first allocation.
+pub fn encode_message(message: &impl Serialize) -> Vec<u8> {
+    let mut bytes = Vec::with_capacity(128);
+    codec::encode_into(message, &mut bytes);
+    bytes
+}
+
+/// Takes as many of the oldest messages as fit into one batch, and at least one.
+pub fn take_batch<M: prost::Message>(queue: &mut VecDeque<M>) -> Vec<M> {
+    let mut len = 0;
+    let first_excess = queue.iter().position(|message| {
+        len += message.encoded_len();
+        len > BATCH_LEN_MAX
+    });
+    match first_excess {
+        Some(count) => queue.drain(..count.max(1)).collect(),
+        None => std::mem::take(queue).into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn batches_are_bounded_and_a_large_message_goes_alone() {
+        let mut queue: VecDeque<Vec<u8>> = [400, 400, 400, 2_000, 1, 1].map(|kib| vec![1; kib << 10]).into();
+        let counts = [(); 4].map(|()| take_batch(&mut queue).len());
+        assert_eq!((counts, queue.len()), ([2, 1, 1, 2], 0));
+    }
 }

@@ -1,7 +1,7 @@
 //! A multi-Raft node: its groups, write-ahead log, checkpoints, transport and controller.
 //!
 //! ```text
-//!  gateway ─▶ host::access_service ─▶ group (proposer) ─▶ openraft ─▶ group::log_store ─▶ wal ─▶ Disk
+//!  gateway ─▶ host::session ────────▶ group (proposer) ─▶ openraft ─▶ group::log_store ─▶ wal ─▶ Disk
 //!                 ▲                                         │  ▲
 //!                 └──────── replies, answers, events ◀── state ◀─┘ group::network ◀─▶ host::consensus_service of peers
 //!                                                           └─▶ checkpoint ─▶ CheckpointStore

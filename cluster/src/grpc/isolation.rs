@@ -109,7 +109,7 @@ mod tests {
         );
         let text = isolation.to_string();
         assert!(text.contains("127.0.0.1:1: the connection is refused") && text.contains("--tls-ca"), "{text}");
-        cluster.record_response(&seeds[1]);
+        crate::grpc::reachability::record_response(&cluster.contacts, &seeds[1]);
         assert_eq!(cluster.known_isolation(), None);
     }
 }

@@ -93,7 +93,8 @@ impl GrpcCluster {
                 present.contains(address) || self.configured_seeds.contains(address) && !gone.contains(address)
             };
             lock(&self.seeds).retain(is_kept);
-            lock(&self.sessions).retain(|address, _| is_kept(address));
+            lock(&self.routes).retain(|address, _| is_kept(address));
+            lock(&self.leaders).retain(|_, route| is_kept(&route.address));
         }
         self.add_seeds(present);
     }

@@ -19,13 +19,14 @@ use crate::cluster::{Cluster, Consistency, Position, ProposeError, QueryError, W
 use crate::seams::Connector;
 use crate::unreached::Unreached;
 use crate::wire::{MESSAGE_LEN_MAX, with_level};
+use bytes::Bytes;
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use group_backup::BACKUP_TIMEOUT;
 use isolation::IsolationLog;
 use members::poll_members;
-use reachability::NodeConnectionState;
+use reachability::Contacts;
 use replacement::KnownNodes;
 use replica_reads::ReadReplica;
 use session::SESSION_TIMEOUT;
@@ -52,17 +53,16 @@ pub struct GrpcCluster {
     /// The directory log index of the most recent member list.
     members_as_of: AtomicU64,
     connector: Arc<dyn Connector>,
-    sessions: Mutex<BTreeMap<String, Session>>,
+    routes: Mutex<BTreeMap<String, Arc<Route>>>,
     /// The last known leader of each group.
-    leaders: Mutex<BTreeMap<GroupId, String>>,
+    leaders: Mutex<BTreeMap<GroupId, Arc<Route>>>,
     /// Announces each group whose leader was just discovered, to wake other requests that are searching for that
     /// leader.
     leader_found: watch::Sender<GroupId>,
     /// The replica that answers each group's queries.
     read_replicas: Mutex<BTreeMap<GroupId, ReadReplica>>,
     round_robin_counter: AtomicUsize,
-    /// The reachability of each contacted node, by address.
-    contacts: Mutex<BTreeMap<String, NodeConnectionState>>,
+    contacts: Arc<Contacts>,
     known_nodes: Mutex<KnownNodes>,
     /// Announces that another cluster has replaced the known one.
     replacements: watch::Sender<()>,
@@ -90,10 +90,17 @@ const JITTER_STEPS: usize = 8;
 /// The maximum number of status attempts when the connection closes without a specific error.
 const STATUS_ATTEMPTS: u32 = 3;
 
+/// A node's address with its session.
+struct Route {
+    address: String,
+    /// `None` if the address is unusable, or there are too many sessions.
+    session: Option<Session>,
+}
+
 /// The result of one attempt to send a request.
 enum Attempt {
     /// Includes the leader's address if another node forwarded the request.
-    Answered(Vec<u8>, Position, Option<String>),
+    Answered(Bytes, Position, Option<String>),
     Failed(v1::Failure),
     NotSent,
     Lost,
@@ -109,12 +116,12 @@ impl GrpcCluster {
             shuffle_seed: AtomicU64::new(0),
             members_as_of: AtomicU64::new(0),
             connector,
-            sessions: Mutex::default(),
+            routes: Mutex::default(),
             leaders: Mutex::default(),
             leader_found: watch::Sender::new(GroupId::DIRECTORY),
             read_replicas: Mutex::default(),
             round_robin_counter: AtomicUsize::new(0),
-            contacts: Mutex::default(),
+            contacts: Arc::default(),
             known_nodes: Mutex::default(),
             replacements: watch::Sender::new(()),
             isolation_log: Mutex::default(),
@@ -213,43 +220,47 @@ impl GrpcCluster {
         answered.map_err(|_| tonic::Status::deadline_exceeded("the node gave no answer in time"))?.map(drop)
     }
 
-    fn session(&self, address: &str) -> Option<Session> {
-        let mut sessions = lock(&self.sessions);
-        if let Some(session) = sessions.get(address) {
-            return Some(session.clone());
+    fn route(&self, address: &str) -> Arc<Route> {
+        let mut routes = lock(&self.routes);
+        if let Some(route) = routes.get(address) {
+            return Arc::clone(route);
         }
-        if sessions.len() >= SESSIONS_MAX {
-            return None;
+        let channel = (routes.len() < SESSIONS_MAX).then(|| self.connector.channel(address).ok()).flatten();
+        let session = channel.map(|channel| {
+            let (contacts, address) = (Arc::clone(&self.contacts), address.to_owned());
+            Session::start_with(channel, move || reachability::record_response(&contacts, &address))
+        });
+        let route = Arc::new(Route { address: address.to_owned(), session });
+        if route.session.is_some() {
+            routes.insert(address.to_owned(), Arc::clone(&route));
         }
-        let session = Session::start(self.connector.channel(address).ok()?);
-        sessions.insert(address.to_owned(), session.clone());
-        Some(session)
+        route
     }
 
-    fn leader(&self, group: GroupId) -> Option<String> {
+    fn leader(&self, group: GroupId) -> Option<Arc<Route>> {
         lock(&self.leaders).get(&group).cloned()
     }
 
     fn record_leader(&self, group: GroupId, address: Option<String>) {
+        let route = address.map(|address| self.route(&address));
         let mut leaders = lock(&self.leaders);
-        match address {
-            Some(address) => leaders.insert(group, address),
+        match route {
+            Some(route) => leaders.insert(group, route),
             None => leaders.remove(&group),
         };
     }
 
-    /// Sends a request to the node at `address`. With `forward`, a node that does not lead the group forwards it to the
-    /// leader.
+    /// Sends a request to one node at the time `begun`. With `forward`, a node that does not lead the group forwards it
+    /// to the leader.
     async fn attempt(
         &self,
-        address: &str,
+        Route { address, session }: &Route,
         group: GroupId,
         body: v1::request::Body,
-        timeout: Duration,
+        (begun, timeout): (Instant, Duration),
         forward: bool,
     ) -> Attempt {
-        let begun = Instant::now();
-        let Some(session) = self.session(address) else {
+        let Some(session) = session else {
             self.record_failure(address, Unreached::Refused, begun);
             return Attempt::NotSent;
         };
@@ -259,7 +270,7 @@ impl GrpcCluster {
         let body = Some(body);
         let request =
             v1::Request { id: 0, group: group.0, patience_ms: timeout_ms, request_id, body, forward, sender: None };
-        let answer = session.ask(request, timeout + Duration::from_millis(100)).await;
+        let answer = session.send(request, begun + timeout + Duration::from_millis(100)).await;
         match answer {
             Err(SessionError::Full) => Attempt::NotSent,
             Err(SessionError::NotSent) => {
@@ -273,19 +284,16 @@ impl GrpcCluster {
                 }
                 Attempt::Lost
             }
-            Ok(response) => {
-                self.record_response(address);
-                match response.body {
-                    Some(v1::response::Body::Answer(answer)) => {
-                        let position = response.position.unwrap_or_default();
-                        let position = Position { term: position.term, index: position.index };
-                        let leader = Some(response.forwarded_to).filter(|leader| !leader.is_empty());
-                        Attempt::Answered(answer.into(), position, leader)
-                    }
-                    Some(v1::response::Body::Failure(failure)) => Attempt::Failed(failure),
-                    None => Attempt::Lost,
+            Ok(response) => match response.body {
+                Some(v1::response::Body::Answer(answer)) => {
+                    let position = response.position.unwrap_or_default();
+                    let position = Position { term: position.term, index: position.index };
+                    let leader = Some(response.forwarded_to).filter(|leader| !leader.is_empty());
+                    Attempt::Answered(answer, position, leader)
                 }
-            }
+                Some(v1::response::Body::Failure(failure)) => Attempt::Failed(failure),
+                None => Attempt::Lost,
+            },
         }
     }
 
@@ -295,17 +303,18 @@ impl GrpcCluster {
         group: GroupId,
         body: v1::request::Body,
         timeout: Duration,
-    ) -> Result<(Vec<u8>, Position), SendError> {
-        let deadline = Instant::now() + timeout;
+    ) -> Result<(Bytes, Position), SendError> {
+        let mut now = Instant::now();
+        let deadline = now + timeout;
         let attempt_max = match &body {
             v1::request::Body::Query(_) => QUERY_ATTEMPT_TIMEOUT,
             v1::request::Body::Propose(_) => COMMAND_ATTEMPT_TIMEOUT,
         };
         let mut pause = BACKOFF_MIN;
         let (mut lost, mut full, mut has_waited) = (false, false, false);
-        let mut seed = self.next_seed();
+        let mut seed: Option<String> = None;
         loop {
-            let left = deadline.saturating_duration_since(Instant::now());
+            let left = deadline.saturating_duration_since(now);
             if left.is_zero() {
                 return Err(match (lost, full) {
                     (true, _) => SendError::Lost,
@@ -315,15 +324,16 @@ impl GrpcCluster {
             }
             let known = self.leader(group);
             // Other nodes may still reach a leader that this client cannot.
-            let forward = known.as_ref().is_some_and(|leader| self.is_unreachable(leader));
-            let address = known.clone().filter(|_| !forward).unwrap_or_else(|| {
-                seed = self.seed_after(&seed);
-                seed.clone()
+            let forward = known.as_ref().is_some_and(|leader| self.is_unreachable(&leader.address));
+            let is_direct = known.is_some() && !forward;
+            let route = known.filter(|_| is_direct).unwrap_or_else(|| {
+                let last = seed.take().unwrap_or_else(|| self.next_seed());
+                self.route(seed.insert(self.seed_after(&last)))
             });
-            match self.attempt(&address, group, body.clone(), left.min(attempt_max), forward).await {
+            match self.attempt(&route, group, body.clone(), (now, left.min(attempt_max)), forward).await {
                 Attempt::Answered(answer, position, leader) => {
-                    if known.is_none() || forward {
-                        self.record_leader(group, Some(leader.unwrap_or(address)));
+                    if !is_direct {
+                        self.record_leader(group, Some(leader.unwrap_or_else(|| route.address.clone())));
                     }
                     if has_waited {
                         self.leader_found.send_replace(group);
@@ -338,12 +348,14 @@ impl GrpcCluster {
                     Kind::TooLarge if !lost => return Err(SendError::TooLarge(failure.detail)),
                     Kind::Forbidden if !lost => return Err(SendError::Forbidden(failure.detail)),
                     Kind::ShortOfMemory if !lost => return Err(SendError::ShortOfMemory(failure.detail)),
-                    Kind::NotLeader if !failure.leader_address.is_empty() && failure.leader_address != address => {
+                    Kind::NotLeader
+                        if !failure.leader_address.is_empty() && failure.leader_address != route.address =>
+                    {
                         self.add_seeds([failure.leader_address.clone()]);
                         self.record_leader(group, Some(failure.leader_address));
                         // Follow the redirect without backoff, but only once: redirects may form a loop.
                         if pause == BACKOFF_MIN {
-                            pause *= 2;
+                            (pause, now) = (pause * 2, Instant::now());
                             continue;
                         }
                     }
@@ -362,8 +374,9 @@ impl GrpcCluster {
                     self.record_leader(group, None);
                 }
             }
-            self.back_off(group, pause.min(deadline.saturating_duration_since(Instant::now()))).await;
-            pause = (pause * 2).min(BACKOFF_MAX);
+            // Boxed, so that the future of every request stays small.
+            Box::pin(self.back_off(group, pause.min(deadline.saturating_duration_since(Instant::now())))).await;
+            (pause, now) = ((pause * 2).min(BACKOFF_MAX), Instant::now());
             has_waited = true;
         }
     }
@@ -442,7 +455,7 @@ impl Cluster for GrpcCluster {
                 SendError::Malformed(detail) => QueryError::Malformed(detail),
                 _ => QueryError::Unavailable(group),
             };
-            let query = bytes::Bytes::from(query);
+            let query = Bytes::from(query);
             let answered = match consistency {
                 Consistency::Linearizable => {
                     let consistency = Some(v1::query::Consistency::Linearizable(true));
@@ -453,7 +466,7 @@ impl Cluster for GrpcCluster {
                 }
                 Consistency::AppliedMin(index) => self.query_any_replica(group, query, index, timeout).await,
             };
-            answered.map_err(explain)
+            answered.map(|(answer, position)| (answer.into(), position)).map_err(explain)
         })
     }
 

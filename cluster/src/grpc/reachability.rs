@@ -5,6 +5,7 @@ use crate::grpc::{GrpcCluster, lock};
 use crate::ids::NodeId;
 use crate::unreached::Unreached;
 use std::collections::BTreeMap;
+use std::sync::Mutex;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::Instant;
@@ -52,24 +53,23 @@ pub(crate) struct NodeConnectionState {
     is_logged: bool,
 }
 
-impl GrpcCluster {
-    /// Records a response from the node at `address`.
-    pub(crate) fn record_response(&self, address: &str) {
-        let mut contacts = lock(&self.contacts);
-        if let Some(contact) = contacts.get_mut(address) {
-            (contact.last_response, contact.failing) = (Some(Instant::now()), None);
-        } else {
-            let received = Some(Instant::now());
-            contacts.insert(
-                address.to_owned(),
-                NodeConnectionState { last_response: received, ..NodeConnectionState::default() },
-            );
-        }
-    }
+/// The reachability of each contacted node, by address.
+pub(super) type Contacts = Mutex<BTreeMap<String, NodeConnectionState>>;
 
+/// Records a response from the node at `address`.
+pub(super) fn record_response(contacts: &Contacts, address: &str) {
+    let (last_response, mut contacts) = (Some(Instant::now()), lock(contacts));
+    if let Some(contact) = contacts.get_mut(address) {
+        (contact.last_response, contact.failing) = (last_response, None);
+    } else {
+        contacts.insert(address.to_owned(), NodeConnectionState { last_response, ..NodeConnectionState::default() });
+    }
+}
+
+impl GrpcCluster {
     /// Records the response to a status request sent at `begun`.
     pub(crate) fn record_status(&self, address: &str, status: &v1::StatusResponse, begun: Instant) {
-        self.record_response(address);
+        record_response(&self.contacts, address);
         let took = begun.elapsed();
         let mut contacts = lock(&self.contacts);
         for member in &status.members {

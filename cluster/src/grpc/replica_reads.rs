@@ -51,11 +51,12 @@ impl GrpcCluster {
         query: bytes::Bytes,
         applied_min: u64,
         timeout: Duration,
-    ) -> Result<(Vec<u8>, Position), SendError> {
+    ) -> Result<(bytes::Bytes, Position), SendError> {
         let deadline = Instant::now() + timeout;
         let mut tried = 0;
         loop {
-            let left = deadline.saturating_duration_since(Instant::now());
+            let now = Instant::now();
+            let left = deadline.saturating_duration_since(now);
             if left.is_zero() {
                 return Err(SendError::NoLeader);
             }
@@ -64,7 +65,7 @@ impl GrpcCluster {
             let body = v1::request::Body::Query(v1::Query { query: query.clone(), consistency: Some(consistency) });
             // Do not wait long for a lagging replica: another may be more up to date.
             let share = left.min(QUERY_ATTEMPT_TIMEOUT);
-            match self.attempt(&point.address, group, body, share, false).await {
+            match self.attempt(&self.route(&point.address), group, body, (now, share), false).await {
                 Attempt::Answered(answer, position, _) => {
                     self.record_position(group, position);
                     return Ok((answer, position));

@@ -1,13 +1,20 @@
-//! The session with one node: one stream carries all requests to it, and answers come back in any order.
+//! The session with one node: one stream carries all requests to it in batches, and answers come back in any order.
 
-use crate::wire::{MESSAGE_LEN_MAX, with_level};
-use std::collections::BTreeMap;
+use crate::pending::PendingRequests;
+use crate::wire::{MESSAGE_LEN_MAX, take_batch, with_level};
+use futures::stream::BoxStream;
+use futures::{StreamExt, TryStreamExt};
+use std::collections::VecDeque;
+use std::pin::pin;
 use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
+use tokio::time::Instant;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::transport::Channel;
+use tonic::{Code, Status};
 use vestibule_proto::v1;
 use vestibule_proto::v1::access_client::AccessClient;
+use vestibule_proto::v1::batch_access_client::BatchAccessClient;
 
 /// The maximum number of queued requests per session, and of requests in flight.
 const SESSION_LEN_MAX: usize = 8_192;
@@ -28,9 +35,13 @@ pub enum SessionError {
     Lost,
 }
 
+/// Where a request's response goes. Dropping it reports [`SessionError::Lost`].
+type ReplyTo = oneshot::Sender<Result<v1::Response, SessionError>>;
+
 struct Outgoing {
     request: v1::Request,
-    answer: oneshot::Sender<Result<v1::Response, SessionError>>,
+    deadline: Instant,
+    reply_to: ReplyTo,
 }
 
 /// A handle to the task that runs the session with one node. The session is opened with the first request, and again
@@ -43,103 +54,161 @@ pub struct Session {
 impl Session {
     /// Starts a session over this channel.
     pub fn start(channel: Channel) -> Self {
+        Self::start_with(channel, || ())
+    }
+
+    /// Like [`Self::start`], and calls `on_responses` before each batch of responses is delivered.
+    pub(super) fn start_with(channel: Channel, on_responses: impl Fn() + Send + 'static) -> Self {
         let (outgoing, queue) = mpsc::channel(SESSION_LEN_MAX);
-        tokio::spawn(run_session(channel, queue));
+        let (pending, unsent) = Default::default();
+        tokio::spawn(Task { queue, pending, unsent, on_responses: Box::new(on_responses) }.run(channel));
         Self { outgoing }
     }
 
     /// Sends a request, and waits for its answer.
     pub async fn ask(&self, request: v1::Request, timeout: Duration) -> Result<v1::Response, SessionError> {
-        let (answer, answered) = oneshot::channel();
-        self.outgoing.try_send(Outgoing { request, answer }).map_err(|_| SessionError::Full)?;
-        match tokio::time::timeout(timeout, answered).await {
-            Ok(Ok(result)) => result,
-            Ok(Err(_)) | Err(_) => Err(SessionError::Lost),
-        }
+        let now = Instant::now();
+        // Nodes limit the timeout to far less than a day.
+        self.send(request, now + timeout.min(Duration::from_secs(86_400))).await
+    }
+
+    pub(super) fn send(
+        &self,
+        request: v1::Request,
+        deadline: Instant,
+    ) -> impl Future<Output = Result<v1::Response, SessionError>> + use<> {
+        let (reply_to, response) = oneshot::channel();
+        let is_queued = self.outgoing.try_send(Outgoing { request, deadline, reply_to }).is_ok();
+        async move { if is_queued { response.await.unwrap_or(Err(SessionError::Lost)) } else { Err(SessionError::Full) } }
     }
 }
 
-/// Runs the session with one node for as long as a handle to it exists.
-async fn run_session(channel: Channel, mut queue: mpsc::Receiver<Outgoing>) {
-    // Connect only when there is a first request: an address that is never used costs nothing.
-    let mut first = queue.recv().await;
-    while let Some(outgoing) = first.take() {
-        let (send, sent) = mpsc::channel(SESSION_LEN_MAX);
-        let mut client = AccessClient::new(channel.clone())
-            .max_decoding_message_size(MESSAGE_LEN_MAX)
-            .max_encoding_message_size(MESSAGE_LEN_MAX);
-        let opened = tokio::time::timeout(SESSION_TIMEOUT, client.session(with_level(ReceiverStream::new(sent)))).await;
-        if let Ok(Ok(inbound)) = opened {
-            first = drive_stream(outgoing, &mut queue, send, inbound.into_inner()).await;
-            continue;
+/// The two directions of an open session.
+struct Streams {
+    requests: mpsc::Sender<Vec<v1::Request>>,
+    responses: BoxStream<'static, Result<Vec<v1::Response>, Status>>,
+}
+
+/// Opens a batch session, or a plain one if the node is too old for that.
+async fn open(channel: Channel) -> Result<Streams, Status> {
+    let (requests, batches) = mpsc::channel(1);
+    let mut client = BatchAccessClient::new(channel.clone())
+        .max_decoding_message_size(MESSAGE_LEN_MAX)
+        .max_encoding_message_size(MESSAGE_LEN_MAX);
+    match client.session(with_level(ReceiverStream::new(batches).map(|requests| v1::RequestBatch { requests }))).await {
+        Err(status) if status.code() == Code::Unimplemented => {}
+        opened => return Ok(Streams { requests, responses: opened?.into_inner().map_ok(|it| it.responses).boxed() }),
+    }
+    let (requests, batches) = mpsc::channel(1);
+    let mut client = AccessClient::new(channel)
+        .max_decoding_message_size(MESSAGE_LEN_MAX)
+        .max_encoding_message_size(MESSAGE_LEN_MAX);
+    let opened = client.session(with_level(ReceiverStream::new(batches).flat_map(futures::stream::iter))).await?;
+    Ok(Streams { requests, responses: opened.into_inner().map_ok(|response| vec![response]).boxed() })
+}
+
+/// The state of a session. Its methods return `None` once no handle is left.
+struct Task {
+    queue: mpsc::Receiver<Outgoing>,
+    /// The callers that wait, by request id.
+    pending: PendingRequests<ReplyTo>,
+    /// The pending requests that wait for the network.
+    unsent: VecDeque<v1::Request>,
+    on_responses: Box<dyn Fn() + Send>,
+}
+
+impl Task {
+    async fn run(mut self, channel: Channel) -> Option<()> {
+        loop {
+            // Connect only when there is a first request: an address that is never used costs nothing.
+            let first = self.queue.recv().await?;
+            self.accept(first);
+            let streams = self.connect(channel.clone()).await?;
+            let is_open = streams.is_some();
+            if let Some(streams) = streams {
+                self.exchange(streams).await?;
+            }
+            for request in self.unsent.drain(..) {
+                self.pending.remove(request.id).map(|reply_to| reply_to.send(Err(SessionError::NotSent)));
+            }
+            self.pending.retain(|_| false);
+            if !is_open {
+                self.reject_until_retry().await?;
+            }
         }
-        // Fail the queued requests so that they go to another node, and reconnect a little later.
-        let _ = outgoing.answer.send(Err(SessionError::NotSent));
-        let retry_due = tokio::time::sleep(SESSION_RETRY);
-        tokio::pin!(retry_due);
+    }
+
+    /// Opens the session, while requests arrive and expire.
+    async fn connect(&mut self, channel: Channel) -> Option<Option<Streams>> {
+        let mut opened = pin!(tokio::time::timeout(SESSION_TIMEOUT, open(channel)));
         loop {
             tokio::select! {
-                () = &mut retry_due => break,
-                more = queue.recv() => match more {
-                    Some(more) => drop(more.answer.send(Err(SessionError::NotSent))),
-                    None => return,
-                },
+                opened = &mut opened => return Some(opened.ok().and_then(Result::ok)),
+                outgoing = self.queue.recv() => self.accept(outgoing?),
+                _ = self.pending.expired() => self.drop_abandoned(),
             }
         }
-        first = queue.recv().await;
     }
-}
 
-/// Runs a session until it breaks. Returns the next request to send on a new one, or `None` when no handle is left.
-async fn drive_stream(
-    first: Outgoing,
-    queue: &mut mpsc::Receiver<Outgoing>,
-    send: mpsc::Sender<v1::Request>,
-    mut inbound: tonic::Streaming<v1::Response>,
-) -> Option<Outgoing> {
-    let mut waiting: BTreeMap<u64, oneshot::Sender<Result<v1::Response, SessionError>>> = BTreeMap::new();
-    let mut next_id = 1;
-    let mut outgoing = Some(first);
-    let unsent = loop {
-        if let Some(Outgoing { mut request, answer }) = outgoing.take() {
-            request.id = next_id;
-            if waiting.len() >= SESSION_LEN_MAX {
-                // Forget requests whose callers have given up.
-                waiting.retain(|_, answer| !answer.is_closed());
-            }
-            if waiting.len() >= SESSION_LEN_MAX {
-                let _ = answer.send(Err(SessionError::Full));
-            } else {
-                match send.try_send(request) {
-                    Ok(()) => {
-                        waiting.insert(next_id, answer);
-                        next_id += 1;
-                    }
-                    Err(mpsc::error::TrySendError::Full(_)) => drop(answer.send(Err(SessionError::Full))),
-                    Err(mpsc::error::TrySendError::Closed(request)) => break Some(Outgoing { request, answer }),
-                }
+    /// Fails all requests for a moment, so that they go to another node.
+    async fn reject_until_retry(&mut self) -> Option<()> {
+        let mut retry_due = pin!(tokio::time::sleep(SESSION_RETRY));
+        loop {
+            tokio::select! {
+                () = &mut retry_due => return Some(()),
+                outgoing = self.queue.recv() => drop(outgoing?.reply_to.send(Err(SessionError::NotSent))),
             }
         }
-        tokio::select! {
-            message = inbound.message() => match message {
-                Ok(Some(response)) => {
-                    if let Some(answer) = waiting.remove(&response.id) {
-                        let _ = answer.send(Ok(response));
-                    }
-                }
-                Ok(None) | Err(_) => break None,
-            },
-            more = queue.recv() => match more {
-                Some(more) => outgoing = Some(more),
-                None => return None,
-            },
-        }
-    };
-    for (_, answer) in waiting {
-        let _ = answer.send(Err(SessionError::Lost));
     }
-    match unsent {
-        Some(unsent) => Some(unsent),
-        None => queue.recv().await,
+
+    /// Sends requests and delivers responses until the session breaks.
+    async fn exchange(&mut self, Streams { requests, mut responses }: Streams) -> Option<()> {
+        loop {
+            tokio::select! {
+                room = requests.reserve(), if !self.unsent.is_empty() => match room {
+                    Ok(room) => room.send(take_batch(&mut self.unsent)),
+                    Err(_) => return Some(()),
+                },
+                batch = responses.next() => {
+                    let Some(Ok(batch)) = batch else { return Some(()) };
+                    (self.on_responses)();
+                    for response in batch {
+                        // The caller may have stopped waiting.
+                        self.pending.remove(response.id).map(|reply_to| reply_to.send(Ok(response)));
+                    }
+                }
+                outgoing = self.queue.recv() => {
+                    // tokio runs this task right after the caller that woke it. Under load, the other callers go first,
+                    // so that their requests share the batch.
+                    if !self.pending.is_empty() {
+                        tokio::task::yield_now().await;
+                    }
+                    self.accept(outgoing?);
+                }
+                _ = self.pending.expired() => self.drop_abandoned(),
+            }
+        }
+    }
+
+    /// Registers a request, and all others that are queued by now.
+    fn accept(&mut self, first: Outgoing) {
+        let queued = self.queue.len();
+        if self.pending.len() + queued >= SESSION_LEN_MAX {
+            self.drop_abandoned();
+        }
+        let others = std::iter::from_fn(|| self.queue.try_recv().ok()).take(queued);
+        for Outgoing { request, deadline, reply_to } in std::iter::once(first).chain(others) {
+            if self.pending.len() >= SESSION_LEN_MAX {
+                let _ = reply_to.send(Err(SessionError::Full));
+            } else {
+                self.unsent.push_back(v1::Request { id: self.pending.insert(deadline, reply_to), ..request });
+            }
+        }
+    }
+
+    /// Forgets the requests that have expired, or whose callers have given up.
+    fn drop_abandoned(&mut self) {
+        self.pending.retain(|reply_to| !reply_to.is_closed());
+        self.unsent.retain(|request| self.pending.contains(request.id));
     }
 }

@@ -1,15 +1,17 @@
 //! A group's replica on one node: its Raft instance, applied state, proposer and idle state (quiescence).
 
+mod commit_notices;
 pub(crate) mod contradiction;
 mod freshness;
 pub mod log_store;
 pub mod network;
+mod proposal;
 mod proposer;
 pub(crate) mod quiescence;
 pub mod state_machine;
 
 use crate::config::{Bounds, Timing};
-pub(crate) use proposer::ProposalError;
+pub(crate) use proposal::{Proposal, ProposalError, ProposalResult, SessionResults};
 
 use crate::group::quiescence::{Quiescence, RaftView};
 use crate::group::state_machine::MachineStore;
@@ -26,7 +28,7 @@ use freshness::{CatchUpTracker, LeaderContact};
 use openraft::async_runtime::WatchReceiver;
 use openraft::raft::AppendEntriesRequest;
 use openraft::{Instant as _, Raft, ReadPolicy, ServerState};
-use proposer::{BusyGroups, Proposal, ProposalResult, ProposerContext, run_proposer, run_ticker};
+use proposer::{BusyGroups, ProposerContext, run_proposer, run_ticker};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
@@ -149,26 +151,24 @@ impl Group {
         group
     }
 
-    /// Queues a command from this node itself.
+    /// Queues a command from this node itself. The command is skipped if the receiver is dropped first.
     pub(crate) fn propose(&self, command: Bytes) -> Result<oneshot::Receiver<ProposalResult>, ProposalError> {
-        self.propose_for(Asker::NODE, command)
-    }
-
-    /// Queues a command. If the queue is full, a command from the caller with the longest backlog is rejected, possibly
-    /// one that was already queued.
-    pub(crate) fn propose_for(
-        &self,
-        asker: Asker,
-        command: Bytes,
-    ) -> Result<oneshot::Receiver<ProposalResult>, ProposalError> {
         if self.log.is_disk_full() {
             return Err(ProposalError::DiskFull);
         }
-        let (answer, answered) = oneshot::channel();
-        for refused in self.proposals.push(asker, Proposal { command, reply_to: answer }) {
-            let _ = refused.reply_to.send(Err(ProposalError::Overloaded));
-        }
-        Ok(answered)
+        let (proposal, result) = Proposal::of_node(command);
+        self.propose_all(Asker::NODE, vec![proposal]);
+        Ok(result)
+    }
+
+    /// Queues commands. If the queue is full, commands from the caller with the longest backlog are rejected, possibly
+    /// ones that were already queued.
+    pub(crate) fn propose_all(&self, asker: Asker, proposals: Vec<Proposal>) {
+        let (rejected, why) = match self.log.is_disk_full() {
+            true => (proposals, ProposalError::DiskFull),
+            false => (self.proposals.push_all(asker, proposals), ProposalError::Overloaded),
+        };
+        rejected.into_iter().for_each(|proposal| proposal.finish(Err(why.clone())));
     }
 
     /// Records that this node is about to form the group. The log reflects the formation only after the first entry is

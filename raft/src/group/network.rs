@@ -1,5 +1,6 @@
 //! The network of one group, for openraft: appends, votes, snapshots and transfers of leadership.
 
+use crate::group::commit_notices;
 use crate::group::state_machine::{Snapshot, SnapshotHandle};
 use crate::peers::{Call, ConnectionKind, Peers, Rpc, convert, snapshot, to_rpc_error, unreachable};
 use crate::types::{LogId, NodeId, TypeConfig, Vote};
@@ -68,14 +69,15 @@ impl Peer {
         let (group, to, peers) = (self.group, self.call.to, self.call.peers.clone());
         // Clear any abort request left over from an earlier stream.
         peers.take_abort_request(group, to);
-        let noted = sent.clone();
-        let outbound = input.scan(LastSent::default(), move |last, request| {
-            let is_over = last.is_stuck_with(&request) || peers.take_abort_request(group, to);
-            match is_over {
-                true => noted.is_aborted.store(true, Ordering::Relaxed),
-                false => drop(noted.count.fetch_add(1, Ordering::Relaxed)),
-            }
-            std::future::ready((!is_over).then(|| convert::append_to_proto(group, &request)))
+        let (aborted, counted, mut last) = (sent.clone(), sent.clone(), LastSent::default());
+        let input = input.take_while(move |request| {
+            let is_over = last.is_stuck_with(request) || peers.take_abort_request(group, to);
+            aborted.is_aborted.fetch_or(is_over, Ordering::Relaxed);
+            std::future::ready(!is_over)
+        });
+        let outbound = commit_notices::coalesce(input).map(move |request| {
+            counted.count.fetch_add(1, Ordering::Relaxed);
+            convert::append_to_proto(group, &request)
         });
         let mut client = self.call.client(ConnectionKind::Appends)?;
         let answers = self.call.with_deadline(client.append(self.call.request(outbound))).await?;

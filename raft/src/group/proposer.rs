@@ -1,12 +1,13 @@
 //! A group's proposer: batches all commands that arrive during earlier writes into the next log entry.
 
+use crate::group::proposal::{Proposal, ProposalError, ProposalResult};
 use crate::group::{Group, MachineStore};
 use crate::instruments::Instruments;
-use crate::peers::clock_watch::{ClockError, ClockWatch};
+use crate::peers::clock_watch::ClockWatch;
 use crate::peers::roster::Roster;
 use crate::seams::Clock;
 use crate::state::machine;
-use crate::types::{Batch, LogId, NodeId, TypeConfig};
+use crate::types::{Batch, TypeConfig};
 use bytes::Bytes;
 use futures::{FutureExt, StreamExt};
 use openraft::async_runtime::WatchReceiver;
@@ -17,8 +18,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 use tokio::sync::oneshot;
 use tokio::time::Instant;
-use vestibule_engine::Reply;
-use vestibule_sync::proposal_queue::{ProposalQueue, Waiting};
+use vestibule_sync::proposal_queue::ProposalQueue;
 
 /// How long an entry may take to be applied. A leader that has lost its majority must not block its proposer forever.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
@@ -27,9 +27,13 @@ const TICK_TIMEOUT: Duration = Duration::from_secs(5);
 /// How many entries of a group may be in progress at once. More would make entries smaller, not faster.
 const IN_FLIGHT_MAX: usize = 2;
 /// An entry with at least this many commands marks its group as busy.
-const BUSY_BATCH_MIN: usize = 16;
+const BUSY_BATCH_MIN: usize = 8;
 /// How long a busy group waits for its entry before proposing the next. A slower entry is not CPU-bound.
 const BUSY_WAIT_MAX: Duration = Duration::from_millis(50);
+/// The longest interval to which a busy group stretches its entries for its own sake.
+const BUSY_INTERVAL_MAX: Duration = Duration::from_millis(5);
+/// The resolution of timers. A shorter pause is skipped.
+const PAUSE_MIN: Duration = Duration::from_millis(1);
 /// The longest pause by which a busy group yields to other busy groups.
 const BUSY_PAUSE_MAX: Duration = Duration::from_millis(10);
 /// The shortest time between two ticks.
@@ -37,39 +41,6 @@ const TICK_INTERVAL_MIN: Duration = Duration::from_millis(5);
 /// How long to wait after a refused tick. The reason, such as a wrong clock, a full disk or a full queue, usually lasts
 /// longer.
 const TICK_REFUSED_PAUSE: Duration = Duration::from_millis(250);
-
-/// Why a proposal had no effect, or may have had none.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum ProposalError {
-    /// Nothing was done: this node does not lead. Holds the leader, if known.
-    NotLeader(Option<(NodeId, String)>),
-    /// Nothing was done: the queue is full.
-    Overloaded,
-    /// Nothing was done: the disk of this node is full.
-    DiskFull,
-    /// Nothing was done: this node cannot trust its clock, so it must not set log time.
-    UntrustedClock(ClockError),
-    /// The outcome is unknown: the command may still take effect.
-    Unknown(String),
-}
-
-/// The result of a proposal: its reply, and the entry that contained it.
-pub(crate) type ProposalResult = Result<(Reply, LogId), ProposalError>;
-
-pub(super) struct Proposal {
-    pub(super) command: Bytes,
-    pub(super) reply_to: oneshot::Sender<ProposalResult>,
-}
-
-impl Waiting for Proposal {
-    fn bytes(&self) -> usize {
-        self.command.len()
-    }
-
-    fn is_abandoned(&self) -> bool {
-        self.reply_to.is_closed()
-    }
-}
 
 /// The proposer's dependencies. They exclude the group, which a reference cycle would keep alive.
 pub(super) struct ProposerContext {
@@ -85,18 +56,25 @@ pub(super) struct ProposerContext {
 pub(crate) struct BusyGroups(Arc<AtomicU32>);
 
 impl BusyGroups {
-    /// Waits for a busy group's entry, then pauses equally long for each other busy group unless `is_urgent`. No group
-    /// waits for another group's entry, which may never complete.
+    /// Waits for a busy group's entry, then pauses unless `is_urgent`. No group waits for another group's entry, which
+    /// may never complete.
     async fn pace_entry(&self, entry: impl Future<Output = ()>, is_urgent: impl FnOnce() -> bool) {
         let begun = Instant::now();
         self.0.fetch_add(1, Ordering::Relaxed);
         let has_ended = tokio::time::timeout(BUSY_WAIT_MAX, entry).await.is_ok();
-        let others = self.0.load(Ordering::Relaxed).saturating_sub(1);
-        if has_ended && others > 0 && !is_urgent() {
-            tokio::time::sleep(begun.elapsed().saturating_mul(others).min(BUSY_PAUSE_MAX)).await;
+        let pause = pause_after(begun.elapsed(), self.0.load(Ordering::Relaxed).saturating_sub(1));
+        if has_ended && pause >= PAUSE_MIN && !is_urgent() {
+            tokio::time::sleep(pause).await;
         }
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
+}
+
+/// The pause after a busy group's entry. Entries take longer while processors are contended, which is when larger ones
+/// pay off, so the pause is as long as the entry `took`. Beside `other_groups`, it is that long for each of them.
+fn pause_after(took: Duration, other_groups: u32) -> Duration {
+    let own = took.min(BUSY_INTERVAL_MAX.saturating_sub(took));
+    own.max(took.saturating_mul(other_groups).min(BUSY_PAUSE_MAX))
 }
 
 /// Proposes entries in a loop, each with the commands queued since the previous entry. Running in a single task ensures
@@ -165,8 +143,7 @@ fn send_replies(proposals: Vec<Proposal>, written: WriteResult, roster: &Roster)
     match written {
         Ok(response) => {
             for (proposal, reply) in proposals.into_iter().zip(response.data.0) {
-                // The caller may have stopped waiting.
-                let _ = proposal.reply_to.send(Ok((reply, response.log_id)));
+                proposal.finish(Ok((reply, response.log_id)));
             }
         }
         Err(error) => {
@@ -186,20 +163,20 @@ fn send_replies(proposals: Vec<Proposal>, written: WriteResult, roster: &Roster)
 
 fn reject_proposals(proposals: Vec<Proposal>, why: &ProposalError) {
     for proposal in proposals {
-        // The caller may have stopped waiting.
-        let _ = proposal.reply_to.send(Err(why.clone()));
+        proposal.finish(Err(why.clone()));
     }
 }
 
 /// Proposes a tick whenever something expires in a group that this node leads.
 pub(super) async fn run_ticker(group: std::sync::Weak<Group>, clock: Arc<dyn Clock>) {
     let Some(strong) = group.upgrade() else { return };
-    let mut progress = strong.state.watch();
+    let mut earlier_deadline = strong.state.watch_earlier_deadline();
     let mut leadership = strong.raft.server_metrics();
     drop(strong);
     loop {
-        let due = tokio::sync::watch::Receiver::borrow_and_update(&mut progress).next_due;
         let Some(strong) = group.upgrade() else { return };
+        earlier_deadline.mark_unchanged();
+        let due = strong.state.await_next_due();
         let is_leader = WatchReceiver::borrow_and_update(&mut leadership).current_leader == Some(strong.node);
         let wait = due.filter(|_| is_leader).map(|due| Duration::from_millis((due - clock.now()).0));
         let arrived = async {
@@ -211,10 +188,18 @@ pub(super) async fn run_ticker(group: std::sync::Weak<Group>, clock: Arc<dyn Clo
         let id = strong.id;
         drop(strong);
         tokio::select! {
-            changed = tokio::sync::watch::Receiver::changed(&mut progress) => if changed.is_err() { return },
+            changed = tokio::sync::watch::Receiver::changed(&mut earlier_deadline), if is_leader => {
+                if changed.is_err() {
+                    return;
+                }
+            }
             changed = WatchReceiver::changed(&mut leadership) => if changed.is_err() { return },
             () = arrived => {
                 let Some(strong) = group.upgrade() else { return };
+                // Nothing wakes this task when the awaited deadline is met or withdrawn.
+                if strong.state.progress().next_due != due {
+                    continue;
+                }
                 let proposed = strong.propose(machine::tick(id));
                 drop(strong);
                 wait_after_tick(proposed).await;
@@ -240,10 +225,10 @@ async fn wait_after_tick(proposed: Result<oneshot::Receiver<ProposalResult>, Pro
 mod tests {
     use super::*;
     use crate::node::tests::start_single_node_with;
+    use crate::peers::clock_watch::ClockError;
     use crate::types::to_log_id;
     use crate::wal::LogPosition;
-    use vestibule_engine::GroupId;
-    use vestibule_engine::Outcome;
+    use vestibule_engine::{GroupId, Outcome, Reply};
 
     async fn wait_after(proposed: Result<ProposalResult, ProposalError>) -> Duration {
         let begun = Instant::now();
@@ -256,6 +241,12 @@ mod tests {
         begun.elapsed()
     }
 
+    #[test]
+    fn lone_busy_group_at_most_doubles_the_interval_of_its_entries() {
+        let pauses = [500, 2_000, 4_000, 6_000].map(|micros| pause_after(Duration::from_micros(micros), 0).as_micros());
+        assert_eq!(pauses, [500, 2_000, 1_000, 0]);
+    }
+
     #[tokio::test(start_paused = true)]
     async fn busy_group_yields_to_others_without_blocking_on_them() {
         let busy_groups = BusyGroups::default();
@@ -264,11 +255,11 @@ mod tests {
             busy_groups.pace_entry(tokio::time::sleep(Duration::from_millis(entry)), || is_urgent).await;
             begun.elapsed().as_millis()
         };
-        assert_eq!(millis(3, false).await, 3);
+        assert_eq!(millis(3, false).await, 5);
         let beside = async { [millis(3, false).await, millis(20, false).await, millis(3, true).await] };
         let (without_majority, beside) = tokio::join!(millis(30_000, false), beside);
         assert_eq!((without_majority, beside), (50, [6, 30, 3]));
-        assert_eq!(millis(3, false).await, 3);
+        assert_eq!(millis(3, false).await, 5);
     }
 
     #[tokio::test(start_paused = true)]

@@ -2,14 +2,13 @@
 
 use crate::checkpoint::Checkpoints;
 use crate::checkpoint::Reading;
-use crate::group::{Group, Groups, ProposalError};
+use crate::group::{Group, Groups};
 use crate::host::clients::Clients;
-use crate::host::forwarding::Forwarding;
 use crate::host::memory_watch::MemoryWatch;
+use crate::host::session::{STALENESS_MAX, Sessions, outdated_client_error};
 use crate::host::steps;
 use crate::instruments::Instruments;
 use crate::peers::Peers;
-use crate::peers::clock_watch::ClockError;
 use crate::peers::clock_watch::ClockWatch;
 use crate::peers::convert;
 use crate::peers::guard::CertificateGuard;
@@ -17,18 +16,15 @@ use crate::peers::roster::RosterEntry;
 use crate::peers::snapshot;
 use crate::seams::Clock;
 use crate::state::Progress;
-use crate::state::machine;
 use crate::stop::Stop;
-use crate::types::{LogId, NodeId, to_log_id};
-use crate::wal::LogPosition;
+use crate::types::{LogId, NodeId};
 use crate::wal::Wal;
-use futures::stream::{BoxStream, FuturesUnordered};
-use futures::{FutureExt, StreamExt};
+use futures::stream::BoxStream;
+use futures::{StreamExt, TryStreamExt};
 use openraft::async_runtime::WatchReceiver;
 use openraft::{Instant as _, ReadPolicy};
-use prost::Message;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::Instant;
@@ -36,33 +32,19 @@ use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Request, Response, Status, Streaming};
 use vestibule_cluster::tls::seconds_left;
 use vestibule_cluster::wire::{LEVEL_KEY, level_of};
-use vestibule_engine::{GroupId, Growth, Level, Refusal, Reply, Timestamp, codec};
+use vestibule_engine::{GroupId, Level, Timestamp};
 use vestibule_proto::v1;
 use vestibule_proto::v1::access_server::Access;
-use vestibule_proto::v1::failure::Kind;
-use vestibule_sync::proposal_queue::Asker;
-use vestibule_trace::Span;
+use vestibule_proto::v1::batch_access_server::BatchAccess;
 
-/// The maximum number of concurrent requests per session.
-const SESSION_LEN_MAX: usize = 16_384;
-/// With this many bytes of requests in progress, a session's next request is refused.
-const SESSION_BYTES_MAX: usize = 256 << 20;
-/// The maximum number of answers of a session that may wait for the network.
-const QUEUED_RESPONSES_MAX: usize = 1_024;
-/// The longest time that a request may take, whatever its sender allows.
-const TIMEOUT_MAX: Duration = Duration::from_secs(30);
-/// The longest request id that is logged.
-const REQUEST_ID_LEN_MAX: usize = 64;
+/// The first level whose programs have batch sessions. The simulator emulates older programs.
+const BATCH_LEVEL: Level = 4;
+/// How many requests of a plain session are accepted at once.
+const READY_REQUESTS_MAX: usize = 256;
 /// The maximum number of events in one message of a watch.
 const EVENTS_MAX: usize = 512;
 /// How long the reader of a watch may block before it is disconnected.
 const READER_TIMEOUT: Duration = Duration::from_secs(5);
-
-/// The staleness bound of non-linearizable reads: a replica serves them only this long after it last had all committed
-/// entries.
-pub(crate) const STALENESS_MAX: Duration = Duration::from_secs(5);
-/// Gateways below this level do not support [`Kind::ShortOfMemory`], and would retry the command.
-const SHORT_OF_MEMORY_LEVEL: Level = 3;
 /// How long preparing a backup of a group may take.
 const BACKUP_TIMEOUT: Duration = Duration::from_secs(30);
 /// The retry interval while another reader has pinned the checkpoint.
@@ -92,395 +74,42 @@ pub(crate) struct AccessService {
     pub(crate) memory: Arc<MemoryWatch>,
     pub(crate) stop: Stop,
     pub(crate) guard: CertificateGuard,
-    /// The number of sessions so far.
-    pub(crate) sessions: AtomicU64,
+    pub(crate) sessions: Arc<Sessions>,
     pub(crate) controller_status: watch::Receiver<ControllerStatus>,
     /// The node's zone; empty if it has none.
     pub(crate) zone: String,
     pub(crate) clients: Arc<Clients>,
-    pub(crate) forwarding: Arc<Forwarding>,
     /// Whether this node prevents automatic upgrades of the cluster version.
     pub(crate) holds_level: bool,
 }
 
-fn failure(kind: Kind, detail: impl Into<String>) -> v1::Failure {
-    v1::Failure { kind: kind.into(), detail: detail.into(), ..v1::Failure::default() }
-}
+#[tonic::async_trait]
+impl BatchAccess for AccessService {
+    type SessionStream = BoxStream<'static, Result<v1::ResponseBatch, Status>>;
 
-fn not_leader(leader: Option<(NodeId, String)>) -> v1::Failure {
-    let (leader, leader_address) = leader.unwrap_or_default();
-    v1::Failure { leader, leader_address, ..failure(Kind::NotLeader, "this node does not lead the group") }
-}
-
-type RequestResult = Result<(Vec<u8>, v1::Position), v1::Failure>;
-
-fn position(id: &LogId) -> v1::Position {
-    v1::Position { term: id.leader_id.term, index: id.index }
-}
-
-/// Proposes a command to the group, then records the result in metrics and logs.
-async fn propose(group: &Group, command: bytes::Bytes, info: &RequestInfo, limits: &SessionContext) -> RequestResult {
-    let mut span = info.span("raft propose", group.id);
-    if span.is_active() {
-        span.set_text("vestibule.command", machine::command_name(group.id, &command));
-    }
-    let proposed = try_propose(group, command, info.timeout, limits).await;
-    let outcome = proposed.as_ref().map(|(reply, _)| &reply.result).map_err(v1::Failure::kind);
-    let result = limits.instruments.record_proposal(outcome);
-    let (request, group) = (&*info.request_id, group.id);
-    span.set_text("vestibule.result", result);
-    match &proposed {
-        Ok((reply, at)) => {
-            let (term, index, replayed) = (at.leader_id.term, at.index, reply.replayed);
-            span.set_number("vestibule.raft.term", term);
-            span.set_number("vestibule.raft.index", index);
-            tracing::debug!(request, %group, result, term, index, replayed, "a command was applied");
+    async fn session(
+        &self,
+        request: Request<Streaming<v1::RequestBatch>>,
+    ) -> Result<Response<Self::SessionStream>, Status> {
+        if self.program_level < BATCH_LEVEL {
+            return Err(Status::unimplemented("this version has no batch sessions"));
         }
-        Err(failure) => {
-            record_failure(&mut span, failure);
-            tracing::debug!(request, %group, result, reason = failure.detail, "a command was not applied");
-        }
-    }
-    proposed.map(|(reply, log_id)| (codec::encode(&reply), position(&log_id)))
-}
-
-/// A redirect to the leader is no error.
-fn record_failure(span: &mut Span, failure: &v1::Failure) {
-    if failure.kind() != Kind::NotLeader {
-        span.fail(failure.kind().as_str_name());
-    }
-}
-
-/// The error message, if the client's level is too old for the group's.
-fn outdated_client_error(client: Level, group: Level) -> Option<String> {
-    let reason = || {
-        format!(
-            "the cluster is at level {group}, but this client supports only up to {client}: upgrade to a newer \
-     version"
-        )
-    };
-    (client < group).then(reason)
-}
-
-/// A refusal generated locally, without proposing the command.
-fn local_refusal(group: &Group, refusal: Refusal) -> (Reply, LogId) {
-    let Progress { term, next_index, .. } = group.state.progress();
-    let position = LogPosition { term, node: group.node, index: next_index.saturating_sub(1) };
-    (Reply { result: Err(refusal), replayed: false }, to_log_id(position))
-}
-
-async fn try_propose(
-    group: &Group,
-    command: bytes::Bytes,
-    timeout: Duration,
-    limits: &SessionContext,
-) -> Result<(Reply, LogId), v1::Failure> {
-    if command.len() > limits.command_len_max {
-        let (len, len_max) = (command.len(), limits.command_len_max);
-        let detail = format!("the command has {len} bytes, and the log takes {len_max} at most");
-        return Err(failure(Kind::TooLarge, detail));
-    }
-    let checked = machine::check_envelope(group.id, &command, limits.program_level)
-        .map_err(|error| failure(Kind::Malformed, error.to_string()))?;
-    if checked.is_for_operators && !limits.may_change_cluster {
-        return Err(failure(Kind::Forbidden, "only nodes and operators may change the cluster itself"));
-    }
-    let level = group.state.progress().level;
-    if let Some(reason) = outdated_client_error(limits.client_level, level) {
-        // Of the errors possible here, an older node reports only this kind of refusal to its operator.
-        if checked.registers_node {
-            if !group.is_leader() {
-                return Err(not_leader(group.leader()));
-            }
-            return Ok(local_refusal(group, Refusal::out_of_bounds("level", reason)));
-        }
-        // An older gateway does not retry after an overload, and reports that it is not available.
-        let kind = if checked.is_for_operators { Kind::Forbidden } else { Kind::Overloaded };
-        return Err(failure(kind, reason));
-    }
-    if checked.level > level && group.is_leader() {
-        let detail = format!("the command needs level {}, but {} is still at level {level}", checked.level, group.id);
-        return Err(failure(Kind::Malformed, detail));
-    }
-    if !group.is_leader() {
-        return Err(not_leader(group.leader()));
-    }
-    if let Some(growth) = checked.growth
-        && let Some(node) = limits.memory.blocking_node(group, &command, growth)
-    {
-        let what = match growth {
-            Growth::Catalogue => "venues, drafts and shows",
-            Growth::Line => "places in line",
-        };
-        if limits.client_level >= SHORT_OF_MEMORY_LEVEL {
-            return Err(failure(Kind::ShortOfMemory, format!("node {node} has too little memory for new {what}")));
-        }
-        return Ok(local_refusal(
-            group,
-            match growth {
-                Growth::Catalogue => Refusal::AtCapacity { what: format!("the {what} that fit into memory") },
-                Growth::Line => Refusal::QueueFull,
-            },
-        ));
-    }
-    let explain = |why: ProposalError| match why {
-        ProposalError::NotLeader(leader) => not_leader(leader),
-        ProposalError::UntrustedClock(ClockError::Skewed) => {
-            failure(Kind::Unavailable, "the clock of this node is off")
-        }
-        ProposalError::UntrustedClock(ClockError::Unchecked) => {
-            failure(Kind::Unavailable, "the clock of this node has not been compared with those of the other nodes yet")
-        }
-        ProposalError::DiskFull => failure(Kind::DiskFull, format!("the disk of node {} is full", group.node)),
-        ProposalError::Overloaded => failure(Kind::Overloaded, "the group's queue is full"),
-        ProposalError::Unknown(detail) => failure(Kind::UnknownOutcome, detail),
-    };
-    let answered = group.propose_for(limits.session, command).map_err(explain)?;
-    match tokio::time::timeout(timeout, answered).await {
-        Ok(Ok(Ok(applied))) => Ok(applied),
-        Ok(Ok(Err(why))) => Err(explain(why)),
-        Ok(Err(_)) => Err(failure(Kind::UnknownOutcome, "the node is stopping")),
-        Err(_) => Err(failure(Kind::UnknownOutcome, "timed out waiting for the reply")),
-    }
-}
-
-async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &SessionContext) -> RequestResult {
-    // An older gateway would keep showing seat states from before the level upgrade. This error makes the gateway
-    // report itself as not ready.
-    if let Some(reason) = outdated_client_error(limits.client_level, group.state.progress().level) {
-        return Err(failure(Kind::Overloaded, reason));
-    }
-    if !limits.may_change_cluster && machine::is_for_operators(group.id, &query.query) {
-        return Err(failure(Kind::Forbidden, "only nodes and operators may read the operator key"));
-    }
-    let unavailable = |detail: String| failure(Kind::Unavailable, detail);
-    if let Some(v1::query::Consistency::AppliedMin(_)) = query.consistency
-        && let Some(reason) = group.staleness(STALENESS_MAX)
-    {
-        return Err(unavailable(format!("node {}: {reason}", group.node)));
-    }
-    match query.consistency {
-        Some(v1::query::Consistency::Linearizable(true)) => {
-            let confirmed = tokio::time::timeout(timeout, group.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
-            match confirmed {
-                Ok(Ok(_)) => {}
-                Ok(Err(error)) if error.forward_to_leader().is_some() => return Err(not_leader(group.leader())),
-                Ok(Err(error)) => return Err(unavailable(error.to_string())),
-                Err(_) => return Err(unavailable("timed out confirming leadership".to_owned())),
-            }
-        }
-        Some(v1::query::Consistency::AppliedMin(_)) if group.log.is_out_of_room() && !group.is_leader() => {
-            return Err(unavailable(format!(
-                "node {} has no disk space for new entries and is falling behind",
-                group.node
-            )));
-        }
-        Some(v1::query::Consistency::AppliedMin(index)) if index > 0 => {
-            let mut progress = group.state.watch();
-            let reached = tokio::time::timeout(timeout, progress.wait_for(|now| now.next_index > index)).await;
-            if !matches!(reached, Ok(Ok(_))) {
-                return Err(unavailable(format!("timed out waiting for entry {index} to be applied here")));
-            }
-        }
-        Some(_) => {}
-        None => return Err(failure(Kind::Malformed, "the query has no consistency level")),
-    }
-    // A skewed clock would treat deadlines as overdue, and promise buyers time that they do not have.
-    let now = limits.clock_watch.trusted_time(&*limits.clock).unwrap_or_default();
-    let answered = group.state.query_at(now, &query.query);
-    let answered = tokio::time::timeout(timeout, answered).await;
-    let answered = answered.map_err(|_| unavailable("the query timed out".to_owned()))?;
-    let (answer, at) = answered.map_err(|error| failure(Kind::Malformed, error))?;
-    Ok((answer, v1::Position { term: at.term, index: at.next_index.saturating_sub(1) }))
-}
-
-/// The fields common to all requests.
-struct RequestInfo {
-    timeout: Duration,
-    /// The gateway's HTTP request id, if it is safe to log.
-    request_id: String,
-    /// The caller's span; empty unless its trace is sampled.
-    traceparent: String,
-}
-
-/// A session's limits and permissions, with the node's metrics and clock.
-#[derive(Clone)]
-struct SessionContext {
-    /// The session. All its commands share one lane at the proposers.
-    session: Asker,
-    /// The highest level that the caller's program supports, and that of this program.
-    client_level: Level,
-    program_level: Level,
-    /// Whether the session's commands may change the cluster itself.
-    may_change_cluster: bool,
-    command_len_max: usize,
-    instruments: Arc<Instruments>,
-    clock: Arc<dyn Clock>,
-    clock_watch: Arc<ClockWatch>,
-    memory: Arc<MemoryWatch>,
-}
-
-impl SessionContext {
-    /// The limits for a forwarded request. Forwarding never increases the original sender's permissions.
-    fn for_forwarded_sender(mut self, sender: Option<&v1::Sender>) -> Self {
-        if let Some(sender) = sender {
-            self.may_change_cluster &= sender.may_change_cluster;
-            self.client_level = self.client_level.min(sender.level_max);
-        }
-        self
-    }
-
-    /// The session details that the leader needs with a forwarded request.
-    fn sender(&self) -> v1::Sender {
-        v1::Sender { may_change_cluster: self.may_change_cluster, level_max: self.client_level }
-    }
-}
-
-impl RequestInfo {
-    fn from_request(request: &mut v1::Request) -> Self {
-        let (mut request_id, mut traceparent) = (std::mem::take(&mut request.request_id), String::new());
-        if let Some((id, parent)) = request_id.split_once(' ') {
-            (traceparent, request_id) = (parent.to_owned(), id.to_owned());
-        }
-        // Do not let callers write arbitrary text to the log.
-        if request_id.len() > REQUEST_ID_LEN_MAX || !request_id.chars().all(|c| c.is_ascii_graphic()) {
-            request_id.clear();
-        }
-        Self { timeout: Duration::from_millis(request.patience_ms.into()).min(TIMEOUT_MAX), request_id, traceparent }
-    }
-
-    /// The `request_id` field for forwarding the request.
-    fn forwarded_id(&self) -> String {
-        format!("{} {}", self.request_id, self.traceparent).trim_end().to_owned()
-    }
-
-    fn span(&self, name: &str, group: GroupId) -> Span {
-        if self.traceparent.is_empty() {
-            return Span::default();
-        }
-        let mut span = Span::remote_child(&self.traceparent, name);
-        span.set_number("vestibule.raft.group", group.0.into());
-        span
-    }
-}
-
-async fn serve(
-    groups: &Groups,
-    forwarding: &Forwarding,
-    mut request: v1::Request,
-    limits: SessionContext,
-) -> v1::Response {
-    let info = RequestInfo::from_request(&mut request);
-    let limits = &limits.for_forwarded_sender(request.sender.as_ref());
-    let answered = match groups.get(GroupId(request.group)) {
-        Err(status) => Err(failure(Kind::NoSuchGroup, status.message())),
-        Ok(group) => {
-            let answered = match request.body.clone() {
-                Some(v1::request::Body::Propose(command)) => propose(&group, command, &info, limits).await,
-                Some(v1::request::Body::Query(body)) => {
-                    let mut span = info.span("raft query", group.id);
-                    query(&group, body, info.timeout, limits).await.inspect_err(|it| record_failure(&mut span, it))
-                }
-                None => Err(failure(Kind::Malformed, "the request is empty")),
-            };
-            let is_elsewhere = answered.as_ref().is_err_and(|failure| failure.kind() == Kind::NotLeader);
-            if is_elsewhere && request.forward && request.sender.is_none() {
-                let id = request.id;
-                let request = v1::Request { request_id: info.forwarded_id(), ..request.clone() };
-                if let Some(response) = forwarding.forward(&group, request, info.timeout, limits.sender()).await {
-                    return v1::Response { id, ..response };
-                }
-            }
-            answered
-        }
-    };
-    if let Err(failure) = &answered {
-        let (kind, reason) = (failure.kind().as_str_name(), &failure.detail);
-        tracing::debug!(request = info.request_id, group = request.group, kind, reason, "a request failed");
-    }
-    match answered {
-        Ok((answer, position)) => v1::Response {
-            id: request.id,
-            body: Some(v1::response::Body::Answer(answer.into())),
-            position: Some(position),
-            ..v1::Response::default()
-        },
-        Err(failure) => {
-            v1::Response { id: request.id, body: Some(v1::response::Body::Failure(failure)), ..v1::Response::default() }
-        }
+        let batches = self.open_session(request, |inbound| inbound.map_ok(|batch| batch.requests).boxed())?;
+        Ok(Response::new(batches.map(|responses| Ok(v1::ResponseBatch { responses })).boxed()))
     }
 }
 
 #[tonic::async_trait]
 impl Access for AccessService {
-    type SessionStream = ReceiverStream<Result<v1::Response, Status>>;
+    type SessionStream = BoxStream<'static, Result<v1::Response, Status>>;
     type WatchStream = BoxStream<'static, Result<v1::WatchItem, Status>>;
     type BackupStream = BoxStream<'static, Result<v1::SnapshotChunk, Status>>;
 
     async fn session(&self, request: Request<Streaming<v1::Request>>) -> Result<Response<Self::SessionStream>, Status> {
-        if level_of(&request) < self.directory_level() {
-            self.admit(&request)?;
-        }
-        let may_change_cluster = self.guard.may_change_cluster(&request);
-        let asker_level = level_of(&request);
-        let connected = self.clients.connect(asker_level);
-        let mut inbound = request.into_inner();
-        let (answers, outbound) = mpsc::channel(QUEUED_RESPONSES_MAX);
-        let (groups, forwarding) = (self.groups.clone(), self.forwarding.clone());
-        let asker = Asker(self.sessions.fetch_add(1, Ordering::Relaxed) + 1);
-        let command_len_max = self.wal.entry_len_max() - 64;
-        let instruments = self.instruments.clone();
-        let program_level = self.program_level;
-        let (clock, memory) = (self.clock.clone(), self.memory.clone());
-        let limits = SessionContext {
-            session: asker,
-            client_level: asker_level,
-            program_level,
-            may_change_cluster,
-            command_len_max,
-            instruments,
-            clock,
-            clock_watch: self.clock_watch.clone(),
-            memory,
-        };
-        let mut stop = self.stop.clone();
-        tokio::spawn(async move {
-            let _connected = connected;
-            let mut in_flight = FuturesUnordered::new();
-            let (mut open, mut bytes) = (true, 0);
-            while open || !in_flight.is_empty() {
-                tokio::select! {
-                    // Rejections also queue up for sending, so stop reading when there are too many (backpressure).
-                    message = inbound.message(), if open && in_flight.len() < SESSION_LEN_MAX + QUEUED_RESPONSES_MAX => match message {
-                        Ok(Some(request)) if in_flight.len() < SESSION_LEN_MAX && bytes < SESSION_BYTES_MAX => {
-                            let (groups, forwarding) = (groups.clone(), forwarding.clone());
-                            let limits = limits.clone();
-                            let len = request.encoded_len();
-                            bytes += len;
-                            let served = async move { (len, serve(&groups, &forwarding, request, limits).await) };
-                            in_flight.push(served.boxed());
-                        }
-                        Ok(Some(request)) => {
-                            let refused = failure(Kind::Overloaded, "too many requests in flight on this session");
-                            let body = Some(v1::response::Body::Failure(refused));
-                            let response = v1::Response { id: request.id, body, ..v1::Response::default() };
-                            in_flight.push(async move { (0, response) }.boxed());
-                        }
-                        _ => open = false,
-                    },
-                    () = stop.stopped() => return,
-                    // The caller has disconnected, so commands that were not proposed yet are dropped.
-                    () = answers.closed() => return,
-                    Some((len, response)) = in_flight.next() => {
-                        bytes -= len;
-                        if answers.send(Ok(response)).await.is_err() {
-                            return;
-                        }
-                    }
-                }
-            }
-        });
-        Ok(Response::new(ReceiverStream::new(outbound)))
+        let batches = self.open_session(request, |inbound| {
+            inbound.try_ready_chunks(READY_REQUESTS_MAX).map_err(|error| error.1).boxed()
+        })?;
+        Ok(Response::new(batches.flat_map(futures::stream::iter).map(Ok).boxed()))
     }
 
     async fn watch(&self, request: Request<v1::WatchRequest>) -> Result<Response<Self::WatchStream>, Status> {
@@ -619,7 +248,7 @@ impl Access for AccessService {
             memory_limit_bytes: measured.limit_bytes,
             memory: memory.into(),
             now: now.0,
-            forwards_to: self.forwarding.recent_targets(),
+            forwards_to: self.sessions.forwarding.recent_targets(),
             clock_leap_ms: self.clock_watch.jump_ms(&*self.clock),
             caller_certificates: self.caller_certificates(&request, now),
         }))
@@ -638,6 +267,20 @@ impl Access for AccessService {
 }
 
 impl AccessService {
+    fn open_session<T>(
+        &self,
+        request: Request<T>,
+        into_batches: fn(T) -> BoxStream<'static, Result<Vec<v1::Request>, Status>>,
+    ) -> Result<BoxStream<'static, Vec<v1::Response>>, Status> {
+        let (level, may_change_cluster) = (level_of(&request), self.guard.may_change_cluster(&request));
+        if level < self.directory_level() {
+            self.admit(&request)?;
+        }
+        let (connection, mut stop) = (self.clients.connect(level), self.stop.clone());
+        let responses = self.sessions.serve(level, may_change_cluster, connection, into_batches(request.into_inner()));
+        Ok(responses.take_until(async move { stop.stopped().await }).boxed())
+    }
+
     fn directory_level(&self) -> Level {
         self.groups.get(GroupId::DIRECTORY).map_or(1, |directory| directory.state.progress().level.max(1))
     }

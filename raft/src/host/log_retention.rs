@@ -124,11 +124,12 @@ pub(crate) async fn supervise_group(
     mut stop: Stop,
     fail: watch::Sender<Option<String>>,
 ) {
-    let mut metrics = group.raft.metrics();
+    // The metrics change with every entry, so wait for snapshots instead. That channel closes when Raft ends.
+    let (metrics, mut snapshots) = (group.raft.metrics(), group.raft.watch_snapshot_progress());
     let mut asked = None;
     let mut is_gone = false;
     let reason = loop {
-        let (snapshot, purged) = {
+        let purged = {
             let metrics = metrics.borrow_watched();
             match &metrics.running_state {
                 Err(Fatal::Stopped) => return,
@@ -137,8 +138,9 @@ pub(crate) async fn supervise_group(
                 Ok(()) if is_gone => break "it panicked".to_owned(),
                 Ok(()) => {}
             }
-            (metrics.snapshot.map(|last| last.index), metrics.purged.map(|last| last.index))
+            metrics.purged.map(|last| last.index)
         };
+        let snapshot = snapshots.get().map(|last| last.index);
         let due = purge_target(snapshot, purged, entries).filter(|due| asked < Some(*due));
         // If Raft has stopped, its metrics report the error or their channel is closed.
         if let Some(upto) = due
@@ -147,7 +149,7 @@ pub(crate) async fn supervise_group(
             asked = Some(upto);
         }
         is_gone = tokio::select! {
-            changed = metrics.changed() => changed.is_err(),
+            changed = snapshots.changed() => changed.is_err(),
             () = stop.stopped() => return,
         };
     };

@@ -6,7 +6,7 @@
 //! - [`quorum_recovery`]: a planned group continues on its last replica.
 //! - [`access_service`], [`consensus_service`], [`operations_service`]: the gRPC services for clients, other nodes and
 //!   operators.
-//! - [`forwarding`]: forwards requests from callers that cannot reach a leader.
+//! - [`session`]: a client's commands and queries. [`forwarding`]: forwards them if the client cannot reach a leader.
 //! - [`heartbeats`]: one coalesced heartbeat between two nodes for all quiescent groups.
 //! - [`step_down`]: a node that cannot serve transfers its leaderships.
 //! - [`vote_recovery`]: a node with a truncated log tail does not vote yet.
@@ -27,6 +27,7 @@ pub(crate) mod operations_service;
 mod quorum_recovery;
 pub(crate) mod replicas;
 pub(crate) mod reporter;
+pub(crate) mod session;
 pub(crate) mod step_down;
 pub(crate) mod steps;
 mod transitions;

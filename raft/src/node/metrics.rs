@@ -8,10 +8,10 @@ mod sales;
 
 use crate::checkpoint::Checkpoints;
 use crate::group::{Group, Groups};
-use crate::host::access_service::STALENESS_MAX;
 use crate::host::desired_placement::{query_local_directory, read_desired_placement, read_node_names};
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::reporter::UNREACHABLE_AFTER;
+use crate::host::session::STALENESS_MAX;
 use crate::instruments::{Instruments, PROPOSAL_RESULTS};
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;

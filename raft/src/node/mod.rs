@@ -27,6 +27,7 @@ use crate::host::memory_watch::MemoryWatch;
 use crate::host::operations_service::OperationsService;
 use crate::host::replicas::Replicas;
 use crate::host::reporter::{self, JoinMode, ReporterContext};
+use crate::host::session::Sessions;
 use crate::host::step_down::{self, StepDown};
 use crate::host::vote_recovery::{self, RecoveryContext, VoteRecovery};
 use crate::instruments::{Instruments, TimedStore};
@@ -64,6 +65,7 @@ use vestibule_cluster::wire::MESSAGE_LEN_MAX;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1;
 use vestibule_proto::v1::access_server::AccessServer;
+use vestibule_proto::v1::batch_access_server::BatchAccessServer;
 use vestibule_proto::v1::consensus_server::ConsensusServer;
 use vestibule_proto::v1::operations_server::OperationsServer;
 
@@ -443,7 +445,23 @@ fn serve(
         ..enrolment::describe(config, options.name.as_deref().unwrap_or_default(), replicas.shared.roster.incarnation())
     };
     let operations = OperationsService { description, guard, clients: Some(clients.clone()), plans: None };
-    let access = AccessService {
+    let sessions = Sessions {
+        node: config.id,
+        program_level: replicas.program_level,
+        command_len_max: replicas.wal.entry_len_max() - 64,
+        groups: replicas.groups.clone(),
+        forwarding: Forwarding::new(
+            replicas.program_level,
+            replicas.peers.clone(),
+            replicas.shared.instruments.clone(),
+        ),
+        instruments: replicas.shared.instruments.clone(),
+        clock: replicas.shared.clock.clone(),
+        clock_watch: replicas.shared.clock_watch.clone(),
+        memory: replicas.memory.clone(),
+        count: AtomicU64::new(0),
+    };
+    let access = Arc::new(AccessService {
         holds_level,
         cluster: config.cluster.clone(),
         program_level: replicas.program_level,
@@ -457,18 +475,17 @@ fn serve(
         memory: replicas.memory.clone(),
         stop: replicas.stop.clone(),
         guard,
-        sessions: AtomicU64::new(0),
+        sessions: Arc::new(sessions),
         controller_status: notes,
         zone: options.zone.clone().unwrap_or_default(),
         clients,
-        forwarding: Arc::new(Forwarding::new(
-            replicas.program_level,
-            replicas.peers.clone(),
-            replicas.shared.instruments.clone(),
-        )),
-    };
-    let access =
-        AccessServer::new(access).max_decoding_message_size(MESSAGE_LEN_MAX).max_encoding_message_size(MESSAGE_LEN_MAX);
+    });
+    let batch_access = BatchAccessServer::from_arc(access.clone())
+        .max_decoding_message_size(MESSAGE_LEN_MAX)
+        .max_encoding_message_size(MESSAGE_LEN_MAX);
+    let access = AccessServer::from_arc(access)
+        .max_decoding_message_size(MESSAGE_LEN_MAX)
+        .max_encoding_message_size(MESSAGE_LEN_MAX);
     let server = tonic::transport::Server::builder()
         .initial_connection_window_size(CONNECTION_WINDOW_LEN)
         .initial_stream_window_size(STREAM_WINDOW_LEN)
@@ -479,6 +496,7 @@ fn serve(
         .http2_max_local_error_reset_streams(None)
         .add_service(InterceptedService::new(consensus, guard.peer_interceptor(replicas.shared.roster.clone())))
         .add_service(InterceptedService::new(OperationsServer::new(operations), guard.client_interceptor()))
+        .add_service(InterceptedService::new(batch_access, guard.client_interceptor()))
         .add_service(InterceptedService::new(access, guard.client_interceptor()));
     let mut until = replicas.stop.clone();
     let until = async move { until.stopped().await };

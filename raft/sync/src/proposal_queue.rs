@@ -90,7 +90,13 @@ impl<T: Waiting> ProposalQueue<T> {
     /// Queues `item`. Returns the items rejected for lack of room: `item` itself, or items of a longer lane.
     #[must_use = "refused commands need an answer"]
     pub fn push(&self, asker: Asker, item: T) -> Vec<T> {
-        self.lanes.change(|lanes| lanes.push(self.bounds, asker, item))
+        self.push_all(asker, [item])
+    }
+
+    /// Like [`Self::push`] for each item, with one lock and one wake-up for all.
+    #[must_use = "refused commands need an answer"]
+    pub fn push_all(&self, asker: Asker, items: impl IntoIterator<Item = T>) -> Vec<T> {
+        self.lanes.change(|lanes| items.into_iter().flat_map(|item| lanes.push(self.bounds, asker, item)).collect())
     }
 
     /// Waits for the next batch, taken round-robin from the lanes and skipping abandoned commands. `None` once the

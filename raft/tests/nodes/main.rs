@@ -17,6 +17,7 @@ mod memory;
 mod one_damaged_checkpoint;
 mod quiescence;
 mod rolled_back;
+mod sessions;
 mod sled_full;
 mod slow_disk;
 mod storage_suite;

@@ -6,6 +6,7 @@
 
 use super::{MetricSources, Scrape, signed};
 use crate::state::{GroupState, earlier};
+use bytes::Bytes;
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::DescriptorEncoder;
 use std::collections::{BTreeMap, BTreeSet};
@@ -151,26 +152,31 @@ impl ShardReader {
                 _ => break,
             };
             last += events.len() as u64;
-            for record in events.iter().filter_map(|bytes| codec::decode::<EventRecord>(bytes).ok()) {
-                if let Some((metrics, _)) = counting.filter(|(_, from)| record.at >= *from) {
-                    metrics.count(&record.event);
-                }
-                let is_of_queue = matches!(
-                    record.event,
-                    Event::QueueJoined { .. }
-                        | Event::QueueAdmitted { .. }
-                        | Event::AdmissionClaimed { .. }
-                        | Event::QueueOpened
-                        | Event::QueuePaused
-                        | Event::QueueResumed
-                );
-                if is_of_queue && self.queues.len() < QUEUES_MAX {
-                    self.queues.extend(record.showtime);
-                }
-            }
+            self.record_events(&events, counting);
             tokio::task::yield_now().await;
         }
         self.last = Some(last);
+    }
+
+    /// Not part of the `async fn`, which is compiled in the less optimised crate that awaits it.
+    fn record_events(&mut self, events: &[Bytes], counting: Option<(&SalesMetrics, Timestamp)>) {
+        for record in events.iter().filter_map(|bytes| codec::decode::<EventRecord>(bytes).ok()) {
+            if let Some((metrics, _)) = counting.filter(|(_, from)| record.at >= *from) {
+                metrics.count(&record.event);
+            }
+            let is_of_queue = matches!(
+                record.event,
+                Event::QueueJoined { .. }
+                    | Event::QueueAdmitted { .. }
+                    | Event::AdmissionClaimed { .. }
+                    | Event::QueueOpened
+                    | Event::QueuePaused
+                    | Event::QueueResumed
+            );
+            if is_of_queue && self.queues.len() < QUEUES_MAX {
+                self.queues.extend(record.showtime);
+            }
+        }
     }
 
     /// Counts the buyers in the active queues, and forgets the queues that have become inactive.

@@ -1,0 +1,91 @@
+//! Batch sessions: one response for each request, deadlines, and the fallback for older nodes.
+
+use crate::support::{TIMEOUT, TestCluster, create_organisation, eventually};
+use futures::TryStreamExt;
+use std::collections::BTreeSet;
+use std::sync::atomic::Ordering;
+use tonic::{Code, Status};
+use vestibule_cluster::seams::{Connector, TcpConnector};
+use vestibule_cluster::wire::with_level;
+use vestibule_engine::{Envelope, GroupId, ShardCommand, ShardQuery, codec};
+use vestibule_proto::v1;
+use vestibule_proto::v1::batch_access_client::BatchAccessClient;
+use vestibule_proto::v1::failure::Kind;
+use vestibule_proto::v1::request::Body;
+
+fn tick(id: u64) -> v1::Request {
+    let command = codec::encode(&Envelope { request: None, command: ShardCommand::Tick });
+    v1::Request { id, group: 1, patience_ms: 30_000, body: Some(Body::Propose(command.into())), ..Default::default() }
+}
+
+/// Sends one batch to node 1 and ends the requests. Returns all responses, ordered by id.
+async fn exchange(world: &TestCluster, requests: Vec<v1::Request>) -> Result<Vec<v1::Response>, Status> {
+    let mut client = BatchAccessClient::new(TcpConnector.channel(&world.addresses[&1]).expect("an address"));
+    let batches = client.session(with_level(tokio_stream::iter([v1::RequestBatch { requests }]))).await?.into_inner();
+    let responses = tokio::time::timeout(TIMEOUT, batches.map_ok(|batch| batch.responses).try_concat());
+    let mut responses = responses.await.expect("the session ends with its last response")?;
+    responses.sort_by_key(|response| response.id);
+    Ok(responses)
+}
+
+fn failure_of(response: &v1::Response) -> Option<Kind> {
+    if let Some(v1::response::Body::Failure(failure)) = &response.body { Some(failure.kind()) } else { None }
+}
+
+async fn single_node() -> TestCluster {
+    let world = TestCluster::with_nodes(1).await;
+    let is_served = async || exchange(&world, vec![tick(0)]).await.ok().filter(|it| failure_of(&it[0]).is_none());
+    eventually("the shard accepts commands", is_served).await;
+    world
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn commands_of_a_batch_share_an_entry_and_bad_ones_fail_alone() {
+    let world = single_node().await;
+    let consistency = Some(v1::query::Consistency::Linearizable(true));
+    let query = v1::Query { query: codec::encode(&ShardQuery::Showtimes).into(), consistency };
+    let mut requests: Vec<v1::Request> = (0..200).map(tick).collect();
+    requests[10].body = Some(Body::Propose(vec![0xff].into()));
+    requests[20].body = None;
+    requests[30].group = 999;
+    requests.push(v1::Request { body: Some(Body::Query(query)), ..tick(200) });
+
+    let responses = exchange(&world, requests).await.expect("the session is served");
+    assert!(responses.iter().map(|response| response.id).eq(0..=200));
+    let failures: Vec<_> = responses.iter().filter_map(|it| Some((it.id, failure_of(it)?))).collect();
+    assert_eq!(failures, [(10, Kind::Malformed), (20, Kind::Malformed), (30, Kind::NoSuchGroup)]);
+    let entries: BTreeSet<u64> = responses[..200].iter().filter_map(|it| Some(it.position?.index)).collect();
+    assert_eq!(entries.len(), 1);
+    world.stop_all().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn each_command_has_its_own_deadline() {
+    let world = single_node().await;
+    world.delays[&1].store(500, Ordering::SeqCst);
+    let responses = exchange(&world, vec![tick(0), v1::Request { patience_ms: 20, ..tick(1) }]).await;
+    let failures: Vec<_> = responses.expect("the session is served").iter().map(failure_of).collect();
+    assert_eq!(failures, [None, Some(Kind::UnknownOutcome)]);
+    world.delays[&1].store(0, Ordering::SeqCst);
+    world.stop_all().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn batch_beyond_the_limits_is_shed_and_fully_answered() {
+    let world = single_node().await;
+    let responses = exchange(&world, (0..20_000).map(tick).collect()).await.expect("the session is served");
+    assert!(responses.iter().map(|response| response.id).eq(0..20_000));
+    let count = |kind| responses.iter().filter(|response| failure_of(response) == kind).count();
+    // A group's proposal queue takes 8,192 commands.
+    assert_eq!((count(None), count(Some(Kind::Overloaded))), (8_192, 11_808));
+    world.stop_all().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn client_falls_back_to_a_plain_session_with_an_older_node() {
+    let world = TestCluster::with_level(1, 3).await;
+    assert!(create_organisation(&*world.client(), 1).await.result.is_ok());
+    world.leader(GroupId(1)).await;
+    assert_eq!(exchange(&world, vec![tick(0)]).await.map_err(|status| status.code()), Err(Code::Unimplemented));
+    world.stop_all().await;
+}
