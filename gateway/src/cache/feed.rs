@@ -22,13 +22,15 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, MissedTickBehavior};
 use vestibule_cluster::{ClusterCalls, Consistency, WatchError};
-use vestibule_engine::{GroupId, SeatsView, Sequence, ShardAnswer, ShardQuery, ShowtimeId};
+use vestibule_engine::{EventRecord, GroupId, SeatsView, Sequence, ShardAnswer, ShardQuery, ShowtimeId};
 
 /// Exponential backoff for retrying a broken watch or a failed snapshot.
 const BACKOFF_MIN: Duration = Duration::from_millis(20);
 const BACKOFF_MAX: Duration = Duration::from_secs(1);
 /// How often a watch is checked against the group's leader.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// The maximum number of events that are applied before waiting streams are woken.
+const EVENTS_AT_ONCE_MAX: usize = 512;
 
 /// A cheap handle on the task that follows a group.
 #[derive(Clone)]
@@ -169,7 +171,7 @@ impl Task {
     /// Follows the group from `from` on until the watch breaks.
     async fn watch(&mut self, from: Sequence, pause: &mut Duration) -> WatchEnd {
         let mut next = from;
-        let mut events = self.cluster.watch(self.group, from);
+        let mut events = self.cluster.watch(self.group, from).ready_chunks(EVENTS_AT_ONCE_MAX);
         // Each showtime has at most one snapshot request in flight.
         let (loads, mut loaded) = mpsc::unbounded_channel::<SnapshotResult>();
         // A showtime whose seats do not reach up to `from` needs a new snapshot.
@@ -226,28 +228,39 @@ impl Task {
                         self.request_snapshot(&showtime, &loads, (load.pause * 2).clamp(BACKOFF_MIN, BACKOFF_MAX));
                     }
                 }
-                event = events.next() => match event {
-                    Some(Ok(record)) if record.sequence < next => {}
-                    Some(Ok(record)) if record.sequence > next => {
-                        let gap = format!("event {next} is missing before {}", record.sequence);
-                        return WatchEnd::Broken(WatchError::Interrupted(gap));
-                    }
-                    Some(Ok(record)) => {
+                events = events.next() => {
+                    let ended = || vec![Err(WatchError::Interrupted("the stream ended".to_owned()))];
+                    let before = next;
+                    let applied =
+                        events.unwrap_or_else(ended).into_iter().try_for_each(|event| self.apply(&event?, &mut next));
+                    if next > before {
                         *pause = BACKOFF_MIN;
-                        next = record.sequence + 1;
                         self.next = Some(next);
-                        self.events.record_event(&record);
-                        let showtime = record.showtime.and_then(|showtime| self.followed.get(&showtime));
-                        if let Some(showtime) = showtime.and_then(Weak::upgrade) {
-                            showtime.apply(&record);
-                        }
-                        self.events.set_applied(record.sequence);
+                        self.events.set_applied(next - 1);
                     }
-                    Some(Err(error)) => return WatchEnd::Broken(error),
-                    None => return WatchEnd::Broken(WatchError::Interrupted("the stream ended".to_owned())),
+                    if let Err(error) = applied {
+                        return WatchEnd::Broken(error);
+                    }
                 }
             }
         }
+    }
+
+    /// Applies the event with the sequence `next` to its showtime, and advances `next`. Skips earlier events.
+    fn apply(&self, record: &EventRecord, next: &mut Sequence) -> Result<(), WatchError> {
+        if record.sequence < *next {
+            return Ok(());
+        }
+        if record.sequence > *next {
+            return Err(WatchError::Interrupted(format!("event {next} is missing before {}", record.sequence)));
+        }
+        *next = record.sequence + 1;
+        self.events.record_event(record);
+        let showtime = record.showtime.and_then(|showtime| self.followed.get(&showtime));
+        if let Some(showtime) = showtime.and_then(Weak::upgrade) {
+            showtime.apply(record);
+        }
+        Ok(())
     }
 
     /// Queries the leader for its last event, in the background. This distinguishes an idle watch from one on a

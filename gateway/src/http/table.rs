@@ -81,7 +81,7 @@ impl Handler<(), Arc<AppState>> for ErasedHandler {
     }
 }
 
-/// Adds the role check to a route, and forwards former showtime ids. Ownership is checked where the resource is read.
+/// Adds the role check to a route. Ownership is checked where the resource is read.
 pub(crate) fn guarded(
     app: &Arc<AppState>,
     path: &str,
@@ -92,30 +92,32 @@ pub(crate) fn guarded(
         true => route.route_layer(middleware::from_fn(query_warnings::check_query)),
         false => route,
     };
-    let route = match who {
+    match who {
         Who::Anybody | Who::Owner => route,
         _ => route.route_layer(middleware::from_fn_with_state((Arc::clone(app), who, need), guard)),
-    };
-    if path.contains("{showtime}") {
-        route.route_layer(middleware::from_fn_with_state(Arc::clone(app), forward))
-    } else {
-        route
     }
 }
 
-/// Serves a request that names a showtime by a former id as if it named the current one.
-async fn forward(State(app): State<Arc<AppState>>, request: Request, next: Next) -> Response {
-    let (mut parts, body) = request.into_parts();
-    if let Ok(Id(id)) = Id::<ShowtimeId>::from_request_parts(&mut parts, &app).await {
-        let current = app.ctx.forwards.resolve(id).await;
-        if current != id {
-            parts.extensions.insert(ForwardedShowtime(current));
+/// Makes a request that names a showtime by a former id name the current one. `route` is the matched path template.
+pub(crate) async fn forward_former_id(app: &Arc<AppState>, route: &str, parts: &mut Parts) {
+    let mut segments = route.split('/').zip(parts.uri.path().split('/'));
+    let Some((_, named)) = segments.find(|(name, _)| *name == "{showtime}") else { return };
+    if named.parse().is_ok_and(|id| app.ctx.forwards.is_unmoved(id)) {
+        return;
+    }
+    // Boxed, so that this future does not enlarge the future of every request.
+    Box::pin(async {
+        if let Ok(Id(id)) = Id::<ShowtimeId>::from_request_parts(parts, app).await {
+            let current = app.ctx.forwards.resolve(id).await;
+            if current != id {
+                parts.extensions.insert(ForwardedShowtime(current));
+            }
         }
-    }
-    next.run(Request::from_parts(parts, body)).await
+    })
+    .await;
 }
 
-/// Like [`forward`], but never stale, so that a change to a sale does not go to its former id.
+/// Like [`forward_former_id`], but never stale, so that a change to a sale does not go to its former id.
 async fn forward_change(app: &Arc<AppState>, caller: Caller, parts: &mut Parts) -> Result<(), Problem> {
     if let Ok(Id(id)) = Id::<ShowtimeId>::from_request_parts(parts, app).await {
         let current = app.sales.resolve_for_change(caller, id).await?;

@@ -36,7 +36,10 @@ pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
         }
         // Without a queue, the visitor goes straight to seat selection.
         Err(problem) if problem.code() == Code::NoLine => visit.redirect(&path_of(id), None, None),
-        Err(problem) => render_form_error(id, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
+        // Boxed, so that this future does not enlarge the future of every join.
+        Err(problem) => {
+            Box::pin(render_form_error(id, visit, &Query::default(), RejectedForm { problem, form: &form })).await
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use super::cors::{Cors, CorsDecision};
 use super::header_limits::{head_too_large, is_head_too_large};
 use super::load_shed::Slots;
-use super::rate_limit::{AddressLimits, SubjectLimits, apply_rate_limits, peer_of};
+use super::rate_limit::{AddressLimits, Charges, SubjectLimits, peer_of};
 use super::request_id::{REQUEST_ID, RequestIds};
 use super::request_span;
 use super::reserved_slots::ReservedSlots;
@@ -11,6 +11,7 @@ use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::metrics::{RouteMetrics, ShedReason};
 use crate::common::secret::RawSecret;
 use crate::http::problem::{OwnBody, Problem};
+use crate::http::table::forward_former_id;
 use crate::pages;
 use crate::services::AppState;
 use axum::extract::{MatchedPath, Request, State};
@@ -68,7 +69,7 @@ impl Edge {
 
 /// Assigns a request id, a slot and a timeout. Renders problems, and records logs and metrics.
 pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Request, next: Next) -> Response {
-    if let Some(response) = edge.try_fast_path(&request, peer_of(&request)) {
+    if let Some(response) = edge.try_fast_path(&request, peer_of(request.extensions())) {
         return response;
     }
     let app = &*edge.app;
@@ -94,7 +95,7 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
         (request.uri().path().starts_with("/api/"), edge.cors.get().and_then(|it| it.evaluate(&request)));
     let mut response = match cors.as_ref().and_then(CorsDecision::preflight) {
         Some(response) => response,
-        None => on_behalf_of(id, trace_span.scope(handle(&edge, request, next).instrument(span.clone()))).await,
+        None => on_behalf_of(id, trace_span.scope(handle(&edge, &route, request, next).instrument(span.clone()))).await,
     };
 
     if let Some(problem) = response.extensions_mut().remove::<Problem>() {
@@ -142,7 +143,8 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
     response
 }
 
-async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, request: Request, next: Next) -> Response {
+async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Response {
+    let Edge { app, limits, subjects, slots, reserve, .. } = edge;
     if is_head_too_large(&request) {
         return head_too_large().into_response();
     }
@@ -166,8 +168,19 @@ async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, reque
             return Problem::new(Code::Overloaded, detail).into_response();
         }
     };
-    let answer = AssertUnwindSafe(apply_rate_limits(app, limits.get(), subjects, request, next)).catch_unwind();
-    match tokio::time::timeout(app.ctx.config.request_timeout, answer).await {
+    let answer = async {
+        let ((mut parts, body), mut charges) = (request.into_parts(), Charges::default());
+        let mut response = match charges.take(app, limits.get(), subjects, &mut parts).await {
+            Some(rejection) => rejection,
+            None => {
+                forward_former_id(app, route, &mut parts).await;
+                next.run(Request::from_parts(parts, body)).await
+            }
+        };
+        charges.finish(&mut response);
+        response
+    };
+    match tokio::time::timeout(app.ctx.config.request_timeout, AssertUnwindSafe(answer).catch_unwind()).await {
         Ok(Ok(response)) => ensure_problem(response),
         Ok(Err(panic)) => {
             let what = panic.downcast_ref::<&str>().copied().map(str::to_owned);

@@ -32,7 +32,7 @@ impl Edge {
 
 /// Adds the [`Client`] extension to a request.
 pub(super) async fn identify_client(State(edge): State<Arc<Edge>>, mut request: Request, next: Next) -> Response {
-    let address = edge.client_address(peer_of(&request), request.headers());
+    let address = edge.client_address(peer_of(request.extensions()), request.headers());
     let client = Client::new(address, move |method| {
         edge.limits.get().zip(address).is_none_or(|(limits, address)| limits.charge(address, method))
     });

@@ -111,7 +111,7 @@ impl Protocol {
         };
         if let Some(limits) = self.edge.limits.get()
             && METERED_PATHS.iter().any(|path| request.uri().path().starts_with(path))
-            && !limits.allows_read(peer_of(&request), request.headers(), &mut HeaderMap::new())
+            && !limits.allows_read(peer_of(request.extensions()), request.headers(), &mut HeaderMap::new())
         {
             app.ctx.metrics.record_rate_limited();
             return Err(Problem::new(Code::TooManyRequests, "rate limit exceeded for this address"));

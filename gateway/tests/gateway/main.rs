@@ -18,6 +18,7 @@ mod audit_log;
 mod back_office;
 mod box_office;
 mod branding;
+mod browser_holds;
 mod buyers;
 mod cash_up;
 mod catalogue;

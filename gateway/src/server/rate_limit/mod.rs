@@ -17,11 +17,11 @@ use crate::http::extract::PasswordsThrottled;
 use crate::http::links::SHORT_LINKS;
 use crate::http::problem::Problem;
 use crate::services::AppState;
-use axum::extract::{ConnectInfo, Request};
-use axum::middleware::Next;
+use axum::extract::ConnectInfo;
 use axum::response::{IntoResponse, Response};
 use gcra::{QuotaExceeded, RateLimiter, address_key};
-use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode};
+use http::request::Parts;
+use http::{Extensions, HeaderMap, HeaderName, HeaderValue, Method, StatusCode};
 pub(crate) use proxies::TrustedProxies;
 use proxies::is_forwarded;
 use shops::Sender;
@@ -84,6 +84,16 @@ impl Quota {
         }
     }
 
+    /// Counts a request, and stores what is left in `charge`. Returns the time to wait if the quota is exceeded.
+    fn take<'a>(&'a self, key: u64, cost: u32, charge: &mut Option<(&'a Self, u64)>) -> Option<Duration> {
+        let (left, wait) = match self.limiter.take(key, cost) {
+            Ok(left) => (left, None),
+            Err(QuotaExceeded { left, wait }) => (left, Some(wait)),
+        };
+        *charge = Some((self, left));
+        wait
+    }
+
     /// Adds the `RateLimit` headers (draft-ietf-httpapi-ratelimit-headers-12), ahead of any quota already listed.
     fn add_headers(&self, left: u64, headers: &mut HeaderMap) {
         let left = quota_header(format!("\"{}\";a={left}", self.name));
@@ -140,6 +150,20 @@ impl AddressLimits {
         self.quota.limiter.take(address_key(address), request_cost(method, "")).is_ok()
     }
 
+    /// Warns if an address that has exceeded its limit seems to be a proxy.
+    fn warn_if_proxy(&self, address: IpAddr, headers: &HeaderMap) {
+        if is_forwarded(headers) {
+            self.warn_once(|| {
+                tracing::warn!(
+                    event = "untrusted_proxy_limited",
+                    %address,
+                    "rate limit exceeded by an address that forwards requests: if it is your proxy, add it to \
+                     --trusted-proxies"
+                );
+            });
+        }
+    }
+
     /// Warns only once, so that clients cannot flood the log.
     fn warn_once(&self, warning: impl FnOnce()) {
         if !self.has_warned.swap(true, Ordering::Relaxed) {
@@ -166,8 +190,8 @@ impl AddressLimits {
 }
 
 /// The connection's peer address, if any.
-pub(super) fn peer_of(request: &Request) -> Option<SocketAddr> {
-    request.extensions().get::<ConnectInfo<SocketAddr>>().map(|peer| peer.0)
+pub(super) fn peer_of(extensions: &Extensions) -> Option<SocketAddr> {
+    extensions.get::<ConnectInfo<SocketAddr>>().map(|peer| peer.0)
 }
 
 fn quota_header(text: String) -> HeaderValue {
@@ -192,49 +216,63 @@ fn too_many_requests(app: &AppState, wait: Duration, detail: String) -> Response
     Problem::new(Code::TooManyRequests, detail).with_retry_after(|| secs).into_response()
 }
 
-/// Applies the address and subject rate limits to a request.
-pub(crate) async fn apply_rate_limits(
-    app: &AppState,
-    limits: Option<&AddressLimits>,
-    subjects: &SubjectLimits,
-    mut request: Request,
-    next: Next,
-) -> Response {
-    let Some(limits) = limits else { return subjects.limit(app, None, request, next).await };
-    let count = request_cost(request.method(), request.uri().path());
-    let sender =
-        if count == 0 { None } else { peer_of(&request).and_then(|peer| limits.client_ip(peer, request.headers())) };
-    let Some(address) = sender else { return subjects.limit(app, None, request, next).await };
-    let (key, failures) = (address_key(address), limits.failure_limiter(request.method(), request.uri().path()));
-    if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
-        if request.uri().path() != SIGN_IN_PAGE {
-            return too_many_requests(app, wait, "too many attempts from this address".to_owned());
+/// The quotas that a request was counted against, each with what is left of it.
+#[derive(Default)]
+pub(super) struct Charges<'a> {
+    address: Option<(&'a Quota, u64)>,
+    subject: Option<(&'a Quota, u64)>,
+    /// The limiter for failed attempts, the statuses that count as one, and the address's key.
+    failures: Option<(&'a RateLimiter, &'static [StatusCode], u64)>,
+}
+
+impl<'a> Charges<'a> {
+    /// Counts a request against the limits of its address and its subject. Returns the 429 response if it exceeds one.
+    pub(super) async fn take(
+        &mut self,
+        app: &AppState,
+        limits: Option<&'a AddressLimits>,
+        subjects: &'a SubjectLimits,
+        request: &mut Parts,
+    ) -> Option<Response> {
+        let cost = request_cost(&request.method, request.uri.path());
+        if cost == 0 {
+            return None;
         }
-        request.extensions_mut().insert(PasswordsThrottled { wait });
-    }
-    let caller = match shops::identify(app, request.uri().path(), request.headers(), &limits.key_lookups, key).await {
-        Sender::Shop => return subjects.limit(app, None, request, next).await,
-        Sender::Other(caller) => caller,
-    };
-    let (left, mut response) = match limits.quota.limiter.take(key, count) {
-        Ok(left) => (left, subjects.limit(app, caller.as_ref(), request, next).await),
-        Err(QuotaExceeded { left, wait }) => {
-            if is_forwarded(request.headers()) {
-                limits.warn_once(|| {
-                    tracing::warn!(
-                        event = "untrusted_proxy_limited",
-                        %address,
-                        "rate limit exceeded by an address that forwards requests: if it is your proxy, add it to \
-                         --trusted-proxies"
-                    );
-                });
+        let mut verified = None;
+        if let Some(limits) = limits
+            && let Some(address) =
+                peer_of(&request.extensions).and_then(|peer| limits.client_ip(peer, &request.headers))
+        {
+            let (key, path) = (address_key(address), request.uri.path());
+            let failures = limits.failure_limiter(&request.method, path);
+            if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
+                if path != SIGN_IN_PAGE {
+                    return Some(too_many_requests(app, wait, "too many attempts from this address".to_owned()));
+                }
+                request.extensions.insert(PasswordsThrottled { wait });
             }
-            (left, too_many_requests(app, wait, "rate limit exceeded for this address".to_owned()))
+            if let Sender::Other(caller) = shops::identify(app, path, &request.headers, &limits.key_lookups, key).await
+            {
+                (verified, self.failures) = (caller, failures.map(|(limiter, statuses)| (limiter, statuses, key)));
+                if let Some(wait) = limits.quota.take(key, cost, &mut self.address) {
+                    limits.warn_if_proxy(address, &request.headers);
+                    return Some(too_many_requests(app, wait, "rate limit exceeded for this address".to_owned()));
+                }
+            }
         }
-    };
-    if let Some((limiter, _)) = failures.filter(|(_, statuses)| statuses.contains(&response.status())) {
-        limiter.charge(key);
+        let (quota, key, who) = subjects.quota_of(app, request, verified).await?;
+        let wait = quota.take(key, cost, &mut self.subject)?;
+        Some(too_many_requests(app, wait, format!("rate limit exceeded for {who}")))
     }
-    limits.quota.add_headers(left, response.headers_mut());
-    response
+
+    /// Counts a failed attempt, and adds the `RateLimit` headers.
+    pub(super) fn finish(self, response: &mut Response) {
+        if let Some((limiter, _, key)) = self.failures.filter(|(_, statuses, _)| statuses.contains(&response.status()))
+        {
+            limiter.charge(key);
+        }
+        for (quota, left) in self.subject.into_iter().chain(self.address) {
+            quota.add_headers(left, response.headers_mut());
+        }
+    }
 }

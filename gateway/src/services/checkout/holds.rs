@@ -12,7 +12,7 @@ pub(crate) use offers::{SeatOfferReason, SeatPreferences};
 
 use super::service::CheckoutService;
 use crate::cache::{SeatWrite, Showtime};
-use crate::common::error::{ServiceError, no_such_hold, no_such_showtime};
+use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::channels::Channel;
@@ -20,16 +20,24 @@ use crate::services::inventory::seat_request::SeatRequest;
 use crate::tokens::{Caller, Grant};
 use futures::FutureExt;
 use std::sync::Arc;
-use vestibule_cluster::Consistency;
+use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    ChangeHold, ExtendHold, HoldAnswer, HoldId, HoldSeats, HoldView, Outcome, Refusal, ReleaseHold, SeatChoice,
-    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
+    ChangeHold, ExtendHold, HoldAnswer, HoldId, HoldView, HoldWithLatestTicket, Outcome, Refusal, ReleaseHold,
+    RequestId, SeatChoice, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
 };
 
 /// A hold with its showtime, which provides seat labels and prices.
 pub(crate) struct HoldWithShowtime {
     pub(crate) hold: Box<HoldView>,
     pub(crate) showtime: Arc<Showtime>,
+}
+
+/// The queue ticket on which a hold relies.
+#[derive(Clone, Copy)]
+enum QueueTicket {
+    Given(Option<TicketNumber>),
+    /// Pages send no admission token. The engine checks whether the user's latest ticket was admitted.
+    Latest,
 }
 
 /// Pairs a new or changed hold with its showtime, and loads the hold's prices if needed.
@@ -53,19 +61,16 @@ impl CheckoutService {
     ) -> Result<WriteResult<HoldWithShowtime>, ServiceError> {
         key.required()?;
         let ticket = match caller.grant {
-            Grant::Admission { showtime, number } if showtime == id => Some(number),
+            Grant::Admission { showtime, number } if showtime == id => QueueTicket::Given(Some(number)),
             Grant::Admission { .. } => {
                 return Err(ServiceError::NotAdmitted("this admission token is for another showtime"));
             }
             Grant::DeviceLink { .. } if !caller.covers_showtime(id) => {
                 return Err(ServiceError::NotAdmitted("this token is for another queue"));
             }
-            // Pages send no admission token. The engine checks whether this ticket was admitted.
-            Grant::Access { .. } | Grant::DeviceLink { .. } if caller.by_cookie => {
-                self.latest_ticket_number(caller.user, id).await?
-            }
+            Grant::Access { .. } | Grant::DeviceLink { .. } if caller.by_cookie => QueueTicket::Latest,
             // Without a queue ticket, the engine allows a hold only if the sale has no queue.
-            Grant::Access { .. } | Grant::DeviceLink { .. } => None,
+            Grant::Access { .. } | Grant::DeviceLink { .. } => QueueTicket::Given(None),
             Grant::Ticket { .. } => {
                 return Err(ServiceError::NotAdmitted("holding seats requires an admission token: claim it first"));
             }
@@ -75,16 +80,12 @@ impl CheckoutService {
         let choice = self.resolve_seat_request(caller, &showtime, wanted, key).await?;
         let channel = channel.map(Channel::into_name);
         let is_accessible = matches!(&choice, SeatChoice::Best(best) if best.accessible || best.companion);
-        let command = ShardCommand::HoldSeats(HoldSeats { showtime: id, user, ticket, channel, choice });
-        let again = caller.has_credentials().then(|| command.clone());
-        let mut applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, user), command).await?;
-        if let Some(command) = again.filter(|_| applied.result == Err(vestibule_engine::Denial::NotEligible.into())) {
+        let hold = HoldWithLatestTicket { showtime: id, user, channel, choice };
+        let again = caller.has_credentials().then(|| hold.clone());
+        let mut applied = self.send_hold(hold, ticket, key.request_id(&*self.ctx.ids, user)).await?;
+        if let Some(hold) = again.filter(|_| applied.result == Err(vestibule_engine::Denial::NotEligible.into())) {
             self.queue.pass_gate(caller, id, Default::default()).boxed().await?;
-            applied = self
-                .ctx
-                .cluster
-                .shard(id.group(), key.step("passed").request_id(&*self.ctx.ids, user), command)
-                .await?;
+            applied = self.send_hold(hold, ticket, key.step("passed").request_id(&*self.ctx.ids, user)).await?;
         }
         if applied.result == Err(vestibule_engine::Refusal::NoSeatsFit)
             && !is_accessible
@@ -98,6 +99,29 @@ impl CheckoutService {
             self.ctx.cache.record_hold(written.value.hold, user, &showtime);
         }
         Ok(attach_showtime(written, showtime).await)
+    }
+
+    async fn send_hold(
+        &self,
+        hold: HoldWithLatestTicket,
+        ticket: QueueTicket,
+        request: RequestId,
+    ) -> Result<Applied, ServiceError> {
+        let group = hold.showtime.group();
+        let ticket = match ticket {
+            QueueTicket::Given(ticket) => ticket,
+            QueueTicket::Latest => {
+                match self.ctx.cluster.shard(group, request, ShardCommand::HoldWithLatestTicket(hold.clone())).await {
+                    Err(CallError::Upgrading) => {}
+                    // An earlier attempt may have used this key before the cluster was upgraded. `HoldSeats` below then
+                    // replays its result.
+                    Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
+                    applied => return Ok(applied?),
+                }
+                self.latest_ticket_number(hold.user, hold.showtime).boxed().await?
+            }
+        };
+        Ok(self.ctx.cluster.shard(group, request, ShardCommand::HoldSeats(hold.with_ticket(ticket))).await?)
     }
 
     /// Resolves a seat request. Rejects reserved accessible seats unless the buyer confirmed the need.
@@ -127,7 +151,6 @@ impl CheckoutService {
         user: UserId,
         showtime: ShowtimeId,
     ) -> Result<Option<TicketNumber>, ServiceError> {
-        self.ctx.cache.check_group(showtime.group(), no_such_showtime).await?;
         let query = ShardQuery::TicketOf { showtime, user };
         match self.ctx.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await? {
             (ShardAnswer::Ticket(ticket), _) => Ok(ticket.map(|ticket| ticket.number)),
