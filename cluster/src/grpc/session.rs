@@ -1,7 +1,7 @@
 //! The session with one node: one stream carries all requests to it in batches, and answers come back in any order.
 
 use crate::pending::PendingRequests;
-use crate::wire::{MESSAGE_LEN_MAX, take_batch, with_level};
+use crate::wire::{MESSAGE_LEN_MAX, pack_requests, take_batch, with_level};
 use futures::stream::BoxStream;
 use futures::{StreamExt, TryStreamExt};
 use std::collections::VecDeque;
@@ -18,6 +18,7 @@ use vestibule_proto::v1::batch_access_client::BatchAccessClient;
 
 /// The maximum number of queued requests per session, and of requests in flight.
 const SESSION_LEN_MAX: usize = 8_192;
+const _: () = assert!(SESSION_LEN_MAX <= PendingRequests::<()>::LEN_MAX);
 /// How long a node may take to accept a session.
 pub(crate) const SESSION_TIMEOUT: Duration = Duration::from_millis(1_000);
 /// How long to wait before a session that could not be opened is tried again.
@@ -95,7 +96,7 @@ async fn open(channel: Channel) -> Result<Streams, Status> {
     let mut client = BatchAccessClient::new(channel.clone())
         .max_decoding_message_size(MESSAGE_LEN_MAX)
         .max_encoding_message_size(MESSAGE_LEN_MAX);
-    match client.session(with_level(ReceiverStream::new(batches).map(|requests| v1::RequestBatch { requests }))).await {
+    match client.session(with_level(ReceiverStream::new(batches).map(|batch: Vec<_>| pack_requests(&batch)))).await {
         Err(status) if status.code() == Code::Unimplemented => {}
         opened => return Ok(Streams { requests, responses: opened?.into_inner().map_ok(|it| it.responses).boxed() }),
     }

@@ -1244,10 +1244,11 @@ pub mod consensus_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
-#[derive(Clone, PartialEq, ::prost::Message)]
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct RequestBatch {
-    #[prost(message, repeated, tag = "1")]
-    pub requests: ::prost::alloc::vec::Vec<Request>,
+    /// Up to 1,024 length-delimited `Request` messages. A repeated field could be counted only after it is decoded.
+    #[prost(bytes = "bytes", tag = "1")]
+    pub requests: ::prost::bytes::Bytes,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ResponseBatch {

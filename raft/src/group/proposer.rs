@@ -27,13 +27,9 @@ const TICK_TIMEOUT: Duration = Duration::from_secs(5);
 /// How many entries of a group may be in progress at once. More would make entries smaller, not faster.
 const IN_FLIGHT_MAX: usize = 2;
 /// An entry with at least this many commands marks its group as busy.
-const BUSY_BATCH_MIN: usize = 8;
+const BUSY_BATCH_MIN: usize = 16;
 /// How long a busy group waits for its entry before proposing the next. A slower entry is not CPU-bound.
 const BUSY_WAIT_MAX: Duration = Duration::from_millis(50);
-/// The longest interval to which a busy group stretches its entries for its own sake.
-const BUSY_INTERVAL_MAX: Duration = Duration::from_millis(5);
-/// The resolution of timers. A shorter pause is skipped.
-const PAUSE_MIN: Duration = Duration::from_millis(1);
 /// The longest pause by which a busy group yields to other busy groups.
 const BUSY_PAUSE_MAX: Duration = Duration::from_millis(10);
 /// The shortest time between two ticks.
@@ -56,25 +52,18 @@ pub(super) struct ProposerContext {
 pub(crate) struct BusyGroups(Arc<AtomicU32>);
 
 impl BusyGroups {
-    /// Waits for a busy group's entry, then pauses unless `is_urgent`. No group waits for another group's entry, which
-    /// may never complete.
+    /// Waits for a busy group's entry, then pauses equally long for each other busy group unless `is_urgent`. No group
+    /// waits for another group's entry, which may never complete.
     async fn pace_entry(&self, entry: impl Future<Output = ()>, is_urgent: impl FnOnce() -> bool) {
         let begun = Instant::now();
         self.0.fetch_add(1, Ordering::Relaxed);
         let has_ended = tokio::time::timeout(BUSY_WAIT_MAX, entry).await.is_ok();
-        let pause = pause_after(begun.elapsed(), self.0.load(Ordering::Relaxed).saturating_sub(1));
-        if has_ended && pause >= PAUSE_MIN && !is_urgent() {
-            tokio::time::sleep(pause).await;
+        let others = self.0.load(Ordering::Relaxed).saturating_sub(1);
+        if has_ended && others > 0 && !is_urgent() {
+            tokio::time::sleep(begun.elapsed().saturating_mul(others).min(BUSY_PAUSE_MAX)).await;
         }
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
-}
-
-/// The pause after a busy group's entry. Entries take longer while processors are contended, which is when larger ones
-/// pay off, so the pause is as long as the entry `took`. Beside `other_groups`, it is that long for each of them.
-fn pause_after(took: Duration, other_groups: u32) -> Duration {
-    let own = took.min(BUSY_INTERVAL_MAX.saturating_sub(took));
-    own.max(took.saturating_mul(other_groups).min(BUSY_PAUSE_MAX))
 }
 
 /// Proposes entries in a loop, each with the commands queued since the previous entry. Running in a single task ensures
@@ -241,12 +230,6 @@ mod tests {
         begun.elapsed()
     }
 
-    #[test]
-    fn lone_busy_group_at_most_doubles_the_interval_of_its_entries() {
-        let pauses = [500, 2_000, 4_000, 6_000].map(|micros| pause_after(Duration::from_micros(micros), 0).as_micros());
-        assert_eq!(pauses, [500, 2_000, 1_000, 0]);
-    }
-
     #[tokio::test(start_paused = true)]
     async fn busy_group_yields_to_others_without_blocking_on_them() {
         let busy_groups = BusyGroups::default();
@@ -255,11 +238,11 @@ mod tests {
             busy_groups.pace_entry(tokio::time::sleep(Duration::from_millis(entry)), || is_urgent).await;
             begun.elapsed().as_millis()
         };
-        assert_eq!(millis(3, false).await, 5);
+        assert_eq!(millis(3, false).await, 3);
         let beside = async { [millis(3, false).await, millis(20, false).await, millis(3, true).await] };
         let (without_majority, beside) = tokio::join!(millis(30_000, false), beside);
         assert_eq!((without_majority, beside), (50, [6, 30, 3]));
-        assert_eq!(millis(3, false).await, 5);
+        assert_eq!(millis(3, false).await, 3);
     }
 
     #[tokio::test(start_paused = true)]

@@ -5,7 +5,7 @@ use crate::checkpoint::Reading;
 use crate::group::{Group, Groups};
 use crate::host::clients::Clients;
 use crate::host::memory_watch::MemoryWatch;
-use crate::host::session::{STALENESS_MAX, Sessions, outdated_client_error};
+use crate::host::session::{RequestBatches, ResponseBatch, STALENESS_MAX, Sessions, outdated_client_error};
 use crate::host::steps;
 use crate::instruments::Instruments;
 use crate::peers::Peers;
@@ -31,7 +31,7 @@ use tokio::time::Instant;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Request, Response, Status, Streaming};
 use vestibule_cluster::tls::seconds_left;
-use vestibule_cluster::wire::{LEVEL_KEY, level_of};
+use vestibule_cluster::wire::{LEVEL_KEY, level_of, unpack_requests};
 use vestibule_engine::{GroupId, Level, Timestamp};
 use vestibule_proto::v1;
 use vestibule_proto::v1::access_server::Access;
@@ -94,8 +94,8 @@ impl BatchAccess for AccessService {
         if self.program_level < BATCH_LEVEL {
             return Err(Status::unimplemented("this version has no batch sessions"));
         }
-        let batches = self.open_session(request, |inbound| inbound.map_ok(|batch| batch.requests).boxed())?;
-        Ok(Response::new(batches.map(|responses| Ok(v1::ResponseBatch { responses })).boxed()))
+        let batches = self.open_session(request, |inbound| inbound.map(|batch| unpack_requests(batch?)).boxed())?;
+        Ok(Response::new(batches.map_ok(|responses| v1::ResponseBatch { responses }).boxed()))
     }
 }
 
@@ -109,7 +109,7 @@ impl Access for AccessService {
         let batches = self.open_session(request, |inbound| {
             inbound.try_ready_chunks(READY_REQUESTS_MAX).map_err(|error| error.1).boxed()
         })?;
-        Ok(Response::new(batches.flat_map(futures::stream::iter).map(Ok).boxed()))
+        Ok(Response::new(batches.map_ok(|batch| futures::stream::iter(batch).map(Ok)).try_flatten().boxed()))
     }
 
     async fn watch(&self, request: Request<v1::WatchRequest>) -> Result<Response<Self::WatchStream>, Status> {
@@ -270,15 +270,20 @@ impl AccessService {
     fn open_session<T>(
         &self,
         request: Request<T>,
-        into_batches: fn(T) -> BoxStream<'static, Result<Vec<v1::Request>, Status>>,
-    ) -> Result<BoxStream<'static, Vec<v1::Response>>, Status> {
+        into_batches: fn(T) -> RequestBatches,
+    ) -> Result<ReceiverStream<ResponseBatch>, Status> {
         let (level, may_change_cluster) = (level_of(&request), self.guard.may_change_cluster(&request));
         if level < self.directory_level() {
             self.admit(&request)?;
         }
-        let (connection, mut stop) = (self.clients.connect(level), self.stop.clone());
-        let responses = self.sessions.serve(level, may_change_cluster, connection, into_batches(request.into_inner()));
-        Ok(responses.take_until(async move { stop.stopped().await }).boxed())
+        let ((responses, outbound), requests) = (mpsc::channel(1), into_batches(request.into_inner()));
+        let served = self.sessions.serve(level, may_change_cluster, requests, responses);
+        let (connected, stop) = (self.clients.connect(level), self.stop.clone());
+        tokio::spawn(async move {
+            let _connected = connected;
+            stop.run_until_stopped(served).await;
+        });
+        Ok(ReceiverStream::new(outbound))
     }
 
     fn directory_level(&self) -> Level {

@@ -39,18 +39,18 @@ pub(crate) trait Machine: Send + Sync {
     fn follow_up_to(&mut self, level: Level);
 }
 
-/// A result whose encoding is deferred until the state machine is unlocked, so that encoding does not block writers.
-pub(crate) struct Unencoded<T>(Box<dyn FnOnce() -> T + Send>);
+/// An answer whose encoding is deferred until the state machine is unlocked, so that encoding does not block writers.
+pub(crate) struct Unencoded(Box<dyn FnOnce() -> Vec<u8> + Send>);
 
-impl<T> Unencoded<T> {
-    pub(crate) fn encode(self) -> T {
+impl Unencoded {
+    pub(crate) fn encode(self) -> Vec<u8> {
         (self.0)()
     }
 }
 
 /// The result of one query step.
 pub(crate) enum QueryProgress {
-    Answer(Unencoded<Vec<u8>>),
+    Answer(Unencoded),
     More(PendingQuery),
 }
 

@@ -4,9 +4,9 @@ use crate::support::{TIMEOUT, TestCluster, create_organisation, eventually};
 use futures::TryStreamExt;
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
-use tonic::{Code, Status};
+use tonic::{Code, Status, Streaming};
 use vestibule_cluster::seams::{Connector, TcpConnector};
-use vestibule_cluster::wire::with_level;
+use vestibule_cluster::wire::{pack_requests, with_level};
 use vestibule_engine::{Envelope, GroupId, ShardCommand, ShardQuery, codec};
 use vestibule_proto::v1;
 use vestibule_proto::v1::batch_access_client::BatchAccessClient;
@@ -18,10 +18,15 @@ fn tick(id: u64) -> v1::Request {
     v1::Request { id, group: 1, patience_ms: 30_000, body: Some(Body::Propose(command.into())), ..Default::default() }
 }
 
-/// Sends one batch to node 1 and ends the requests. Returns all responses, ordered by id.
-async fn exchange(world: &TestCluster, requests: Vec<v1::Request>) -> Result<Vec<v1::Response>, Status> {
+/// Sends batches to node 1 and ends the requests.
+async fn send(world: &TestCluster, batches: Vec<v1::RequestBatch>) -> Result<Streaming<v1::ResponseBatch>, Status> {
     let mut client = BatchAccessClient::new(TcpConnector.channel(&world.addresses[&1]).expect("an address"));
-    let batches = client.session(with_level(tokio_stream::iter([v1::RequestBatch { requests }]))).await?.into_inner();
+    Ok(client.session(with_level(tokio_stream::iter(batches))).await?.into_inner())
+}
+
+/// Sends one batch, and returns all responses, ordered by id.
+async fn exchange(world: &TestCluster, requests: Vec<v1::Request>) -> Result<Vec<v1::Response>, Status> {
+    let batches = send(world, vec![pack_requests(&requests)]).await?;
     let responses = tokio::time::timeout(TIMEOUT, batches.map_ok(|batch| batch.responses).try_concat());
     let mut responses = responses.await.expect("the session ends with its last response")?;
     responses.sort_by_key(|response| response.id);
@@ -71,13 +76,19 @@ async fn each_command_has_its_own_deadline() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn batch_beyond_the_limits_is_shed_and_fully_answered() {
+async fn session_limits_its_batches_and_its_requests_in_flight() {
     let world = single_node().await;
-    let responses = exchange(&world, (0..20_000).map(tick).collect()).await.expect("the session is served");
-    assert!(responses.iter().map(|response| response.id).eq(0..20_000));
-    let count = |kind| responses.iter().filter(|response| failure_of(response) == kind).count();
-    // A group's proposal queue takes 8,192 commands.
-    assert_eq!((count(None), count(Some(Kind::Overloaded))), (8_192, 11_808));
+    let too_long = exchange(&world, (0..1_025).map(tick).collect()).await;
+    assert_eq!(too_long.map_err(|status| status.code()), Err(Code::InvalidArgument));
+
+    // These queries wait for an entry that never comes.
+    let consistency = Some(v1::query::Consistency::AppliedMin(1 << 40));
+    let body = Some(Body::Query(v1::Query { query: codec::encode(&ShardQuery::Showtimes).into(), consistency }));
+    let queries: Vec<_> = (0..=16_384).map(|id| v1::Request { body: body.clone(), ..tick(id) }).collect();
+    let mut batches = send(&world, queries.chunks(1_024).map(pack_requests).collect()).await.expect("a session");
+    let first = batches.message().await.expect("the session is open").expect("a batch").responses;
+    assert_eq!(Vec::from_iter(first.iter().map(|it| (it.id, failure_of(it)))), [(16_384, Some(Kind::Overloaded))]);
+    drop(batches);
     world.stop_all().await;
 }
 

@@ -8,7 +8,6 @@ mod queries;
 mod request;
 
 use crate::group::{Groups, Proposal, ProposalResult, SessionResults};
-use crate::host::clients::ConnectionGuard;
 use crate::host::forwarding::Forwarding;
 use crate::host::memory_watch::MemoryWatch;
 use crate::instruments::Instruments;
@@ -19,7 +18,7 @@ use bytes::Bytes;
 use commands::{CommandResult, GroupCommands};
 use futures::future::BoxFuture;
 use futures::stream::{BoxStream, FuturesUnordered};
-use futures::{FutureExt, Stream, StreamExt};
+use futures::{FutureExt, StreamExt};
 use prost::Message;
 use request::{Caller, RequestInfo, RequestResult, failure, record_failure};
 use std::collections::btree_map::Entry;
@@ -40,11 +39,18 @@ use vestibule_trace::Span;
 
 /// The maximum number of concurrent requests per session.
 const SESSION_LEN_MAX: usize = 16_384;
+const _: () = assert!(SESSION_LEN_MAX <= PendingRequests::<()>::LEN_MAX);
+/// With this many responses waiting for the network, a session reads no requests and runs no queries.
+const QUEUED_RESPONSES_MAX: usize = 1_024;
 /// With this many bytes of requests in progress, a session's next request is refused.
 const SESSION_BYTES_MAX: usize = 256 << 20;
 /// The staleness bound of non-linearizable reads: a replica serves them only this long after it last had all committed
 /// entries.
 pub(crate) const STALENESS_MAX: Duration = Duration::from_secs(5);
+
+pub(super) type RequestBatches = BoxStream<'static, Result<Vec<v1::Request>, Status>>;
+/// An error ends the session.
+pub(super) type ResponseBatch = Result<Vec<v1::Response>, Status>;
 
 /// The parts of a node that its sessions use.
 pub(crate) struct Sessions {
@@ -74,23 +80,19 @@ pub(super) fn outdated_client_error(client: Level, group: Level) -> Option<Strin
 }
 
 impl Sessions {
-    /// Serves a caller of this `level`. The session works only while its responses are read, so a caller that reads
-    /// none cannot make them pile up. Dropping the stream skips the commands that were not proposed yet.
+    /// Serves a caller of this `level`, until it has disconnected, or has ended its requests and all are answered.
     pub(super) fn serve(
         self: &Arc<Self>,
         level: Level,
         may_change_cluster: bool,
-        connection: ConnectionGuard,
-        requests: BoxStream<'static, Result<Vec<v1::Request>, Status>>,
-    ) -> impl Stream<Item = Vec<v1::Response>> + use<> {
+        requests: RequestBatches,
+        outbound: mpsc::Sender<ResponseBatch>,
+    ) -> BoxFuture<'static, ()> {
         let (results_tx, results) = mpsc::unbounded_channel();
         let session = Session {
             node: Arc::clone(self),
             lane: Asker(self.count.fetch_add(1, Ordering::Relaxed) + 1),
             caller: Caller { level, may_change_cluster },
-            _connection: connection,
-            requests,
-            is_open: true,
             commands: PendingRequests::default(),
             results,
             results_tx,
@@ -98,7 +100,7 @@ impl Sessions {
             bytes: 0,
             responses: VecDeque::new(),
         };
-        futures::stream::unfold(Box::new(session), async |mut session| Some((session.next_batch().await?, session)))
+        session.run(requests, outbound).boxed()
     }
 }
 
@@ -107,10 +109,6 @@ struct Session {
     /// All commands of a session share one lane at the proposers.
     lane: Asker,
     caller: Caller,
-    _connection: ConnectionGuard,
-    requests: BoxStream<'static, Result<Vec<v1::Request>, Status>>,
-    /// Whether more requests may arrive.
-    is_open: bool,
     /// The commands that wait for their entry.
     commands: PendingRequests<(InFlight, Span)>,
     results: mpsc::UnboundedReceiver<(u64, ProposalResult)>,
@@ -119,6 +117,7 @@ struct Session {
     others: FuturesUnordered<BoxFuture<'static, Finished>>,
     /// The total length of the requests in flight.
     bytes: usize,
+    /// The responses that wait for the network.
     responses: VecDeque<v1::Response>,
 }
 
@@ -137,28 +136,30 @@ enum Finished {
 }
 
 impl Session {
-    /// Works until there are responses. `None` once the caller has ended its requests and all are answered.
-    async fn next_batch(&mut self) -> Option<Vec<v1::Response>> {
-        while self.responses.is_empty() {
-            if !self.is_open && self.len() == 0 {
-                return None;
-            }
+    async fn run(mut self, mut requests: RequestBatches, outbound: mpsc::Sender<ResponseBatch>) {
+        let mut is_open = true;
+        while is_open || self.len() > 0 || !self.responses.is_empty() {
+            // Backpressure: a caller that does not read cannot make answers and rejections pile up.
+            let has_room = self.responses.len() < QUEUED_RESPONSES_MAX;
             tokio::select! {
-                batch = self.requests.next(), if self.is_open => match batch {
-                    Some(Ok(requests)) => self.accept(requests),
-                    _ => self.is_open = false,
+                batch = requests.next(), if is_open && has_room => match batch {
+                    Some(Ok(batch)) => self.accept(batch),
+                    Some(Err(status)) => return drop(outbound.send(Err(status)).await),
+                    None => is_open = false,
                 },
                 Some(first) = self.results.recv() => self.receive_results(first),
-                expired = self.commands.expired() => for (request, span) in expired {
-                    self.finish_command(request, span, Err(failure(Kind::UnknownOutcome, "timed out waiting for the reply")));
-                },
-                Some(finished) = self.others.next() => match finished {
+                expired = self.commands.expired() => self.time_out(expired),
+                Some(finished) = self.others.next(), if has_room => match finished {
                     Finished::Query(request, result) => self.finish(request, result),
                     Finished::Forwarding(len, response) => self.respond(len, response),
                 },
+                Ok(room) = outbound.reserve(), if !self.responses.is_empty() => {
+                    room.send(Ok(take_batch(&mut self.responses)));
+                }
+                // The caller has disconnected, so commands that were not proposed yet are skipped.
+                () = outbound.closed() => return,
             }
         }
-        Some(take_batch(&mut self.responses))
     }
 
     fn len(&self) -> usize {
@@ -237,6 +238,12 @@ impl Session {
                 self.finish_command(request, span, result.map_err(|error| commands::to_failure(error, self.node.node)));
             }
             next = self.results.try_recv().ok();
+        }
+    }
+
+    fn time_out(&mut self, expired: Vec<(InFlight, Span)>) {
+        for (request, span) in expired {
+            self.finish_command(request, span, Err(failure(Kind::UnknownOutcome, "timed out waiting for the reply")));
         }
     }
 
