@@ -18,9 +18,9 @@ use vestibule_api::hex::hex;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, KeyAlgorithm, KeySet, OrganisationId, Outcome,
-    PutTokenKeys, RequestId, Role, Rules, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, TicketId, TicketNumber,
-    Timestamp, UserId,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, KeyAlgorithm, KeySet, LEVEL_MAX, OrganisationId,
+    Outcome, PutTokenKeys, RequestId, Role, Rules, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, TicketId,
+    TicketNumber, Timestamp, UserId,
 };
 
 /// How long a ticket token is valid after the beginning of the show, in seconds.
@@ -169,14 +169,13 @@ impl Tokens {
             self.install(&mut set).await?;
         }
         // Levels never decrease, so the previous token format is safe if this query fails.
-        if self.level.load(Ordering::Relaxed) < ISSUERS_LEVEL
+        if self.level() < LEVEL_MAX
             && let Ok(Some(level)) = self.cluster.level().await
         {
             self.level.fetch_max(level, Ordering::Relaxed);
         }
         let address = self.address.read().clone().filter(|address| !set.issuers.contains(address));
-        if let Some(address) =
-            address.filter(|_| self.level.load(Ordering::Relaxed) >= ISSUERS_LEVEL && set.issuers.len() < 64)
+        if let Some(address) = address.filter(|_| self.level() >= ISSUERS_LEVEL && set.issuers.len() < 64)
             && self.cluster.staff(RequestId(self.ids.draw()), StaffCommand::NoteIssuer(address.clone())).await.is_ok()
         {
             set.issuers.push(address);
@@ -443,8 +442,13 @@ impl Tokens {
         *self.address.write() = (self.config.issuer == GatewayConfig::default().issuer).then(|| origin.to_owned());
     }
 
+    /// The directory's level when the keys were last refreshed.
+    pub(crate) fn level(&self) -> u32 {
+        self.level.load(Ordering::Relaxed)
+    }
+
     fn rules(&self) -> Rules {
-        Rules::at(self.level.load(Ordering::Relaxed))
+        Rules::at(self.level())
     }
 
     pub(crate) fn now_secs(&self) -> u64 {

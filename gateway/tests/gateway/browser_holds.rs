@@ -4,6 +4,7 @@ use crate::support::{TestResponse, World};
 use http::StatusCode;
 use serde_json::json;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 use vestibule_engine::LEVEL_MAX;
 
 async fn hold(world: &World, showtime: &str, session: &str, seat: &str) -> TestResponse {
@@ -30,7 +31,17 @@ async fn hold_from_before_an_upgrade_is_replayed_after_it() {
     let showtime = world.open_sale("fifo").await;
     let (ann, ..) = world.admitted(&showtime).await;
     let first = hold(&world, &showtime, &ann, "Stalls-A-1").await.expect(StatusCode::CREATED);
+    let metrics = String::from_utf8(world.get("/metrics").send().await.body.to_vec()).unwrap();
+    assert!(metrics.contains(r#"result="done""#), "{metrics}");
+    assert!(!metrics.contains(r#"result="upgrading""#), "no command is sent that the cluster is too old for");
+
     world.cluster.raise_to(LEVEL_MAX);
+    // The gateway learns the level when it refreshes its keys.
+    world.advance(Duration::from_secs(5)).await;
+    world.guest().await;
+    world.advance(Duration::from_secs(1)).await;
+    let commands = world.cluster.commands.load(Ordering::SeqCst);
     let retried = hold(&world, &showtime, &ann, "Stalls-A-1").await.expect(StatusCode::CREATED);
     assert_eq!(retried["holdId"], first["holdId"]);
+    assert_eq!(world.cluster.commands.load(Ordering::SeqCst), commands + 2, "the new command is tried first");
 }

@@ -111,12 +111,17 @@ impl CheckoutService {
         let ticket = match ticket {
             QueueTicket::Given(ticket) => ticket,
             QueueTicket::Latest => {
-                match self.ctx.cluster.shard(group, request, ShardCommand::HoldWithLatestTicket(hold.clone())).await {
-                    Err(CallError::Upgrading) => {}
-                    // An earlier attempt may have used this key before the cluster was upgraded. `HoldSeats` below then
-                    // replays its result.
-                    Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
-                    applied => return Ok(applied?),
+                let command = ShardCommand::HoldWithLatestTicket(hold.clone());
+                // Trying a command that is too new would fail during a failover: once an attempt is lost, the client
+                // cannot trust the rejection of the next one.
+                if command.needs().group <= self.ctx.tokens.level() {
+                    match self.ctx.cluster.shard(group, request, command).await {
+                        // The shard may be raised a moment after the directory.
+                        Err(CallError::Upgrading) => {}
+                        // An attempt before the upgrade may have used this key. `HoldSeats` then replays its result.
+                        Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
+                        applied => return Ok(applied?),
+                    }
                 }
                 self.latest_ticket_number(hold.user, hold.showtime).boxed().await?
             }
