@@ -9,8 +9,8 @@ ARG VESTIBULE_COMMIT
 # not part of the image. Without `-p vestibule`, Cargo would add the features that the simulator and the tests need.
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/src/target \
-    cargo build --release --locked -p vestibule --features full \
-    && install -D target/release/vestibule /out/usr/local/bin/vestibule \
+    cargo build --profile dist --locked -p vestibule --features full \
+    && install -D target/dist/vestibule /out/usr/local/bin/vestibule \
     && install -D -m 0644 LICENSE /out/doc/LICENSE \
     && deploy/licenses >/out/doc/THIRD-PARTY-LICENSES \
     && install -d -m 0700 /out/data /out/certs

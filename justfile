@@ -150,8 +150,8 @@ package:
 
 # Builds the Debian package, with all features, into target/debian. Needs dpkg-dev.
 deb:
-    cargo build --release --locked -p vestibule --features full
-    deploy/debian/build {{target}}/release/vestibule {{target}}/debian
+    cargo build --profile dist --locked -p vestibule --features full
+    deploy/debian/build {{target}}/dist/vestibule {{target}}/debian
 
 # Known vulnerabilities; needs the advisory database.
 advisories:

@@ -47,11 +47,11 @@ jobs:
       - name: Build the package and the archive
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          cargo build --release --locked -p vestibule --features full
-          deploy/debian/build target/release/vestibule dist
+          cargo build --profile dist --locked -p vestibule --features full
+          deploy/debian/build target/dist/vestibule dist
           name=vestibule-${GITHUB_REF_NAME#v}-linux-$ARCHITECTURE
           mkdir "$name"
-          cp target/release/vestibule LICENSE "$name"
+          cp target/dist/vestibule LICENSE "$name"
           deploy/licenses >"$name/THIRD-PARTY-LICENSES"
           tar --create --xz --owner 0 --group 0 --file "dist/$name.tar.xz" "$name"
       - name: Install the package

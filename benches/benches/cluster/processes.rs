@@ -31,7 +31,7 @@ pub(crate) fn target_directory() -> PathBuf {
     own.ancestors().nth(3).expect("cargo puts programs that deep").to_owned()
 }
 
-/// Builds the binary from this source tree, so that a stale one is never measured. The binary is copied, because
+/// Builds the shipped profile from this source tree, so that a stale one is never measured. The binary is copied, because
 /// another build may replace it. Set `VESTIBULE_BINARY` to measure a different binary for comparison.
 fn build(into: &Path, options: &[&str]) -> PathBuf {
     let copy = into.join("vestibule");
@@ -41,9 +41,7 @@ fn build(into: &Path, options: &[&str]) -> PathBuf {
     }
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
     let built = Command::new(cargo)
-        .args(["build", "--release", "--locked", "--quiet", "--bin", "vestibule"])
-        // Select the same packages as this benchmark's build. Different features would force a full rebuild.
-        .args(["--package", "vestibule", "--package", "vestibule-benches"])
+        .args(["build", "--profile", "dist", "--locked", "--quiet", "--package", "vestibule"])
         .args(options)
         .arg("--manifest-path")
         .arg(concat!(env!("CARGO_MANIFEST_DIR"), "/../Cargo.toml"))
@@ -51,7 +49,7 @@ fn build(into: &Path, options: &[&str]) -> PathBuf {
         .arg(target_directory())
         .status();
     assert!(built.expect("cargo runs").success(), "the binary cannot be built");
-    fs::copy(target_directory().join("release/vestibule"), &copy).expect("the binary can be copied");
+    fs::copy(target_directory().join("dist/vestibule"), &copy).expect("the binary can be copied");
     copy
 }
 
@@ -82,7 +80,7 @@ impl Nodes {
 
     /// Starts a cluster from a binary with symbols.
     pub(crate) fn with_symbols(groups: u32) -> Self {
-        Self::built_with(groups, &["--config", "profile.release.package.vestibule.strip=false"])
+        Self::built_with(groups, &["--config", "profile.dist.package.vestibule.strip=false"])
     }
 
     /// Starts a cluster built with extra `cargo build` options.
