@@ -20,15 +20,15 @@ fn expired_hold_returns_the_seat() {
 fn hold_without_a_ticket_number_uses_the_latest_ticket() {
     check(expect![[r#"
         0s org sale fifo rate=6000 room=1 => created 1
-        0s ann holdlatest A1              => x
-        0s ann join                       => x
-        0s bob join                       => x
-        1s ann holdlatest A1              => x
-        1s ann claim                      => x
-        1s bob holdlatest A1              => x
-        1s ann holdlatest A1              => x
-        2s ann leave                      => x
-        2s ann holdlatest A2              => x
+        0s ann holdlatest A1              => refused: the ticket has not been admitted
+        0s ann join                       => #1 called, place 1, 0 ahead, claim by 120s
+        0s bob join                       => #2 waiting, place 2, 1 ahead, eta 1s
+        1s ann holdlatest A1              => refused: the ticket has not been admitted
+        1s ann claim                      => #1 shopping until 601s, place 1, 0 ahead
+        1s bob holdlatest A1              => refused: the ticket has not been admitted
+        1s ann holdlatest A1              => h1 of ann: A1, 5000 until 301s
+        2s ann leave                      => done
+        2s ann holdlatest A2              => refused: the ticket has not been admitted
     "#]]);
 }
 

@@ -16,6 +16,80 @@ pub(super) fn entries() -> Vec<Entry> {
     ]
 }
 
+/// The refusal cases of a command that creates a hold: the `$common` ones, and those of its kind of choice.
+macro_rules! choice_refusal_cases {
+    ($command:ident, $common:ident) => {
+        |command| match command {
+            ShardCommand::$command($command { choice: SeatChoice::Named(_), .. }) => {
+                let mut rows = $common();
+                rows.extend([
+                    row!($command, "OutOfBounds", |args| args.choice = SeatChoice::Named(vec![])),
+                    row!($command, "NoSuchSeat", |args| {
+                        let SeatChoice::Named(seats) = &mut args.choice else { return };
+                        seats.push(SeatId(999));
+                    }),
+                    row!($command, "TooManySeats", |args| {
+                        let SeatChoice::Named(named) = &mut args.choice else { return };
+                        named.extend(seats(&["B1", "B2", "B3", "B4", "B5"]));
+                    }),
+                    row!($command, "SeatsUnavailable", |args| {
+                        let SeatChoice::Named(named) = &mut args.choice else { return };
+                        named.push(seat_id("A3"));
+                    }),
+                    row!($command, "LeavesOrphan", "5s org update orphans=refused", |args| {
+                        let SeatChoice::Named(named) = &mut args.choice else { return };
+                        named.push(seat_id("A7"));
+                    }),
+                ]);
+                // An empty selection rules out all other refusals.
+                for row in &mut rows {
+                    if row.wanted == "OutOfBounds" {
+                        row.incompatible_with = &["NoSuchSeat", "TooManySeats", "SeatsUnavailable", "LeavesOrphan"];
+                    }
+                }
+                rows
+            }
+            ShardCommand::$command($command { choice: SeatChoice::Best(_), .. }) => {
+                let mut rows = $common();
+                rows.extend([
+                    row!($command, "OutOfBounds", |args| args.channel = Some(text_of_len(101))),
+                    dependent(row!($command, "OutOfBounds", |args| {
+                        let SeatChoice::Best(best) = &mut args.choice else { return };
+                        best.section = Some("Balcony".into());
+                    })),
+                    row!($command, "TooManySeats", |args| {
+                        let SeatChoice::Best(best) = &mut args.choice else { return };
+                        best.quantity = 5;
+                    }),
+                    with_setup(row!($command, "NoSeatsFit", |_ask| {}), |world| {
+                        script(world, "5s org block A2 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8");
+                    }),
+                ]);
+                rows
+            }
+            ShardCommand::$command($command { choice: SeatChoice::Area { .. }, .. }) => {
+                let mut rows = $common();
+                rows.extend([
+                    row!($command, "OutOfBounds", |args| args.channel = Some(text_of_len(101))),
+                    row!($command, "NoSuchArea", |args| {
+                        let SeatChoice::Area { area, .. } = &mut args.choice else { return };
+                        *area = AreaId(9);
+                    }),
+                    row!($command, "TooManySeats", |args| {
+                        let SeatChoice::Area { quantity, .. } = &mut args.choice else { return };
+                        *quantity = 5;
+                    }),
+                    with_setup(row!($command, "AreaFull", |_ask| {}), |world| {
+                        world.shard.showtimes.get_mut(&showtime_id()).unwrap().areas[0].sold = 10;
+                    }),
+                ]);
+                rows
+            }
+            _ => unreachable!("another command"),
+        }
+    };
+}
+
 fn hold_seats() -> Entry {
     Entry {
         verb: "hold",
@@ -33,74 +107,7 @@ fn hold_seats() -> Entry {
             (hold_command(user_id("ann"), SeatChoice::Best(best(2))), no_setup),
             (hold_command(user_id("ann"), SeatChoice::Area { area: AreaId(0), quantity: 2 }), no_setup),
         ],
-        refusal_cases: |command| match command {
-            ShardCommand::HoldSeats(HoldSeats { choice: SeatChoice::Named(_), .. }) => {
-                let mut rows = hold_refusal_cases();
-                rows.extend([
-                    row!(HoldSeats, "OutOfBounds", |args| args.choice = SeatChoice::Named(vec![])),
-                    row!(HoldSeats, "NoSuchSeat", |args| {
-                        let SeatChoice::Named(seats) = &mut args.choice else { return };
-                        seats.push(SeatId(999));
-                    }),
-                    row!(HoldSeats, "TooManySeats", |args| {
-                        let SeatChoice::Named(named) = &mut args.choice else { return };
-                        named.extend(seats(&["B1", "B2", "B3", "B4", "B5"]));
-                    }),
-                    row!(HoldSeats, "SeatsUnavailable", |args| {
-                        let SeatChoice::Named(named) = &mut args.choice else { return };
-                        named.push(seat_id("A3"));
-                    }),
-                    row!(HoldSeats, "LeavesOrphan", "5s org update orphans=refused", |args| {
-                        let SeatChoice::Named(named) = &mut args.choice else { return };
-                        named.push(seat_id("A7"));
-                    }),
-                ]);
-                // An empty selection rules out all other refusals.
-                for row in &mut rows {
-                    if row.wanted == "OutOfBounds" {
-                        row.incompatible_with = &["NoSuchSeat", "TooManySeats", "SeatsUnavailable", "LeavesOrphan"];
-                    }
-                }
-                rows
-            }
-            ShardCommand::HoldSeats(HoldSeats { choice: SeatChoice::Best(_), .. }) => {
-                let mut rows = hold_refusal_cases();
-                rows.extend([
-                    row!(HoldSeats, "OutOfBounds", |args| args.channel = Some(text_of_len(101))),
-                    dependent(row!(HoldSeats, "OutOfBounds", |args| {
-                        let SeatChoice::Best(best) = &mut args.choice else { return };
-                        best.section = Some("Balcony".into());
-                    })),
-                    row!(HoldSeats, "TooManySeats", |args| {
-                        let SeatChoice::Best(best) = &mut args.choice else { return };
-                        best.quantity = 5;
-                    }),
-                    with_setup(row!(HoldSeats, "NoSeatsFit", |_ask| {}), |world| {
-                        script(world, "5s org block A2 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8");
-                    }),
-                ]);
-                rows
-            }
-            ShardCommand::HoldSeats(HoldSeats { choice: SeatChoice::Area { .. }, .. }) => {
-                let mut rows = hold_refusal_cases();
-                rows.extend([
-                    row!(HoldSeats, "OutOfBounds", |args| args.channel = Some(text_of_len(101))),
-                    row!(HoldSeats, "NoSuchArea", |args| {
-                        let SeatChoice::Area { area, .. } = &mut args.choice else { return };
-                        *area = AreaId(9);
-                    }),
-                    row!(HoldSeats, "TooManySeats", |args| {
-                        let SeatChoice::Area { quantity, .. } = &mut args.choice else { return };
-                        *quantity = 5;
-                    }),
-                    with_setup(row!(HoldSeats, "AreaFull", |_ask| {}), |world| {
-                        world.shard.showtimes.get_mut(&showtime_id()).unwrap().areas[0].sold = 10;
-                    }),
-                ]);
-                rows
-            }
-            _ => unreachable!("another command"),
-        },
+        refusal_cases: choice_refusal_cases!(HoldSeats, hold_refusal_cases),
         weight: 160,
         may_have_effect: |_, show| {
             has_shopper(show) || show.sale.method == Method::Passthrough && show.state == QueueState::Open
@@ -113,23 +120,29 @@ fn hold_seats() -> Entry {
     }
 }
 
-/// The refusals that do not depend on the ticket are those of `HoldSeats`.
 fn hold_with_latest_ticket() -> Entry {
     fn command(showtime: ShowtimeId, user: UserId, channel: Option<String>, choice: SeatChoice) -> ShardCommand {
         ShardCommand::HoldWithLatestTicket(HoldWithLatestTicket { showtime, user, channel, choice })
+    }
+    fn common_cases() -> Vec<ShardRow> {
+        vec![
+            row!(HoldWithLatestTicket, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+            with_setup(row!(HoldWithLatestTicket, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
+            row!(HoldWithLatestTicket, "WrongQueueState", "5s org close", |_ask| {}),
+            row!(HoldWithLatestTicket, "NotAdmitted", |args| args.user = UserId(999)),
+            with_setup(row!(HoldWithLatestTicket, "BuyerLimit", |_ask| {}), reach_buyer_limit),
+        ]
     }
     Entry {
         verb: "holdlatest",
         read: |Line { words, user, showtime, channel, area, .. }| command(showtime, user, channel, choice(words, area)),
         samples: vec![(9_996, command(SHOWTIME, USER, Some("press".into()), SeatChoice::Named(vec![SeatId(3)])))],
-        valid_cases: vec![(command(SHOWTIME, user_id("ann"), None, SeatChoice::Named(seats(&["B1"]))), no_setup)],
-        refusal_cases: |_| {
-            vec![
-                row!(HoldWithLatestTicket, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
-                row!(HoldWithLatestTicket, "NotAdmitted", |args| args.user = UserId(999)),
-                row!(HoldWithLatestTicket, "SeatsUnavailable", |args| args.choice = SeatChoice::Named(seats(&["A3"]))),
-            ]
-        },
+        valid_cases: vec![
+            (command(SHOWTIME, user_id("ann"), None, SeatChoice::Named(seats(&["B1"]))), no_setup),
+            (command(SHOWTIME, user_id("ann"), None, SeatChoice::Best(best(2))), no_setup),
+            (command(SHOWTIME, user_id("ann"), None, SeatChoice::Area { area: AreaId(0), quantity: 2 }), no_setup),
+        ],
+        refusal_cases: choice_refusal_cases!(HoldWithLatestTicket, common_cases),
         weight: 20,
         may_have_effect: |_, show| {
             has_shopper(show) || show.sale.method == Method::Passthrough && show.state == QueueState::Open
@@ -521,11 +534,13 @@ fn hold_refusal_cases() -> Vec<ShardRow> {
         ),
         row!(HoldSeats, "WrongQueueState", "5s org close", |_ask| {}),
         row!(HoldSeats, "NotAdmitted", |args| args.ticket = None),
-        with_setup(row!(HoldSeats, "BuyerLimit", |_ask| {}), |world| {
-            let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
-            showtime.buyers.get_mut(&user_id("ann")).unwrap().taken = 6;
-        }),
+        with_setup(row!(HoldSeats, "BuyerLimit", |_ask| {}), reach_buyer_limit),
     ]
+}
+
+fn reach_buyer_limit(world: &mut World) {
+    let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
+    showtime.buyers.get_mut(&user_id("ann")).unwrap().taken = 6;
 }
 
 fn hold_command(user: UserId, choice: SeatChoice) -> ShardCommand {
