@@ -238,7 +238,9 @@ impl GrpcCluster {
     }
 
     fn leader(&self, group: GroupId) -> Option<Arc<Route>> {
-        lock(&self.leaders).get(&group).cloned()
+        let route = lock(&self.leaders).get(&group).cloned()?;
+        // The address may have become usable since.
+        Some(if route.session.is_some() { route } else { self.route(&route.address) })
     }
 
     fn record_leader(&self, group: GroupId, address: Option<String>) {

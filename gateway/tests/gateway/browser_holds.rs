@@ -9,7 +9,7 @@ use vestibule_engine::LEVEL_MAX;
 
 async fn hold(world: &World, showtime: &str, session: &str, seat: &str) -> TestResponse {
     let call = world.post(&format!("/showtimes/{showtime}/holds")).key(seat).json(json!({"seats": [seat]}));
-    call.header("cookie", &format!("__Host-session={session}")).header("sec-fetch-site", "same-origin").send().await
+    call.header("cookie", &format!("session={session}")).header("sec-fetch-site", "same-origin").send().await
 }
 
 #[tokio::test(start_paused = true)]
