@@ -73,18 +73,11 @@ impl IdempotencyCache {
         Some(Reply { result, replayed: true })
     }
 
-    /// Loads index entries into the processor's cache: those of these requests, and of as many records that they may
-    /// evict. The index is far larger than that cache, and misses overlap only in short loops such as these.
+    /// Loads the index entries of these requests into the processor's cache. The index is far larger than that cache,
+    /// and misses overlap only in a short loop such as this one.
     pub(crate) fn prefetch(&self, ids: impl Iterator<Item = RequestId>) {
-        let (first, mut count) = (self.records.first(), 0);
         for id in ids {
             std::hint::black_box(self.index.find(hash_of(id), |_| false));
-            count += 1;
-        }
-        // A cache that has never evicted a record is unlikely to be full.
-        for number in (first..first + count).take_while(|_| first > 0) {
-            let Some(record) = self.records.get(number) else { break };
-            std::hint::black_box(self.index.find(hash_of(id_of(record)), |&(_, other)| other == number));
         }
     }
 
