@@ -122,6 +122,11 @@ impl Quiescence {
         state.record_activity();
     }
 
+    /// The last term in which this node began a leadership transfer.
+    pub(crate) fn transfer_term(&self) -> Option<u64> {
+        self.state().transfer_term
+    }
+
     /// Whether this member agrees with a heartbeat: node `from` leads the group in `term`, and its log ends at `end`.
     pub(crate) fn receive(&self, now: Instant, from: NodeId, term: u64, end: u64, view: &RaftView) -> bool {
         let leader = to_vote(Ballot { term, node: from, committed: true });

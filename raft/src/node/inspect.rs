@@ -63,6 +63,11 @@ impl Node {
         self.replicas.groups.get(group).ok().map(|group| view(&group))
     }
 
+    /// The last term in which this node began to transfer a group's leadership. It proposes nothing more in that term.
+    pub fn transfer_term(&self, group: GroupId) -> Option<u64> {
+        self.replicas.groups.get(group).ok()?.quiescence.transfer_term()
+    }
+
     /// The log of a group.
     pub fn log(&self, group: GroupId) -> WalGroup {
         self.replicas.wal.group(group)
