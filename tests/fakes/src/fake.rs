@@ -1,6 +1,6 @@
 //! The API with which tests control and inspect a fake provider account.
 
-use crate::books::{Books, OutflowState, Payment, Stage};
+use crate::books::{Books, Outflow, OutflowState, Payment, Stage};
 use crate::faults::ActiveFault;
 use crate::middleware::{Call, Middleware};
 use crate::{RefundFate, Trouble, payout, text};
@@ -56,6 +56,30 @@ pub struct Page {
     pub notice_url: Option<String>,
 }
 
+/// A payment that has been paid, as the provider has recorded it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Paid {
+    /// The metadata that the merchant stored with the payment.
+    pub metadata: Value,
+    /// The amount, in minor units.
+    pub amount: i64,
+    /// The currency code in upper case.
+    pub currency: String,
+    /// The payment's refunds, the oldest first.
+    pub refunds: Vec<Refund>,
+}
+
+/// A refund, as the provider has recorded it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Refund {
+    /// The metadata that the merchant stored with the refund.
+    pub metadata: Value,
+    /// The amount, in minor units.
+    pub amount: i64,
+    /// The refund's current state.
+    pub state: RefundFate,
+}
+
 struct Account {
     now_millis: Box<dyn Fn() -> u64 + Send + Sync>,
     books: Mutex<Books>,
@@ -83,6 +107,26 @@ impl Fake {
     /// The references of all payments, the oldest first.
     pub fn payments(&self) -> Vec<String> {
         self.books().payments.iter().map(|payment| payment.id.clone()).collect()
+    }
+
+    /// The payments that have been paid, with their references, the oldest first.
+    pub fn paid(&self) -> Vec<(String, Paid)> {
+        let refund = |refund: &Outflow| {
+            let state = match refund.flow {
+                OutflowState::Gone => RefundFate::Arrives,
+                OutflowState::Pending => RefundFate::Hangs,
+                OutflowState::Undone => RefundFate::Fails,
+            };
+            Refund { metadata: refund.metadata.clone(), amount: refund.amount, state }
+        };
+        let books = self.books();
+        let field = if books.service == Service::Stripe { "intent_metadata" } else { "metadata" };
+        let paid = books.payments.iter().filter(|payment| payment.stage == Stage::Paid).map(|payment| {
+            let (metadata, currency) = (payment.echo[field].clone(), payment.currency.clone());
+            let refunds = payment.refunds.iter().map(refund).collect();
+            (payment.id.clone(), Paid { metadata, amount: payment.amount, currency, refunds })
+        });
+        paid.collect()
     }
 
     /// The reference of the newest payment. It panics if there is none.

@@ -29,5 +29,5 @@ mod stripe;
 mod text;
 
 pub use books::RefundFate;
-pub use fake::{Fake, Page, Sent, Service};
+pub use fake::{Fake, Page, Paid, Refund, Sent, Service};
 pub use faults::Trouble;
