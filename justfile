@@ -111,16 +111,16 @@ optimised:
 # The first seed depends on the commit, so each commit tries other seeds. Seeds from 1,000,000 on all add groups, and are left out.
 [doc("Simulated clusters: a determinism check, seeds with faults, all scenarios, and the example.")]
 sim seeds="60" twice="2": optimised
-    {{target}}/checks/vestibule-sim meta --seeds {{twice}}
+    {{target}}/checks/vestibule-sim determinism --seeds {{twice}}
     {{target}}/checks/vestibule-sim sweep --first $((0x$(git rev-parse --short=8 HEAD) % 900000 + 1)) --seeds {{seeds}} --seeds-max 400 --jobs 2 --seed-seconds 900
     ls sim/scenarios/*.txt | xargs -n 1 -P 2 {{target}}/checks/vestibule-sim run --scenario
     cargo build --locked -q --example kiosk
     {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt
     KIOSK_FORGETS=1 {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt | grep 'FAILED violation: one each'
 
-# Switches on one planted bug after another, in a copy, and demands that the simulator catches it. Not part of `ci`.
-mutants seeds="92":
-    cargo run --locked -q -p vestibule-planted -- simulator --seeds {{seeds}}
+# Replays the run that catches each planted bug, in a copy, and searches for another if it no longer does. Not part of `ci`.
+mutants seeds="92" *options:
+    cargo run --locked -q -p vestibule-planted -- simulator --seeds {{seeds}} {{options}}
 
 # The same for bugs that a test of the engine has to catch: those with these words in their names. Not part of `ci`.
 planted words="":

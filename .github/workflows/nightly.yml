@@ -14,6 +14,11 @@ jobs:
     with:
       recipes: nightly
 
+  mutants:
+    uses: ./.github/workflows/suite.yml
+    with:
+      recipes: mutants
+
   sweep:
     runs-on: ubuntu-24.04
     timeout-minutes: 240

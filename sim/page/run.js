@@ -15,6 +15,7 @@
  * @property {Bar[]} downs
  * @property {[at: number, name: string][]} stages
  * @property {[line: number, word: string] | null} broken
+ * @property {number | null} related
  */
 
 /** Sizes in pixels: the names of the lanes, the time axis, a row of faults, a leader's stripe, a lane, an event. */
@@ -304,13 +305,15 @@ function filter() {
 }
 
 /**
- * Renders a whole line, followed by the checker's message if the violation occurred there.
+ * Renders a whole line. The failure is followed by the earlier event that it refers to.
  * @param {number} index
+ * @returns {HTMLElement[]}
  */
 function renderLine(index) {
   const [at, , host, text] = run.lines[index];
-  const item = make("li", text.startsWith("FAULT") ? "fault" : "", button(`${seconds(at)} s · ${host}`, () => choose(index, false)), ...linked(text));
-  return index === run.broken?.[0] ? [item, make("li", "broken", "× ", ...linked(run.broken[1]))] : [item];
+  const isFailure = index === run.broken?.[0], sort = isFailure ? "broken" : text.startsWith("FAULT") ? "fault" : "";
+  const item = make("li", sort, button(`${seconds(at)} s · ${host}`, () => choose(index, false)), ...linked(text));
+  return isFailure && !highlighted.size && run.related !== null ? [item, make("li", "muted", "Related event:"), ...renderLine(run.related)] : [item];
 }
 
 /**
@@ -335,7 +338,7 @@ function choose(index, showsDetails) {
     const exchange = /^[#@]\d+\b/, name = exchange.exec(text)?.[0];
     const lines = name ? everything.filter((other) => exchange.exec(run.lines[other][3])?.[0] === name) : [index];
     highlighted = new Set();
-    aside.replaceChildren(make("h2", "", name ? `${name[0] === "#" ? "Call" : "Visit"} ${name}` : "Event"), make("ol", "", ...lines.flatMap(renderLine)));
+    aside.replaceChildren(make("h2", "", name ? `${name[0] === "#" ? "Call" : "HTTP request"} ${name}` : "Event"), make("ol", "", ...lines.flatMap(renderLine)));
   }
   showRows();
   draw();
@@ -366,7 +369,7 @@ const keyItem = (text, colour, opacity = 1) => {
   return make("li", "", swatch, text);
 };
 const leaderKeys = groups.map((group) => keyItem(`leads ${group}`, colourOf(group)));
-byId("key", HTMLElement).append(...leaderKeys, keyItem("fault", "--bad", 0.3), keyItem("down", "--ink", 0.2), keyItem("chosen", "--accent"));
+byId("key", HTMLElement).append(...leaderKeys, keyItem("fault", "--bad", 0.3), keyItem("down", "--ink", 0.2), keyItem("selected", "--accent"));
 laneChoice.append(...run.lanes.map((name, index) => new Option(name, String(index))));
 
 /** @param {number} factor */

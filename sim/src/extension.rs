@@ -29,9 +29,9 @@ pub type HostResult = Result<(), Box<dyn std::error::Error>>;
 pub struct Site {
     name: &'static str,
     life: u64,
-    options: Options,
-    shop: Shop,
-    trace: Trace,
+    pub(crate) options: Options,
+    pub(crate) shop: Shop,
+    pub(crate) trace: Trace,
     clients: Cell<u64>,
 }
 
@@ -61,9 +61,13 @@ impl Site {
 
     /// A direct cluster client, like a gateway's, for commands, queries and event feeds.
     pub fn cluster(&self) -> Arc<dyn Cluster> {
+        Arc::new(Recorder::new(self.name.to_owned(), self.unrecorded_cluster(), self.shop.history.clone()))
+    }
+
+    /// A cluster client for callers that record their own calls.
+    pub(crate) fn unrecorded_cluster(&self) -> Arc<dyn Cluster> {
         let seeds = (1..=self.options.nodes).map(address).collect();
-        let cluster = GrpcCluster::new(seeds, Arc::new(SimConnector::new(self.trace.clone())));
-        Arc::new(Recorder::new(self.name.to_owned(), cluster, self.shop.history.clone()))
+        GrpcCluster::new(seeds, Arc::new(SimConnector::new(self.trace.clone())))
     }
 
     /// Whether fault injection has ended and workloads should finish.

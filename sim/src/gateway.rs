@@ -87,10 +87,12 @@ impl Gateway {
             };
             let (organiser, options, shop, dice) = named("organiser");
             tokio::spawn(organise(organiser, options, shop, dice));
-            let (registrar, options, shop, dice) = named("registrar");
-            tokio::spawn(keep_catalogue(registrar, options, shop, dice));
-            let (caretaker, options, shop, dice) = named("caretaker");
-            tokio::spawn(bound(caretaker, options, shop, dice));
+            if self.shop.has_staff {
+                let (registrar, options, shop, dice) = named("registrar");
+                tokio::spawn(keep_catalogue(registrar, options, shop, dice));
+                let (caretaker, options, shop, dice) = named("caretaker");
+                tokio::spawn(bound(caretaker, options, shop, dice));
+            }
             if self.options.relays > 0 {
                 let (correspondent, options, shop, dice) = named("correspondent");
                 tokio::spawn(correspond(correspondent, options, shop, dice));
@@ -103,7 +105,7 @@ impl Gateway {
                 let (treasurer, _, shop, dice) = named("treasurer");
                 tokio::spawn(manage_prices(treasurer, shop, dice));
             }
-            for sink in ["relay-1", "relay-2"] {
+            for sink in ["reader-1", "reader-2"].into_iter().filter(|_| self.shop.has_staff) {
                 let (reader, options, shop, dice) = named(sink);
                 tokio::spawn(relay(reader, sink.to_owned(), options, shop, dice));
             }

@@ -29,7 +29,7 @@ pub enum Kind {
     Loss,
     /// Packets are delayed.
     Delay,
-    /// A network stall: all packets to and from a machine are held.
+    /// A network stall: all packets to and from a machine are held. A process pause also counts as one.
     Stall,
     /// A clock is skewed by some milliseconds.
     ClockSkew,
@@ -166,6 +166,11 @@ impl Kind {
     /// Whether this fault occurs only in runs in which the cluster grows.
     pub(crate) fn is_growth_only(self) -> bool {
         matches!(self, Self::AddGroup | Self::ZoneLoss)
+    }
+
+    /// Whether this fault affects the links between two sides.
+    pub(crate) fn is_link_fault(self) -> bool {
+        matches!(self, Self::Partition | Self::PartitionOneWay | Self::Loss | Self::Delay)
     }
 
     /// Whether this fault needs a spare machine.

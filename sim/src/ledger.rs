@@ -1,5 +1,6 @@
 //! The simulated payment provider's ledger. It is shared by all gateways and survives their restarts.
 
+mod fake_account;
 mod pages;
 mod refunds;
 
@@ -38,6 +39,10 @@ struct Inner {
     charge_webhooks: Vec<(Duration, Charged)>,
     /// Unsent webhooks for hosted payments and their refunds.
     page_webhooks: Vec<WebhookEvent>,
+    /// The account at a fake of a real provider, which then replaces `pages` and `refunds`.
+    fake: Option<fake_account::FakeAccount>,
+    /// The number of injected outages that are in effect.
+    outages: usize,
     is_closed: bool,
     counts: BTreeMap<&'static str, u64>,
 }
@@ -115,6 +120,7 @@ impl ProviderLedger {
         let mut inner = self.lock();
         inner.is_closed = inner.charge_webhooks.is_empty()
             && inner.page_webhooks.is_empty()
+            && inner.fake.as_ref().is_none_or(fake_account::FakeAccount::is_settled)
             && !inner.pages.values().any(pages::Page::waits_for_bank)
             && !inner.refunds.iter().any(refunds::Refund::will_change);
         inner.is_closed
@@ -122,6 +128,19 @@ impl ProviderLedger {
 
     pub(crate) fn is_closed(&self) -> bool {
         self.lock().is_closed
+    }
+
+    /// Makes every call to the provider fail, until the outage ends.
+    pub(crate) fn begin_outage(&self) {
+        self.lock().outages += 1;
+    }
+
+    pub(crate) fn end_outage(&self) {
+        self.lock().outages -= 1;
+    }
+
+    pub(crate) fn has_outage(&self) -> bool {
+        self.lock().outages > 0
     }
 
     /// Counts a rare case.

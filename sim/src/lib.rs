@@ -62,8 +62,9 @@
 //!
 //! Your crate needs the dependency `mad-turmoil = "0.2"`, and `rustflags = ["--cfg", "tokio_unstable"]` under `[build]`
 //! in `.cargo/config.toml`. Your code must take time from `tokio::time` and sockets from [`turmoil::net`], and start no
-//! threads. `meta --seeds 3` runs seeds twice and reports where they differ.
+//! threads. `determinism --seeds 3` runs seeds twice and reports where they differ.
 
+mod browsers;
 pub mod checkers;
 mod cli;
 pub mod clock;
@@ -85,6 +86,7 @@ mod names;
 pub mod net;
 pub mod operator;
 pub mod options;
+mod pause;
 mod plan;
 pub mod plant;
 pub mod player;
@@ -101,6 +103,7 @@ mod story;
 mod tally;
 pub mod trace;
 pub mod upgrade;
+mod venue;
 pub mod visits;
 pub mod web;
 mod web_state;

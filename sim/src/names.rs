@@ -9,6 +9,11 @@ pub const PROVIDER: &str = "provider";
 /// The host names of relays. A run with `n` relays uses the first `n`.
 pub(crate) const RELAYS: [&str; 3] = ["relay-a", "relay-b", "relay-c"];
 
+/// The machine of a scenario's organiser.
+pub(crate) const ORGANISER_HOST: &str = "visitors-organiser";
+/// The machine of the buyers who use the pages.
+pub(crate) const BROWSERS_HOST: &str = "visitors-pages";
+
 /// The name of a node's machine.
 pub fn host_name(node: NodeId) -> String {
     format!("node-{node}")

@@ -6,6 +6,7 @@ use crate::sentence::{Meaning, Sentence, Span, Who};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::time::Duration;
+use vestibule_fakes::Service;
 
 /// One seed in this many has a quiet period of selling after its faults. Only then do delays count as violations.
 const QUIET_PERIOD_EVERY: u64 = 3;
@@ -14,6 +15,21 @@ const QUIET_PERIOD: Duration = Duration::from_secs(10);
 /// The number of clerks at each gateway. Four seeds in five have some.
 pub(crate) fn clerks_of_seed(seed: u64) -> usize {
     *Dice::new(seed, "number of clerks").pick(&[0, 1, 1, 2, 2])
+}
+
+/// The adapter through which gateways take payments. One seed in twelve uses each real one. Those seeds have no upgrade,
+/// because older levels have no hosted payments.
+pub(crate) fn adapter_of_seed(seed: u64) -> Option<Service> {
+    match seed % 12 {
+        3 => Some(Service::Stripe),
+        9 => Some(Service::Mollie),
+        _ => None,
+    }
+}
+
+/// The number of buyers who use the pages. One seed in four has some, and none of those has an upgrade.
+pub(crate) fn browsers_of_seed(seed: u64) -> usize {
+    if matches!(seed % 12, 2 | 3 | 6) { 2 } else { 0 }
 }
 
 /// The complete input of a run.
@@ -38,6 +54,12 @@ pub(crate) struct Plan {
     pub(crate) backup_at: Option<Duration>,
     /// Clerks at each gateway. With any, the sale also has ticket types, promo codes and receipts.
     pub(crate) clerks: usize,
+    /// The real payment adapter that gateways use, with its fake. `None` is the simulated provider.
+    pub(crate) adapter: Option<Service>,
+    /// Buyers who use the HTML pages.
+    pub(crate) browsers: usize,
+    /// Whether background clients edit the catalogue, change retention limits and read the event feeds.
+    pub(crate) has_staff: bool,
 }
 
 impl Plan {
@@ -45,9 +67,13 @@ impl Plan {
     pub(crate) fn of(options: Options) -> Self {
         let has_lull = options.scenario.is_none() && options.seed % QUIET_PERIOD_EVERY == QUIET_PERIOD_EVERY - 1;
         let lull = if has_lull { QUIET_PERIOD } else { Duration::ZERO };
+        let seed = options.scenario.is_none().then_some(options.seed);
         Self {
             sale: options.chaos,
-            clerks: if options.scenario.is_none() { clerks_of_seed(options.seed) } else { 0 },
+            clerks: seed.map_or(0, clerks_of_seed),
+            adapter: seed.and_then(adapter_of_seed),
+            browsers: seed.map_or(0, browsers_of_seed),
+            has_staff: true,
             options,
             steps: Vec::new(),
             lull,
@@ -62,7 +88,7 @@ impl Plan {
     /// The named buyers who act in the scenario.
     pub(crate) fn named_buyers(&self) -> BTreeSet<String> {
         let acts = self.steps.iter().filter(|step| matches!(step.sentence.meaning, Meaning::Act(_)));
-        acts.filter_map(|step| step.sentence.who.as_ref().and_then(Who::host)).collect()
+        acts.flat_map(|step| step.sentence.named()).filter_map(Who::host).collect()
     }
 }
 
@@ -70,10 +96,19 @@ impl Plan {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Step {
     pub(crate) when: When,
+    /// The event from whose first occurrence `when` counts. Without one, it counts from the beginning of the sale.
+    pub(crate) trigger: Option<Sentence>,
     pub(crate) sentence: Sentence,
 }
 
-/// When a step happens, counted from the beginning of the sale.
+impl Step {
+    /// The step's time in the sale, if that is known in advance.
+    pub(crate) fn time(&self) -> Option<Duration> {
+        self.when.time().filter(|_| self.trigger.is_none())
+    }
+}
+
+/// When a step happens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum When {
     At(Duration),
@@ -94,12 +129,14 @@ impl When {
 
 impl fmt::Display for Step {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.when {
-            When::At(at) => write!(f, "at {}: ", Span(at))?,
-            When::By(at) => write!(f, "by {}: ", Span(at))?,
-            When::End => f.write_str("in the end: ")?,
+        match (self.when, &self.trigger) {
+            (When::At(Duration::ZERO), Some(event)) => write!(f, "when {event}: ")?,
+            (When::At(delay), Some(event)) => write!(f, "{} after {event}: ", Span(delay))?,
+            (When::By(span), Some(event)) => write!(f, "within {} after {event}: ", Span(span))?,
+            (When::At(at), None) => write!(f, "at {}: ", Span(at))?,
+            (When::By(at), None) => write!(f, "by {}: ", Span(at))?,
+            (When::End, _) => f.write_str("in the end: ")?,
         }
-        let is_expected = matches!(self.sentence.meaning, Meaning::Fact(_) | Meaning::Demand(_));
-        write!(f, "{}{}", if is_expected { "expect " } else { "" }, self.sentence)
+        write!(f, "{}{}", if self.sentence.meaning.is_expectation() { "expect " } else { "" }, self.sentence)
     }
 }

@@ -15,6 +15,7 @@ use crate::kind::Kind;
 use crate::names::{address, gateway_name, host_name};
 use crate::operator::{OPERATOR, Operator};
 use crate::options::{GROUPS_ADDED_MAX, Options};
+use crate::pause::Pauser;
 use crate::power::{Edge, End};
 use crate::scan;
 use crate::tally::Tally;
@@ -78,6 +79,8 @@ pub struct Plant {
     next_effect: u64,
     /// Stalled links, on which packets are held.
     held: BTreeSet<(String, String)>,
+    /// The pausers of nodes and gateways, by host name.
+    pausers: BTreeMap<String, Rc<Pauser>>,
     /// See [`Self::take_loss`].
     losses: Vec<String>,
 }
@@ -99,12 +102,14 @@ impl Plant {
         let machines: BTreeMap<NodeId, Rc<Machine>> = (1..=options.nodes + options.spares)
             .map(|id| (id, Rc::new(Machine::new(id, options, trace, &tally))))
             .collect();
+        let mut pausers = BTreeMap::new();
+        let mut pauser_of = |host: String| pausers.entry(host).or_insert(Rc::new(Pauser::new(options.tick))).clone();
         for machine in machines.values() {
-            let machine = machine.clone();
+            let (machine, pauser) = (machine.clone(), pauser_of(host_name(machine.id)));
             sim.host(host_name(machine.id), move || {
-                let machine = machine.clone();
+                let (machine, pauser) = (machine.clone(), pauser.clone());
                 async move {
-                    machine.run().await;
+                    pauser.run(machine.run()).await;
                     Ok(())
                 }
             });
@@ -113,11 +118,11 @@ impl Plant {
             .map(|number| Rc::new(Gateway::new(number, options.clone(), trace.clone(), shop.clone())))
             .collect();
         for gateway in &gateways {
-            let gateway = gateway.clone();
+            let (gateway, pauser) = (gateway.clone(), pauser_of(gateway_name(gateway.number)));
             sim.host(gateway_name(gateway.number), move || {
-                let gateway = gateway.clone();
+                let (gateway, pauser) = (gateway.clone(), pauser.clone());
                 async move {
-                    gateway.run().await;
+                    pauser.run(gateway.run()).await;
                     Ok(())
                 }
             });
@@ -167,6 +172,7 @@ impl Plant {
             effects: BTreeMap::new(),
             next_effect: 0,
             held: BTreeSet::new(),
+            pausers,
             losses: Vec::new(),
         };
         for machine in plant.machines.clone().values() {

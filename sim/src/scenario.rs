@@ -10,7 +10,11 @@
 //! - `from all` means all nodes, gateways, named buyers and custom hosts. Unnamed visitors still reach a gateway that
 //!   is cut off in this way.
 //! - A fault waits, and delays later steps, while there is no leader to strike, its node is already down, or it would
-//!   destroy a quorum's data. The run is void if that takes 30 s, or if the time of a later expectation passes.
+//!   destroy a quorum's data. The run is inconclusive if that takes 30 s, or if the time of a later expectation passes.
+//! - Steps with the same event run in order, independently of all other steps. They count from the first occurrence of
+//!   the event in the sale, one simulation step after it. `the draw begins` fires just before the draw is proposed.
+//! - The run fails if an event has not occurred 30 s after all other steps. Events concern the first showtime.
+//! - The organiser's actions run in order, and each is retried until it gets a reply.
 //! - The sale lasts until 3 s after the last step, and until every fault with a `for` has ended.
 //! - Each named buyer uses HTTP from a separate machine. An action begins at its time or after that buyer's previous
 //!   action, and is retried until it gets a response. `holds` and `buys` first wait in the queue, if there is one. A
@@ -26,8 +30,7 @@ pub(crate) use planning::Added;
 pub(crate) use script::Script;
 
 use crate::options::Options;
-use crate::plan::When;
-use crate::sentence::Who;
+use crate::sentence::{Meaning, Who};
 
 /// A built-in scenario.
 pub struct Scenario {
@@ -42,7 +45,7 @@ pub struct Scenario {
 /// All built-in scenarios.
 pub const SCENARIOS: &[Scenario] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
-/// Returns a built-in scenario as options. Only its fault steps are included, each with its time and node.
+/// Returns a built-in scenario as options. Only its timed faults of a [`Kind`](crate::faults::Kind) are included.
 pub fn find(name: &str) -> Option<Options> {
     let scenario = SCENARIOS.iter().find(|scenario| scenario.name == name)?;
     let plan = Script::parse(scenario.text).ok()?.plan(&Added::default()).ok()?;
@@ -52,8 +55,8 @@ pub fn find(name: &str) -> Option<Options> {
             Who::Gateway(number) => Some(*number as u64),
             _ => None,
         });
-        let When::At(at) = step.when else { return None };
-        Some((at, step.sentence.kind()?, number))
+        let Meaning::Fault(kind) = step.sentence.meaning else { return None };
+        Some((step.time()?, kind, number))
     });
     let mut options = Options { scenario: Some(scenario.name), ..plan.options };
     options.faults.script = script.collect();
@@ -71,7 +74,12 @@ mod tests {
             script.plan(&Added::default()).unwrap_or_else(|error| panic!("{name}: {error}"));
             assert!(!about.is_empty() && script.about == *about, "{name} must open with its description");
             assert_eq!(Script::parse(&script.to_string()), Ok(script), "{name}");
-            assert!(find(name).is_some_and(|options| !options.faults.script.is_empty()), "{name}");
         }
+    }
+
+    #[test]
+    fn options_of_a_scenario_have_its_timed_faults() {
+        let script = find("lagging-gateway").expect("the scenario is built in").faults.script;
+        assert_eq!(script, [(std::time::Duration::from_secs(2), crate::kind::Kind::Partition, Some(2))]);
     }
 }

@@ -87,6 +87,13 @@ impl Trace {
         self.lock().lines.push(line);
     }
 
+    /// Adds the last line of a failed run. It is safe to call while a host panics.
+    pub(crate) fn note_failure(&self, failure: &str) {
+        let mut inner = self.lock();
+        let at = inner.lines.last().map_or(inner.now, |last| last.at.max(inner.now));
+        inner.lines.push(Line { at, host: "world".to_owned(), what: format!("FAILURE: {failure}") });
+    }
+
     /// Adds a line with an annotation.
     pub(crate) fn mark(&self, host: impl Into<String>, what: impl Into<String>, mark: Annotation) {
         self.note(host, what);

@@ -36,6 +36,8 @@ struct Inner {
     last_events: BTreeMap<ShowtimeId, Sequence>,
     /// Whether every gateway has shown all of `last_events`.
     is_inspected: bool,
+    /// How often buyers reached each goal on the pages.
+    page_counts: BTreeMap<&'static str, u64>,
 }
 
 impl Web {
@@ -110,6 +112,14 @@ impl Web {
 
     pub(crate) fn set_token(&self, token: Token) {
         self.lock().token = Some(token);
+    }
+
+    pub(crate) fn count_page(&self, what: &'static str) {
+        *self.lock().page_counts.entry(what).or_default() += 1;
+    }
+
+    pub(crate) fn page_counts(&self) -> BTreeMap<&'static str, u64> {
+        self.lock().page_counts.clone()
     }
 
     /// Records a paid order.

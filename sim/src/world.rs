@@ -31,12 +31,14 @@ use crate::extension::{Extensions, FirstHostError};
 use crate::faults::Faults;
 use crate::history::History;
 use crate::kind::Kind;
+use crate::names::BROWSERS_HOST;
 use crate::options::Options;
 use crate::plan::Plan;
 use crate::plant::Plant;
 use crate::relays::Relays;
 use crate::restore::Restore;
 use crate::scan;
+use crate::sentence::Meaning;
 use crate::trace::{Annotation, Trace};
 use crate::upgrade::Upgrades;
 use crate::web::webhooks::Webhooks;
@@ -50,7 +52,7 @@ use vestibule_raft::types::NodeId;
 
 /// Scenario times are measured from the start of this stage.
 pub(crate) const SALE: &str = "sale";
-const LULL: &str = "lull";
+const LULL: &str = "quiet period";
 const CLOSING: &str = "closing";
 /// After the last request, the run waits for all deadlines that fall within this period.
 const QUIET: Duration = Duration::from_secs(3);
@@ -76,7 +78,7 @@ pub enum Failure {
     #[error("panic: {0}")]
     Panic(String),
     /// The run is inconclusive.
-    #[error("void: {0}")]
+    #[error("inconclusive: {0}")]
     Void(String),
 }
 
@@ -125,7 +127,11 @@ impl World {
         let mut dice = Dice::new(options.seed, "world");
         let mut shop = Shop::new(History::new(trace.clone()));
         shop.is_organiser_idle = plan.is_organiser_idle;
-        shop.clerks = plan.clerks;
+        (shop.clerks, shop.has_staff) = (plan.clerks, plan.has_staff);
+        plan.adapter.into_iter().for_each(|service| shop.web.books.use_fake(service));
+        if let count @ 1.. = plan.browsers {
+            own.workloads.push((BROWSERS_HOST, Box::new(move |site| Box::pin(crate::browsers::run(site, count)))));
+        }
         let mut plant = Plant::new(&options, &trace, &shop, dice.number());
         plant.machines.values().for_each(|machine| machine.configure(plan.replace_dead_after, plan.has_names));
         let complaint = own.add_hosts(&mut plant, &options, &shop, &trace);
@@ -178,7 +184,7 @@ impl World {
         if !self.plan.lull.is_zero() {
             self.begin(LULL, "no more faults, and the sale goes on");
             let until = self.plant.elapsed() + self.plan.lull;
-            self.run_until("the lull is over", self.plan.lull, |world| world.plant.elapsed() >= until)?;
+            self.run_until("the quiet period is over", self.plan.lull, |world| world.plant.elapsed() >= until)?;
         }
         self.begin(CLOSING, "no more faults, and buyers finish");
         self.shop.set_stage(Stage::Closing);
@@ -206,10 +212,13 @@ impl World {
         self.summary.edges = self.plant.edges();
         self.summary.webhooks = self.webhooks.counts();
         self.summary.webhooks.extend(self.shop.web.books.counts());
+        let pages = self.shop.web.page_counts().into_iter().map(|(what, count)| (format!("pages/{what}"), count));
+        let pauses = Some(("process-pause".to_owned(), self.faults.pauses())).filter(|(_, count)| *count > 0);
+        self.summary.operations.extend(pages.chain(pauses));
         self.summary.relays = self.relays.counts();
         self.summary.upgrades = self.upgrades.counts();
         if let Some(step) = self.director.without_effect(&self.plant).filter(|_| self.plan.is_thorough) {
-            return Err(Failure::Void(format!("`{step}` never took effect; `thorough = no` lets that pass")));
+            return Err(Failure::Void(format!("`{step}` never took effect; `run until covered = no` lets that pass")));
         }
         if self.plan.is_thorough && !self.faults.are_complete(&self.plant) {
             let missing: Vec<String> = self.faults.missing(&self.plant).iter().map(Kind::to_string).collect();
@@ -248,7 +257,9 @@ impl World {
             }
         }
         self.check_expectations(start)?;
-        let hint = if self.options.scenario.is_some() { "; `thorough = no` lets that pass" } else { "" };
+        let demands = self.plan.steps.iter().filter(|step| matches!(step.sentence.meaning, Meaning::Demand(_)));
+        demands.for_each(|step| self.trace.note("world", format!("TRUE: `{step}`")));
+        let hint = if self.options.scenario.is_some() { "; `run until covered = no` lets that pass" } else { "" };
         self.missing_coverage()
             .filter(|_| self.plan.is_thorough)
             .map_or(Ok(()), |what| Err(Failure::Void(format!("too little was sold: {what}{hint}"))))
@@ -266,7 +277,7 @@ impl World {
 
     /// Runs without requests. Deadlines must still be processed, and no payment or refund may stay pending.
     fn run_idle(&mut self) -> Result<(), Failure> {
-        self.begin("quiet", "clients are idle, and deadlines must still be processed");
+        self.begin("idle", "clients are idle, and deadlines must still be processed");
         let until = self.plant.elapsed() + QUIET;
         // A payment is abandoned only after a minute, so not every run waits for that.
         let waits_for_money = !self.plan.lull.is_zero();

@@ -73,11 +73,12 @@ fn run_tests(words: &str) -> io::Result<bool> {
 /// Runs the mutated copy's simulator against the planted bugs.
 fn run_simulator(arguments: &[String]) -> io::Result<bool> {
     let copy = Copy::create()?;
-    if !copy.cargo(&["build", "--release", "-p", "vestibule-sim"]).status()?.success() {
+    if !copy.cargo(&["build", "--profile", "checks", "-p", "vestibule-sim"]).status()?.success() {
         return Ok(false);
     }
-    let simulator = copy.root.join("target/release/vestibule-sim");
-    Ok(Command::new(simulator).arg("mutants").args(arguments).status()?.success())
+    let simulator = copy.root.join("target/checks/vestibule-sim");
+    let catches = Path::new(env!("CARGO_MANIFEST_DIR")).join("catches.txt");
+    Ok(Command::new(simulator).args(["mutants", "--catches"]).arg(catches).args(arguments).status()?.success())
 }
 
 /// The outcome of a test run.

@@ -5,8 +5,9 @@ use crate::history::Ask;
 use crate::moment::Moment;
 use crate::player::Told;
 use vestibule_engine::{
-    Event, HoldId, JoinWaitlist, MoneyView, OrderId, OrderPart, PlaceNamedOrder, RefundPasses, ReturnPasses, SeatId,
-    ShardCommand, TransactionKind, TransactionState, UserId,
+    Event, HoldId, HoldSeats, HoldWithLatestTicket, JoinWaitlist, MoneyView, OrderId, OrderPart, PlaceNamedOrder,
+    RefundPasses, ReturnPasses, SeatChoice, SeatId, ShardCommand, ShowtimeId, TransactionKind, TransactionState,
+    UserId,
 };
 
 /// Checks one invariant.
@@ -59,6 +60,24 @@ pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<Vec<
         ShardCommand::ExchangeSeats(request) => {
             let seats = request.exchange.spots.iter().filter_map(|spot| spot.as_seat());
             Some((request.exchange.order, Some(seats.collect())))
+        }
+        _ => None,
+    }
+}
+
+/// The fields that both commands for a buyer's new hold have.
+pub(super) struct HoldRequest<'a> {
+    pub(super) showtime: ShowtimeId,
+    pub(super) user: UserId,
+    pub(super) choice: &'a SeatChoice,
+}
+
+/// The request, if a command creates a buyer's hold.
+pub(super) fn hold_request(command: &ShardCommand) -> Option<HoldRequest<'_>> {
+    match command {
+        ShardCommand::HoldSeats(HoldSeats { showtime, user, choice, .. })
+        | ShardCommand::HoldWithLatestTicket(HoldWithLatestTicket { showtime, user, choice, .. }) => {
+            Some(HoldRequest { showtime: *showtime, user: *user, choice })
         }
         _ => None,
     }

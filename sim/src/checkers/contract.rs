@@ -48,7 +48,7 @@ impl Checker for Contract {
                 Said::Done if matches!(visit.deed, HttpAction::Notify { is_forged: true, .. }) => {
                     return Err(format!("{} was accepted despite being forged", asked()));
                 }
-                // The organiser may apply the seat limit per email address.
+                // `address_limit` checks this refusal against the log.
                 Said::Refused(422, code) if matches!(visit.deed, HttpAction::Order(_)) && code == "address_limit" => {}
                 Said::Refused(status, code) if !may_refuse(&visit.deed, *status) => {
                     return Err(format!("{} was refused with {status} {code}", asked()));

@@ -98,7 +98,7 @@ impl Families {
             self.limits.insert(request.showtime, request.sale.seats_per_buyer_max);
         }
         if let (Ask::Shard(command), Err(Refusal::BuyerLimit { taken, .. })) = (&reported.ask, &reported.reply.result)
-            && let ShardCommand::HoldSeats(request) = &**command
+            && let Some(request) = super::hold_request(command)
             && let Some(sale) = self.sales.get(&request.showtime)
             && sale.holds.values().filter(|held| held.0 == request.user).map(|held| held.1).sum::<usize>()
                 < *taken as usize

@@ -93,6 +93,7 @@ fn requesting_user(reported: Option<&Told>) -> Option<UserId> {
     let Ask::Shard(command) = &reported?.ask else { return None };
     match &**command {
         ShardCommand::HoldSeats(request) => Some(request.user),
+        ShardCommand::HoldWithLatestTicket(request) => Some(request.user),
         ShardCommand::ExtendHold(request) => Some(request.user),
         ShardCommand::ChangeHold(request) => Some(request.user),
         ShardCommand::ReleaseHold(request) => Some(request.user),

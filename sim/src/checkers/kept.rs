@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::{OrderState as Seen, PaymentStatus};
 use vestibule_engine::{
     Event as Fact, HoldAnswer, HoldId, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome, ShardAnswer,
-    ShardQuery, UserId,
+    ShardQuery, ShowtimeId, UserId,
 };
 
 /// Checks that holds, orders and payments acknowledged over HTTP are durable.
@@ -27,6 +27,8 @@ pub struct Kept {
     given_up: BTreeSet<HoldId>,
     /// Orders with refunded seats according to the log.
     refunded: BTreeSet<OrderId>,
+    /// Showtimes cancelled according to the log. The engine refunds their orders.
+    cancelled: BTreeSet<ShowtimeId>,
 }
 
 impl Kept {
@@ -79,7 +81,7 @@ impl Kept {
         if Some(order.user) != user || order.hold != seen.hold || order.total.amount != seen.total {
             return Err(format!("{id} is stored as {order:?}, but {user:?} received {seen:?}"));
         }
-        let is_refunded = self.refunded.contains(&id);
+        let is_refunded = self.refunded.contains(&id) || self.cancelled.contains(&seen.showtime);
         let seats = &order.places.seats;
         if seats.iter().any(|seat| !seen.seats.contains(seat)) || !is_refunded && seats.len() != seen.seats.len() {
             return Err(format!("{id} has the seats {seats:?}, but the buyer was shown {:?}", seen.seats));
@@ -135,6 +137,9 @@ impl Checker for Kept {
             }
         }
         for record in look.played.iter().flat_map(|played| played.events()) {
+            if let Fact::ShowtimeCanceled { .. } = record.event {
+                self.cancelled.extend(record.showtime);
+            }
             if let Fact::HoldReleased { hold, .. } | Fact::HoldExpired { hold, .. } = &record.event {
                 self.ended.insert(*hold);
                 if matches!(record.event, Fact::HoldReleased { .. }) {

@@ -8,11 +8,13 @@
 
 mod moments;
 mod room;
+#[cfg(test)]
+pub(super) mod tests;
 
 use super::draw::shuffled_index;
 use super::inventory::Inventory;
 use super::outages::{DeadlineShift, check_end};
-use super::{Checker, Look};
+use super::{Checker, HoldRequest, Look, hold_request};
 use crate::history::Ask;
 pub use crate::moment::Moment;
 use crate::player::{Played, Told};
@@ -230,8 +232,10 @@ impl QueueModel {
             Event::QueueScheduled => self.wait(QueueState::Scheduled),
             Event::DrawPublished(bundle) => self.draw = Some((bundle.entrants, bundle.seed)),
             Event::QueueOpened => {
-                // Every opening starts with a full burst allowance, even after an undone opening.
-                self.calls.clear();
+                // An opening starts with a full burst, even after an undone one. Reopening a closed queue grants none.
+                if self.state != QueueState::Closed {
+                    self.calls.clear();
+                }
                 self.state = QueueState::Open;
                 for ticket in self.tickets.iter_mut().filter(|ticket| ticket.state == TicketState::Prequeue) {
                     ticket.state = TicketState::Waiting;
@@ -402,14 +406,12 @@ impl Lines {
                     request.user, ticket.number, ticket.state
                 ));
             }
-            (ShardCommand::HoldSeats(request), Err(Refusal::NotAdmitted))
-                if request.ticket.is_some()
-                    && self.check_shopper(request.showtime, request.user, request.ticket).is_ok() =>
-            {
-                return Err(format!(
-                    "{} was refused despite being admitted with ticket {:?}",
-                    request.user, request.ticket
-                ));
+            (command, Err(Refusal::NotAdmitted)) => {
+                if let Some((showtime, user, ticket @ Some(_))) = self.shopper(command)
+                    && self.check_shopper(showtime, user, ticket).is_ok()
+                {
+                    return Err(format!("{user} was refused despite being admitted with ticket {ticket:?}"));
+                }
             }
             _ => {}
         }
@@ -456,11 +458,13 @@ impl Lines {
                         (line.sale, line.stalled_since) = ((**sale).clone(), None);
                     }
                 }
-                (ShardCommand::HoldSeats(request), Event::SeatsHeld { hold, user, .. }) if *user == request.user => {
-                    self.check_shopper(request.showtime, request.user, request.ticket)?;
-                    self.tickets.insert(*hold, request.ticket);
-                    if let Some((line, number)) = self.lines.get_mut(&request.showtime).zip(request.ticket) {
-                        line.ticket(number)?.record_hold(record.at);
+                (command, Event::SeatsHeld { hold, user, .. }) => {
+                    if let Some((showtime, _, ticket)) = self.shopper(command).filter(|(_, asker, _)| asker == user) {
+                        self.check_shopper(showtime, *user, ticket)?;
+                        self.tickets.insert(*hold, ticket);
+                        if let Some((line, number)) = self.lines.get_mut(&showtime).zip(ticket) {
+                            line.ticket(number)?.record_hold(record.at);
+                        }
                     }
                 }
                 (ShardCommand::ChangeHold(request), Event::HoldChanged { added, .. })
@@ -481,6 +485,16 @@ impl Lines {
             self.event(group, record, Some(reported))?;
         }
         Ok(())
+    }
+
+    /// The showtime, buyer and queue ticket of a command that creates a hold.
+    fn shopper(&self, command: &ShardCommand) -> Option<(ShowtimeId, UserId, Option<TicketNumber>)> {
+        let HoldRequest { showtime, user, .. } = hold_request(command)?;
+        if let ShardCommand::HoldSeats(request) = command {
+            return Some((showtime, user, request.ticket));
+        }
+        let latest = self.lines.get(&showtime)?.tickets.iter().rposition(|ticket| ticket.user == user);
+        Some((showtime, user, latest.map(|index| TicketNumber(index as u64 + 1))))
     }
 
     fn check_shopper(&mut self, id: ShowtimeId, user: UserId, ticket: Option<TicketNumber>) -> Result<(), String> {
@@ -557,140 +571,5 @@ impl Checker for Lines {
             }
         }
         Ok(())
-    }
-}
-
-#[cfg(test)]
-pub(super) mod tests {
-    use super::super::stage::{Stage, StubReplica, joined};
-    use super::*;
-    use std::rc::Rc;
-    use vestibule_engine::{Admission, ClaimAdmission, JoinQueue, LEVEL_MAX, LeaveQueue, Millis, RaiseLevel};
-
-    /// Ten buyers join a queue with a burst of two, a rate of one per second and a concurrency limit of three. The
-    /// first buyer claims admission.
-    fn queue() -> (Stage, Look) {
-        let admission =
-            Admission { rate_per_minute: 60, active_max: 3, claim_ttl: Millis(5_000), session_ttl: Millis(9_000) };
-        let mut stage = Stage::new(Sale { admission, ..Sale::default() });
-        let showtime = stage.showtime();
-        let mut looks = vec![stage.open()];
-        for user in (1..=10).map(UserId) {
-            looks.push(stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user })));
-        }
-        let claim = ClaimAdmission { showtime, user: UserId(1), ticket: TicketNumber(1) };
-        looks.push(stage.run(ShardCommand::ClaimAdmission(claim)));
-        looks.extend((1..20).map(|second| stage.tick(second * 1_000)));
-        let look = joined(looks);
-        (stage, look)
-    }
-
-    fn check(change: impl FnOnce(&mut Vec<&mut EventRecord>)) -> Result<(), String> {
-        let (_, mut look) = queue();
-        let events = look.played.iter_mut().flat_map(|played| {
-            let due = played.due.iter_mut();
-            due.chain(played.commands.iter_mut().flat_map(|reported| &mut reported.events))
-        });
-        change(&mut events.filter(|record| record.event.kind().starts_with("queue.")).collect());
-        Lines::default().observe(&look)
-    }
-
-    fn find<'a, 'b>(events: &'a mut [&'b mut EventRecord], kind: &str, nth: usize) -> &'a mut &'b mut EventRecord {
-        events.iter_mut().filter(|record| record.event.kind() == kind).nth(nth).expect("the fixture emits this event")
-    }
-
-    #[test]
-    fn detects_invalid_queue_events() {
-        check(|_| {}).expect("the unmodified history is valid");
-        check(|events| {
-            let Event::QueueAdmitted { from, to, .. } = &mut find(events, "queue.admitted", 1).event else { return };
-            (*from, *to) = (*from + 1, *to + 1);
-        })
-        .expect_err("skipping a buyer must fail");
-        check(|events| {
-            let Event::QueueAdmitted { to, .. } = &mut find(events, "queue.admitted", 1).event else { return };
-            *to += 1;
-        })
-        .expect_err("admitting beyond the limits must fail");
-        check(|events| find(events, "queue.admitted", 1).at = Timestamp(1)).expect_err("exceeding the rate must fail");
-        check(|events| find(events, "queue.unclaimed", 0).at.0 -= 1_000).expect_err("a claim must not expire early");
-        check(|events| find(events, "queue.expired", 0).at.0 -= 1_000).expect_err("a session must not expire early");
-        check(|events| find(events, "queue.claimed", 0).at.0 += 6_000).expect_err("a late claim must fail");
-        check(|events| {
-            let Event::QueueJoined { ticket, .. } = &mut find(events, "queue.joined", 3).event else { return };
-            ticket.0 += 1;
-        })
-        .expect_err("a skipped ticket number must fail");
-        check(|events| find(events, "queue.opened", 0).event = Event::QueueClosed).expect_err("the queue is shut");
-    }
-
-    #[test]
-    fn detects_hold_without_admission() {
-        let (stage, look) = queue();
-        let mut checker = Lines::default();
-        checker.observe(&look).expect("the unmodified history is valid");
-        let showtime = stage.showtime();
-        checker.check_shopper(showtime, UserId(9), None).expect_err("shopping requires a ticket");
-        checker.check_shopper(showtime, UserId(9), Some(TicketNumber(9))).expect_err("a waiting ticket must not shop");
-        checker.check_shopper(showtime, UserId(9), Some(TicketNumber(1))).expect_err("another user's ticket must fail");
-    }
-
-    #[test]
-    fn detects_replica_queue_differing_from_log() {
-        let (mut stage, look) = queue();
-        let mut checker = Lines::default();
-        checker.observe(&look).expect("the unmodified history is valid");
-        let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect("the replica matches the log");
-        let showtime = stage.showtime();
-        stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(99) }));
-        checker.finish(&last).expect_err("a replica with an extra ticket must fail");
-        last.replicas.insert((1, stage.group()), Rc::new(StubReplica::default()));
-        checker.finish(&last).expect_err("an empty replica must fail");
-    }
-
-    /// Runs a sale under the newest rules, or under older rules presented to the checker as the newest.
-    pub(super) fn run_sale(is_new: bool, admission: Admission, script: impl Fn(&mut Stage) -> Vec<Look>) -> Look {
-        let sale = Sale { admission, seats_per_hold_max: 12, seats_per_buyer_max: 200, ..Sale::default() };
-        let mut stage = Stage::new(sale);
-        let raise = |to| ShardCommand::RaiseLevel(RaiseLevel { to, history: 1 });
-        let mut raised = stage.run(raise(if is_new { LEVEL_MAX } else { LEVEL_OF_PRESENCE - 1 }));
-        raised.played[0].commands[0].ask = Ask::Shard(Box::new(raise(LEVEL_MAX)));
-        let opened = stage.open();
-        joined([raised, opened].into_iter().chain(script(&mut stage)))
-    }
-
-    /// With a concurrency limit of one, the first buyer misses the call and rejoins while the second shops and a third
-    /// waits.
-    fn missed_call(stage: &mut Stage) -> Vec<Look> {
-        let showtime = stage.showtime();
-        let mut looks: Vec<Look> = (1..=3).map(|user| stage.join(user)).collect();
-        looks.push(stage.tick(6_000));
-        looks.extend([stage.claim(2, 2), stage.join(1)]);
-        stage.set_time(8_000);
-        let leave = LeaveQueue { showtime, user: UserId(2), ticket: TicketNumber(2) };
-        looks.extend([stage.run(ShardCommand::LeaveQueue(leave)), stage.tick(9_000)]);
-        looks
-    }
-
-    #[test]
-    fn detects_position_lost_after_missed_call() {
-        let (claim_ttl, session_ttl) = (Millis(5_000), Millis(600_000));
-        let admission = Admission { rate_per_minute: 6_000, active_max: 1, claim_ttl, session_ttl };
-        let look = run_sale(true, admission, missed_call);
-        Lines::default().observe(&look).expect("the unmodified history is valid");
-        let lost = Lines::default().observe(&run_sale(false, admission, missed_call)).expect_err("the ticket is lost");
-        assert!(lost.contains("lost their queue position"), "{lost}");
-
-        let mut overtaken = look;
-        let events = overtaken.played.iter_mut().flat_map(|played| {
-            let due = played.due.iter_mut();
-            due.chain(played.commands.iter_mut().flat_map(|reported| &mut reported.events))
-        });
-        let is_recall = |record: &&mut EventRecord| matches!(record.event, Event::QueueRecalled { .. });
-        let recall = { events }.find(is_recall).expect("the first buyer is called again");
-        recall.event = Event::QueueAdmitted { from: 3, to: 3, claim_by: Timestamp(99_000) };
-        let overtaken = Lines::default().observe(&overtaken).expect_err("the third buyer must not be overtaken");
-        assert!(overtaken.contains("missed an earlier admission"), "{overtaken}");
     }
 }

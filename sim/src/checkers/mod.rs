@@ -9,6 +9,7 @@
 //! been applied, and one gateway may lag behind another.
 
 pub mod acknowledged;
+mod address_limit;
 pub mod admitted;
 pub mod agreement;
 pub mod audits;
@@ -61,6 +62,6 @@ pub use crate::history::Sent;
 pub use crate::player::AppliedEntry;
 pub use checker::Checker;
 pub(crate) use checker::is_left_to_staff;
-use checker::{accepted_command, joined_waitlist, ordered_hold, taken_back, undone};
+use checker::{HoldRequest, accepted_command, hold_request, joined_waitlist, ordered_hold, taken_back, undone};
 pub use look::{Look, NodeLook, StateDigest};
 pub use panel::{Panel, Violation, all, finish, observe};

@@ -3,10 +3,10 @@
 use super::checker::Checker;
 use super::look::Look;
 use super::{
-    acknowledged, admitted, agreement, audits, cash_up, chains, contract, delivered, draw, durability, elections,
-    families, formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer, one_holder,
-    outcomes, owners, paid_once, passes, promo_codes, provider, reads, receipts, replay, seats, served, sessions,
-    tickets, views, waitlist,
+    acknowledged, address_limit, admitted, agreement, audits, cash_up, chains, contract, delivered, draw, durability,
+    elections, families, formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer,
+    one_holder, outcomes, owners, paid_once, passes, promo_codes, provider, reads, receipts, replay, seats, served,
+    sessions, tickets, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -77,6 +77,7 @@ pub fn all() -> Panel {
         Box::new(linearizable::Linearizable::default()),
         Box::new(durability::Durability::default()),
         Box::new(contract::Contract),
+        Box::new(address_limit::AddressLimit::default()),
         Box::new(served::Served),
         Box::new(one_answer::OneAnswer::default()),
         Box::new(one_holder::OneHolder::default()),

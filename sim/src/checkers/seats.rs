@@ -168,8 +168,7 @@ impl Checker for Seats {
                     // A replayed reply describes an earlier state, but carries the position of the retry.
                     Ok(_) if reply.replayed => {}
                     Ok(Outcome::Held { hold }) => {
-                        let is_new =
-                            matches!(&call.ask, Ask::Shard(request) if matches!(**request, ShardCommand::HoldSeats(_)));
+                        let is_new = matches!(&call.ask, Ask::Shard(request) if super::hold_request(request).is_some());
                         self.hold(hold, at.index, is_new)?;
                     }
                     Ok(Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. }) => {

@@ -5,15 +5,27 @@
 //! One gateway may lag behind another. Views from the same gateway process must therefore be monotonic, while other
 //! views are compared by the last event that they include.
 
-use super::{Checker, Look};
-use crate::history::Ask;
+use super::{Checker, Look, accepted_command};
 use crate::visits::{Event, HttpAction, LineSeen, Said, TicketSeen, Visit};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::time::Duration;
 use vestibule_client::TicketState;
-use vestibule_engine::{ShardCommand, ShowtimeId, TicketId, UserId};
+use vestibule_engine::{Event as Fact, Sequence, ShardCommand, ShowtimeId, TicketId, UserId};
+
+/// How long a replica that has lost its leader may still serve reads.
+const STALENESS_MAX: Duration = Duration::from_secs(5);
 
 /// An HTTP client, a gateway with its start count, and a showtime.
 type ViewerKey = (String, (usize, u64), ShowtimeId);
+
+/// The period from an undone opening to the next opening. The queue has no entrants then, and shows no positions, even
+/// to buyers who remain called or admitted.
+struct Undone {
+    /// The showtime's events during the period.
+    events: Range<Sequence>,
+    reopened_at: Option<Duration>,
+}
 
 /// Checks that the tickets and queue views that buyers see are consistent and never move back.
 #[derive(Default)]
@@ -26,12 +38,43 @@ pub struct Tickets {
     /// The observed views of each queue, by sequence number.
     lines: BTreeMap<ShowtimeId, BTreeMap<u64, LineSeen>>,
     last: BTreeMap<ViewerKey, u64>,
-    /// Queues whose early opening was undone. They show no positions, even to buyers who remain called or admitted.
-    undone: BTreeSet<ShowtimeId>,
+    undone: BTreeMap<ShowtimeId, Vec<Undone>>,
 }
 
 impl Tickets {
-    fn ticket(&mut self, seen: &TicketSeen, user: UserId) -> Result<(), String> {
+    fn track_openings(&mut self, look: &Look) {
+        for played in &look.played {
+            for record in played.due.iter().filter(|record| record.event == Fact::QueueOpened) {
+                self.reopen(record.showtime, record.sequence, look.at);
+            }
+            for reported in &played.commands {
+                if let Some(ShardCommand::AwaitOpening(request)) = accepted_command(reported)
+                    && let Some(first) = reported.events.first()
+                {
+                    let undone = Undone { events: first.sequence..Sequence::MAX, reopened_at: None };
+                    self.undone.entry(request.showtime).or_default().push(undone);
+                }
+                for record in reported.events.iter().filter(|record| record.event == Fact::QueueOpened) {
+                    self.reopen(record.showtime, record.sequence, look.at);
+                }
+            }
+        }
+    }
+
+    fn reopen(&mut self, showtime: Option<ShowtimeId>, sequence: Sequence, at: Duration) {
+        let periods = showtime.and_then(|showtime| self.undone.get_mut(&showtime)).into_iter().flatten();
+        for undone in periods.filter(|undone| undone.reopened_at.is_none()) {
+            (undone.events.end, undone.reopened_at) = (sequence, Some(at));
+        }
+    }
+
+    /// A ticket has no sequence number, so its age is bounded by the time of the request.
+    fn may_show_undone(&self, showtime: ShowtimeId, asked_at: Duration) -> bool {
+        let last = self.undone.get(&showtime).and_then(|periods| periods.last());
+        last.is_some_and(|undone| undone.reopened_at.is_none_or(|at| asked_at <= at + STALENESS_MAX))
+    }
+
+    fn ticket(&mut self, seen: &TicketSeen, user: UserId, asked_at: Duration) -> Result<(), String> {
         let id = seen.ticket;
         if seen.number != id.number.0 || seen.number == 0 {
             return Err(format!("{id} has the wrong ticket number {}", seen.number));
@@ -42,7 +85,7 @@ impl Tickets {
         }
         let Some(place) = seen.place else {
             let has_turn = matches!(seen.state, TicketState::Called | TicketState::Shopping | TicketState::Done);
-            return if has_turn && !self.undone.contains(&id.showtime) {
+            return if has_turn && !self.may_show_undone(id.showtime, asked_at) {
                 Err(format!("{id} is {:?} without a queue position", seen.state))
             } else {
                 Ok(())
@@ -78,13 +121,14 @@ impl Tickets {
         let looks = self.lines.entry(seen.showtime).or_default();
         // A draw that waits for public randomness may fix its entrants without an event. A queue whose opening was
         // undone has no entrants.
-        let is_undone = self.undone.contains(&seen.showtime);
+        let periods = self.undone.get(&seen.showtime).map_or(&[][..], Vec::as_slice);
+        let is_undone = |view: &LineSeen| periods.iter().any(|undone| undone.events.contains(&view.sequence));
         let is_before = |one: &LineSeen, other: &LineSeen| {
             one.cursor <= other.cursor
                 && one.joined <= other.joined
                 && (one.entrants <= other.entrants
                     || one.sequence == other.sequence
-                    || is_undone && other.entrants == 0)
+                    || is_undone(other) && other.entrants == 0)
         };
         let before = looks.range(..=seen.sequence).next_back().map(|(_, look)| look);
         let after = looks.range(seen.sequence..).next().map(|(_, look)| look);
@@ -118,14 +162,7 @@ impl Checker for Tickets {
     }
 
     fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for reported in look.played.iter().flat_map(|played| &played.commands) {
-            if let Ask::Shard(command) = &reported.ask
-                && let ShardCommand::AwaitOpening(request) = &**command
-                && reported.reply.result.is_ok()
-            {
-                self.undone.insert(request.showtime);
-            }
-        }
+        self.track_openings(look);
         for event in &look.visits {
             let Event::Ended { visit, said, through, .. } = event else { continue };
             let checked = match (&visit.deed, said, visit.user) {
@@ -133,9 +170,9 @@ impl Checker for Tickets {
                     Err(format!("the request for {asked} returned a different ticket, {}", seen.ticket))
                 }
                 (HttpAction::Join(_), Said::Ticket(seen), Some(user)) => {
-                    self.ticket(seen, user).and_then(|()| self.use_ticket(seen.ticket, user))
+                    self.ticket(seen, user, visit.at).and_then(|()| self.use_ticket(seen.ticket, user))
                 }
-                (HttpAction::SeeTicket(_), Said::Ticket(seen), Some(user)) => self.ticket(seen, user),
+                (HttpAction::SeeTicket(_), Said::Ticket(seen), Some(user)) => self.ticket(seen, user, visit.at),
                 (HttpAction::Claim(ticket), Said::Admitted(_), Some(user)) => self.use_ticket(*ticket, user),
                 (HttpAction::SeeLine(showtime), Said::Line(seen), _) if *showtime == seen.showtime => {
                     self.check_queue_view(visit, *through, seen)
@@ -153,9 +190,9 @@ impl Checker for Tickets {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{blank_visit, visit_of, visited};
+    use super::super::stage::{Stage, blank_visit, joined, visit_of, visited};
     use super::*;
-    use vestibule_engine::{GroupId, TicketNumber, Timestamp};
+    use vestibule_engine::{AwaitOpening, GroupId, OpenQueue, Sale, TicketNumber, Timestamp};
 
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
 
@@ -179,6 +216,40 @@ mod tests {
         check(&[(user, action.clone(), Said::Ticket(other.clone()))]).expect_err("the ticket number must match");
         (other.number, other.state) = (1, TicketState::Called);
         check(&[(user, action, Said::Ticket(other))]).expect_err("a called ticket needs a position");
+    }
+
+    /// A checker that saw an opening, its undoing and, optionally, the next opening. Also returns the last event.
+    fn after_undo(is_reopened: bool) -> (Tickets, Sequence) {
+        let mut stage = Stage::new(Sale::default());
+        let mut looks = vec![stage.open(), stage.run(ShardCommand::AwaitOpening(AwaitOpening { showtime: SHOWTIME }))];
+        looks.extend(is_reopened.then(|| stage.run(ShardCommand::OpenQueue(OpenQueue { showtime: SHOWTIME }))));
+        let (mut checker, look) = (Tickets::default(), joined(looks));
+        checker.observe(&look).expect("the log alone breaks no rule");
+        let last = look.played.iter().flat_map(|played| played.events()).last();
+        (checker, last.expect("an opening emits an event").sequence)
+    }
+
+    #[test]
+    fn called_ticket_may_lack_a_position_only_until_the_next_opening() {
+        let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(1) };
+        let called = TicketSeen { ticket, number: 1, state: TicketState::Called, place: None };
+        let check = |is_reopened, secs| after_undo(is_reopened).0.ticket(&called, UserId(1), Duration::from_secs(secs));
+        check(false, 60).expect("the opening is still undone");
+        check(true, 5).expect("a lagging replica may not have the next opening yet");
+        check(true, 6).expect_err("a position must return with the next opening");
+    }
+
+    #[test]
+    fn entrants_may_fall_to_zero_only_until_the_next_opening() {
+        let check = |is_reopened| {
+            let (mut checker, last) = after_undo(is_reopened);
+            [(1, 5), (last, 0)].into_iter().try_for_each(|(sequence, entrants)| {
+                let view = LineSeen { showtime: SHOWTIME, sequence, cursor: 0, joined: 9, entrants };
+                checker.check_queue_view(&blank_visit(), None, &view)
+            })
+        };
+        check(false).expect("an undone opening has no entrants");
+        check(true).expect_err("a reopened queue must have its entrants");
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! `vestibule-sim meta`: the determinism check.
+//! `vestibule-sim determinism`: the determinism check.
 
 use super::process;
 use std::process::ExitCode;
@@ -44,7 +44,7 @@ pub(crate) fn main(args: &Args) -> ExitCode {
             }
         }
     }
-    if bad == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    process::conclude(bad == 0)
 }
 
 /// The result of one run in a child process.
@@ -59,7 +59,7 @@ struct RunOutput {
 fn run_once(seed: u64, timeout: Duration) -> std::io::Result<RunOutput> {
     let file = std::env::temp_dir().join(format!("vestibule-sim-{}-{seed}.trace", std::process::id()));
     let mut command = process::seed_command(seed)?;
-    command.arg("--trace").arg(&file);
+    command.args(["--stats", "--trace"]).arg(&file);
     let output = process::RunProcess::begin(command)?.wait(timeout);
     let trace = std::fs::read_to_string(&file);
     // The file may not exist.

@@ -4,7 +4,7 @@
 //! a coloured stripe is a group that the node leads, red is a fault, and grey is a process that is down.
 
 use super::play::{Planting, Program, RunSelector};
-use super::process::{commit, typed};
+use super::process::{commit, conclude, typed};
 use crate::story::page::{self, Heading};
 use crate::story::{TraceIndex, brief};
 use crate::trace::{Annotation, Line, Trace};
@@ -71,7 +71,7 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
         let story = story.as_deref().map(brief);
         program.execute(run, move |trace, _| teller.clone().show(trace, story.as_deref()))?
     };
-    Ok(summary.inspect(|_| say!("passed")).map_or(ExitCode::FAILURE, |_| ExitCode::SUCCESS))
+    Ok(conclude(summary.is_some()))
 }
 
 /// Makes lines of a trace readable.

@@ -7,6 +7,7 @@ macro_rules! say {
     };
 }
 
+mod coverage;
 mod determinism;
 mod explain;
 mod folder;
@@ -48,7 +49,7 @@ impl Simulation {
         Self(Program { take_over, own: Default::default(), settings: "" })
     }
 
-    /// Sets defaults for every run, one per line in scenario syntax, such as `line = none`. A scenario may override
+    /// Sets defaults for every run, one per line in scenario syntax, such as `queue = none`. A scenario may override
     /// them.
     pub fn settings(mut self, settings: &'static str) -> Self {
         self.0.settings = settings;
@@ -97,7 +98,7 @@ impl Simulation {
             Command::Sweep(args) => sweep::main(&args, &self.0),
             Command::Words => Ok(syntax::main()),
             Command::Meta(args) => Ok(determinism::main(&args)),
-            Command::Mutants(args) => Ok(mutants::main(&args)),
+            Command::Mutants(args) => mutants::main(&args),
         });
         done.unwrap_or_else(|error| {
             eprintln!("{error}");
@@ -145,10 +146,12 @@ enum Command {
     /// Runs many seeds, each in its own process, and reports coverage.
     Sweep(sweep::Args),
     /// Prints the scenario syntax.
+    #[command(visible_alias = "syntax")]
     Words,
     /// Checks determinism: runs each seed in two processes and compares the traces byte for byte.
+    #[command(visible_alias = "determinism")]
     Meta(determinism::Args),
-    /// Mutation testing: enables each planted bug and runs seeds until it is caught. Needs the build from `just
+    /// Mutation testing: enables each planted bug and replays the run that catches it. Needs the build from `just
     /// mutants`.
     Mutants(mutants::Args),
 }

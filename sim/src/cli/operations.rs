@@ -28,8 +28,6 @@ const BY_OTHERS: &[&str] = &[
     // Sent by gateways for shops that use the API.
     "PlaceReferencedOrder",
     "SetReturnUrl",
-    // Sent by gateways for browsers.
-    "HoldWithLatestTicket",
     // Sent by nodes as time passes.
     "Tick",
     // Sent by `ctl backup`.

@@ -1,12 +1,12 @@
 //! Selects a run and executes it in this process.
 
-use super::process::{commit, quoted, typed};
+use super::process::{commit, conclude, quoted, typed};
 use crate::extension::Extensions;
 use crate::plan::Plan;
 use crate::scenario::{SCENARIOS, Script};
 use crate::sentence::Span;
 use crate::story::brief;
-use crate::trace::{Annotation, Journal, Trace};
+use crate::trace::{Annotation, Journal, Line, Trace};
 use crate::world::{SALE, Summary, World};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
@@ -70,6 +70,10 @@ impl Run {
         if self.plan.clerks > 0 {
             say!("  box office: {} clerks at each gateway", self.plan.clerks);
         }
+        if self.plan.browsers > 0 {
+            say!("  pages: {} buyers", self.plan.browsers);
+        }
+        self.plan.adapter.into_iter().for_each(|service| say!("  payment adapter: {service:?}"));
     }
 
     /// The arguments of a command for this run.
@@ -79,6 +83,11 @@ impl Run {
 }
 
 impl Program {
+    /// Whether the program has neither settings nor hosts of its own.
+    pub(super) fn is_plain(&self) -> bool {
+        self.settings.is_empty() && self.own.services.is_empty() && self.own.workloads.is_empty()
+    }
+
     /// The run of a seed, or of a scenario if one is named.
     pub(super) fn choose(&self, which: &RunSelector) -> Result<Run, String> {
         let (given, scenario) = (which.seed.or(which.named_seed), which.scenario.as_deref());
@@ -88,9 +97,12 @@ impl Program {
             None => Script::of_seed(seed),
             Some(name) => Script::parse(&read_scenario(name)?).map_err(in_it)?,
         };
+        // A custom simulation has these only if its settings ask for them.
         if scenario.is_none() && !self.settings.is_empty() {
-            // A custom simulation has clerks only if its settings ask for them.
             script.settings.remove("clerks");
+        }
+        if scenario.is_none() && !self.is_plain() {
+            script.settings.retain(|name, _| !["adapter", "browsers"].contains(name));
         }
         script.settings.extend(scenario.and(given).map(|luck| ("seed", luck.to_string())));
         for (setting, value) in Script::parse(self.settings)?.settings {
@@ -122,6 +134,7 @@ impl Program {
         })?;
         let seen = trace.clone();
         let end = Arc::new(move |failure: Option<&str>| {
+            failure.into_iter().for_each(|failure| seen.note_failure(failure));
             let shown = show(&seen, failure);
             failure.into_iter().for_each(|failure| print_failure(&run, &seen, failure));
             shown
@@ -132,6 +145,7 @@ impl Program {
             let shown = at_panic(Some(&format!("panic: {}", panic.to_string().replacen('\n', " ", 1))));
             // Standard error may be closed.
             let _ = writeln!(io::stderr(), "{backtrace}{}", shown.err().unwrap_or_default());
+            conclude(false);
             std::process::exit(1);
         }));
         // The operating system's random numbers come from the seed, and its clocks show simulated time.
@@ -158,6 +172,11 @@ fn read_scenario(name: &str) -> Result<String, String> {
     }
 }
 
+/// Formats a line with its time since the start of the sale, which is how scenarios count.
+pub(super) fn in_sale_time(line: &Line, trace: &Trace) -> Line {
+    Line { at: line.at.saturating_sub(trace.beginning_of(SALE).unwrap_or_default()), ..line.clone() }
+}
+
 /// Prints how and when a run failed, the preceding faults, and follow-up commands. `verdict` parses these lines.
 fn print_failure(run: &Run, trace: &Trace, failure: &str) {
     say!("FAILED {}", brief(failure));
@@ -167,12 +186,14 @@ fn print_failure(run: &Run, trace: &Trace, failure: &str) {
     let lines = trace.lines();
     let faults = trace.marks().into_iter().filter(|(_, mark)| matches!(mark, Annotation::Fault { .. }));
     let faults: Vec<usize> = faults.map(|(index, _)| index).collect();
-    say!("latest faults:{}", if faults.is_empty() { " none" } else { "" });
-    faults[faults.len().saturating_sub(LATEST_FAULTS)..].iter().for_each(|index| say!("{}", lines[*index]));
+    say!("latest faults, by their time in the sale:{}", if faults.is_empty() { " none" } else { "" });
+    faults[faults.len().saturating_sub(LATEST_FAULTS)..]
+        .iter()
+        .for_each(|index| say!("{}", in_sale_time(&lines[*index], trace)));
     say!("commit: {}", commit());
     say!("replay: {}", typed(&run.command("run")));
     say!("explain: {}", typed(&format!("{} --html run.html", run.command("explain"))));
-    if !failure.starts_with("void") {
+    if !failure.starts_with("inconclusive") {
         say!("shrink: {}", typed(&run.command("shrink")));
     }
 }

@@ -6,7 +6,7 @@ use std::fmt;
 use std::io::{self, Write as _};
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Output, Stdio};
+use std::process::{Child, Command, ExitCode, Output, Stdio};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
@@ -14,6 +14,12 @@ use std::time::Duration;
 pub(super) fn say(line: fmt::Arguments<'_>) {
     // An error means that the pipe is closed. The exit status still reports the result.
     let _ = writeln!(io::stdout(), "{line}");
+}
+
+/// Prints the last line of a command's output, and returns its exit status.
+pub(super) fn conclude(has_passed: bool) -> ExitCode {
+    say!("{}", if has_passed { "PASS" } else { "FAIL" });
+    if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 /// The commit of this build, marked if the working tree was dirty.

@@ -69,7 +69,7 @@ pub(super) fn main(path: &Path, first: u64, bounds: &Bounds) -> io::Result<ExitC
         }
     }
     print_streak(&folder);
-    Ok(if has_failed { ExitCode::FAILURE } else { ExitCode::SUCCESS })
+    Ok(process::conclude(!has_failed))
 }
 
 fn print_streak(folder: &Folder) {

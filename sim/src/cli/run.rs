@@ -1,6 +1,8 @@
 //! `vestibule-sim run`: runs one seed or scenario.
 
-use super::play::{Planting, Program, RunSelector};
+use super::coverage::{COUNTERS, category};
+use super::play::{Planting, Program, RunSelector, in_sale_time};
+use super::process::conclude;
 use crate::plan::{Step, When};
 use crate::scenario::{SCENARIOS, Script};
 use crate::sentence::{Meaning, Sentence, Span};
@@ -21,6 +23,9 @@ pub(crate) struct Args {
     /// Writes a scenario that reproduces this run, with every fault as a step.
     #[arg(long, value_name = "FILE")]
     as_scenario: Option<PathBuf>,
+    /// Also prints the final states and all counters.
+    #[arg(long)]
+    stats: bool,
     #[command(flatten)]
     planting: Planting,
 }
@@ -42,54 +47,66 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
         let lines = trace.lines();
         trace_file.iter().try_for_each(|file| write(file, lines.iter().map(|line| format!("{line}\n")).collect()))?;
         scenario_file.iter().try_for_each(|file| write(file, reproduction_script(&script, lull, trace).to_string()))?;
-        // Print met expectations and deviations from the scenario.
-        let is_news = |what: &str| ["TRUE", "WAITS", "GIVES UP"].iter().any(|word| what.starts_with(word));
-        lines.iter().filter(|line| is_news(&line.what)).for_each(|line| say!("{line}"));
+        // Print the scenario's progress, and deviations from it.
+        let is_news = |what: &str| ["TRUE", "TRIGGER", "WAITS", "GIVES UP"].iter().any(|word| what.starts_with(word));
+        lines.iter().filter(|line| is_news(&line.what)).for_each(|line| say!("{}", in_sale_time(line, trace)));
         say!("trace {}: {} lines, {} bytes read from the network", trace.digest(), lines.len(), trace.wire_bytes());
         Ok(())
     })?;
-    Ok(summary.inspect(report).map_or(ExitCode::FAILURE, |_| ExitCode::SUCCESS))
+    if let Some(summary) = &summary {
+        say!("passed: {} simulated milliseconds", summary.elapsed.as_millis());
+        if args.stats {
+            print_stats(summary);
+        }
+    }
+    Ok(conclude(summary.is_some()))
 }
 
 /// Builds a script that reproduces a finished run, with its random faults as explicit steps and the same sale duration.
 fn reproduction_script(script: &Script, lull: Duration, trace: &Trace) -> Script {
     let start = trace.beginning_of(SALE).unwrap_or(trace.last_step());
-    let is_fault = |meaning| matches!(meaning, Meaning::Fault(_));
     let drawn = trace.random_faults().into_iter().filter_map(|(at, text)| {
-        Some(Step { when: When::At(at), sentence: Sentence::read(&text, None, is_fault).ok()? })
+        Some(Step { when: When::At(at), trigger: None, sentence: Sentence::read(&text, None, Meaning::is_fault).ok()? })
     });
     let mut written = script.clone();
     written.settings.remove("faults");
     for step in drawn {
-        let is_later = |other: &Step| matches!(other.when, When::At(at) if Some(at) > step.when.time());
+        let is_later = |other: &Step| matches!(other.when, When::At(_)) && other.time() > step.time();
         written.steps.insert(written.steps.iter().position(is_later).unwrap_or(written.steps.len()), step);
     }
     let sale = (end_of_faults(trace).unwrap_or(trace.last_step()) - start).max(written.last_time().unwrap_or_default());
-    let written = written.with("sale", Span(sale)).with("thorough", "no");
-    if lull.is_zero() { written } else { written.with("lull", Span(lull)) }
+    let written = written.with("sale", Span(sale)).with("run until covered", "no");
+    if lull.is_zero() { written } else { written.with("quiet period", Span(lull)) }
 }
 
-/// Prints the result. `sweep` parses these lines.
-fn report(summary: &Summary) {
-    say!("passed: {} simulated milliseconds", summary.elapsed.as_millis());
+/// Prints the final states, and the categories of counters that are not empty. `sweep` parses these lines.
+fn print_stats(summary: &Summary) {
     for (group, (index, digest)) in &summary.states {
         say!("  {group} at entry {index}, state {digest}");
     }
-    say!("done:{}", list(&summary.operations));
-    say!("refused:{}", list(&summary.refusals));
-    say!("unanswered: calls={}", summary.unanswered.len());
-    say!("visits:{}", list(&summary.visits));
-    say!("visits unanswered: calls={}", summary.visits_unanswered);
-    say!("faults:{}", list(&summary.faults));
-    say!("edges passed:{}", list(&summary.passed));
-    say!("edges:{}", list(&summary.edges));
-    say!("forgotten:{}", list(&summary.forgotten));
-    say!("webhooks:{}", list(&summary.webhooks));
-    say!("upgrades:{}", list(&summary.upgrades));
-    say!("relays:{}", list(&summary.relays));
-    say!("moments:{}", list(&summary.moments));
+    let unanswered =
+        BTreeMap::from([("calls", summary.unanswered.len() as u64), ("HTTP-requests", summary.visits_unanswered)]);
+    for (category, counts) in [
+        (category::SUCCEEDED, list(&summary.operations)),
+        ("refused", list(&summary.refusals)),
+        ("unanswered", list(&unanswered)),
+        (category::HTTP, list(&summary.visits)),
+        (category::FAULTS, list(&summary.faults)),
+        (category::CRASH_POINTS, list(&summary.passed)),
+        (category::CRASHES, list(&summary.edges)),
+        (category::EVICTED, list(&summary.forgotten)),
+        (category::PROVIDER, list(&summary.webhooks)),
+        (category::UPGRADES, list(&summary.upgrades)),
+        (category::RELAYS, list(&summary.relays)),
+        ("coverage probes", list(&summary.moments)),
+    ] {
+        if !counts.is_empty() {
+            say!("{COUNTERS}{category}:{counts}");
+        }
+    }
 }
 
 fn list<K: ToString>(counts: &BTreeMap<K, u64>) -> String {
-    counts.iter().map(|(name, count)| format!(" {}={count}", name.to_string())).collect()
+    let counted = counts.iter().filter(|(_, count)| **count > 0);
+    counted.map(|(name, count)| format!(" {}={count}", name.to_string().replace(' ', "-"))).collect()
 }

@@ -148,8 +148,8 @@ impl<'a> Shrinker<'a> {
 
     fn size(&self) -> String {
         let (options, steps) = (&self.plan.options, &self.script.steps);
-        let faults = steps.iter().filter(|step| step.sentence.kind().is_some()).count();
-        let buyers = options.buyers * options.gateways + options.web.visitors * options.web.hosts;
+        let faults = steps.iter().filter(|step| step.sentence.meaning.is_fault()).count();
+        let buyers = options.buyers * options.gateways + options.web.visitors * options.web.hosts + self.plan.browsers;
         format!("faults: {faults}, buyers: {buyers}, sale: {}", Span(self.plan.sale))
     }
 

@@ -5,7 +5,7 @@
 
 use crate::plan::{Plan, Step, When};
 use crate::scenario::Script;
-use crate::sentence::{Meaning, Span};
+use crate::sentence::Span;
 use std::time::Duration;
 
 /// A smaller scenario, and what was changed.
@@ -18,7 +18,7 @@ pub(super) struct Candidate {
 const SPAN_MIN: Duration = Duration::from_millis(250);
 
 fn is_fault(step: &Step) -> bool {
-    matches!(step.sentence.meaning, Meaning::Fault(_))
+    step.sentence.meaning.is_fault()
 }
 
 /// All candidates, largest reduction first.
@@ -36,7 +36,7 @@ pub(super) fn candidates(script: &Script, plan: &Plan) -> Vec<Candidate> {
     let mut all: Vec<Candidate> =
         sizes.filter(|size| *size > 0).flat_map(|size| faults.chunks(size)).map(without).collect();
     all.extend(fewer(script, plan));
-    if faults.len() == script.steps.len() {
+    if script.steps.iter().all(|step| is_fault(step) && step.trigger.is_none()) {
         all.extend(shorter(script, plan));
     }
     all
@@ -51,6 +51,8 @@ fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
         ("visitor machines", options.web.hosts, 1),
         ("gateways", options.gateways, 1),
         ("clerks", plan.clerks, 0),
+        ("browsers", plan.browsers, 0),
+        ("accounts", options.accounts, 0),
         ("relays", options.relays, 0),
         ("showtimes", options.showtimes, 1),
         ("groups", options.groups as usize, 1),
@@ -69,10 +71,12 @@ fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
         ("upgrade", "no", options.upgrade.is_some()),
         ("clocks", "right", options.base_skew_ms.iter().any(|skew| *skew != 0)),
         ("organiser", "idle", !plan.is_organiser_idle),
+        ("staff", "no", plan.has_staff),
+        ("adapter", "simulated", plan.adapter.is_some()),
         ("provider", "reliable", is_unset("provider")),
         ("tuning", "usual", is_unset("tuning")),
-        ("line", "none", is_unset("line")),
-        ("lull", "0 s", !plan.lull.is_zero()),
+        ("queue", "none", is_unset("queue")),
+        ("quiet period", "0 s", !plan.lull.is_zero()),
     ];
     values.extend(
         plainer.into_iter().filter(|(.., is_other)| *is_other).map(|(name, value, _)| (name, value.to_owned())),
@@ -110,7 +114,7 @@ fn shorter(script: &Script, plan: &Plan) -> Vec<Candidate> {
 /// Truncates the script at the time of the failure.
 pub(super) fn cut(script: &Script, plan: &Plan, failure: Duration) -> Script {
     let mut cut = script.clone();
-    cut.steps.retain(|step| !is_fault(step) || step.when.time().is_none_or(|time| time <= failure));
+    cut.steps.retain(|step| !is_fault(step) || step.time().is_none_or(|time| time <= failure));
     let needed = failure.max(cut.last_time().unwrap_or_default());
     if needed < plan.sale { cut.with("sale", Span(needed)) } else { script.clone() }
 }

@@ -1,14 +1,11 @@
 //! `vestibule-sim sweep`: runs many seeds, each in its own process.
 
-use super::operations::operations;
+use super::coverage::Coverage;
 use super::play::{Planting, Program, RunSelector};
 use super::process::{self, RunProcess, now};
 use super::resume_sweep;
 use super::verdict::simulated_ms;
-use crate::faults::{EDGE_EVERY, KINDS};
-use crate::power::EDGES;
 use indicatif::{ProgressBar, ProgressStyle};
-use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::{IsTerminal as _, stderr};
 use std::ops::Range;
@@ -48,107 +45,19 @@ pub(crate) struct Args {
     /// With --into: minutes to spend shrinking each failing seed.
     #[arg(long, default_value_t = 10, requires = "into")]
     shrink_minutes: u64,
+    /// Also prints the sums of all counters.
+    #[arg(long, conflicts_with = "into")]
+    stats: bool,
     #[command(flatten)]
     planting: Planting,
 }
 
 /// A sweep with at least this many seeds fails unless every kind of fault and call occurred.
 const COMPLETE_MIN: u64 = 60;
-/// This many consecutive seeds target every crash point twice.
-const EDGES_MIN: u64 = 2 * EDGE_EVERY * EDGES.len() as u64;
 /// With `--seeds-max`, seeds are added this many at a time.
 const SEEDS_ADDED: u64 = 10;
 /// Without a terminal, a line is printed after this many seeds.
 const LINE_EVERY: u64 = 10;
-/// Calls over HTTP that must be answered at least once.
-const VISITS: &[&str] = &[
-    "Cancel",
-    "Claim",
-    "DeafEar",
-    "Extend",
-    "Guest",
-    "Hold",
-    "Join",
-    "Leave",
-    "Notify",
-    "Notify-refused",
-    "Order",
-    "Organise",
-    "Pay",
-    "Refund",
-    "Release",
-    "Rush",
-    "SeeDraw",
-    "SeeHealth",
-    "SeeHold",
-    "SeeLedger",
-    "SeeLine",
-    "SeeOrder",
-    "SeeReceipt",
-    "SeeSeats",
-    "SeeTicket",
-    "SlowBody",
-    "SlowHead",
-];
-
-/// The counters to sum, identified by their labels in the output of `run`.
-const COUNTED: [&str; 13] = [
-    "done",
-    "refused",
-    "unanswered",
-    "visits",
-    "visits unanswered",
-    "faults",
-    "edges passed",
-    "edges",
-    "forgotten",
-    "webhooks",
-    "upgrades",
-    "relays",
-    "moments",
-];
-
-/// Evictions that must occur at least once.
-const EVICTIONS: &[&str] = &["events", "requests-asked-again"];
-
-/// Payment events that must occur at least once. See `Webhooks::counts` and `Books::counts`.
-const WEBHOOKS: &[&str] = &[
-    "late",
-    "notice-twice",
-    "page-ended",
-    "page-paid",
-    "refund",
-    "refund-failed",
-    "repeated",
-    "second-click",
-    "too-slow",
-];
-
-/// Upgrade events that must occur at least once. See `Upgrades::counts`.
-const UPGRADES: &[&str] =
-    &["back", "dead-ticket", "forward", "led-by-new", "led-by-old", "new-ticket", "raised-in-sale"];
-
-/// Relay events that must occur at least once. See `Relays::counts`.
-const RELAYS: &[&str] = &["crashed-after-sending", "parked", "repeated", "retried", "taken-over"];
-
-/// Box office cases that must occur at least once. See `BoxOfficeCases`.
-const BOX_OFFICE: &[&str] = &[
-    "box-office/blocked-seat-sold",
-    "box-office/code-used-up",
-    "box-office/credit-note-read",
-    "box-office/exchange-paid",
-    "box-office/exchange-refunded",
-    "box-office/exchange-waived",
-    "box-office/late-payment-with-code",
-    "box-office/order-with-code",
-    "box-office/order-with-type",
-    "box-office/sale-cash",
-    "box-office/sale-complimentary",
-    "box-office/sale-invoice",
-    "box-office/sale-terminal",
-    "box-office/void",
-];
-
 /// The results of all seeds together.
 struct Totals {
     bar: ProgressBar,
@@ -156,8 +65,7 @@ struct Totals {
     begun: Duration,
     played: u64,
     simulated_ms: u64,
-    /// Counters by category, then by name.
-    counts: BTreeMap<String, BTreeMap<String, u64>>,
+    coverage: Coverage,
     failures: Vec<(u64, String)>,
 }
 
@@ -179,7 +87,8 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     loop {
         while playing.len() < args.jobs.max(1) && deadline.is_none_or(|deadline| now() < deadline) {
             let Some(seed) = seeds.next() else { break };
-            let args = ["run".to_owned(), "--seed".to_owned(), seed.to_string()].into_iter().chain(scenario.clone());
+            let args =
+                ["run", "--stats", "--seed", &seed.to_string()].map(str::to_owned).into_iter().chain(scenario.clone());
             match process::self_command(args).and_then(RunProcess::begin) {
                 Ok(begun) => playing.push((seed, begun)),
                 Err(error) => totals.fail(seed, error.to_string()),
@@ -206,10 +115,15 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
         playing = left;
         std::thread::sleep(process::PAUSE);
     }
+    if args.stats {
+        totals.bar.finish_and_clear();
+        totals.coverage.print();
+        totals.missing().iter().filter(|_| run.is_none()).for_each(|what| say!("          0  {what}"));
+    }
     // A scenario or custom settings may make the standard coverage unreachable.
     Ok(totals.report(
         seeds,
-        program.settings.is_empty() && run.is_none(),
+        program.is_plain() && run.is_none(),
         &run.map_or("run".to_owned(), |run| run.command("run")),
     ))
 }
@@ -219,7 +133,7 @@ impl Totals {
         let bar = if stderr().is_terminal() { ProgressBar::new(of) } else { ProgressBar::hidden() };
         let style = ProgressStyle::with_template("{bar:40} {pos}/{len} seeds, {elapsed} of {duration}  {msg}");
         bar.set_style(style.expect("the progress template is valid"));
-        Self { bar, of, begun: now(), played: 0, simulated_ms: 0, counts: BTreeMap::new(), failures: Vec::new() }
+        Self { bar, of, begun: now(), played: 0, simulated_ms: 0, coverage: Coverage::default(), failures: Vec::new() }
     }
 
     fn take(&mut self, seed: u64, output: &Output) {
@@ -232,15 +146,7 @@ impl Totals {
         }
         self.played += 1;
         self.simulated_ms += simulated_ms(&text);
-        for line in text.lines() {
-            let Some((what, counts)) = line.split_once(':').filter(|(what, _)| COUNTED.contains(what)) else {
-                continue;
-            };
-            let totals = self.counts.entry(what.to_owned()).or_default();
-            for (name, count) in counts.split_whitespace().filter_map(|word| word.split_once('=')) {
-                *totals.entry(name.to_owned()).or_default() += count.parse::<u64>().unwrap_or(0);
-            }
-        }
+        self.coverage.add(&text);
         self.progress();
     }
 
@@ -265,35 +171,17 @@ impl Totals {
         }
     }
 
-    /// The coverage that a sweep of this size requires but has not reached.
     fn missing(&self) -> Vec<String> {
-        let kinds = KINDS.iter().map(|(_, name, _)| ("faults", *name));
-        let edges = EDGES.iter().filter(|_| self.played >= EDGES_MIN).map(|(_, name)| ("edges", *name));
-        let passed = EDGES.iter().map(|(_, name)| ("edges passed", *name));
-        let calls = operations().into_iter().chain(BOX_OFFICE.iter().copied()).map(|name| ("done", name));
-        let count = |what: &str, name: &str| self.counts.get(what).and_then(|counts| counts.get(name)).copied();
-        let visits = VISITS.iter().map(|name| ("visits", *name));
-        let forgotten = EVICTIONS.iter().map(|name| ("forgotten", *name));
-        let webhooks = WEBHOOKS.iter().map(|name| ("webhooks", *name));
-        let upgrades = UPGRADES.iter().map(|name| ("upgrades", *name));
-        let relays = RELAYS.iter().map(|name| ("relays", *name));
-        let counted = forgotten.chain(webhooks).chain(upgrades).chain(relays);
-        let wanted = kinds.chain(passed).chain(edges).chain(calls).chain(visits).chain(counted);
-        wanted
-            .filter(|(what, name)| count(what, name).unwrap_or(0) == 0)
-            .map(|(what, name)| format!("{what}: {name}"))
-            .collect()
+        self.coverage.missing(self.played)
     }
 
     fn report(&self, not_played: Range<u64>, must_cover: bool, replay: &str) -> ExitCode {
         self.bar.finish_and_clear();
         let took = (now() - self.begun).as_secs_f64();
-        for (what, counts) in &self.counts {
-            say!("{what}");
-            counts.iter().for_each(|(name, count)| say!("  {count:>9}  {name}"));
-        }
         let missing = if must_cover { self.missing() } else { Vec::new() };
-        missing.iter().for_each(|what| say!("          0  {what}"));
+        if !missing.is_empty() && self.played < COMPLETE_MIN {
+            say!("not covered, as is allowed below {COMPLETE_MIN} seeds: {} cases", missing.len());
+        }
         let simulated = self.simulated_ms as f64 / 1e3;
         say!(
             "{} seeds passed, {} failed; {simulated:.0} simulated seconds in {took:.0} s, {:.1} a second",
@@ -320,10 +208,9 @@ impl Totals {
         for (seed, why) in &self.failures {
             let _ = writeln!(wrong, "seed {seed}: {why}\n    {}", process::typed(&format!("{replay} --seed {seed}")));
         }
-        if wrong.is_empty() {
-            return ExitCode::SUCCESS;
+        if !wrong.is_empty() {
+            say!("FAILED at commit {}\n{}", process::commit(), wrong.trim_end());
         }
-        say!("FAILED at commit {}\n{wrong}", process::commit());
-        ExitCode::FAILURE
+        process::conclude(wrong.is_empty())
     }
 }

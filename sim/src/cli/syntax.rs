@@ -1,8 +1,10 @@
-//! `vestibule-sim words`: prints the scenario syntax.
+//! `vestibule-sim syntax`: prints the scenario syntax.
 
 use crate::power::EDGES;
 use crate::scenario::settings::SETTINGS;
-use crate::sentence::list::{ACTS, DEMANDS, FACTS, FAULTS, PLACEHOLDERS};
+use crate::sentence::list::{
+    ACTS, ALIASES, DEMANDS, FACTS, FAULTS, ORGANISER_ACTS, OTHER_FAULTS, PLACEHOLDERS, TRIGGERS,
+};
 use std::process::ExitCode;
 
 pub(super) fn main() -> ExitCode {
@@ -15,10 +17,17 @@ pub(super) fn main() -> ExitCode {
         "Faults: `at 3 s: …`. Parts in brackets are optional; the seed chooses any that are omitted. `its disk` is `the disk of it`.",
         FAULTS,
     );
+    list("Pauses and outages: `at 3 s: …`", OTHER_FAULTS);
     list("Named buyers: `at 3 s: …`", ACTS);
+    list("The organiser: `at 3 s: …`", ORGANISER_ACTS);
+    list(
+        "Events: `when …: `, `2 s after …: `, `within 2 s after …: expect`. `ann's hold` is `the hold of ann`.",
+        TRIGGERS,
+    );
     list("Facts: `at 3 s: expect …`, `by 3 s: expect …`, `in the end: expect …`", FACTS);
     list("Facts of the whole sale: `in the end: expect …`", DEMANDS);
-    say!("Blanks");
+    list("Other accepted wordings", ALIASES);
+    say!("Placeholders");
     PLACEHOLDERS.iter().for_each(|(blank, what)| say!("  {blank:<12} {what}"));
     let edges: Vec<&str> = EDGES.iter().map(|(_, name)| *name).collect();
     say!(
@@ -29,7 +38,7 @@ pub(super) fn main() -> ExitCode {
     say!("\nSettings, with their defaults in a scenario without `like`");
     for setting in SETTINGS {
         say!(
-            "  {:<24} {}",
+            "  {:<26} {}",
             format!("{} = {}", setting.name, if setting.plain.is_empty() { "…" } else { setting.plain }),
             setting.about
         );

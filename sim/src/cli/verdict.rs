@@ -88,9 +88,9 @@ fn place(what: &str) -> String {
     file.rsplit_once("/src/").map_or(file, |(start, _)| &file[start.rfind('/').map_or(0, |at| at + 1)..]).to_owned()
 }
 
-/// Runs a seed, optionally with a planted bug. The run is killed after `timeout`.
-pub(super) fn run_seed(seed: u64, bug: Option<&str>, timeout: Duration) -> io::Result<Verdict> {
-    let mut command = process::seed_command(seed)?;
+/// Executes `run` with these arguments, optionally with a planted bug. The run is killed after `timeout`.
+pub(super) fn run_with(arguments: &str, bug: Option<&str>, timeout: Duration) -> io::Result<Verdict> {
+    let mut command = process::self_command(["run"].into_iter().chain(arguments.split_whitespace()))?;
     command.args(bug.into_iter().flat_map(|name| ["--plant", name]));
     match RunProcess::begin(command)?.wait(timeout) {
         Ok(output) => Ok(Verdict::of(output.status.success(), &String::from_utf8_lossy(&output.stdout))),
@@ -110,7 +110,7 @@ mod tests {
         let stale = "violation: reads: call #7 was read as of 1.4, and had to show 5";
         assert_eq!(way(stale), way("violation: reads: call #912 was read as of 3.80, and had to show 81"));
         assert_ne!(way(stale), way("violation: reads: call #7 read None as of 1.4, where the log gives Some"));
-        assert_eq!(way("void: only 3 calls"), None);
+        assert_eq!(way("inconclusive: only 3 calls"), None);
         assert_eq!(fall(stale).map(|fall| fall.into_sale), Some(Duration::from_millis(7_250)));
     }
 
@@ -123,7 +123,7 @@ mod tests {
         let late = Verdict::of(false, "FAILED not in time: all replicas are equal (waited 60s)");
         assert!(matches!(late, Verdict::TooLate(_)), "{late:?}");
         for (is_success, text) in
-            [(false, "FAILED void: only 3 calls"), (false, ""), (true, ""), (false, "passed: 7 s")]
+            [(false, "FAILED inconclusive: only 3 calls"), (false, ""), (true, ""), (false, "passed: 7 s")]
         {
             let other = Verdict::of(is_success, text);
             assert!(matches!(other, Verdict::Other(_)), "{text:?}: {other:?}");

@@ -3,8 +3,10 @@
 use crate::checkers::Look;
 use crate::plant::Plant;
 use crate::sentence::{Fact, Meaning, Sentence, Who};
+use crate::venue::find_seat;
 use crate::visits::{self, Charged, Refunded};
-use std::collections::BTreeMap;
+use crate::workload::SaleCatalogue;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     Event, GroupId, HoldId, OrderId, PaymentId, PaymentOutcome, Places, SeatId, ShowtimeId, UserId,
 };
@@ -15,6 +17,7 @@ pub(super) struct Facts {
     holds: BTreeMap<HoldId, (UserId, Places)>,
     buyers: BTreeMap<OrderId, UserId>,
     sold: BTreeMap<(ShowtimeId, SeatId), OrderId>,
+    drawn: BTreeSet<ShowtimeId>,
     /// The provider's charges and refunds, each with its order.
     charges: BTreeMap<PaymentId, (OrderId, i64)>,
     refunds: BTreeMap<PaymentId, (OrderId, i64)>,
@@ -33,6 +36,7 @@ impl Facts {
                 Event::OrderCompleted { user, places, .. } => {
                     self.holds.retain(|_, (of, held)| (&*of, &*held) != (user, places))
                 }
+                Event::DrawPublished(_) => drop(self.drawn.insert(showtime)),
                 Event::SeatsPurchased { order, places } => {
                     self.sold.extend(places.seats.iter().map(|seat| ((showtime, *seat), *order)));
                 }
@@ -58,8 +62,18 @@ impl Facts {
         }
     }
 
+    pub(super) fn last_order_of(&self, user: UserId) -> Option<OrderId> {
+        self.buyers.iter().rev().find(|(_, buyer)| **buyer == user).map(|(order, _)| *order)
+    }
+
     /// Returns whether a fact holds, and a description of the actual state. `user` is the buyer that the fact names.
-    pub(super) fn evaluate(&self, fact: &Sentence, user: Option<UserId>, plant: &Plant) -> (bool, String) {
+    pub(super) fn evaluate(
+        &self,
+        fact: &Sentence,
+        user: Option<UserId>,
+        catalogue: &SaleCatalogue,
+        plant: &Plant,
+    ) -> (bool, String) {
         let Meaning::Fact(meant) = fact.meaning else { return (true, String::new()) };
         let is_theirs = |order: &OrderId| user.is_some() && self.buyers.get(order) == user.as_ref();
         let amounts = |books: &BTreeMap<PaymentId, (OrderId, i64)>| -> Vec<i64> {
@@ -93,6 +107,22 @@ impl Facts {
             Fact::SoldMin | Fact::SoldMax => {
                 let (sold, bound) = (self.sold.len() as i64, fact.amount.unwrap_or_default());
                 (if meant == Fact::SoldMin { sold >= bound } else { sold <= bound }, format!("{sold} seats are sold"))
+            }
+            Fact::OwnsSeats | Fact::SeatsSold(_) => {
+                let order_of = |name| self.sold.get(&(catalogue.showtimes[0], find_seat(&catalogue.seat_map, name)?));
+                let is_so = fact.seats.iter().map(|name| order_of(name)).all(|order| match meant {
+                    Fact::SeatsSold(wanted) => order.is_some() == wanted,
+                    _ => order.is_some_and(is_theirs),
+                });
+                let state = |name| match order_of(name) {
+                    Some(order) => format!("{name} is sold with {order}"),
+                    None => format!("{name} is not sold"),
+                };
+                (is_so, fact.seats.iter().map(|name| state(name)).collect::<Vec<_>>().join(", "))
+            }
+            Fact::DrawPublished(wanted) => {
+                let is_drawn = self.drawn.contains(&catalogue.showtimes[0]);
+                (is_drawn == wanted, if is_drawn { "it is published" } else { "it is not published" }.to_owned())
             }
             Fact::HasLeader(_) | Fact::Leads(_) | Fact::IsLedByOther => {
                 let leader = fact.group.and_then(leader);

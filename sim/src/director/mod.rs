@@ -1,11 +1,12 @@
-//! Runs a scenario's steps in order. A fault that cannot be injected yet, such as killing the leader during an
-//! election, waits and blocks later steps.
+//! Runs a scenario's steps. The timed steps form one sequence, and the steps that wait for the same event form another.
+//! A fault that cannot be injected yet, such as killing the leader during an election, blocks the rest of its sequence.
 
 mod facts;
+mod organiser;
+mod triggers;
 
 use crate::checkers::{Look, Violation};
 use crate::faults::Faults;
-use crate::kind::Kind;
 use crate::plan::{Plan, Step, When};
 use crate::plant::Plant;
 use crate::sentence::{Meaning, Sentence, Span, Who};
@@ -13,40 +14,71 @@ use crate::trace::Trace;
 use crate::web::person::Person;
 use crate::workload::Shop;
 use facts::Facts;
+use organiser::ScriptedOrganiser;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use std::time::Duration;
+use triggers::Occurrences;
+use vestibule_engine::UserId;
 
-/// How long a fault may wait to be injected.
+/// How long a fault may wait to be injected, and an event may take after all other steps.
 const TIMEOUT: Duration = Duration::from_secs(30);
 /// The retry interval for a waiting fault.
 const RETRY: Duration = Duration::from_millis(20);
+/// How long the sale goes on after a triggered step, unless its fault lasts longer.
+const AFTER_TRIGGERED: Duration = Duration::from_secs(3);
 
 /// Why a scenario cannot go on.
 pub(crate) enum Halt {
-    /// An expectation failed.
+    /// An expectation failed, or an event never occurred.
     Wrong(Violation),
     /// A fault could not be injected, or was injected too late for a subsequent expectation.
     Stuck(String),
 }
 
-pub(crate) struct Director {
-    trace: Trace,
+/// The steps that count from the same moment.
+#[derive(Default)]
+struct Sequence {
+    trigger: Option<Sentence>,
+    /// How often the event had occurred before the sale.
+    occurred_before: Option<u64>,
+    /// The time in the sale from which the steps count, once the event has occurred.
+    start: Option<Duration>,
     todo: VecDeque<Step>,
-    /// Pending expectations, each as written and with the pronoun `it` resolved.
-    awaited: Vec<(Step, Sentence)>,
-    people: BTreeMap<String, Rc<Person>>,
-    facts: Facts,
-    /// The target of the last fault.
-    it: Option<Who>,
     /// The times of the first and the latest attempt at the next step.
     tried: Option<(Duration, Duration)>,
+}
+
+/// An expectation that does not hold yet.
+struct Expectation {
+    step: Step,
+    /// The step's sentence, with the pronoun `it` resolved.
+    fact: Sentence,
+    /// The deadline in the sale. `None` is the end of the run.
+    deadline: Option<Duration>,
+}
+
+pub(crate) struct Director {
+    trace: Trace,
+    shop: Shop,
+    has_steps: bool,
+    sequences: Vec<Sequence>,
+    awaited: Vec<Expectation>,
+    people: BTreeMap<String, Rc<Person>>,
+    organiser: Option<ScriptedOrganiser>,
+    facts: Facts,
+    occurrences: Occurrences,
+    /// The target of the last fault.
+    it: Option<Who>,
     /// The faults injected so far.
     injected: Vec<Step>,
+    /// The time in the sale until which steps have run, or their effects last.
+    busy_until: Duration,
+    now: Duration,
 }
 
 impl Director {
-    /// Creates the director and gives each named buyer a separate machine.
+    /// Creates the director. Each named buyer gets a separate machine, and so does an organiser with actions.
     pub(crate) fn new(plan: &Plan, plant: &mut Plant, shop: &Shop, trace: &Trace) -> Self {
         let people: BTreeMap<String, Rc<Person>> =
             plan.named_buyers().into_iter().map(|name| (name, Rc::default())).collect();
@@ -62,79 +94,152 @@ impl Director {
                 }
             });
         }
-        // Expectations about the whole sale are checked by the `world` module.
-        let todo =
-            plan.steps.iter().filter(|step| !matches!(step.sentence.meaning, Meaning::Demand(_))).cloned().collect();
-        let (awaited, facts, it, tried, struck) = Default::default();
-        Self { trace: trace.clone(), todo, awaited, people, facts, it, tried, injected: struck }
+        let has_organiser = plan.steps.iter().any(|step| matches!(step.sentence.meaning, Meaning::Organise(_)));
+        Self {
+            trace: trace.clone(),
+            shop: shop.clone(),
+            has_steps: !plan.steps.is_empty(),
+            sequences: sequences(&plan.steps),
+            awaited: Vec::new(),
+            people,
+            organiser: has_organiser.then(|| ScriptedOrganiser::start(&plan.options, plant, shop)),
+            facts: Facts::default(),
+            occurrences: Occurrences::new(plan.options.tick),
+            it: None,
+            injected: Vec::new(),
+            busy_until: Duration::ZERO,
+            now: Duration::ZERO,
+        }
     }
 
     /// Whether only `in the end` steps remain.
     pub(crate) fn is_done(&self) -> bool {
-        self.todo.is_empty() && self.awaited.iter().all(|(step, _)| step.when == When::End)
+        self.sequences.iter().all(|sequence| sequence.todo.is_empty())
+            && self.awaited.iter().all(|expected| expected.deadline.is_none())
+            && self.now >= self.busy_until
     }
 
     /// An injected fault that has not taken effect, if any.
     pub(crate) fn without_effect(&self, plant: &Plant) -> Option<&Step> {
-        self.injected.iter().find(|step| step.sentence.kind().is_some_and(|kind: Kind| plant.tally.of(kind) == 0))
+        self.injected.iter().find(|step| step.sentence.kind().is_some_and(|kind| plant.tally.of(kind) == 0))
     }
 
     pub(crate) fn observe(&mut self, look: &Look) {
-        self.facts.observe(look);
+        if self.has_steps {
+            self.facts.observe(look);
+            self.occurrences.observe(look);
+        }
     }
 
     /// Runs the steps that are due. `now` is relative to the start of the sale.
     pub(crate) fn act(&mut self, now: Duration, faults: &mut Faults, plant: &mut Plant) -> Result<(), Halt> {
-        while let Some(step) = self.todo.front().filter(|step| !matches!(step.when, When::At(at) if at > now)).cloned()
-        {
+        self.now = now;
+        let mut sequences = std::mem::take(&mut self.sequences);
+        for sequence in &mut sequences {
+            self.fire_trigger(sequence, plant);
+            self.run_due_steps(sequence, faults, plant)?;
+        }
+        self.sequences = sequences;
+        self.check_expectations(plant, Some(now)).and_then(|()| self.check_triggers()).map_err(Halt::Wrong)
+    }
+
+    /// Checks the `in the end` expectations.
+    pub(crate) fn finish(&mut self, plant: &Plant) -> Result<(), Violation> {
+        self.check_expectations(plant, None)
+    }
+
+    /// The user id of the buyer that a sentence names, once that buyer has signed in.
+    fn user(&self, sentence: &Sentence) -> Option<UserId> {
+        self.people.get(&sentence.who.as_ref()?.host()?)?.user.get()
+    }
+
+    fn fire_trigger(&self, sequence: &mut Sequence, plant: &Plant) {
+        let Some(event) = sequence.trigger.as_ref().filter(|_| sequence.start.is_none()) else { return };
+        let Some(catalogue) = self.shop.catalogue() else { return };
+        let count = self.occurrences.count(event, catalogue.showtimes[0], self.user(event), plant);
+        if count > *sequence.occurred_before.get_or_insert(count) {
+            self.trace.note("world", format!("TRIGGER: {event}"));
+            sequence.start = Some(self.now);
+        }
+    }
+
+    /// Fails if an event has not occurred long after everything else is done.
+    fn check_triggers(&self) -> Result<(), Violation> {
+        let mut unfinished = self.sequences.iter().filter(|sequence| !sequence.todo.is_empty());
+        if self.now < self.busy_until + TIMEOUT || unfinished.clone().any(|sequence| sequence.start.is_some()) {
+            return Ok(());
+        }
+        unfinished.next().map_or(Ok(()), |sequence| {
+            let (step, now) = (&sequence.todo[0], Span(self.now));
+            Err(Violation {
+                checker: "scenario",
+                what: format!("`{step}` never ran: its event did not occur in {now}"),
+            })
+        })
+    }
+
+    fn run_due_steps(&mut self, sequence: &mut Sequence, faults: &mut Faults, plant: &mut Plant) -> Result<(), Halt> {
+        let (Some(start), now) = (sequence.start, self.now) else { return Ok(()) };
+        let is_due = |step: &&Step| !matches!(step.when, When::At(at) if start + at > now);
+        while let Some(step) = sequence.todo.front().filter(is_due).cloned() {
             let fill = |who: Option<Who>| who.and_then(|who| if who == Who::It { self.it.clone() } else { Some(who) });
-            let Sentence { who, other, .. } = step.sentence.clone();
-            let sentence = Sentence { who: fill(who), other: fill(other), ..step.sentence };
+            let written = step.sentence.clone();
+            let mut sentence = Sentence { who: fill(written.who), other: fill(written.other), ..written };
+            let deadline = step.when.time().map(|time| start + time);
             match sentence.meaning {
-                Meaning::Fault(_) if !self.try_inject(&step, &sentence, now, faults, plant)? => break,
                 Meaning::Act(act) => {
                     let name = sentence.who.as_ref().and_then(Who::host).unwrap_or_default();
                     self.trace.note(&name, format!("STEP {sentence}"));
-                    self.people[&name].enqueue(act, sentence.amount.unwrap_or(1) as u32);
+                    self.people[&name].enqueue(act, sentence.clone());
                 }
-                Meaning::Fact(_) if step.when.time().is_some_and(|time| now > time + RETRY) => {
+                Meaning::Organise(act) => {
+                    self.trace.note("organiser", format!("STEP {sentence}"));
+                    let order = self.user(&sentence).and_then(|user| self.facts.last_order_of(user));
+                    self.organiser.iter().for_each(|organiser| organiser.enqueue(act, sentence.clone(), order));
+                }
+                Meaning::Fact(_) if deadline.is_some_and(|deadline| now > deadline + RETRY) => {
                     return Err(Halt::Stuck(format!(
                         "`{step}` cannot be checked: an earlier fault was delayed until {}",
                         Span(now)
                     )));
                 }
-                Meaning::Fact(_) => self.awaited.push((step, sentence)),
-                _ => {}
+                Meaning::Fact(_) => self.awaited.push(Expectation { step, fact: sentence.clone(), deadline }),
+                _ => match self.try_inject(&step, &sentence, &mut sequence.tried, faults, plant)? {
+                    Some(injected) => sentence = injected,
+                    None => break,
+                },
             }
-            self.todo.pop_front();
+            // The plan's length already covers the timed steps.
+            let lasts = sequence.trigger.as_ref().map(|_| sentence.span.unwrap_or_default().max(AFTER_TRIGGERED));
+            self.busy_until = self.busy_until.max(now + lasts.unwrap_or_default());
+            sequence.todo.pop_front();
         }
-        self.check_expectations(plant, |when| when.time().map(|time| now >= time)).map_err(Halt::Wrong)
+        Ok(())
     }
 
-    /// Checks the `in the end` expectations.
-    pub(crate) fn finish(&mut self, plant: &Plant) -> Result<(), Violation> {
-        self.check_expectations(plant, |_| Some(true))
-    }
-
-    /// Tries to inject a fault. Returns whether it was injected.
+    /// Tries to inject a fault, and returns its resolved form if it was injected.
     fn try_inject(
         &mut self,
         step: &Step,
         fault: &Sentence,
-        now: Duration,
+        tried: &mut Option<(Duration, Duration)>,
         faults: &mut Faults,
         plant: &mut Plant,
-    ) -> Result<bool, Halt> {
-        if self.tried.is_some_and(|(_, last)| now < last + RETRY) {
-            return Ok(false);
+    ) -> Result<Option<Sentence>, Halt> {
+        let now = self.now;
+        if tried.is_some_and(|(_, last)| now < last + RETRY) {
+            return Ok(None);
         }
         if let Some(struck) = faults.strike(fault, plant).filter(|struck| struck.meaning == fault.meaning) {
-            (self.it, self.tried) = (struck.named().find(|who| **who != Who::Others).cloned(), None);
+            if struck.meaning != Meaning::ProviderOutage {
+                self.it = struck.named().find(|who| **who != Who::Others).cloned();
+            }
+            *tried = None;
             self.injected.push(step.clone());
-            return Ok(true);
+            return Ok(Some(struck));
         }
-        let first = self.tried.map_or(now, |(first, _)| first);
-        if self.tried.replace((first, now)).is_none() {
+        let first = tried.map_or(now, |(first, _)| first);
+        if tried.replace((first, now)).is_none() {
             self.trace.note("world", format!("WAITS: `{step}` cannot come yet"));
         }
         if now > first + TIMEOUT {
@@ -144,22 +249,37 @@ impl Director {
                 Span(TIMEOUT)
             )));
         }
-        Ok(false)
+        Ok(None)
     }
 
-    /// Checks pending expectations. `is_over` returns whether a step's time window has ended, or `None` if it has not
-    /// begun.
-    fn check_expectations(&mut self, plant: &Plant, is_over: impl Fn(When) -> Option<bool>) -> Result<(), Violation> {
-        for (step, fact) in std::mem::take(&mut self.awaited) {
-            let user = fact.who.as_ref().and_then(Who::host).and_then(|name| self.people.get(&name)?.user.get());
-            match is_over(step.when).map(|is_over| (is_over, self.facts.evaluate(&fact, user, plant))) {
-                Some((_, (true, _))) => self.trace.note("world", format!("TRUE: `{step}`")),
-                Some((true, (false, state))) => {
+    /// Checks pending expectations at a time in the sale or, with `None`, at the end of the run.
+    fn check_expectations(&mut self, plant: &Plant, now: Option<Duration>) -> Result<(), Violation> {
+        for expected in std::mem::take(&mut self.awaited) {
+            let Expectation { step, fact, deadline } = &expected;
+            let evaluated = self.shop.catalogue().filter(|_| deadline.is_some() || now.is_none());
+            match evaluated.map(|catalogue| self.facts.evaluate(fact, self.user(fact), &catalogue, plant)) {
+                Some((true, _)) => self.trace.note("world", format!("TRUE: `{step}`")),
+                Some((false, state)) if now.is_none() || now >= *deadline => {
                     return Err(Violation { checker: "scenario", what: format!("`{step}` does not hold: {state}") });
                 }
-                _ => self.awaited.push((step, fact)),
+                _ => self.awaited.push(expected),
             }
         }
         Ok(())
     }
+}
+
+/// Groups steps by their event. Expectations about the whole sale are left to the `world` module.
+fn sequences(steps: &[Step]) -> Vec<Sequence> {
+    let mut all: Vec<Sequence> = Vec::new();
+    for step in steps.iter().filter(|step| !matches!(step.sentence.meaning, Meaning::Demand(_))) {
+        let index = all.iter().position(|sequence| sequence.trigger == step.trigger).unwrap_or_else(|| {
+            let start = step.trigger.is_none().then_some(Duration::ZERO);
+            all.push(Sequence { trigger: step.trigger.clone(), start, ..Sequence::default() });
+            all.len() - 1
+        });
+        let sentences = step.sentence.for_each_member().into_iter();
+        all[index].todo.extend(sentences.map(|sentence| Step { sentence, ..step.clone() }));
+    }
+    all
 }

@@ -45,12 +45,12 @@ pub(super) fn choose(fault: &Sentence, luck: FaultRandomness, plant: &Plant) -> 
     }
     let (who, other) = default_targets(&fault, kind, plant, dice);
     // Do not pick an explicitly named host for the other side too.
-    let taken = other.as_ref().and_then(Who::host);
+    let taken = other.as_ref().map(Who::hosts).unwrap_or_default();
     fault.who = who.map_or(Some(None), |who| find(who, taken, plant, dice).map(Some))?;
-    let taken = fault.who.as_ref().and_then(Who::host);
+    let taken = fault.who.as_ref().map(Who::hosts).unwrap_or_default();
     fault.other = other.map_or(Some(None), |other| find(other, taken.clone(), plant, dice).map(Some))?;
-    if fault.other.is_none() && is_link_fault(kind) {
-        let others: Vec<String> = plant.names().into_iter().filter(|other| Some(other) != taken.as_ref()).collect();
+    if fault.other.is_none() && kind.is_link_fault() {
+        let others: Vec<String> = plant.names().into_iter().filter(|other| !taken.contains(other)).collect();
         let is_whole = matches!(kind, Kind::Partition | Kind::PartitionOneWay) && dice.percent(50);
         fault.other = Some(if is_whole { Who::Others } else { Who::of_host(&pick(&others, dice)?) });
         if kind == Kind::PartitionOneWay && dice.percent(50) {
@@ -70,7 +70,7 @@ fn default_targets(fault: &Sentence, kind: Kind, plant: &Plant, dice: &mut Dice)
     match kind {
         Kind::GatewayCut => (who.or(Some(Who::AnyGateway)), other.or(Some(leader))),
         // A link fault that names one side affects all links of that host.
-        _ if who.is_some() && is_link_fault(kind) => (who, other.or(Some(Who::Others))),
+        _ if who.is_some() && kind.is_link_fault() => (who, other.or(Some(Who::Others))),
         _ if who.is_some() => (who, other),
         Kind::GatewayDeath | Kind::GatewayStop | Kind::GatewayClock | Kind::SlowClients | Kind::GatewayRush => {
             (Some(Who::AnyGateway), None)
@@ -79,19 +79,15 @@ fn default_targets(fault: &Sentence, kind: Kind, plant: &Plant, dice: &mut Dice)
         Kind::Transfer => (Some(Who::AnyLeader), None),
         Kind::KillInWrite | Kind::PowerCutInWrite => (None, None),
         Kind::Kill if !plant.services.is_empty() && dice.percent(30) => (named(&plant.services, dice), None),
-        _ if is_link_fault(kind) && !plant.visitors.is_empty() && dice.percent(15) => {
+        _ if kind.is_link_fault() && !plant.visitors.is_empty() && dice.percent(15) => {
             (named(&plant.visitors, dice), Some(Who::AnyGateway))
         }
         _ => (targets_node(kind).then_some(Who::AnyNode), None),
     }
 }
 
-fn is_link_fault(kind: Kind) -> bool {
-    matches!(kind, Kind::Partition | Kind::PartitionOneWay | Kind::Loss | Kind::Delay)
-}
-
 /// Resolves a role to the machine that currently has it. Random choices exclude `taken`.
-fn find(who: Who, taken: Option<String>, plant: &Plant, dice: &mut Dice) -> Option<Who> {
+fn find(who: Who, mut taken: Vec<String>, plant: &Plant, dice: &mut Dice) -> Option<Who> {
     let nodes = |nodes: Vec<NodeId>| nodes.into_iter().map(Who::Node).collect();
     let mut found: Vec<Who> = match who {
         Who::AnyNode => nodes(plant.nodes_up()),
@@ -103,9 +99,14 @@ fn find(who: Who, taken: Option<String>, plant: &Plant, dice: &mut Dice) -> Opti
         }
         Who::AnyGateway => (1..=plant.gateways.len()).map(Who::Gateway).collect(),
         Who::Node(node) if !plant.names().contains(&host_name(node)) => Vec::new(),
+        Who::List(members) => {
+            let find_member =
+                |member| find(member, taken.clone(), plant, dice).inspect(|found| taken.extend(found.host()));
+            return members.into_iter().map(find_member).collect::<Option<_>>().map(Who::List);
+        }
         who => vec![who],
     };
-    found.retain(|who| taken.is_none() || who.host() != taken);
+    found.retain(|who| who.host().is_none_or(|host| !taken.contains(&host)));
     pick(&found, dice)
 }
 

@@ -2,8 +2,8 @@
 //!
 //! To add a fault:
 //!
-//! 1. Add a [`Kind`], and add its name and weight to [`KINDS`]. This changes the run that each seed produces, so
-//!    recheck the seeds used in tests.
+//! 1. Add a `Meaning` for it, because [`Kind`] is exhaustive and released. To inject it at random, let it replace a
+//!    share of a similar kind in `act`. This changes the run that each seed produces, so recheck the seeds used in tests.
 //! 2. Add its scenario syntax to `sentence/list.rs`, choose its parameters in `choose`, and add an arm to `strike`. If
 //!    there is no target, `strike` returns `None` and is retried.
 //! 3. Call `Tally::happened` where the fault takes effect: in `strike`, the disk, the store, the machine or the
@@ -24,8 +24,9 @@ pub use crate::tally::Tally;
 
 use crate::dice::Dice;
 use crate::names::{gateway_name, host_name};
+use crate::pause::Pauser;
 use crate::plant::Plant;
-use crate::sentence::{Sentence, Who};
+use crate::sentence::{Meaning, Sentence, Who};
 use crate::trace::{Annotation, Trace};
 use rollback::OldCopy;
 use std::collections::BTreeMap;
@@ -58,6 +59,9 @@ enum Heal {
     /// A gateway or a service starts.
     BootHost(String),
     End(u64),
+    /// A paused process continues.
+    Resume(String),
+    EndProviderOutage,
     /// An old copy of the disks is restored. See [`rollback`].
     PutBack(Rc<OldCopy>),
 }
@@ -170,14 +174,25 @@ impl Faults {
             None if now >= begun + self.chaos && !misses_edge => return,
             None => *self.dice.weighted(&self.mix.weights),
         };
-        if let Some(struck) = self.strike(&Sentence::fault(kind, None), plant) {
+        let is_pause = kind == Kind::Stall && Dice::new(self.seed, &format!("stall at {now:?}")).percent(50);
+        let fault = if is_pause { Sentence::open(Meaning::Pause) } else { Sentence::fault(kind, None) };
+        if let Some(struck) = self.strike(&fault, plant) {
             self.trace.record_random_fault(now - begun, struck.to_string());
         }
     }
 
+    /// The number of process pauses so far.
+    pub(crate) fn pauses(&self) -> u64 {
+        self.injected.iter().filter(|fault| fault.meaning == Meaning::Pause).count() as u64
+    }
+
     /// Records an injected fault.
     fn record_injected(&mut self, fault: &Sentence, details: &str) {
-        let kind = fault.kind().map(|kind| kind.to_string()).unwrap_or_default();
+        let kind = match fault.meaning {
+            Meaning::Fault(kind) => kind.to_string(),
+            Meaning::Pause => "pause".to_owned(),
+            _ => "provider-outage".to_owned(),
+        };
         let details = if details.is_empty() { String::new() } else { format!(" ({details})") };
         let lasts = self.pending.iter().any(|pending| pending.fault == Some(self.injected.len()));
         let mark =
@@ -192,7 +207,7 @@ impl Faults {
     }
 
     /// How long a process that has ended stays down.
-    fn pause(&self, host: &str, now: Duration) -> Duration {
+    fn downtime(&self, host: &str, now: Duration) -> Duration {
         Dice::new(self.seed, &format!("pause of {host} at {now:?}")).millis(20..=2_000)
     }
 
@@ -224,7 +239,7 @@ impl Faults {
     /// Schedules a restart for nodes that have gone down.
     pub fn note_ended(&mut self, nodes: &[NodeId], now: Duration) {
         for node in nodes {
-            let span = self.stays_down.remove(node).unwrap_or_else(|| self.pause(&host_name(*node), now));
+            let span = self.stays_down.remove(node).unwrap_or_else(|| self.downtime(&host_name(*node), now));
             self.pending.push(Pending { due: now + span, heal: Heal::Boot(*node), fault: None });
         }
     }
@@ -245,7 +260,11 @@ impl Faults {
     fn heal(&mut self, plant: &mut Plant, is_due: impl Fn(Duration) -> bool) {
         let now = plant.elapsed();
         for name in plant.take_stopped_gateways().into_iter().map(gateway_name) {
-            self.pending.push(Pending { due: now + self.pause(&name, now), heal: Heal::BootHost(name), fault: None });
+            self.pending.push(Pending {
+                due: now + self.downtime(&name, now),
+                heal: Heal::BootHost(name),
+                fault: None,
+            });
         }
         while let Some(index) = self.pending.iter().position(|pending| is_due(pending.due)) {
             let Pending { heal, fault, due } = self.pending.remove(index);
@@ -253,6 +272,8 @@ impl Faults {
                 Heal::Boot(node) => plant.boot(*node),
                 Heal::BootHost(name) => plant.boot_host(name),
                 Heal::End(effect) => plant.end(*effect),
+                Heal::Resume(host) => plant.pauser(host).into_iter().for_each(Pauser::resume),
+                Heal::EndProviderOutage => plant.web.books.end_outage(),
                 Heal::PutBack(copy) if self.roll_back_disks(copy, plant) => {}
                 Heal::PutBack(_) => {
                     self.pending.push(Pending { due: now + damage::ROLLBACK_RETRY_INTERVAL, heal, fault })

@@ -10,7 +10,7 @@ use crate::names::{gateway_name, host_name};
 use crate::options::mix::faults_leading_to;
 use crate::plant::{Effect, Plant};
 use crate::power::{EDGES, Edge, End, Fuse};
-use crate::sentence::{Sentence, Who};
+use crate::sentence::{Meaning, Sentence, Who};
 use crate::visits::Offence;
 use std::time::Duration;
 use vestibule_engine::Timestamp;
@@ -28,6 +28,9 @@ impl Faults {
     /// Injects a fault and returns its resolved form, or `None` without a target. The fault is counted where it takes
     /// effect. With nothing to damage, it becomes a kill.
     pub(crate) fn strike(&mut self, fault: &Sentence, plant: &mut Plant) -> Option<Sentence> {
+        if fault.meaning == Meaning::ProviderOutage {
+            return Some(self.strike_provider(fault, plant));
+        }
         let kind = fault.kind()?;
         let luck =
             FaultRandomness { seed: self.seed, kind, at: plant.elapsed() - *self.begun.get_or_insert(plant.elapsed()) };
@@ -37,6 +40,7 @@ impl Faults {
         }
         let dice = &mut luck.of("details");
         let details = match (&fault.who, &fault.other) {
+            (Some(who), None) if fault.meaning == Meaning::Pause => self.pause(&who.host()?, fault.span?, plant)?,
             (Some(who), Some(other)) => self.strike_links(&fault, kind, (who, other), plant),
             (Some(Who::Node(node)), None) => self.strike_node(*node, &mut fault, dice, plant)?,
             (Some(Who::Gateway(number)), None) => self.strike_gateway(*number, &fault, kind, dice, plant)?,
@@ -52,11 +56,32 @@ impl Faults {
         Some(fault)
     }
 
+    fn strike_provider(&mut self, fault: &Sentence, plant: &Plant) -> Sentence {
+        let random = || Dice::new(self.seed, &format!("provider outage at {:?}", plant.elapsed())).millis(500..=5_000);
+        let span = fault.span.unwrap_or_else(random);
+        plant.web.books.begin_outage();
+        self.schedule_heal(span, Heal::EndProviderOutage, plant);
+        let fault = Sentence { span: Some(span), ..fault.clone() };
+        self.record_injected(&fault, "");
+        fault
+    }
+
+    /// Pauses a process. Its packets wait, as they would in the kernel's buffers.
+    fn pause(&mut self, host: &str, span: Duration, plant: &mut Plant) -> Option<String> {
+        plant.pauser(host).filter(|pauser| plant.is_up(host) && !pauser.is_paused())?.pause(span);
+        for other in plant.peers_of(host) {
+            self.begin(span, Effect::Held { one: host.to_owned(), other }, plant);
+        }
+        self.schedule_heal(span, Heal::Resume(host.to_owned()), plant);
+        plant.tally.happened(Kind::Stall);
+        Some(String::new())
+    }
+
     /// Injects a network fault. Like the functions below, it returns details that the scenario step does not include.
     fn strike_links(&mut self, fault: &Sentence, kind: Kind, sides: (&Who, &Who), plant: &mut Plant) -> String {
-        let side = |who: &Who, other: &Who| match who.host() {
-            Some(host) => vec![host],
-            None => plant.names().into_iter().filter(|host| Some(host) != other.host().as_ref()).collect(),
+        let side = |who: &Who, other: &Who| match who {
+            Who::Others => plant.names().into_iter().filter(|host| !other.hosts().contains(host)).collect(),
+            who => who.hosts(),
         };
         let (ones, others) = (side(sides.0, sides.1), side(sides.1, sides.0));
         let (span, amount) = (fault.span.unwrap_or_default(), fault.amount.unwrap_or_default().unsigned_abs());

@@ -66,6 +66,9 @@ impl ProviderLedger {
 
     /// Applies a buyer's action to a payment page. Does nothing if the page no longer accepts payment.
     pub(crate) fn choose(&self, reference: &str, choice: Choice) {
+        if self.fake().is_some() {
+            return self.choose_at_fake(reference, choice);
+        }
         let mut inner = self.lock();
         let page = inner.pages.get_mut(reference).expect("buyers are sent only to pages that the provider has made");
         if page.status != Status::Open {
@@ -108,7 +111,9 @@ impl ProviderLedger {
     /// An order's successful hosted payments.
     pub(crate) fn paid_pages(&self, order: OrderId) -> Vec<PaymentId> {
         let is_it = |page: &&Page| page.charge.order == order && matches!(page.status, Status::Paid { .. });
-        self.lock().pages.values().filter(is_it).map(|page| page.charge.payment).collect()
+        let inner = self.lock();
+        let at_fake = inner.charges.values().filter(|charge| inner.fake.is_some() && charge.order == order);
+        inner.pages.values().filter(is_it).map(|page| &page.charge).chain(at_fake).map(|it| it.payment).collect()
     }
 
     /// Applies the bank responses that are due by `until`.

@@ -182,6 +182,11 @@ impl Plant {
         self.effects.values().flat_map(hosts).collect()
     }
 
+    /// The most by which a node's clock is permanently ahead.
+    pub(crate) fn clock_lead_max(&self) -> Duration {
+        Duration::from_millis(self.base_skew.values().copied().fold(0, i64::max).unsigned_abs())
+    }
+
     /// Whether any clock has a large skew.
     pub fn has_far_clock(&self) -> bool {
         let is_far = |effect: &Effect| matches!(effect, Effect::Skew(_, off) if off.unsigned_abs() >= FAR_CLOCK);

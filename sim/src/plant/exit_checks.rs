@@ -3,6 +3,8 @@
 use super::Plant;
 use crate::host::{Ended, Machine, Standing};
 use crate::kind::Kind;
+use crate::names::host_name;
+use crate::pause::Pauser;
 use std::io;
 use std::time::Duration;
 use vestibule_raft::types::NodeId;
@@ -51,7 +53,8 @@ impl Plant {
 
     /// Reports a node that keeps running after a device error. A node must exit at the first such error.
     pub(super) fn check_ignored_error(&self, machine: &Machine) -> Option<String> {
-        if machine.node().is_none() || !machine.power.has_failed() {
+        let is_paused = || self.pauser(&host_name(machine.id)).is_some_and(Pauser::is_paused);
+        if machine.node().is_none() || !machine.power.has_failed() || is_paused() {
             machine.failed_since.set(None);
             return None;
         }

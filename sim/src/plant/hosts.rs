@@ -1,6 +1,8 @@
 //! Adds, kills and starts hosts by name.
 
 use super::Plant;
+use crate::names::visitors_name;
+use crate::pause::Pauser;
 use crate::trace::{self, Annotation};
 
 impl Plant {
@@ -22,6 +24,17 @@ impl Plant {
         trace::leave_host();
         self.added.push(name.to_owned());
         self.services.extend(is_service.then(|| name.to_owned()));
+    }
+
+    /// The pauser of a node or a gateway.
+    pub(crate) fn pauser(&self, host: &str) -> Option<&Pauser> {
+        self.pausers.get(host).map(|pauser| &**pauser)
+    }
+
+    /// Every other host in the network, including those that link faults otherwise spare.
+    pub(crate) fn peers_of(&self, host: &str) -> Vec<String> {
+        let all = self.all_host_names().into_iter().chain([visitors_name(1)]).chain(self.visitors.iter().cloned());
+        all.filter(|other| other != host).collect()
     }
 
     /// Kills all tasks on a host.

@@ -199,7 +199,9 @@ impl Relays {
     fn count_command(&mut self, group: GroupId, reported: &Told) {
         let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return };
         match (&**command, outcome) {
-            (ShardCommand::LeaseSink(request), Outcome::Leased { lease }) if request.seconds > 0 => {
+            (ShardCommand::LeaseSink(request), Outcome::Leased { lease })
+                if request.sink == SINK && request.seconds > 0 =>
+            {
                 let is_taken_over = !self.leased.insert(group);
                 self.count(if is_taken_over { "taken-over" } else { "leased" });
                 lease.gap.iter().for_each(|_| self.count("lapsed"));

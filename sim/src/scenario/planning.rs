@@ -4,8 +4,10 @@ use super::script::Script;
 use super::settings::{SETTINGS, plain};
 use crate::kind::Kind;
 use crate::names::{RELAYS, is_taken, visitors_name};
+use crate::pause::PAUSE_MAX;
 use crate::plan::{Plan, Step, When};
-use crate::sentence::{Act, Demand, Fact, Meaning, Span, Who};
+use crate::sentence::{Act, Demand, Fact, Meaning, OrganiserAct, Sentence, Span, Trigger, Who};
+use crate::venue::{find_seat, layout};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -28,18 +30,21 @@ impl Script {
     pub(crate) fn plan(&self, added: &Added) -> Result<Plan, String> {
         let mut plan = plain();
         for setting in SETTINGS {
-            // A scenario has random faults and clerks only if it asks for them.
-            let unset = ["faults", "clerks"].contains(&setting.name).then_some(setting.plain);
+            // Even with `like`, a scenario has these only if it asks for them.
+            let unset = ["faults", "clerks", "adapter", "browsers"].contains(&setting.name).then_some(setting.plain);
             if let Some(value) = self.settings.get(setting.name).map(String::as_str).or(unset) {
                 (setting.apply)(&mut plan, value).map_err(|error| format!("`{} = {value}`: {error}", setting.name))?;
             }
         }
         plan.steps.clone_from(&self.steps);
         let options = &mut plan.options;
+        if options.upgrade.is_some() && (plan.adapter.is_some() || plan.browsers > 0) {
+            return Err("older levels support neither `adapter` nor `browsers`: add `upgrade = no`".to_owned());
+        }
         match self.last_time() {
             Some(last) if !self.settings.contains_key("sale") => {
-                let faults = self.steps.iter().filter(|step| step.sentence.kind().is_some());
-                let ends = faults.filter_map(|step| Some(step.when.time()? + step.sentence.span?));
+                let faults = self.steps.iter().filter(|step| step.sentence.meaning.is_fault());
+                let ends = faults.filter_map(|step| Some(step.time()? + step.sentence.span?));
                 options.chaos = ends.fold(options.chaos.max(last + AFTER_LAST), Duration::max);
                 plan.sale = options.chaos;
             }
@@ -49,7 +54,8 @@ impl Script {
             _ => {}
         }
         if !self.settings.contains_key("spares") && !self.settings.contains_key("like") {
-            let takers = self.steps.iter().filter(|step| step.sentence.kind().is_some_and(Kind::takes_spare));
+            let faults = self.steps.iter().flat_map(|step| step.sentence.for_each_member());
+            let takers = faults.filter(|fault| fault.kind().is_some_and(Kind::takes_spare));
             options.spares = takers.take(16).count() as u64;
         }
         let is_flooded = options
@@ -67,7 +73,10 @@ impl Script {
             return Err(format!("too many named buyers: got {}, expected at most {PEOPLE_MAX}", people.len()));
         }
         for step in &plan.steps {
-            check(step, &plan, &people, added).map_err(|error| format!("`{step}`: {error}"))?;
+            let mut sentences = step.trigger.iter().chain([&step.sentence]);
+            sentences
+                .try_for_each(|sentence| check(sentence, step.when, &plan, &people, added))
+                .map_err(|error| format!("`{step}`: {error}"))?;
         }
         Ok(plan)
     }
@@ -89,9 +98,12 @@ fn demand(plan: &mut Plan) {
     demands.moments = moments.leak();
 }
 
-/// Checks that everything a step names exists and that its numbers are in range.
-fn check(step: &Step, plan: &Plan, people: &BTreeSet<String>, added: &Added) -> Result<(), String> {
-    let (sentence, options) = (&step.sentence, &plan.options);
+/// Checks that everything a sentence names exists and that its numbers are in range.
+fn check(sentence: &Sentence, when: When, plan: &Plan, people: &BTreeSet<String>, added: &Added) -> Result<(), String> {
+    let options = &plan.options;
+    if let Some(seat) = sentence.seats.iter().find(|seat| find_seat(&layout(options.seats), seat).is_none()) {
+        return Err(format!("the venue has no seat {seat}"));
+    }
     let group = |group: GroupId| within("group", group.0.into(), 0..=options.groups.into());
     sentence.group.map_or(Ok(()), group)?;
     for who in sentence.named() {
@@ -106,20 +118,35 @@ fn check(step: &Step, plan: &Plan, people: &BTreeSet<String>, added: &Added) -> 
     let is_open = |who: &Who| matches!(who, Who::AnyNode | Who::AnyLeader | Who::AnyGateway | Who::Follower(_));
     let amount = sentence.amount.map(i64::unsigned_abs);
     let limit = |what, range| amount.map_or(Ok(()), |amount| within(what, amount, range));
+    let specific: Vec<&Who> = sentence.named().filter(|who| !is_open(who)).collect();
+    let has_queue = options.market.methods[0] != Method::Passthrough;
     match sentence.meaning {
+        Meaning::Fact(_) | Meaning::Trigger(_) if matches!(sentence.who, Some(Who::List(_))) => {
+            Err("only faults and actions accept a list: write one step for each".to_owned())
+        }
         Meaning::Fact(_) if sentence.named().any(is_open) => Err("name one machine, or write `it`".to_owned()),
         Meaning::Fact(Fact::HasLeader(_) | Fact::Leads(_) | Fact::IsLedByOther | Fact::Runs(_))
-            if step.when == When::End =>
+            if when == When::End =>
         {
             Err("all nodes lose power and restart before the end: expect this `at` or `by` a time".to_owned())
         }
-        _ if sentence.who.is_some() && sentence.who == sentence.other && !sentence.named().any(is_open) => {
-            Err("both sides name the same machine".to_owned())
+        _ if specific.iter().enumerate().any(|(at, who)| specific[..at].contains(who)) => {
+            Err("a machine or buyer is named twice, in one list or on both sides".to_owned())
         }
-        Meaning::Act(Act::Join) if options.market.methods[0] == Method::Passthrough => {
-            Err("the sale has no queue: set `line = fifo`".to_owned())
+        Meaning::Act(Act::Join) | Meaning::Trigger(Trigger::QueueOpened | Trigger::Admitted) if !has_queue => {
+            Err("the sale has no queue: set `queue = fifo`".to_owned())
         }
+        Meaning::Fact(Fact::DrawPublished(_)) | Meaning::Trigger(Trigger::DrawBegins | Trigger::DrawPublished)
+            if options.market.methods[0] != Method::Draw =>
+        {
+            Err("the sale has no draw: set `queue = draw`".to_owned())
+        }
+        Meaning::Act(_) if sentence.seats.len() > 4 => Err("a buyer names at most 4 seats".to_owned()),
         Meaning::Act(_) => limit("number of seats", 1..=4),
+        Meaning::Organise(OrganiserAct::SetRate) => limit("rate per minute", 1..=60_000),
+        Meaning::Pause if sentence.span.is_some_and(|span| span > PAUSE_MAX) => {
+            Err(format!("a pause lasts at most {}", Span(PAUSE_MAX)))
+        }
         Meaning::Fault(Kind::Loss) => limit("percentage", 1..=100),
         // Nothing is guaranteed beyond these limits: nodes treat a larger skew as a clock jump, and tokens allow one
         // minute.
@@ -203,6 +230,13 @@ mod tests {
             ("at 1 s: ann buys 1 seat\nin the end: expect anne has tickets", "there is no `anne`"),
             ("at 1 s: ann buys 1 seat\nat 2 s: ann is killed", "not a node, gateway or service"),
             ("at 1 s: ann joins the line", "the sale has no queue"),
+            ("when the draw begins: node 1 is killed", "the sale has no draw"),
+            ("when anne gets tickets: node 1 is killed", "there is no `anne`"),
+            ("at 1 s: ann holds seat Z99", "the venue has no seat Z99"),
+            ("at 1 s: node 1 and node 2 are partitioned from node 2", "named twice"),
+            ("at 1 s: expect node 1 and node 2 are down", "only faults and actions accept a list"),
+            ("at 1 s: node 1 is paused for 11 s", "at most 10 s"),
+            ("like = seed 1\nadapter = stripe", "add `upgrade = no`"),
             ("at 1 s: operator buys 1 seat", "is taken"),
             ("in the end: expect node 1 leads g1", "all nodes lose power"),
             ("at 1 s: expect a node is down", "name one machine"),

@@ -1,7 +1,7 @@
 //! Parses and formats scenario files.
 
-use super::settings::SETTINGS;
-use crate::plan::{Step, When, clerks_of_seed};
+use super::settings::{ADAPTERS, FORMER_NAMES, SETTINGS};
+use crate::plan::{Step, When, adapter_of_seed, browsers_of_seed, clerks_of_seed};
 use crate::sentence::{Meaning, Sentence, Span, Who, read_span};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -24,7 +24,10 @@ pub(crate) struct Script {
 impl Script {
     /// The script equivalent to a seed's run.
     pub(crate) fn of_seed(seed: u64) -> Self {
+        let adapter = ADAPTERS.iter().find(|(_, adapter)| *adapter == adapter_of_seed(seed));
         Self::default()
+            .with("adapter", adapter.map_or("", |(name, _)| name))
+            .with("browsers", browsers_of_seed(seed))
             .with("like", format!("seed {seed}"))
             .with("faults", "random")
             .with("clerks", clerks_of_seed(seed))
@@ -66,6 +69,7 @@ impl Script {
     }
 
     fn parse_setting(&mut self, name: &str, value: &str) -> Result<(), String> {
+        let name = FORMER_NAMES.iter().find(|(former, _)| *former == name).map_or(name, |(_, current)| current);
         let Some(setting) = SETTINGS.iter().find(|setting| setting.name == name) else {
             let names: Vec<&str> = SETTINGS.iter().map(|setting| setting.name).collect();
             return Err(format!("there is no setting `{name}`. There are: {}", names.join(", ")));
@@ -77,13 +81,8 @@ impl Script {
     }
 
     fn parse_step(&mut self, when: &str, what: &str, it: &mut Option<Who>) -> Result<(), String> {
-        let when = match when.split_once(' ') {
-            Some(("at", "the end") | ("in", "the end")) => When::End,
-            Some(("at", time)) => When::At(read_span(time)?),
-            Some(("by", time)) => When::By(read_span(time)?),
-            _ => return Err(format!("`{when}` is none of `at 3 s`, `by 3 s` and `in the end`")),
-        };
-        let before = self.steps.iter().rev().find_map(|step| match step.when {
+        let (when, trigger) = parse_when(when)?;
+        let before = self.steps.iter().rev().filter(|step| step.trigger == trigger).find_map(|step| match step.when {
             When::At(at) => Some(at),
             _ => None,
         });
@@ -95,34 +94,53 @@ impl Script {
         }
         let expected = what.strip_prefix("expect ").map(|fact| fact.strip_prefix("that ").unwrap_or(fact));
         let sentence = match expected {
-            Some(fact) => Sentence::read(fact, it.as_ref(), |it| matches!(it, Meaning::Fact(_) | Meaning::Demand(_)))?,
+            Some(fact) => Sentence::read(fact, it.as_ref(), Meaning::is_expectation)?,
             None if Sentence::read(what, it.as_ref(), |it| matches!(it, Meaning::Fact(_))).is_ok() => {
                 return Err(format!("write `expect {what}`"));
             }
-            None => Sentence::read(what, it.as_ref(), |it| matches!(it, Meaning::Fault(_) | Meaning::Act(_)))?,
+            None => Sentence::read(what, it.as_ref(), |it| it.is_fault() || it.is_action())?,
         };
         match (sentence.meaning, when) {
-            (Meaning::Fault(_) | Meaning::Act(_), When::By(_) | When::End) => {
-                return Err(
-                    "faults and actions come `at` a time; only expectations accept `by` or `in the end`".to_owned()
-                );
+            (meaning, When::By(_) | When::End) if !meaning.is_expectation() => {
+                return Err("faults and actions come `at` a time or `when` an event occurs; only expectations accept \
+                            `by`, `within` or `in the end`"
+                    .to_owned());
             }
             (Meaning::Demand(_), When::At(_) | When::By(_)) => {
                 return Err("this expectation covers the whole sale: expect it `in the end`".to_owned());
             }
-            (Meaning::Fault(_), _) => {
+            (Meaning::Fault(_) | Meaning::Pause, _) => {
                 let named = sentence.named().find(|who| **who != Who::Others);
                 *it = if named == Some(&Who::It) { it.take() } else { named.cloned() };
             }
             _ => {}
         }
-        self.steps.push(Step { when, sentence });
+        self.steps.push(Step { when, trigger, sentence });
         Ok(())
     }
 
     /// The time of the last timed step.
     pub(crate) fn last_time(&self) -> Option<Duration> {
-        self.steps.iter().filter_map(|step| step.when.time()).max()
+        self.steps.iter().filter_map(Step::time).max()
+    }
+}
+
+/// Parses the part of a step before the colon: its time, and the event from which that counts.
+fn parse_when(text: &str) -> Result<(When, Option<Sentence>), String> {
+    let event = |text| Sentence::read(text, None, |it| matches!(it, Meaning::Trigger(_))).map(Some);
+    match (text.split_once(' '), text.split_once(" after ")) {
+        (Some(("at" | "in", "the end")), _) => Ok((When::End, None)),
+        (Some(("at", time)), _) => Ok((When::At(read_span(time)?), None)),
+        (Some(("by", time)), _) => Ok((When::By(read_span(time)?), None)),
+        (Some(("when", what)), _) => Ok((When::At(Duration::ZERO), event(what)?)),
+        (_, Some((time, what))) => match time.strip_prefix("within ") {
+            Some(time) => Ok((When::By(read_span(time)?), event(what)?)),
+            None => Ok((When::At(read_span(time)?), event(what)?)),
+        },
+        _ => Err(format!(
+            "`{text}` is none of `at 3 s`, `by 3 s`, `when EVENT`, `3 s after EVENT`, `within 3 s after EVENT` and \
+             `in the end`"
+        )),
     }
 }
 
@@ -153,12 +171,30 @@ mod tests {
     }
 
     #[test]
+    fn triggered_steps_round_trip() {
+        let text = "at 5 s: ann pays\n\
+                    when the draw begins: the disk of the leader of g1 is full for 4 s\n\
+                    2 s after ann gets a hold: the provider is down\n\
+                    within 9 s after the draw begins: expect the draw is published\n";
+        assert_eq!(Script::parse(text).map(|script| script.to_string()).as_deref(), Ok(text));
+    }
+
+    #[test]
+    fn former_setting_names_are_accepted() {
+        let script = Script::parse("line = fifo\nthorough = no").expect("the script parses");
+        assert_eq!(script.to_string(), "queue = fifo\nrun until covered = no\n");
+    }
+
+    #[test]
     fn errors_include_the_line_number() {
         for (text, words) in [
             ("\nnodez = 3", "line 2: there is no setting `nodez`"),
             ("nodes = 3\nnodes = 4", "line 2: `nodes` is set twice"),
             ("node 2 is killed", "neither a setting"),
             ("after 3 s: node 2 is killed", "none of `at 3 s`"),
+            ("when the draw ends: node 2 is killed", "the draw begins"),
+            ("within 3 s after the draw begins: node 2 is killed", "only expectations accept"),
+            ("2 s after the queue opens: ann pays\nwhen the queue opens: ann orders", "an earlier one is at 2 s"),
             ("at 3: node 2 is killed", "`3` is not a duration"),
             ("at 3 s: node 2 is killed\nat 2 s: node 1 is killed", "an earlier one is at 3 s"),
             ("in the end: node 2 is killed", "come `at` a time"),

@@ -10,6 +10,7 @@ use crate::sentence::read_span;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 use vestibule_engine::{Method, Millis};
+use vestibule_fakes::Service;
 use vestibule_gateway::GatewayConfig;
 
 /// A setting, written as `name = value`.
@@ -96,18 +97,31 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("seats", "300", "of each showtime, 60 to 2000", |plan, value| {
         plan.options.seats = number(value, 60..=2_000)? as usize
     }),
-    setting!("line", "none", "`fifo` or `draw`: a queue, which opens after a second", |plan, value| {
+    setting!("queue", "none", "`fifo` or `draw`: how the queue orders buyers", |plan, value| {
         let methods = [("none", Method::Passthrough), ("fifo", Method::Fifo), ("draw", Method::Draw)];
         plan.options.market.methods.fill(choice(value, &methods)?);
         plan.options.market.openings.fill(Opening::After(Duration::from_secs(1)));
     }),
+    setting!(
+        "opens",
+        "1 s",
+        "how long after its creation the queue opens; `by hand`: the organiser opens it",
+        |plan, value| {
+            let opening = if value == "by hand" {
+                Opening::After(Duration::from_secs(12 * 3_600))
+            } else {
+                Opening::After(read_span(value)?)
+            };
+            plan.options.market.openings.fill(opening);
+        }
+    ),
     setting!("rate", "1200", "admissions from the queue per minute", |plan, value| {
         plan.options.market.admission.rate_per_minute = number(value, 1..=60_000)? as u32
     }),
-    setting!("room", "20", "how many may shop at once", |plan, value| {
+    setting!("concurrency limit", "20", "how many may shop at once", |plan, value| {
         plan.options.market.admission.active_max = number(value, 1..=1_000)? as u32
     }),
-    setting!("call", "3 s", "how long a called buyer has to claim admission", |plan, value| {
+    setting!("claim time", "3 s", "how long a called buyer has to claim admission", |plan, value| {
         plan.options.market.admission.claim_ttl = Millis(span(value, 1_000..=600_000)?.as_millis() as u64)
     }),
     setting!("session", "10 s", "how long an admitted buyer may shop", |plan, value| {
@@ -162,6 +176,12 @@ pub(crate) const SETTINGS: &[Setting] = &[
         }
     ),
     setting!(
+        "adapter",
+        "simulated",
+        "`stripe` or `mollie`: the real adapter and its fake take the payments",
+        |plan, value| { plan.adapter = choice(value, ADAPTERS)? }
+    ),
+    setting!(
         "tuning",
         "usual",
         "the production timeouts and limits of nodes, which seeds otherwise tighten",
@@ -191,7 +211,13 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("clerks", "0", "0 to 9 per gateway; with any, buyers also use ticket types and codes", |plan, value| {
         plan.clerks = number(value, 0..=9)? as usize
     }),
-    setting!("attempts", "4", "the timeout of one HTTP call", |plan, value| {
+    setting!("browsers", "0", "0 to 9 buyers who use the pages, and sign in and out", |plan, value| {
+        plan.browsers = number(value, 0..=9)? as usize
+    }),
+    setting!("staff", "yes", "background clients edit the catalogue, change limits and read events", |plan, value| {
+        plan.has_staff = choice(value, YES)?
+    }),
+    setting!("attempts", "4", "the most attempts of one HTTP call", |plan, value| {
         plan.options.web.client.attempts_max = number(value, 1..=10)? as u32
     }),
     setting!("snapshots", "200", "entries from one snapshot to the next", |plan, value| {
@@ -216,26 +242,44 @@ pub(crate) const SETTINGS: &[Setting] = &[
         choice(value, &[("no", ())])?;
         plan.options.upgrade = None;
     }),
-    setting!("edge", "none", "the EDGE at which most faults in a write occur, unless they name one", |plan, value| {
-        let edges: Vec<_> = EDGES.iter().map(|&(edge, name)| (name, Some(edge))).chain([("none", None)]).collect();
-        plan.options.faults.edge = choice(value, &edges)?;
-    }),
+    setting!(
+        "crash point",
+        "none",
+        "the EDGE at which most faults in a write occur, unless they name one",
+        |plan, value| {
+            let edges: Vec<_> = EDGES.iter().map(|&(edge, name)| (name, Some(edge))).chain([("none", None)]).collect();
+            plan.options.faults.edge = choice(value, &edges)?;
+        }
+    ),
     setting!(
         "sale",
         "",
         "how long faults are injected; by default until 3 s after the last step, and until each fault is over",
         |plan, value| { plan.sale = read_span(value)? }
     ),
-    setting!("lull", "0 s", "how long the sale goes on once all faults are over", |plan, value| {
+    setting!("quiet period", "0 s", "how long the sale goes on once all faults are over", |plan, value| {
         plan.lull = read_span(value)?
     }),
     setting!(
-        "thorough",
+        "run until covered",
         "yes",
         "the sale goes on until enough was sold and every fault has taken effect",
         |plan, value| { plan.is_thorough = choice(value, YES)? }
     ),
 ];
+
+/// The setting names of earlier releases, with their current names.
+pub(crate) const FORMER_NAMES: &[(&str, &str)] = &[
+    ("line", "queue"),
+    ("room", "concurrency limit"),
+    ("call", "claim time"),
+    ("edge", "crash point"),
+    ("lull", "quiet period"),
+    ("thorough", "run until covered"),
+];
+
+pub(super) const ADAPTERS: &[(&str, Option<Service>)] =
+    &[("simulated", None), ("stripe", Some(Service::Stripe)), ("mollie", Some(Service::Mollie))];
 
 const YES: &[(&str, bool)] = &[("yes", true), ("no", false)];
 

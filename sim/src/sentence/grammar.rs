@@ -1,7 +1,7 @@
 //! Parses and formats scenario sentences using their patterns.
 
-use super::list::patterns;
-use super::words::{Span, millis, split};
+use super::list::{ALIASES, patterns};
+use super::words::{Span, join, millis, plural, split};
 use super::{Meaning, Sentence, Who};
 use crate::power::EDGES;
 use std::fmt;
@@ -19,15 +19,17 @@ impl Sentence {
     /// Parses a sentence whose meaning passes `is_wanted`. `it` is the target of the last fault.
     pub(crate) fn read(text: &str, it: Option<&Who>, is_wanted: fn(Meaning) -> bool) -> Result<Self, String> {
         let mut words = split(text);
-        // Rewrite "its disk" as "the disk of it".
-        if let [first, thing, ..] = &words[..]
-            && first == "its"
-        {
-            let whole = ["the", thing, "of", "it"].map(str::to_owned);
-            words.splice(..2, whole);
+        // Rewrite "its disk" as "the disk of it", and "ann's hold" as "the hold of ann".
+        let possessive = words.iter().enumerate().find_map(|(at, word)| {
+            let owner =
+                word.strip_suffix("'s").or(word.strip_suffix("’s")).or((at == 0 && word == "its").then_some("it"));
+            Some((at, ["the", words.get(at + 1)?, "of", owner?].map(str::to_owned)))
+        });
+        if let Some((at, whole)) = possessive {
+            words.splice(at..at + 2, whole);
         }
         let words: Vec<&str> = words.iter().map(|word| if word == "seat" { "seats" } else { word }).collect();
-        let wanted = || patterns().filter(|(meaning, _)| is_wanted(*meaning));
+        let wanted = || patterns().chain(ALIASES.iter().copied()).filter(|(meaning, _)| is_wanted(*meaning));
         let mut forms = wanted().flat_map(|(meaning, pattern)| forms(pattern).map(move |form| (meaning, form)));
         forms.find_map(|(meaning, form)| fill(Self::open(meaning), &form, &words, it)).ok_or_else(|| {
             if it.is_none() && Self::read(text, Some(&Who::AnyNode), is_wanted).is_ok() {
@@ -51,7 +53,7 @@ impl Sentence {
     fn write(&self, form: &[&str]) -> Option<String> {
         let mut left = self.clone();
         let mut words = Vec::new();
-        for word in form {
+        for (at, word) in form.iter().enumerate() {
             words.push(match *word {
                 "NODE" | "GATEWAY" | "NAME" | "SERVICE" | "MACHINE" | "MACHINES" => {
                     let who = left.who.take().or_else(|| left.other.take())?;
@@ -67,7 +69,12 @@ impl Sentence {
                 }
                 "PERCENT" => format!("{} %", left.amount.take()?),
                 "COUNT" => left.amount.take()?.to_string(),
-                "seats" if self.amount == Some(1) && form[0] == "NAME" => "seat".to_owned(),
+                "SEATS" => join(&Some(std::mem::take(&mut left.seats)).filter(|seats| !seats.is_empty())?),
+                "seats" if self.seats.len() == 1 || self.amount == Some(1) && form[0] == "NAME" => "seat".to_owned(),
+                "are" if self.seats.len() == 1 => "is".to_owned(),
+                verb if at == 1 && is_placeholder(form[0]) && matches!(self.who, Some(Who::List(_))) => {
+                    plural(verb).to_owned()
+                }
                 word => word.to_owned(),
             });
         }
@@ -125,7 +132,14 @@ fn fill(mut sentence: Sentence, form: &[&str], mut words: &[&str], it: Option<&W
                 sentence.amount = Some(number.parse::<u32>().ok()?.into());
                 if *blank == "PERCENT" { 2 } else { 1 }
             }
+            ("SEATS", _) => {
+                let (seats, len) = list(words, |words| Some((seat(words.first()?)?, 1)))?;
+                sentence.seats = seats;
+                len
+            }
             (_, [word, ..]) if word == blank => 1,
+            ("are", ["is", ..]) if sentence.seats.len() == 1 => 1,
+            (_, [word, ..]) if *word == plural(blank) && matches!(sentence.who, Some(Who::List(_))) => 1,
             _ => return None,
         };
         words = &words[len..];
@@ -133,8 +147,44 @@ fn fill(mut sentence: Sentence, form: &[&str], mut words: &[&str], it: Option<&W
     words.is_empty().then_some(sentence)
 }
 
-/// Parses a target from the leading words. Also returns the number of words consumed.
+fn is_placeholder(word: &str) -> bool {
+    word.starts_with(|sign: char| sign.is_ascii_uppercase())
+}
+
+/// Parses one or more items that are separated by `and`. Also returns the number of words consumed.
+fn list<T>(words: &[&str], item: impl Fn(&[&str]) -> Option<(T, usize)>) -> Option<(Vec<T>, usize)> {
+    let (first, mut len) = item(words)?;
+    let mut items = vec![first];
+    while let ["and", rest @ ..] = &words[len..]
+        && let Some((next, next_len)) = item(rest)
+    {
+        items.push(next);
+        len += 1 + next_len;
+    }
+    Some((items, len))
+}
+
+/// Parses a seat name: a row in letters, and a number.
+fn seat(word: &str) -> Option<String> {
+    let number = word.trim_start_matches(|sign: char| sign.is_ascii_lowercase());
+    (number.len() < word.len() && number.parse::<u16>().is_ok()).then(|| word.to_uppercase())
+}
+
+/// Parses a target or a list of targets from the leading words. Also returns the number of words consumed.
 fn who(words: &[&str]) -> Option<(Who, usize)> {
+    let (mut members, len) = match words {
+        ["nodes", numbers @ ..] => list(numbers, |words| Some((Who::Node(words.first()?.parse().ok()?), 1)))
+            .map(|(all, len)| (all, len + 1))?,
+        _ => list(words, one_target)?,
+    };
+    match members[..] {
+        [_] => Some((members.pop()?, len)),
+        _ if members.iter().any(|member| matches!(member, Who::It | Who::Others)) => None,
+        _ => Some((Who::List(members), len)),
+    }
+}
+
+fn one_target(words: &[&str]) -> Option<(Who, usize)> {
     Some(match words {
         ["node", number, ..] => (Who::Node(number.parse().ok()?), 2),
         ["gateway", number, ..] => (Who::Gateway(number.parse().ok()?), 2),
@@ -167,13 +217,13 @@ fn group(word: &str) -> Option<GroupId> {
 
 /// Whether a target is valid for a placeholder.
 fn fits(blank: &str, who: &Who) -> bool {
-    match blank {
+    who.members().iter().all(|who| match blank {
         "NODE" => who.is_node(),
         "GATEWAY" => who.is_gateway(),
         "NAME" | "SERVICE" => matches!(who, Who::Named(_)),
         "MACHINE" => *who != Who::Others,
         _ => true,
-    }
+    })
 }
 
 /// Scores a pattern's similarity to the words by their common prefixes. Longer matches count more.
@@ -196,27 +246,63 @@ mod tests {
         Sentence::read(text, Some(&Who::Node(1)), |_| true)
     }
 
+    /// A sentence for every form of these patterns.
+    fn samples(patterns: impl Iterator<Item = (Meaning, &'static str)>) -> Vec<(Meaning, String)> {
+        let sample = |word| match word {
+            "NODE" => "a follower of g2",
+            "GATEWAY" => "gateway 2",
+            "NAME" | "SERVICE" | "MACHINE" => "ann",
+            "MACHINES" => "the others",
+            "GROUP" => "g1",
+            "EDGE" => "frame-sync",
+            "TIME" => "1.5 s",
+            "DELAY" => "20 ms",
+            "OFFSET" => "-3 s",
+            "PERCENT" => "10 %",
+            "COUNT" => "2",
+            "SEATS" => "A1 and B2",
+            word => word,
+        };
+        let text = |form: Vec<&'static str>| form.into_iter().map(sample).collect::<Vec<_>>().join(" ");
+        patterns.flat_map(|(meaning, pattern)| forms(pattern).map(move |form| (meaning, text(form)))).collect()
+    }
+
     #[test]
     fn every_pattern_form_round_trips() {
-        for (meaning, form) in patterns().flat_map(|(meaning, pattern)| forms(pattern).map(move |form| (meaning, form)))
-        {
-            let sample = |word: &&'static str| match *word {
-                "NODE" => "a follower of g2",
-                "GATEWAY" => "gateway 2",
-                "NAME" | "SERVICE" | "MACHINE" => "ann",
-                "MACHINES" => "the others",
-                "GROUP" => "g1",
-                "EDGE" => "frame-sync",
-                "TIME" => "1.5 s",
-                "DELAY" => "20 ms",
-                "OFFSET" => "-3 s",
-                "PERCENT" => "10 %",
-                "COUNT" => "2",
-                word => word,
-            };
-            let text = form.iter().map(sample).collect::<Vec<_>>().join(" ");
-            let sentence = read(&text).expect("the sentence parses");
-            assert_eq!((sentence.meaning, sentence.to_string()), (meaning, text));
+        for (meaning, text) in samples(patterns()) {
+            let sentence = Sentence::read(
+                &text,
+                None,
+                if meaning.is_expectation() { Meaning::is_expectation } else { |it| !it.is_expectation() },
+            );
+            assert_eq!(sentence.map(|it| (it.meaning, it.to_string())), Ok((meaning, text)));
+        }
+    }
+
+    #[test]
+    fn every_alias_is_printed_in_the_standard_wording() {
+        for (meaning, text) in samples(ALIASES.iter().copied()) {
+            let sentence = read(&text).expect("the alias parses");
+            assert_eq!(sentence.meaning, meaning, "{text}");
+            assert_ne!(sentence.to_string(), text);
+            assert_eq!(read(&sentence.to_string()), Ok(sentence));
+        }
+    }
+
+    #[test]
+    fn lists_and_seats_are_parsed_and_printed() {
+        for (text, printed) in [
+            ("node 1, node 2 are cut off from node 3", "node 1 and node 2 are partitioned from node 3"),
+            ("partition nodes 1, 2, and 4 from all", "node 1, node 2 and node 4 are partitioned from the others"),
+            ("nodes 1 and 2 crash for 3 s", "node 1 and node 2 are killed for 3 s"),
+            ("ann and bob hold seat a1", "ann and bob hold seat A1"),
+            ("seat A1 is sold", "seat A1 is sold"),
+            ("ann's charge reaches the provider", "the charge of ann reaches the provider"),
+        ] {
+            assert_eq!(read(text).map(|sentence| sentence.to_string()).as_deref(), Ok(printed));
+        }
+        for wrong in ["node 1 and it crash", "node 1 and gateway 1 crash", "nodes crash", "ann holds seat 1"] {
+            read(wrong).expect_err(wrong);
         }
     }
 
@@ -245,8 +331,10 @@ mod tests {
 
     #[test]
     fn unknown_sentence_gets_suggestions() {
-        let error = read("node 2 gets cut off").expect_err("an unknown sentence must be rejected");
-        assert!(error.contains("MACHINE is cut off"), "{error}");
+        for text in ["node 2 gets cut off", "node 2 gets partitioned"] {
+            let error = read(text).expect_err("an unknown sentence must be rejected");
+            assert!(error.contains("MACHINE is cut off") || error.contains("MACHINE is partitioned"), "{error}");
+        }
         for wrong in ["", "its", "ann holds -1 seats", "node 2 hangs for", "näme orders", "node 1 hangs for -3 s"] {
             read(wrong).expect_err(wrong);
         }

@@ -1,6 +1,6 @@
 //! The patterns of all sentences. Words in capitals are placeholders, and parts in brackets are optional.
 
-use super::{Act, Demand, Fact, Meaning};
+use super::{Act, Demand, Fact, Meaning, OrganiserAct, Trigger};
 use crate::kind::Kind;
 use crate::moment::Moment;
 
@@ -12,6 +12,8 @@ pub(crate) const PLACEHOLDERS: &[(&str, &str)] = &[
     ("SERVICE", "a service that your own program has added"),
     ("MACHINE", "a NODE, a GATEWAY, a NAME, a SERVICE, or visitors-2"),
     ("MACHINES", "a MACHINE, or all (also: the others)"),
+    ("lists", "in a fault or an action: node 1 and node 2; nodes 1, 2 and 3; ann and bob"),
+    ("SEATS", "A1, or A1 and A2: a row (A is the first) and a number, in the first section that has them"),
     ("GROUP", "g1, g2 …; g0 is the directory"),
     ("TIME, DELAY", "250 ms, 1.5 s, 2 min"),
     ("OFFSET", "the same, or with a minus"),
@@ -22,7 +24,7 @@ pub(crate) const PLACEHOLDERS: &[(&str, &str)] = &[
 /// Fault patterns. A sentence is formatted with the first pattern of its kind that has a placeholder for each of its
 /// values.
 pub(crate) const FAULTS: &[(Kind, &str)] = &[
-    (Kind::Stop, "NODE is stopped [for TIME]"),
+    (Kind::Stop, "NODE shuts down [for TIME]"),
     (Kind::Kill, "NODE is killed [for TIME]"),
     (Kind::Kill, "SERVICE is killed [for TIME]"),
     (Kind::KillInWrite, "NODE is killed in a write"),
@@ -30,18 +32,18 @@ pub(crate) const FAULTS: &[(Kind, &str)] = &[
     (Kind::PowerCut, "NODE loses power [for TIME]"),
     (Kind::PowerCutInWrite, "NODE loses power in a write"),
     (Kind::PowerCutInWrite, "a node loses power in a write at EDGE"),
-    (Kind::LongOutage, "NODE is gone [for TIME]"),
+    (Kind::LongOutage, "NODE has a long outage [for TIME]"),
     (Kind::Blackout, "all nodes lose power [for TIME]"),
-    (Kind::LongBlackout, "all nodes are gone [for TIME]"),
+    (Kind::LongBlackout, "all nodes have a long outage [for TIME]"),
     (Kind::ZoneLoss, "the zone of NODE is lost [for TIME]"),
-    (Kind::Stall, "NODE hangs [for TIME]"),
+    (Kind::Stall, "the network of NODE stalls [for TIME]"),
     (Kind::ShortOfMemory, "NODE is short of memory [for TIME]"),
-    (Kind::Partition, "MACHINE is cut off [from MACHINES] [for TIME]"),
+    (Kind::Partition, "MACHINE is partitioned [from MACHINES] [for TIME]"),
     (Kind::PartitionOneWay, "MACHINES cannot reach MACHINES [for TIME]"),
     (Kind::GatewayCut, "GATEWAY loses touch with NODE [for TIME]"),
     (Kind::Loss, "MACHINE loses [PERCENT of its] packets [to MACHINES] [for TIME]"),
     (Kind::Delay, "the packets of MACHINE [to MACHINES] are late [by DELAY] [for TIME]"),
-    (Kind::ExpiredCertificate, "the certificate of NODE ends [in DELAY] [for TIME]"),
+    (Kind::ExpiredCertificate, "the certificate of NODE expires [in DELAY] [for TIME]"),
     (Kind::ClockSkew, "the clock of NODE is off [by OFFSET] [for TIME]"),
     (Kind::ClockJump, "the clock of NODE jumps [by OFFSET] [for TIME]"),
     (Kind::GatewayClock, "the clock of GATEWAY is off [by OFFSET] [for TIME]"),
@@ -56,14 +58,14 @@ pub(crate) const FAULTS: &[(Kind, &str)] = &[
     (Kind::CreateError, "NODE restarts and cannot create a file"),
     (Kind::NameError, "NODE restarts and cannot rename a file"),
     (Kind::DirectorySyncError, "NODE restarts and cannot sync a directory"),
-    (Kind::CheckpointRot, "the checkpoint of NODE rots"),
-    (Kind::LogRot, "the log of NODE rots"),
-    (Kind::ManifestRot, "the manifest of NODE rots"),
+    (Kind::CheckpointRot, "the checkpoint of NODE is corrupted"),
+    (Kind::LogRot, "the log of NODE is corrupted"),
+    (Kind::ManifestRot, "the manifest of NODE is corrupted"),
     (Kind::CutTail, "NODE loses the end of its log"),
     (Kind::DiskLoss, "NODE loses its disks"),
-    (Kind::OldCopy, "NODE is copied and later put back"),
-    (Kind::Transfer, "NODE hands a group over"),
-    (Kind::AdminTransfer, "the operator moves the lead [of GROUP] [to NODE]"),
+    (Kind::OldCopy, "the disks of NODE are rolled back"),
+    (Kind::Transfer, "NODE transfers leadership"),
+    (Kind::AdminTransfer, "the operator transfers leadership [of GROUP] [to NODE]"),
     (Kind::AddNode, "a node is added"),
     (Kind::RemoveNode, "NODE is removed"),
     (Kind::Drain, "NODE is drained"),
@@ -73,21 +75,95 @@ pub(crate) const FAULTS: &[(Kind, &str)] = &[
     (Kind::Overload, "a group is flooded"),
     (Kind::Overload, "GROUP is flooded"),
     (Kind::GatewayDeath, "GATEWAY is killed [for TIME]"),
-    (Kind::GatewayStop, "GATEWAY is stopped"),
+    (Kind::GatewayStop, "GATEWAY shuts down"),
     (Kind::SlowClients, "GATEWAY gets slow clients"),
     (Kind::GatewayRush, "GATEWAY gets a rush"),
 ];
 
+/// The patterns of faults that are not a [`Kind`].
+pub(crate) const OTHER_FAULTS: &[(Meaning, &str)] = &[
+    (Meaning::Pause, "NODE is paused [for TIME]"),
+    (Meaning::Pause, "GATEWAY is paused [for TIME]"),
+    (Meaning::ProviderOutage, "the provider is down [for TIME]"),
+];
+
+/// Other wordings, including those of earlier releases. They are accepted, but never printed.
+pub(crate) const ALIASES: &[(Meaning, &str)] = &[
+    (Meaning::Fault(Kind::Kill), "NODE crashes [for TIME]"),
+    (Meaning::Fault(Kind::Kill), "SERVICE crashes [for TIME]"),
+    (Meaning::Fault(Kind::Kill), "crash NODE [for TIME]"),
+    (Meaning::Fault(Kind::Kill), "kill NODE [for TIME]"),
+    (Meaning::Fault(Kind::GatewayDeath), "GATEWAY crashes [for TIME]"),
+    (Meaning::Fault(Kind::GatewayDeath), "crash GATEWAY [for TIME]"),
+    (Meaning::Fault(Kind::GatewayDeath), "kill GATEWAY [for TIME]"),
+    (Meaning::Fault(Kind::Partition), "partition MACHINE [from MACHINES] [for TIME]"),
+    (Meaning::Pause, "NODE pauses [for TIME]"),
+    (Meaning::Pause, "GATEWAY pauses [for TIME]"),
+    (Meaning::Pause, "pause NODE [for TIME]"),
+    (Meaning::Pause, "pause GATEWAY [for TIME]"),
+    (Meaning::Fault(Kind::CheckpointRot), "corrupt the checkpoint of NODE"),
+    (Meaning::Fault(Kind::LogRot), "corrupt the log of NODE"),
+    (Meaning::Fault(Kind::ManifestRot), "corrupt the manifest of NODE"),
+    (Meaning::Fault(Kind::Stop), "NODE is stopped [for TIME]"),
+    (Meaning::Fault(Kind::LongOutage), "NODE is gone [for TIME]"),
+    (Meaning::Fault(Kind::LongBlackout), "all nodes are gone [for TIME]"),
+    (Meaning::Fault(Kind::Stall), "NODE hangs [for TIME]"),
+    (Meaning::Fault(Kind::Partition), "MACHINE is cut off [from MACHINES] [for TIME]"),
+    (Meaning::Fault(Kind::ExpiredCertificate), "the certificate of NODE ends [in DELAY] [for TIME]"),
+    (Meaning::Fault(Kind::CheckpointRot), "the checkpoint of NODE rots"),
+    (Meaning::Fault(Kind::LogRot), "the log of NODE rots"),
+    (Meaning::Fault(Kind::ManifestRot), "the manifest of NODE rots"),
+    (Meaning::Fault(Kind::OldCopy), "NODE is copied and later put back"),
+    (Meaning::Fault(Kind::Transfer), "NODE hands a group over"),
+    (Meaning::Fault(Kind::AdminTransfer), "the operator moves the lead [of GROUP] [to NODE]"),
+    (Meaning::Fault(Kind::GatewayStop), "GATEWAY is stopped"),
+    (Meaning::Act(Act::Join), "NAME joins the line"),
+    (Meaning::Act(Act::Release), "NAME gives the seats back"),
+];
+
 /// Actions of named buyers.
 pub(crate) const ACTS: &[(Act, &str)] = &[
-    (Act::Join, "NAME joins the line"),
+    (Act::Join, "NAME joins the queue"),
     (Act::Hold, "NAME holds COUNT seats"),
-    (Act::Release, "NAME gives the seats back"),
+    (Act::Hold, "NAME holds seats SEATS"),
+    (Act::Release, "NAME releases the seats"),
     (Act::Order, "NAME orders"),
     (Act::Cancel, "NAME cancels the order"),
     (Act::Pay, "NAME pays"),
     (Act::PayBadly, "NAME pays with a bad card"),
     (Act::Buy, "NAME buys COUNT seats"),
+    (Act::Buy, "NAME buys seats SEATS"),
+];
+
+/// Actions of the organiser.
+pub(crate) const ORGANISER_ACTS: &[(OrganiserAct, &str)] = &[
+    (OrganiserAct::Open, "the organiser opens the queue"),
+    (OrganiserAct::UndoOpening, "the organiser undoes the opening"),
+    (OrganiserAct::Pause, "the organiser pauses the queue"),
+    (OrganiserAct::Resume, "the organiser resumes the queue"),
+    (OrganiserAct::Close, "the organiser closes the queue"),
+    (OrganiserAct::SetRate, "the organiser sets the rate to COUNT"),
+    (OrganiserAct::Block, "the organiser blocks seats SEATS"),
+    (OrganiserAct::Unblock, "the organiser unblocks seats SEATS"),
+    (OrganiserAct::Refund, "the organiser refunds the order of NAME"),
+    (OrganiserAct::Cancel, "the organiser cancels the showtime"),
+];
+
+/// Events that steps can wait for.
+pub(crate) const TRIGGERS: &[(Trigger, &str)] = &[
+    (Trigger::DrawBegins, "the draw begins"),
+    (Trigger::DrawPublished, "the draw is published"),
+    (Trigger::QueueOpened, "the queue opens"),
+    (Trigger::ShowtimeCancelled, "the showtime is cancelled"),
+    (Trigger::Admitted, "NAME is admitted"),
+    (Trigger::Held, "NAME gets a hold"),
+    (Trigger::HoldExpired, "the hold of NAME expires"),
+    (Trigger::Ordered, "the order of NAME is placed"),
+    (Trigger::Charged, "the charge of NAME reaches the provider"),
+    (Trigger::TicketsIssued, "NAME gets tickets"),
+    (Trigger::Refunded, "the refund of NAME reaches the provider"),
+    (Trigger::LeaderElected, "GROUP elects a leader"),
+    (Trigger::CrashPointReached, "a node reaches EDGE"),
 ];
 
 /// Expectations that can be checked at any time.
@@ -102,6 +178,11 @@ pub(crate) const FACTS: &[(Fact, &str)] = &[
     (Fact::HasMoneyBack, "NAME has the money back"),
     (Fact::SoldMin, "at least COUNT seats are sold"),
     (Fact::SoldMax, "at most COUNT seats are sold"),
+    (Fact::OwnsSeats, "NAME has seats SEATS"),
+    (Fact::SeatsSold(true), "seats SEATS are sold"),
+    (Fact::SeatsSold(false), "seats SEATS are not sold"),
+    (Fact::DrawPublished(true), "the draw is published"),
+    (Fact::DrawPublished(false), "the draw is not published"),
     (Fact::HasLeader(true), "GROUP has a leader"),
     (Fact::HasLeader(false), "GROUP has no leader"),
     (Fact::Leads(true), "NODE leads GROUP"),
@@ -129,13 +210,15 @@ pub(crate) const DEMANDS: &[(Demand, &str)] = &[
     (Demand::Came(Moment::SharedLimit), "seats under another id counted for the limit"),
 ];
 
-/// Every pattern with its meaning.
+/// Every pattern with its meaning, except the aliases.
 pub(super) fn patterns() -> impl Iterator<Item = (Meaning, &'static str)> {
     let faults = FAULTS.iter().map(|&(kind, pattern)| (Meaning::Fault(kind), pattern));
     let acts = ACTS.iter().map(|&(act, pattern)| (Meaning::Act(act), pattern));
     let facts = FACTS.iter().map(|&(fact, pattern)| (Meaning::Fact(fact), pattern));
     let demands = DEMANDS.iter().map(|&(demand, pattern)| (Meaning::Demand(demand), pattern));
-    faults.chain(acts).chain(facts).chain(demands)
+    let organiser = ORGANISER_ACTS.iter().map(|&(act, pattern)| (Meaning::Organise(act), pattern));
+    let triggers = TRIGGERS.iter().map(|&(trigger, pattern)| (Meaning::Trigger(trigger), pattern));
+    faults.chain(OTHER_FAULTS.iter().copied()).chain(acts).chain(organiser).chain(facts).chain(demands).chain(triggers)
 }
 
 /// Whether a fault of this kind can name its target node.

@@ -1,4 +1,4 @@
-//! Scenario statements: a fault, a buyer's action or an expectation. One [`list`] of patterns drives parsing,
+//! Scenario statements: a fault, an action, an expectation or an event. One [`list`] of patterns drives parsing,
 //! formatting and the syntax help.
 
 mod grammar;
@@ -31,12 +31,14 @@ pub(crate) struct Sentence {
     /// The duration.
     pub(crate) span: Option<Duration>,
     pub(crate) edge: Option<Edge>,
+    /// Seat names in upper case, such as `A1`.
+    pub(crate) seats: Vec<String>,
 }
 
 impl Sentence {
     /// Creates a sentence with no placeholder values.
     pub(crate) fn open(meaning: Meaning) -> Self {
-        Self { meaning, who: None, other: None, group: None, amount: None, span: None, edge: None }
+        Self { meaning, who: None, other: None, group: None, amount: None, span: None, edge: None, seats: Vec::new() }
     }
 
     /// Creates a fault that targets the node with this number, or the gateway if it is a gateway fault.
@@ -49,24 +51,90 @@ impl Sentence {
         }
     }
 
-    /// The kind of fault, if the sentence describes a fault.
+    /// The kind under which the fault is counted. A provider outage has none.
     pub(crate) fn kind(&self) -> Option<Kind> {
-        if let Meaning::Fault(kind) = self.meaning { Some(kind) } else { None }
+        match self.meaning {
+            Meaning::Fault(kind) => Some(kind),
+            Meaning::Pause => Some(Kind::Stall),
+            _ => None,
+        }
     }
 
-    /// All targets that the sentence names.
+    /// All targets that the sentence names, including the members of lists.
     pub(crate) fn named(&self) -> impl Iterator<Item = &Who> {
-        self.who.iter().chain(&self.other)
+        self.who.iter().chain(&self.other).flat_map(Who::members)
+    }
+
+    /// One sentence for each member of the subject's list. The list of a link fault stays whole, because it is one side.
+    pub(crate) fn for_each_member(&self) -> Vec<Self> {
+        match &self.who {
+            Some(Who::List(members)) if self.other.is_none() && !self.kind().is_some_and(Kind::is_link_fault) => {
+                members.iter().map(|member| Self { who: Some(member.clone()), ..self.clone() }).collect()
+            }
+            _ => vec![self.clone()],
+        }
     }
 }
 
-/// The fault, action or expectation that a sentence describes.
+/// The fault, action, expectation or event that a sentence describes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Meaning {
     Fault(Kind),
+    /// This fault and the next are not a [`Kind`], because that enum is exhaustive and released.
+    Pause,
+    ProviderOutage,
     Act(Act),
+    Organise(OrganiserAct),
     Fact(Fact),
     Demand(Demand),
+    Trigger(Trigger),
+}
+
+impl Meaning {
+    pub(crate) fn is_fault(self) -> bool {
+        matches!(self, Self::Fault(_) | Self::Pause | Self::ProviderOutage)
+    }
+
+    pub(crate) fn is_action(self) -> bool {
+        matches!(self, Self::Act(_) | Self::Organise(_))
+    }
+
+    pub(crate) fn is_expectation(self) -> bool {
+        matches!(self, Self::Fact(_) | Self::Demand(_))
+    }
+}
+
+/// An action of the organiser on the first showtime.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OrganiserAct {
+    Open,
+    UndoOpening,
+    Pause,
+    Resume,
+    Close,
+    SetRate,
+    Block,
+    Unblock,
+    Refund,
+    Cancel,
+}
+
+/// An event that steps can wait for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Trigger {
+    DrawBegins,
+    DrawPublished,
+    QueueOpened,
+    ShowtimeCancelled,
+    Admitted,
+    Held,
+    HoldExpired,
+    Ordered,
+    Charged,
+    TicketsIssued,
+    Refunded,
+    LeaderElected,
+    CrashPointReached,
 }
 
 /// An action of a named buyer.
@@ -96,6 +164,9 @@ pub(crate) enum Fact {
     Runs(bool),
     SoldMin,
     SoldMax,
+    OwnsSeats,
+    SeatsSold(bool),
+    DrawPublished(bool),
 }
 
 /// An expectation about the whole sale.
@@ -124,6 +195,8 @@ pub(crate) enum Who {
     Others,
     /// The target of the last fault.
     It,
+    /// Two or more targets, none of which is a list, `Others` or `It`.
+    List(Vec<Self>),
 }
 
 impl Who {
@@ -135,6 +208,16 @@ impl Who {
             Self::Named(name) => Some(name.clone()),
             _ => None,
         }
+    }
+
+    /// The members of a list, or else the target itself.
+    pub(crate) fn members(&self) -> &[Self] {
+        if let Self::List(members) = self { members } else { std::slice::from_ref(self) }
+    }
+
+    /// The host names of the members that are specific machines.
+    pub(crate) fn hosts(&self) -> Vec<String> {
+        self.members().iter().filter_map(Self::host).collect()
     }
 
     /// The target with this host name.
@@ -166,6 +249,7 @@ impl fmt::Display for Who {
             Self::Named(name) => f.write_str(name),
             Self::Others => f.write_str("the others"),
             Self::It => f.write_str("it"),
+            Self::List(members) => f.write_str(&words::join(members)),
         }
     }
 }

@@ -6,9 +6,9 @@ use std::time::Duration;
 /// The longest duration that a scenario accepts.
 const SPAN_MAX: Duration = Duration::from_secs(3_600);
 
-/// The words of a text, in lower case. `3s`, `10%` and `node-2` are two words each.
+/// The words of a text, in lower case. `3s`, `10%` and `node-2` are two words each, and a comma is `and`.
 pub(super) fn split(text: &str) -> Vec<String> {
-    let text = text.trim().trim_end_matches('.').to_lowercase();
+    let text = text.trim().trim_end_matches('.').to_lowercase().replace(", and ", " and ").replace(',', " and ");
     let mut words = Vec::new();
     for word in text.split_whitespace() {
         let unit = word.find(|sign: char| !sign.is_ascii_digit() && !".-+".contains(sign)).filter(|at| *at > 0);
@@ -19,6 +19,23 @@ pub(super) fn split(text: &str) -> Vec<String> {
         }
     }
     words
+}
+
+/// Formats a list, such as `ann, bob and cem`.
+pub(super) fn join(items: &[impl fmt::Display]) -> String {
+    let mut items: Vec<String> = items.iter().map(ToString::to_string).collect();
+    let last = items.pop().unwrap_or_default();
+    if items.is_empty() { last } else { format!("{} and {last}", items.join(", ")) }
+}
+
+/// The form of a verb that follows a list.
+pub(super) fn plural(verb: &str) -> &str {
+    match verb {
+        "is" => "are",
+        "has" => "have",
+        "crashes" => "crash",
+        _ => verb.strip_suffix('s').unwrap_or(verb),
+    }
 }
 
 /// Converts a number and unit to milliseconds, if the result is a whole number.

@@ -49,13 +49,13 @@ impl TraceIndex {
         Self { lines, stories }
     }
 
-    /// The trace line for a checker's message: the last line of the call or HTTP request that it names, or of its first
-    /// id's history. Defaults to the final line.
-    pub(crate) fn line_for(&self, word: &str) -> usize {
+    /// The trace line that a checker's message refers to: the last line of the call or HTTP request that it names, or
+    /// of its first id's history.
+    pub(crate) fn line_for(&self, word: &str) -> Option<usize> {
         let named = word.split([' ', '(']).find_map(exchange);
         let of_call = named.and_then(|named| self.lines.iter().rposition(|line| exchange(&line.what) == Some(named)));
         let of_story = || SORTS.iter().flat_map(|sort| ids(word, sort)).find_map(|id| self.last_in_log(id));
-        of_call.or_else(of_story).unwrap_or(self.lines.len().saturating_sub(1))
+        of_call.or_else(of_story)
     }
 
     /// The last log event in an object's history, or the history's last line if it has no events.
@@ -116,9 +116,9 @@ mod tests {
     }
 
     #[test]
-    fn violation_is_placed_at_the_line_it_names() {
+    fn violation_is_related_to_the_line_it_names() {
         let places = ["call #1 was read", "visit @1: no", "Order(g1.2) is wrong", "all is wrong"]
             .map(|word| telling().line_for(word));
-        assert_eq!(places, [2, 4, 6, 7]);
+        assert_eq!(places, [Some(2), Some(4), Some(6), None]);
     }
 }

@@ -15,7 +15,7 @@ const SCRIPT: &str = include_str!("../../page/run.js");
 const STYLE: &str = include_str!("../../page/page.css");
 
 /// The organisation's and the simulator's background clients, which share one lane of the timeline.
-const STAFF: [&str; 14] = [
+const STAFF: [&str; 13] = [
     "accounts",
     "caretaker",
     "clerk-",
@@ -25,9 +25,8 @@ const STAFF: [&str; 14] = [
     "offender",
     "organiser",
     "promoter",
+    "reader-",
     "registrar",
-    "relay-1",
-    "relay-2",
     "sink",
     "treasurer",
 ];
@@ -56,8 +55,10 @@ struct TimelineData {
     leads: Vec<Bar>,
     downs: Vec<Bar>,
     stages: Vec<(u64, &'static str)>,
-    /// The line of the failure, and the checker's message.
+    /// The line of the failure, which is the last, and the checker's message.
     broken: Option<(usize, String)>,
+    /// The earlier line that the checker's message refers to.
+    related: Option<usize>,
 }
 
 /// An interval on the timeline, and the trace line at which it begins.
@@ -143,7 +144,9 @@ fn draw(trace: &Trace, failure: Option<&str>) -> TimelineData {
             Annotation::Stage(name) => drawing.stages.push((at, name)),
         }
     }
-    drawing.broken = failure.map(|word| (telling.line_for(word), word.to_owned()));
+    let last = telling.lines.len().saturating_sub(1);
+    drawing.broken = failure.map(|word| (last, word.to_owned()));
+    drawing.related = failure.and_then(|word| telling.line_for(word)).filter(|line| *line != last);
     let lines = telling.lines.into_iter();
     drawing.lines = lines
         .map(|line| (line.at.as_millis() as u64, lane_of(&line.host).unwrap_or(0), line.host, line.what))
@@ -218,6 +221,21 @@ mod tests {
         assert_eq!(drawing.lanes, ["world", "node-1", "buyer-100"]);
         assert_eq!(spans(&drawing.leads), [(0, 2_000, vec![1])]);
         assert_eq!(spans(&drawing.faults), [(1_000, 3_000, vec![1]), (4_000, 5_000, vec![1])]);
+    }
+
+    #[test]
+    fn failure_is_marked_when_it_was_found() {
+        let (trace, failure) = (Trace::default(), "Order(g1.4) is not paid");
+        trace.set_now(Duration::from_secs(2));
+        trace.note("g1", "event 9: OrderPlaced { order: Order(g1.4) }");
+        trace.set_now(Duration::from_secs(7));
+        trace.note_failure(failure);
+        let drawing = draw(&trace, Some(failure));
+        let time = |line: Option<usize>| line.map(|line| drawing.lines[line].0);
+        assert_eq!(
+            (time(drawing.broken.as_ref().map(|(line, _)| *line)), time(drawing.related)),
+            (Some(7_000), Some(2_000))
+        );
     }
 
     #[test]

@@ -1,20 +1,22 @@
 //! Wraps the real HTTP client and records its requests and responses.
 
 use super::net::{HttpConnector, PORT};
+use super::provider::page_reference;
 use super::raw_http::Request;
 use crate::dice::Dice;
 use crate::names::gateway_name;
 use crate::options::Options;
 use crate::trace::Trace;
-use crate::visits::{HoldSeen, HttpAction, LineSeen, OrderSeen, Said, SeatsSeen, TicketSeen, Visit};
+use crate::visits::{HoldSeen, HttpAction, LineSeen, ON_PAGE, OrderSeen, Said, SeatsSeen, TicketSeen, Visit};
 use crate::web_state::Web;
 use crate::workload::{SaleCatalogue, Shop};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_client::{Client, Error, IdempotencyKey, PricedSeat, SeatState, Token};
+use vestibule_client::{Client, Error, IdempotencyKey, PaymentStatus, PricedSeat, SeatState, Token};
 use vestibule_engine::{HoldId, OrderId, SeatId, ShowtimeId, TicketId, Timestamp, UserId};
 
 /// The maximum number of retries, with the same idempotency key, of a command whose outcome is unknown.
@@ -145,7 +147,7 @@ impl Browser {
         key: Option<&IdempotencyKey>,
         action: HttpAction,
         request: Request,
-        read: impl FnOnce(&serde_json::Value) -> ParsedResponse,
+        read: impl FnOnce(&Value) -> ParsedResponse,
     ) -> Said {
         let visit = self.begin(GatewayChoice::Gateway(gateway), key, action);
         self.end(&visit, request.send(gateway, &self.trace, read).await)
@@ -292,6 +294,34 @@ impl Browser {
         Some(seats)
     }
 
+    /// Starts a hosted payment, or fetches the status of the one with this idempotency key. Also returns the reference
+    /// of its page, if that is still payable.
+    pub(super) async fn request_payment_page(
+        &mut self,
+        access: &Token,
+        order: OrderId,
+        key: &IdempotencyKey,
+    ) -> (Said, Option<String>) {
+        let headers = vec![
+            ("authorization", format!("Bearer {}", access.as_str())),
+            ("idempotency-key", key.as_str().to_owned()),
+            ("content-type", "application/json".to_owned()),
+        ];
+        let body = json!({"method": {"type": "card"}}).to_string();
+        let request = Request { method: "POST", path: format!("/orders/{order}/payments"), headers, body };
+        let (gateway, mut page) = (self.random_gateway(), None);
+        let read = |body: &Value| {
+            let payment: vestibule_client::Payment = serde_json::from_value(body.clone()).ok()?;
+            let Said::Payment(id, status, order) = self.read_payment(&payment)? else { return None };
+            if status == PaymentStatus::RequiresAction {
+                page = Some(page_reference(&payment.redirect_url?)?.to_owned());
+            }
+            Some(Said::Page(id, status, order))
+        };
+        let said = self.send(gateway, Some(key), HttpAction::Pay(order, ON_PAGE.to_owned()), request, read).await;
+        (said, page)
+    }
+
     /// Fetches an order.
     pub(super) async fn get_order(&mut self, token: &Token, order: OrderId) -> Said {
         let way = self.random_gateway_choice();
@@ -305,7 +335,7 @@ impl Browser {
 /// The user that a token names.
 fn subject(token: &str) -> Option<UserId> {
     let claims = BASE64_URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?;
-    let claims: serde_json::Value = serde_json::from_slice(&claims).ok()?;
+    let claims: Value = serde_json::from_slice(&claims).ok()?;
     claims.get("sub")?.as_str()?.parse().ok()
 }
 

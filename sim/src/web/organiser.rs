@@ -5,13 +5,15 @@ use crate::options::Options;
 use crate::options::market::pick_admission_limits;
 use crate::visits::{HttpAction, Said};
 use crate::workload::{Shop, Stage};
+use std::collections::BTreeSet;
 use std::time::Duration;
 use vestibule_client::{AdmissionSettings, Client, Error, Money, QueueOrder, RefundPart, Sale, Token};
-use vestibule_engine::{Method, SeatId, ShowtimeId};
+use vestibule_engine::{Method, OrderId, SeatId, ShowtimeId};
+use vestibule_fakes::Service;
 
 /// Runs the sale until the run closes.
 pub(super) async fn run_organiser(browser: Browser, options: &Options, shop: &Shop) {
-    let mut promoter = HttpOrganiser { browser };
+    let mut promoter = HttpOrganiser { browser, refunded: BTreeSet::new() };
     let token = loop {
         if let Some(token) = shop.web.token() {
             break token;
@@ -31,6 +33,7 @@ pub(super) async fn run_organiser(browser: Browser, options: &Options, shop: &Sh
 
 struct HttpOrganiser {
     browser: Browser,
+    refunded: BTreeSet<OrderId>,
 }
 
 impl HttpOrganiser {
@@ -99,6 +102,10 @@ impl HttpOrganiser {
             }
             70..=89 => {
                 let Some(order) = self.browser.web.take_sold() else { return };
+                // Mollie delays a second refund of the same amount by an hour, which outlasts the run.
+                if matches!(self.browser.web.books.fake(), Some((Service::Mollie, _))) && !self.refunded.insert(order) {
+                    return;
+                }
                 let (key, order_id) =
                     (self.browser.client(GatewayChoice::Any).new_key(), vestibule_client::OrderId(order.to_string()));
                 // Refund the whole order, one standing place (which the order may not have), or a small amount as

@@ -2,9 +2,11 @@
 
 use super::browser::{Browser, GatewayChoice};
 use crate::dice::Dice;
+use crate::ledger::Choice;
 use crate::options::Options;
-use crate::sentence::Act;
+use crate::sentence::{Act, Sentence};
 use crate::trace::Trace;
+use crate::venue::find_seat;
 use crate::visits::{HttpAction, Said};
 use crate::workload::{Shop, Stage};
 use std::cell::{Cell, RefCell};
@@ -12,7 +14,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 use tokio::sync::Notify;
 use vestibule_client::{self as api, BestSeats, Client, Error, HoldRequest, IdempotencyKey, TicketState, Token};
-use vestibule_engine::{HoldId, Method, OrderId, ShowtimeId, TicketId, Timestamp, UserId};
+use vestibule_engine::{HoldId, Method, OrderId, PaymentOutcome, ShowtimeId, TicketId, Timestamp, UserId};
 
 /// The interval between retries of an unanswered request, and between polls of the queue.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -20,15 +22,15 @@ const PAUSE: Duration = Duration::from_millis(100);
 /// The buyer's state, shared with the scenario.
 #[derive(Default)]
 pub(crate) struct Person {
-    /// Pending actions with their seat counts, run in sequence.
-    todo: RefCell<VecDeque<(Act, u32)>>,
+    /// Pending actions with their sentences, run in sequence.
+    todo: RefCell<VecDeque<(Act, Sentence)>>,
     action_queued: Notify,
     pub(crate) user: Cell<Option<UserId>>,
 }
 
 impl Person {
-    pub(crate) fn enqueue(&self, act: Act, seats: u32) {
-        self.todo.borrow_mut().push_back((act, seats));
+    pub(crate) fn enqueue(&self, act: Act, sentence: Sentence) {
+        self.todo.borrow_mut().push_back((act, sentence));
         self.action_queued.notify_one();
     }
 
@@ -49,8 +51,8 @@ impl Person {
         loop {
             let next = self.todo.borrow_mut().pop_front();
             match next {
-                Some((act, seats)) => {
-                    if let Err(why) = buying.act(act, seats).await {
+                Some((act, sentence)) => {
+                    if let Err(why) = buying.act(act, &sentence).await {
                         trace.note(name, format!("GIVES UP: {why}"));
                     }
                 }
@@ -78,17 +80,17 @@ struct Buying<'a> {
 type Http = Client<super::net::HttpConnector>;
 
 impl Buying<'_> {
-    async fn act(&mut self, act: Act, seats: u32) -> Result<(), String> {
+    async fn act(&mut self, act: Act, sentence: &Sentence) -> Result<(), String> {
         match act {
             Act::Join => self.join().await.map(drop),
-            Act::Hold => self.hold(seats).await,
+            Act::Hold => self.hold(sentence).await,
             Act::Release => self.release().await,
             Act::Order => self.order().await,
             Act::Cancel => self.cancel().await,
             Act::Pay => self.pay("tok_ok").await,
             Act::PayBadly => self.pay("tok_declined").await,
             Act::Buy => {
-                self.hold(seats).await?;
+                self.hold(sentence).await?;
                 self.order().await?;
                 self.pay("tok_ok").await
             }
@@ -172,11 +174,17 @@ impl Buying<'_> {
         }
     }
 
-    async fn hold(&mut self, quantity: u32) -> Result<(), String> {
+    async fn hold(&mut self, sentence: &Sentence) -> Result<(), String> {
         if self.has_line {
             self.admission = Some(self.obtain_admission().await?);
         }
-        let wish = HoldRequest::Best { best: BestSeats { quantity, together: Some(false), ..BestSeats::default() } };
+        let named = sentence.seats.iter().filter_map(|name| find_seat(&self.browser.catalogue.seat_map, name));
+        let wish = match sentence.amount.map(|amount| amount as u32) {
+            Some(quantity) => {
+                HoldRequest::Best { best: BestSeats { quantity, together: Some(false), ..BestSeats::default() } }
+            }
+            None => HoldRequest::Seats { seats: named.map(|seat| self.browser.label(seat)).collect() },
+        };
         let action = HttpAction::Hold(self.showtime, serde_json::to_string(&wish).unwrap_or_default());
         let request =
             async |client: &Http, key: &IdempotencyKey| client.hold(self.token(), &self.showtime(), &wish, key).await;
@@ -216,10 +224,28 @@ impl Buying<'_> {
 
     async fn pay(&mut self, card: &str) -> Result<(), String> {
         let order = self.order.ok_or("there is no order to pay")?;
+        if !self.shop.web.books.takes_tokens() {
+            let outcome = if card == "tok_ok" { PaymentOutcome::Succeeded } else { PaymentOutcome::Failed };
+            return self.pay_on_hosted_page(order, outcome).await;
+        }
         let id = api::OrderId(order.to_string());
         let request = async |client: &Http, key: &IdempotencyKey| client.pay(&self.access, &id, card, key).await;
         self.send_with_retries(HttpAction::Pay(order, card.to_owned()), true, request, Browser::read_payment)
             .await
             .map(drop)
+    }
+
+    async fn pay_on_hosted_page(&mut self, order: OrderId, outcome: PaymentOutcome) -> Result<(), String> {
+        let key = self.browser.client(GatewayChoice::Any).new_key();
+        loop {
+            match self.browser.request_payment_page(&self.access, order, &key).await {
+                (_, Some(page)) => {
+                    self.shop.web.books.choose(&page, Choice::Now(outcome));
+                    return Ok(());
+                }
+                (Said::Unknown(_), _) if self.shop.stage() < Stage::Closing => tokio::time::sleep(PAUSE).await,
+                (said, _) => return Err(format!("Pay met {said:?}")),
+            }
+        }
     }
 }

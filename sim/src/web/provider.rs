@@ -32,7 +32,7 @@ use vestibule_payments::{
 /// The provider's account name in the gateways' configuration.
 pub(super) const ACCOUNT: &str = "bank";
 /// The URL prefix of hosted payment pages. The payment's reference follows it.
-pub(super) const PAGES: &str = "https://provider.example/";
+pub(crate) const PAGES: &str = "https://provider.example/";
 /// The header that carries a webhook's signature.
 pub(super) const SIGNATURE: &str = "provider-signature";
 /// The maximum one-way latency of a normal call, in milliseconds.
@@ -44,6 +44,11 @@ const DOWN_EVERY: u128 = 12_000;
 const REFUND_KEY_TTL: Duration = Duration::from_secs(12);
 /// The maximum delay until a pending refund finishes or a refund bounces, in milliseconds.
 const REFUND_DELAY_MAX_MS: u64 = 6_000;
+
+/// The reference of the payment whose hosted page has this URL.
+pub(crate) fn page_reference(url: &str) -> Option<&str> {
+    url.strip_prefix(PAGES)?.split('#').next()?.rsplit('/').next()
+}
 
 /// One gateway's client for the provider.
 pub(super) struct SimProvider {
@@ -66,14 +71,14 @@ impl SimProvider {
     }
 
     /// Makes a random choice using the options currently in effect.
-    fn draw<T>(&self, draw: impl FnOnce(&ProviderOptions, &mut Dice) -> T) -> T {
+    pub(super) fn draw<T>(&self, draw: impl FnOnce(&ProviderOptions, &mut Dice) -> T) -> T {
         let reliable = ProviderOptions::default();
         let options = if self.shop.stage() >= Stage::Closing { &reliable } else { &self.options };
         draw(options, &mut self.dice.lock().expect("no holder of this lock panics"))
     }
 
     /// Simulates a round trip to the provider's ledger. `work` returns `None` for an internal provider error.
-    fn call<'a, T: Send>(
+    pub(super) fn call<'a, T: Send>(
         &'a self,
         is_page: bool,
         work: impl FnOnce() -> Option<T> + Send + 'a,
@@ -85,7 +90,7 @@ impl SimProvider {
                 let ways = [(); 2].map(|()| dice.millis(0..=way_max));
                 // A hosted payment needs several calls, so lower the loss rate to let enough payments succeed.
                 let lost = if is_page { options.lost / 3 } else { options.lost };
-                let is_down = now % DOWN_EVERY < u128::from(options.pages.down);
+                let is_down = now % DOWN_EVERY < u128::from(options.pages.down) || books.has_outage();
                 (ways, is_down, dice.percent(options.pages.busy), dice.percent(options.missed), dice.percent(lost))
             });
             let silence = |why: &str| ProviderError::NoAnswer(why.to_owned());

@@ -13,22 +13,28 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 const CONNECT_MAX: Duration = Duration::from_secs(1);
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-pub(super) struct Request {
-    pub(super) method: &'static str,
-    /// The path relative to `/api/v1`.
-    pub(super) path: String,
-    pub(super) headers: Vec<(&'static str, String)>,
-    pub(super) body: String,
+pub(crate) struct Request {
+    pub(crate) method: &'static str,
+    pub(crate) path: String,
+    pub(crate) headers: Vec<(&'static str, String)>,
+    pub(crate) body: String,
+}
+
+/// A complete response.
+pub(crate) struct Response {
+    pub(crate) status: u16,
+    head: String,
+    pub(crate) body: String,
 }
 
 impl Request {
-    /// Sends the request to a gateway. `read` parses a successful response's body, and returns `None` if it violates
-    /// the API contract.
-    pub(super) async fn send(&self, gateway: usize, trace: &Trace, read: impl FnOnce(&Value) -> Option<Said>) -> Said {
-        let answer = tokio::time::timeout(TIMEOUT, self.exchange(&gateway_name(gateway), trace)).await;
-        let Some((status, body)) = answer.ok().and_then(Result::ok).as_deref().and_then(parse) else {
+    /// Sends the request to a gateway's API, below `/api/v1`. `read` parses a successful response's body, and returns
+    /// `None` if it violates the API contract.
+    pub(super) async fn send(self, gateway: usize, trace: &Trace, read: impl FnOnce(&Value) -> Option<Said>) -> Said {
+        let Some(response) = Self { path: format!("/api/v1{}", self.path), ..self }.fetch(gateway, trace).await else {
             return Said::Unknown("the response is incomplete".to_owned());
         };
+        let (status, body): (_, Value) = (response.status, serde_json::from_str(&response.body).unwrap_or_default());
         match (status, body["code"].as_str()) {
             (200..=299, _) => read(&body).unwrap_or_else(|| Said::Unfit(format!("{body} cannot be read"))),
             (500, _) | (_, None) => Said::Unfit(format!("{status} {body}")),
@@ -38,9 +44,15 @@ impl Request {
         }
     }
 
+    /// Sends the request to a gateway. Returns `None` if no complete response arrives in time.
+    pub(crate) async fn fetch(&self, gateway: usize, trace: &Trace) -> Option<Response> {
+        let answer = tokio::time::timeout(TIMEOUT, self.exchange(&gateway_name(gateway), trace)).await;
+        Response::parse(&answer.ok()?.ok()?)
+    }
+
     async fn exchange(&self, host: &str, trace: &Trace) -> io::Result<String> {
         let Self { method, path, headers, body } = self;
-        let mut text = format!("{method} /api/v1{path} HTTP/1.1\r\nhost: {host}\r\nconnection: close\r\n");
+        let mut text = format!("{method} {path} HTTP/1.1\r\nhost: {host}\r\nconnection: close\r\n");
         text.extend(headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")));
         text += &format!("content-length: {}\r\n\r\n{body}", body.len());
         let mut connection = tokio::time::timeout(CONNECT_MAX, connect(host, PORT, trace.clone())).await??;
@@ -51,10 +63,17 @@ impl Request {
     }
 }
 
-/// Parses a response's status and body. Returns `None` if the response is incomplete.
-fn parse(answer: &str) -> Option<(u16, Value)> {
-    let (head, body) = answer.split_once("\r\n\r\n")?;
-    let status = head.split(' ').nth(1)?.parse().ok()?;
-    let len = head.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok()).unwrap_or(0);
-    (body.len() >= len).then(|| (status, serde_json::from_str(body).unwrap_or_default()))
+impl Response {
+    fn parse(answer: &str) -> Option<Self> {
+        let (head, body) = answer.split_once("\r\n\r\n")?;
+        let response =
+            Self { status: head.split(' ').nth(1)?.parse().ok()?, head: head.to_owned(), body: body.to_owned() };
+        let len = response.headers("content-length").find_map(|len| len.parse().ok()).unwrap_or(0);
+        (body.len() >= len).then_some(response)
+    }
+
+    /// The values of a header, whose name is in lower case.
+    pub(crate) fn headers(&self, name: &str) -> impl Iterator<Item = &str> {
+        self.head.lines().filter_map(move |line| line.strip_prefix(name)?.strip_prefix(": "))
+    }
 }

@@ -1,7 +1,7 @@
 //! A gateway's process: the code of `vestibule gateway` in a simulated environment.
 
 use super::net::HttpListener;
-use super::provider::{ACCOUNT, SimProvider};
+use super::provider::SimProvider;
 use super::recorder::Recorder;
 use crate::clock::{SimClock, SimIds};
 use crate::dice::Dice;
@@ -15,7 +15,6 @@ use std::time::Duration;
 use vestibule_client::Token;
 use vestibule_cluster::Cluster;
 use vestibule_gateway::{Gateway, serve};
-use vestibule_payments::Accounts;
 use vestibule_payments::direct::NoPayments;
 
 /// Serves HTTP until the machine is taken down, or until `stop` completes and in-flight requests are answered.
@@ -38,8 +37,13 @@ pub async fn run(
     let config = options.web.gateway.clone();
     let gateway =
         Gateway::with_payments(config, Arc::new(cluster), Arc::new(clock), Arc::new(ids), Arc::new(NoPayments))
-            .with_accounts(Accounts::only(ACCOUNT, Arc::new(payments)))
+            .with_accounts(super::adapter::accounts(payments, &shop.web.books))
             .expect("requests leave a provider enough time");
+    // Mollie sends webhooks only to HTTPS addresses.
+    let gateway = match shop.web.books.fake() {
+        Some(_) => gateway.with_public_url("https://tickets.example").expect("the URL is valid"),
+        None => gateway,
+    };
     let listener = HttpListener::bind(trace.clone()).await.expect("the port is free");
     let _here = shop.web.enter(number);
     let making_token = issue_organiser_token(gateway.clone(), shop.web.clone(), shop.clone());

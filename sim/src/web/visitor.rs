@@ -288,7 +288,7 @@ impl Visitor<'_> {
         };
         self.browser.pause(0..=400).await;
         match self.browser.dice.within(0..=99) {
-            _ if self.percent(self.options.web.provider.pages.used) => {
+            _ if self.percent(self.options.web.provider.pages.used) || !self.shop.web.books.takes_tokens() => {
                 self.pay_on_hosted_page(access, order.order).await
             }
             0..=39 => self.pay(access, order.order, "tok_ok").await,
@@ -323,6 +323,9 @@ impl Visitor<'_> {
     }
 
     async fn pay_once(&mut self, access: &Token, order: OrderId, card: &str) -> Said {
+        if !self.shop.web.books.takes_tokens() {
+            return Said::NotDone("the provider takes no card tokens".to_owned());
+        }
         let (key, again) = (self.browser.client(GatewayChoice::Any).new_key(), self.options.web.again);
         let order_id = vestibule_client::OrderId(order.to_string());
         let request = |client: vestibule_client::Client<_>| {

@@ -14,15 +14,54 @@ use futures::future::join_all;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{RecordPayment, ShardCommand};
+use vestibule_fakes::Sent;
 use vestibule_payments::WebhookEvent;
 
 /// The maximum number of concurrent webhook requests.
 const CONCURRENCY: usize = 4;
+const STRIPE_SIGNATURE: &str = "stripe-signature";
+
+/// A webhook's request, and what it is about.
+#[derive(Clone)]
+struct Webhook {
+    reference: String,
+    may_concern_refunds: bool,
+    /// The header with the signature. Mollie's webhooks have none.
+    signature: Option<(&'static str, String)>,
+    body: String,
+}
+
+impl From<WebhookEvent> for Webhook {
+    fn from(event: WebhookEvent) -> Self {
+        let (body, signature) = signed(&event);
+        Self {
+            reference: event.reference,
+            may_concern_refunds: event.of_returns,
+            signature: Some((SIGNATURE, signature)),
+            body,
+        }
+    }
+}
+
+impl From<Sent> for Webhook {
+    fn from(Sent { headers, body }: Sent) -> Self {
+        let body = String::from_utf8_lossy(&body).into_owned();
+        let signature = headers.into_iter().find(|(name, _)| name == STRIPE_SIGNATURE);
+        let event: serde_json::Value = serde_json::from_str(&body).unwrap_or_default();
+        let object = &event["data"]["object"];
+        Self {
+            reference: object["id"].as_str().unwrap_or(body.trim_start_matches("id=")).to_owned(),
+            may_concern_refunds: object["object"] != "checkout.session",
+            signature: signature.map(|(_, value)| (STRIPE_SIGNATURE, value)),
+            body,
+        }
+    }
+}
 
 /// A webhook that no gateway has accepted yet.
 struct PendingWebhook {
     at: Instant,
-    notice: WebhookEvent,
+    notice: Webhook,
     is_forged: bool,
 }
 
@@ -35,7 +74,8 @@ async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) 
     let (books, mut pending_webhooks) = (&shop.web.books, Vec::new());
     loop {
         let is_closing = shop.stage() >= Stage::Closing;
-        for notice in books.take_page_webhooks(is_closing) {
+        let of_fake = books.take_fake_webhooks(is_closing).into_iter().map(Webhook::from);
+        for notice in books.take_page_webhooks(is_closing).into_iter().map(Webhook::from).chain(of_fake) {
             pending_webhooks.extend(plan(notice, options, shop, &mut browser.dice));
         }
         // Outstanding refunds are paid once all clients have finished, so all webhooks must be sent before then.
@@ -59,13 +99,13 @@ async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) 
 }
 
 /// Schedules a webhook's deliveries. Each has its own delay, so they can be reordered.
-fn plan(notice: WebhookEvent, options: &ProviderOptions, shop: &Shop, dice: &mut Dice) -> Vec<PendingWebhook> {
+fn plan(notice: Webhook, options: &ProviderOptions, shop: &Shop, dice: &mut Dice) -> Vec<PendingWebhook> {
     // Only a webhook reports a bounced refund, and gateways poll a pending refund only after minutes.
-    let is_dropped = !notice.of_returns && dice.percent(options.pages.never);
+    let is_dropped = !notice.may_concern_refunds && dice.percent(options.pages.never);
     let wanted = [
         (!is_dropped, false, "notice"),
         (!is_dropped && dice.percent(options.again), false, "notice-twice"),
-        (dice.percent(options.pages.forged), true, "notice-forged"),
+        (dice.percent(options.pages.forged) && notice.signature.is_some(), true, "notice-forged"),
     ];
     if is_dropped {
         shop.web.books.count("notice-never");
@@ -78,10 +118,11 @@ fn plan(notice: WebhookEvent, options: &ProviderOptions, shop: &Shop, dice: &mut
 }
 
 async fn post(browser: &Browser, gateway: usize, webhook: &PendingWebhook) -> Said {
-    let (body, signature) = signed(&webhook.notice);
-    let signature = if webhook.is_forged { "0".repeat(signature.len()) } else { signature };
-    let (path, headers) = (format!("/webhooks/payments/{ACCOUNT}"), vec![(SIGNATURE, signature)]);
-    let action = HttpAction::Notify { reference: webhook.notice.reference.clone(), is_forged: webhook.is_forged };
+    let Webhook { reference, signature, body, .. } = webhook.notice.clone();
+    let forge = |(name, value): (_, String)| (name, format!("{}00000000", &value[..value.len() - 8]));
+    let headers = Vec::from_iter(if webhook.is_forged { signature.map(forge) } else { signature });
+    let path = format!("/webhooks/payments/{ACCOUNT}");
+    let action = HttpAction::Notify { reference, is_forged: webhook.is_forged };
     browser.send(gateway, None, action, Request { method: "POST", path, headers, body }, |_| Some(Said::Done)).await
 }
 

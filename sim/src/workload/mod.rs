@@ -36,7 +36,7 @@ pub(crate) use pricing::manage_prices;
 pub use retention::{bound, relay};
 pub use setup::ORGANISATION;
 #[cfg(test)]
-pub(crate) use setup::{layout, prices};
+pub(crate) use setup::prices;
 pub use shop::{SaleCatalogue, Shop, Stage};
 
 #[doc(hidden)]

@@ -5,33 +5,20 @@ use crate::clock::EPOCH;
 use crate::dice::Dice;
 use crate::options::Options;
 use crate::options::market::{BEACON_ROUND, Opening};
+use crate::venue::layout;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
     ActivateShowtime, BeaconPlan, CreateEvent, CreateOrganisation, CreateShowtime, CreateVenue, Currency,
     DirectoryCommand, EventDetails, Method, Millis, Money, Outcome, Sale, ScheduleShowtime, SeatMap, ShardCommand,
     Timestamp, UserId,
-    plan::{self, ExtraArea},
 };
-
-/// Standing areas: name, capacity and category. They are small, so that they sometimes sell out.
-const AREAS: [(&str, u32, &str); 2] = [("Terrace", 12, "Lower"), ("Gallery", 6, "Upper")];
 
 /// Each showtime is on a different day.
 const DAY: Duration = Duration::from_secs(86_400);
 
 /// The organisation that sells.
 pub const ORGANISATION: &str = "The House";
-
-/// A layout with this many seats, and with areas.
-pub(crate) fn layout(seats: usize) -> SeatMap {
-    let plan = plan::arena(seats).expect("the options name sizes that there are plans for");
-    let areas = AREAS.map(|(name, capacity, category)| {
-        let (name, category) = (name.to_owned(), category.to_owned());
-        ExtraArea { name, capacity, category }
-    });
-    plan::import_with_areas(plan.as_bytes(), &areas).expect("the generated plan is valid")
-}
 
 /// A different price for each category, so that mixing up categories is detected.
 pub(crate) fn prices(map: &SeatMap) -> Vec<Money> {

@@ -37,6 +37,8 @@ pub struct Shop {
     pub(crate) is_organiser_idle: bool,
     /// Clerks at each gateway.
     pub(crate) clerks: usize,
+    /// Whether background clients edit the catalogue, change retention limits and read the event feeds.
+    pub(crate) has_staff: bool,
     /// Whether ticket types and promo codes are on offer.
     has_ticket_types: Arc<AtomicBool>,
     /// The hold most recently shared with other buyers.
@@ -59,6 +61,7 @@ impl Shop {
             groups_planned,
             is_organiser_idle: false,
             clerks: 0,
+            has_staff: true,
             has_ticket_types: Arc::default(),
             shared_hold: some_hold,
             sent,

@@ -45,6 +45,10 @@ impl HealthTracker {
         let hosts = hosts.filter(|&(group, node)| !needs_snapshot(look, plant, group, node));
         self.hosts_since = hosts.map(|host| (host, self.hosts_since.get(&host).copied().unwrap_or(look.at))).collect();
         self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(look.at));
+        let is_transferring = |&&(group, term, node): &&(GroupId, u64, NodeId)| {
+            plant.machines[&node].node_or_stopping().is_some_and(|node| node.transfer_term(group) == Some(term))
+        };
+        self.health.transferring = self.leaders.keys().filter(is_transferring).map(|(group, ..)| *group).collect();
         // If a group has several leaders, the last one has the highest term.
         let leaders: BTreeMap<_, _> =
             self.leaders.iter().map(|(&(group, _, node), since)| (group, (node, *since))).collect();

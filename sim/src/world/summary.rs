@@ -31,7 +31,8 @@ pub struct Summary {
     pub elapsed: Duration,
     /// Each group's last applied index and its state at that index.
     pub states: BTreeMap<GroupId, (u64, String)>,
-    /// Successful client calls, by command. The cases of the box office are counted as `box-office/…`.
+    /// Successful client calls, by command. The cases of the box office are counted as `box-office/…`, the goals reached
+    /// on the pages as `pages/…`, and pauses as `process-pause`.
     pub operations: BTreeMap<String, u64>,
     /// The number of commands that shards applied during the sale.
     pub commands: u64,
@@ -83,7 +84,7 @@ impl World {
     pub(super) fn check_expectations(&self, start: Duration) -> Result<(), Violation> {
         if self.options.demands.short_of_memory && !self.summary.refusals.contains_key(SHORT_OF_MEMORY) {
             let what = "nothing was refused for want of memory".to_owned();
-            return Err(Violation { checker: "demands", what });
+            return Err(Violation { checker: "expectations", what });
         }
         if let Some(moment) = self.missing_probe() {
             let expected = Sentence::open(Meaning::Demand(Demand::Came(moment)));
@@ -99,7 +100,7 @@ impl World {
             &self.terms,
             &self.plant.terms(),
         );
-        met.map_err(|what| Violation { checker: "demands", what })
+        met.map_err(|what| Violation { checker: "expectations", what })
     }
 
     fn missing_probe(&self) -> Option<Moment> {

@@ -53,6 +53,34 @@ fn named_buyers_follow_the_script() {
     assert!(!has_passed && said.contains("GIVES UP: there is no order to pay"), "{said}");
     assert_eq!(said.matches("TRUE").count(), 11, "{said}");
     assert!(said.contains("FAILED violation: scenario: `in the end: expect bob has tickets` does not hold"), "{said}");
+    assert!(said.ends_with("\nFAIL\n"), "{said}");
+}
+
+#[test]
+fn steps_wait_for_their_events() {
+    let folder = with_scenario(
+        "staff = no
+         tick = 5 ms
+         at 0 s: the organiser blocks seat A1
+         at 0.2 s: ann buys seat A2
+         when ann gets a hold: bob and cem buy seat A2
+         when ann gets tickets: bob buys seat A1
+         when ann's charge reaches the provider: expect seat A2 is not sold
+         within 1 s after ann's charge reaches the provider: expect ann has seat A2
+         in the end: expect the cluster answered every request",
+    );
+    let (has_passed, said, _) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
+    assert!(has_passed && said.ends_with("\nPASS\n") && !said.contains("HoldSeats="), "{said}");
+    assert_eq!((said.matches("TRUE").count(), said.matches("seats_unavailable").count()), (3, 3), "{said}");
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_event_that_never_occurs_fails_the_run() {
+    let folder =
+        with_scenario("staff = no\ntick = 10 ms\nat 0 s: ann holds 1 seat\nwhen ann gets tickets: node 1 crashes");
+    let (has_passed, said, _) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
+    assert!(!has_passed && said.contains("`when ann gets tickets: node 1 is killed` never ran"), "{said}");
 }
 
 #[test]
@@ -67,13 +95,16 @@ fn long_failure_reports_time_and_faults_and_shrinks_to_its_cause() {
     );
     let (has_passed, said, _) = sim(folder.path(), &["explain", "--scenario", "it.txt", "--host", "node-1"]);
     assert!(!has_passed, "{said}");
-    for words in ["OVER: node 1 hangs", "1 s into the sale", "FAULT kill: node 2", "shrink --scenario it.txt"] {
+    for words in
+        ["OVER: the network of node 1 stalls", "1 s into the sale", "FAULT kill: node 2", "shrink --scenario it.txt"]
+    {
         assert!(said.contains(words), "{words}: {said}");
     }
     let (has_shrunk, smallest, said) = sim(folder.path(), &["shrink", "--scenario", "it.txt", "--tries", "0"]);
     let steps: Vec<&str> = smallest.lines().filter(|line| line.starts_with("at ")).collect();
     assert!(has_shrunk, "{said}");
     assert_eq!(steps, ["at 500 ms: node 2 is killed for 5 s", "at 1 s: expect node 2 runs"]);
+    assert!(smallest.contains("staff = no"), "{smallest}");
     fs::write(folder.path().join("small.txt"), smallest).expect("the file is writable");
     assert!(
         sim(folder.path(), &["run", "--scenario", "small.txt"])
@@ -90,7 +121,7 @@ fn delayed_fault_does_not_extend_expectation_deadline() {
          by 1 s: expect g1 has a leader",
     );
     let (has_passed, said, _) = sim(folder.path(), &["sweep", "--scenario", "it.txt", "--seeds", "1", "--first", "4"]);
-    assert!(!has_passed && said.contains("void: `by 1 s: expect g1 has a leader` cannot be checked"), "{said}");
+    assert!(!has_passed && said.contains("inconclusive: `by 1 s: expect g1 has a leader` cannot be checked"), "{said}");
     assert!(said.contains("run --scenario it.txt --seed 4"), "{said}");
 }
 
@@ -121,7 +152,7 @@ fn long_sweep_resumes_from_its_folder() {
     let folder = tempfile::tempdir().expect("a temporary directory can be created");
     for passed in 1..=2 {
         let (has_passed, said, _) = sim(folder.path(), &["sweep", "--seeds", "1", "--first", "3", "--into", "night"]);
-        assert!(has_passed && said.trim_end().ends_with(&format!(": {passed}")), "{said}");
+        assert!(has_passed && said.ends_with(&format!(": {passed}\nPASS\n")), "{said}");
     }
     let page = fs::read_to_string(folder.path().join("night/index.html")).expect("the index page exists");
     assert!(page.contains("2 seeds have passed in a row") && page.contains("3 to 4"), "{page}");

@@ -7,7 +7,7 @@ mod refunds;
 use super::{Look, Violation};
 use crate::clock::EPOCH;
 use crate::options::Options;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_engine::{GroupId, Timestamp};
 
@@ -16,6 +16,8 @@ use vestibule_engine::{GroupId, Timestamp};
 pub(crate) struct Health {
     /// Groups with a single fault-free leader and a fault-free quorum.
     pub(crate) led_since: BTreeMap<GroupId, Duration>,
+    /// Groups whose leader has begun a leadership transfer in its current term.
+    pub(crate) transferring: BTreeSet<GroupId>,
     /// Since when every group has had a healthy leader, with all machines up and no active fault.
     pub(crate) calm_since: Option<Duration>,
     /// Whether the payment provider responds immediately and loses no messages.

@@ -2,12 +2,9 @@
 
 use super::Visitor;
 use crate::ledger::Choice;
-use crate::visits::{HttpAction, ON_PAGE, Said};
+use crate::visits::Said;
 use crate::web::browser::GatewayChoice;
-use crate::web::provider::PAGES;
-use crate::web::raw_http::Request;
-use serde_json::{Value, json};
-use vestibule_client::{IdempotencyKey, PaymentStatus, Token};
+use vestibule_client::{IdempotencyKey, Token};
 use vestibule_engine::OrderId;
 use vestibule_engine::PaymentOutcome::{Failed, Succeeded};
 
@@ -88,25 +85,9 @@ impl Visitor<'_> {
     /// payable.
     async fn request_payment_page(&mut self, access: &Token, order: OrderId, key: &IdempotencyKey) -> Option<String> {
         for _ in 0..TRIES_MAX {
-            let headers = vec![
-                ("authorization", format!("Bearer {}", access.as_str())),
-                ("idempotency-key", key.as_str().to_owned()),
-                ("content-type", "application/json".to_owned()),
-            ];
-            let body = json!({"method": {"type": "card"}}).to_string();
-            let request = Request { method: "POST", path: format!("/orders/{order}/payments"), headers, body };
-            let (gateway, browser, mut page) = (self.browser.random_gateway(), &self.browser, None);
-            let read = |body: &Value| {
-                let payment: vestibule_client::Payment = serde_json::from_value(body.clone()).ok()?;
-                let Said::Payment(id, status, order) = browser.read_payment(&payment)? else { return None };
-                if status == PaymentStatus::RequiresAction {
-                    page = Some(payment.redirect_url?.strip_prefix(PAGES)?.to_owned());
-                }
-                Some(Said::Page(id, status, order))
-            };
-            match browser.send(gateway, Some(key), HttpAction::Pay(order, ON_PAGE.to_owned()), request, read).await {
-                Said::Unknown(_) => self.browser.pause(10..=300).await,
-                said => {
+            match self.browser.request_payment_page(access, order, key).await {
+                (Said::Unknown(_), _) => self.browser.pause(10..=300).await,
+                (said, page) => {
                     self.record_paid(&said);
                     return page;
                 }

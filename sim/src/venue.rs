@@ -1,0 +1,39 @@
+//! The seating plan of a run's venue.
+
+use vestibule_engine::plan::{self, ExtraArea};
+use vestibule_engine::{SeatId, SeatMap};
+
+/// Standing areas: name, capacity and category. They are small, so that they sometimes sell out.
+const AREAS: [(&str, u32, &str); 2] = [("Terrace", 12, "Lower"), ("Gallery", 6, "Upper")];
+
+/// A layout with this many seats, and with areas.
+pub(crate) fn layout(seats: usize) -> SeatMap {
+    let plan = plan::arena(seats).expect("the options name sizes that there are plans for");
+    let areas = AREAS.map(|(name, capacity, category)| {
+        let (name, category) = (name.to_owned(), category.to_owned());
+        ExtraArea { name, capacity, category }
+    });
+    plan::import_with_areas(plan.as_bytes(), &areas).expect("the generated plan is valid")
+}
+
+/// Finds a seat such as `B3`, the third of the second row, in the first section that has one.
+pub(crate) fn find_seat(map: &SeatMap, name: &str) -> Option<SeatId> {
+    let (&[row @ b'A'..=b'Z'], number) = name.split_at_checked(1).map(|(row, number)| (row.as_bytes(), number))? else {
+        return None;
+    };
+    let ending = format!("-{}-{number}", row - b'A' + 1);
+    (0..map.seat_count() as u32).map(SeatId).find(|seat| map.label(*seat).is_some_and(|label| label.ends_with(&ending)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn seats_are_found_by_row_and_number() {
+        let map = layout(300);
+        let label = |name| find_seat(&map, name).and_then(|seat| map.label(seat));
+        assert_eq!(label("B1").as_deref(), Some("Floor-A-2-1"));
+        assert_eq!([label("A99"), label("AA1"), label("")], [None, None, None]);
+    }
+}
