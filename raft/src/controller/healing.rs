@@ -54,11 +54,19 @@ fn lost_voters(view: &View, id: GroupId) -> Option<&BTreeSet<NodeId>> {
     sets.find(|voters| !voters.is_empty() && 2 * voters.iter().filter(is_gone).count() >= voters.len())
 }
 
-/// Whether a group's placement may change. A planned group keeps its first one until it is formed, unless it cannot get
-/// a quorum there. With another placement, its formation waits for every node, and one may never return.
+/// Whether a group's placement may change. A group keeps its first one until it is formed, unless it cannot be formed
+/// there. With another placement, its formation waits for every node, and one may never return.
 pub(super) fn may_move(view: &View, id: GroupId) -> bool {
-    let has_begun = view.groups.get(&id).is_some_and(|it| it.leader_view.is_some() || it.version > 1);
-    !view.is_planned(id) || has_begun || lost_voters(view, id).is_some()
+    let Some(group) = view.groups.get(&id).filter(|it| it.leader_view.is_none() && it.version <= 1) else {
+        return true;
+    };
+    if view.is_planned(id) {
+        return lost_voters(view, id).is_some();
+    }
+    // One of the cluster's first groups is formed only with all its voters, including those that are leaving.
+    let active = view.active();
+    group.hosts.values().any(|is_formed| *is_formed)
+        || group.desired_voters.iter().any(|node| !active.contains(node) && !view.is_reachable(*node))
 }
 
 /// The dead nodes to remove, because they block a planned group and no working group needs them. Only their removal

@@ -26,8 +26,8 @@ pub(crate) enum ProposalError {
 /// The result of a proposal: its reply, and the entry that contained it.
 pub(crate) type ProposalResult = Result<(Reply, LogId), ProposalError>;
 
-/// Receives the results of all proposals of a session, each with its key. Each proposal sends exactly one result, so
-/// the bounds of the proposal queues also bound this channel.
+/// Receives the results of all proposals of a session, each with its key. Each proposal sends exactly one result, and
+/// the session limits its requests and always drains this channel.
 pub(crate) type SessionResults = mpsc::UnboundedSender<(u64, ProposalResult)>;
 
 /// A command that waits for its entry. Dropping it reports an unknown outcome.

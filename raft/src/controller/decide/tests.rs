@@ -174,6 +174,20 @@ fn reassigned_group_forms_once_all_nodes_have_its_placement() {
 }
 
 #[test]
+fn first_group_keeps_its_placement_until_it_is_formed() {
+    let is_placed_again = |is_leaving_node_reachable| {
+        let states = [(1, ACTIVE), (2, ACTIVE), (3, NodeState::Leaving), (4, ACTIVE)];
+        let hosts = [(1, false), (3, false)].into();
+        let unformed = ObservedGroup { leader_view: None, hosts, ..group(&[1, 2, 3], 1, &[]) };
+        let mut view = view(&states, vec![group(&[1, 2, 4], 1, &[1, 2, 4]), unformed]);
+        view.nodes.get_mut(&3).expect("the node exists").is_reachable = is_leaving_node_reachable;
+        steps(&view).iter().any(|step| matches!(step, Step::Place { group: GroupId(1), .. }))
+    };
+    assert!(!is_placed_again(true), "the group can still be formed where it is");
+    assert!(is_placed_again(false), "the leaving node may never return");
+}
+
+#[test]
 fn a_replica_moves_one_safe_step_at_a_time() {
     let states = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
     let mut directory = group(&[1, 2, 3], 2, &[1, 2, 3]);
