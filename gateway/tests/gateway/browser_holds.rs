@@ -45,3 +45,17 @@ async fn hold_from_before_an_upgrade_is_replayed_after_it() {
     assert_eq!(retried["holdId"], first["holdId"]);
     assert_eq!(world.cluster.commands.load(Ordering::SeqCst), commands + 2, "the new command is tried first");
 }
+
+#[tokio::test(start_paused = true)]
+async fn hold_is_replayed_by_a_gateway_that_has_not_seen_the_upgrade() {
+    let stale = World::at_level(3);
+    let showtime = stale.open_sale("fifo").await;
+    let (ann, ..) = stale.admitted(&showtime).await;
+
+    stale.cluster.raise_to(LEVEL_MAX);
+    let first = hold(&stale.another_gateway(), &showtime, &ann, "Stalls-A-1").await.expect(StatusCode::CREATED);
+    let commands = stale.cluster.commands.load(Ordering::SeqCst);
+    let retried = hold(&stale, &showtime, &ann, "Stalls-A-1").await.expect(StatusCode::CREATED);
+    assert_eq!(retried["holdId"], first["holdId"]);
+    assert_eq!(stale.cluster.commands.load(Ordering::SeqCst), commands + 2, "the old command is tried first");
+}

@@ -107,26 +107,44 @@ impl CheckoutService {
         ticket: QueueTicket,
         request: RequestId,
     ) -> Result<Applied, ServiceError> {
-        let group = hold.showtime.group();
-        let ticket = match ticket {
-            QueueTicket::Given(ticket) => ticket,
-            QueueTicket::Latest => {
-                let command = ShardCommand::HoldWithLatestTicket(hold.clone());
-                // Trying a command that is too new would fail during a failover: once an attempt is lost, the client
-                // cannot trust the rejection of the next one.
-                if command.needs().group <= self.ctx.tokens.level() {
-                    match self.ctx.cluster.shard(group, request, command).await {
-                        // The shard may be raised a moment after the directory.
-                        Err(CallError::Upgrading) => {}
-                        // An attempt before the upgrade may have used this key. `HoldSeats` then replays its result.
-                        Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
-                        applied => return Ok(applied?),
-                    }
-                }
-                self.latest_ticket_number(hold.user, hold.showtime).boxed().await?
+        let (cluster, group) = (&self.ctx.cluster, hold.showtime.group());
+        if let QueueTicket::Given(ticket) = ticket {
+            return Ok(cluster.shard(group, request, ShardCommand::HoldSeats(hold.with_ticket(ticket))).await?);
+        }
+        let command = ShardCommand::HoldWithLatestTicket(hold.clone());
+        // Trying a command that is too new would fail during a failover: once an attempt is lost, the client cannot
+        // trust the rejection of the next one.
+        let is_supported = command.needs().group <= self.ctx.tokens.level();
+        if is_supported {
+            match cluster.shard(group, request, command).await {
+                // The shard's level may be raised a moment after the directory's.
+                Err(CallError::Upgrading) => {}
+                // An attempt before the upgrade may have used this key. `HoldSeats` then replays its result.
+                Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
+                applied => return Ok(applied?),
             }
-        };
-        Ok(self.ctx.cluster.shard(group, request, ShardCommand::HoldSeats(hold.with_ticket(ticket))).await?)
+        }
+        self.send_hold_below_level_4(hold, request, is_supported).boxed().await
+    }
+
+    /// Looks up the buyer's ticket, and sends `HoldSeats`.
+    async fn send_hold_below_level_4(
+        &self,
+        hold: HoldWithLatestTicket,
+        request: RequestId,
+        has_tried_new_command: bool,
+    ) -> Result<Applied, ServiceError> {
+        let (cluster, group) = (&self.ctx.cluster, hold.showtime.group());
+        let ticket = self.latest_ticket_number(hold.user, hold.showtime).await?;
+        let applied = cluster.shard(group, request, ShardCommand::HoldSeats(hold.clone().with_ticket(ticket))).await?;
+        if has_tried_new_command || applied.result != Err(Refusal::RequestIdReused) {
+            return Ok(applied);
+        }
+        // A gateway that already knows of an upgrade may have used this key with the new command.
+        match cluster.shard(group, request, ShardCommand::HoldWithLatestTicket(hold)).await {
+            Err(CallError::Upgrading) => Ok(applied),
+            replayed => Ok(replayed?),
+        }
     }
 
     /// Resolves a seat request. Rejects reserved accessible seats unless the buyer confirmed the need.
