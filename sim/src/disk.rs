@@ -105,6 +105,8 @@ struct Inner {
     delay: Duration,
     /// Whether a delayed operation was counted since the delays were set.
     was_slow: bool,
+    /// Each delayed operation holds a clone until it ends or is cancelled.
+    delayed: Arc<()>,
 }
 
 impl SimDisk {
@@ -131,6 +133,7 @@ impl SimDisk {
             sync_delay: Duration::ZERO,
             delay: Duration::ZERO,
             was_slow: false,
+            delayed: Arc::default(),
         };
         Self { inner: Arc::new(Mutex::new(inner)), power, tally }
     }
@@ -234,6 +237,11 @@ impl SimDisk {
     pub fn set_delay(&self, delay: Duration) {
         let mut inner = self.lock();
         (inner.delay, inner.was_slow) = (delay, false);
+    }
+
+    /// Whether a delayed operation is in progress. It takes its full time even if the delay is removed meanwhile.
+    pub(crate) fn is_delayed(&self) -> bool {
+        Arc::strong_count(&self.lock().delayed) > 1
     }
 
     /// The files that would survive a worst-case power cut: only synced names and synced contents.
@@ -344,6 +352,7 @@ impl SimDisk {
             }
         };
         if !delay.is_zero() && tokio::runtime::Handle::try_current().is_ok() {
+            let _delayed = self.lock().delayed.clone();
             tokio::time::sleep(delay).await;
             if !std::mem::replace(&mut self.lock().was_slow, true) {
                 self.tally.happened(kind);

@@ -16,6 +16,8 @@ use std::time::Duration;
 use vestibule_engine::{OrderId, PaymentId, PaymentOutcome, Timestamp};
 use vestibule_payments::WebhookEvent;
 
+const CALLS_IN_OUTAGE: &str = "calls-in-outage";
+
 /// The provider's decisions and pending webhooks. Clones share state.
 #[derive(Clone)]
 pub(crate) struct ProviderLedger {
@@ -139,8 +141,19 @@ impl ProviderLedger {
         self.lock().outages -= 1;
     }
 
-    pub(crate) fn has_outage(&self) -> bool {
-        self.lock().outages > 0
+    /// Whether a call that arrives now meets an outage. Counts the calls that do.
+    pub(crate) fn meets_outage(&self) -> bool {
+        let mut inner = self.lock();
+        let is_down = inner.outages > 0;
+        if is_down {
+            inner.count(CALLS_IN_OUTAGE);
+        }
+        is_down
+    }
+
+    /// Whether any call has met an outage.
+    pub(crate) fn has_outage_taken_effect(&self) -> bool {
+        self.lock().counts.contains_key(CALLS_IN_OUTAGE)
     }
 
     /// Counts a rare case.

@@ -23,19 +23,32 @@ pub(crate) struct Pauser {
     tick: Duration,
     requested: Cell<Option<Duration>>,
     request: Notify,
-    /// Each pause has its own flag, so that the fillers of one that ended early stay inactive.
-    is_paused: RefCell<Arc<AtomicBool>>,
+    latest: RefCell<Pause>,
+}
+
+/// One pause. It also ends when the process restarts.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Pause(Arc<AtomicBool>);
+
+impl Pause {
+    pub(crate) fn is_active(&self) -> bool {
+        self.0.load(Ordering::Relaxed)
+    }
+
+    pub(crate) fn end(&self) {
+        self.0.store(false, Ordering::Relaxed);
+    }
 }
 
 impl Pauser {
     /// `tick` is the length of a simulation step.
     pub(crate) fn new(tick: Duration) -> Self {
-        Self { tick, requested: Cell::new(None), request: Notify::new(), is_paused: RefCell::default() }
+        Self { tick, requested: Cell::new(None), request: Notify::new(), latest: RefCell::default() }
     }
 
     /// Runs a host's main future. A pause stops it and all tasks of the host.
     pub(crate) async fn run<T>(&self, process: impl Future<Output = T>) -> T {
-        self.resume();
+        self.latest.borrow().end();
         let mut process = pin!(process);
         loop {
             tokio::select! {
@@ -50,27 +63,24 @@ impl Pauser {
     }
 
     /// Pauses the process from the next step on, for at most `span`.
-    pub(crate) fn pause(&self, span: Duration) {
-        self.is_paused.replace(Arc::new(AtomicBool::new(true)));
+    pub(crate) fn pause(&self, span: Duration) -> Pause {
+        let pause = Pause(Arc::new(AtomicBool::new(true)));
+        self.latest.replace(pause.clone());
         self.requested.set(Some(span));
         self.request.notify_one();
-    }
-
-    pub(crate) fn resume(&self) {
-        self.requested.take();
-        self.is_paused.borrow().store(false, Ordering::Relaxed);
+        pause
     }
 
     pub(crate) fn is_paused(&self) -> bool {
-        self.is_paused.borrow().load(Ordering::Relaxed)
+        self.latest.borrow().is_active()
     }
 
     async fn starve(&self, span: Duration) {
         let mut last = None;
         for index in 0..span.as_nanos().div_ceil(self.tick.as_nanos()) * TASKS_PER_STEP {
-            let (tick, is_paused) = (self.tick, Arc::clone(&self.is_paused.borrow()));
+            let (tick, pause) = (self.tick, self.latest.borrow().clone());
             last = Some(tokio::spawn(async move {
-                if index.is_multiple_of(TASKS_PER_STEP) && is_paused.load(Ordering::Relaxed) {
+                if index.is_multiple_of(TASKS_PER_STEP) && pause.is_active() {
                     tokio::time::advance(tick).await;
                 }
             }));
@@ -105,10 +115,11 @@ mod tests {
             });
             Ok(host.run(task).await?)
         });
+        let mut pause = Pause::default();
         while !sim.step().expect("the host does not fail") {
             match sim.elapsed().as_millis() {
-                25 => pauser.pause(Duration::from_millis(100)),
-                now if now == resume_at_ms => pauser.resume(),
+                25 => pause = pauser.pause(Duration::from_millis(100)),
+                now if now == resume_at_ms => pause.end(),
                 _ => {}
             }
         }

@@ -12,9 +12,11 @@
 //! - A fault waits, and delays later steps, while there is no leader to strike, its node is already down, or it would
 //!   destroy a quorum's data. The run is inconclusive if that takes 30 s, or if the time of a later expectation passes.
 //! - Steps with the same event run in order, independently of all other steps. They count from the first occurrence of
-//!   the event in the sale, one simulation step after it. `the draw begins` fires just before the draw is proposed.
-//! - The run fails if an event has not occurred 30 s after all other steps. Events concern the first showtime.
-//! - The organiser's actions run in order, and each is retried until it gets a reply.
+//!   the event in the sale, one simulation step after it. `the draw begins` fires when the draw is about to be due and its
+//!   group has a leader. `it` refers only to a fault with the same event.
+//! - The run fails if an event has not occurred 30 s after the end of the sale and of all other steps. Events concern the first showtime.
+//! - The organiser's actions run in order, and each is retried until it gets a reply. A refusal makes the run
+//!   inconclusive, and so does a provider outage that no call meets. A pause lasts at most 10 s.
 //! - The sale lasts until 3 s after the last step, and until every fault with a `for` has ended.
 //! - Each named buyer uses HTTP from a separate machine. An action begins at its time or after that buyer's previous
 //!   action, and is retried until it gets a response. `holds` and `buys` first wait in the queue, if there is one. A

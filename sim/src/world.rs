@@ -220,6 +220,9 @@ impl World {
         if let Some(step) = self.director.without_effect(&self.plant).filter(|_| self.plan.is_thorough) {
             return Err(Failure::Void(format!("`{step}` never took effect; `run until covered = no` lets that pass")));
         }
+        if let Some(what) = self.director.missed_step().filter(|_| self.plan.is_thorough) {
+            return Err(Failure::Void(format!("{what}; `run until covered = no` lets that pass")));
+        }
         if self.plan.is_thorough && !self.faults.are_complete(&self.plant) {
             let missing: Vec<String> = self.faults.missing(&self.plant).iter().map(Kind::to_string).collect();
             return Err(Failure::Void(format!("some kinds of faults never occurred: {}", missing.join(", "))));

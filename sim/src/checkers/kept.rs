@@ -81,7 +81,7 @@ impl Kept {
         if Some(order.user) != user || order.hold != seen.hold || order.total.amount != seen.total {
             return Err(format!("{id} is stored as {order:?}, but {user:?} received {seen:?}"));
         }
-        let is_refunded = self.refunded.contains(&id) || self.cancelled.contains(&seen.showtime);
+        let is_refunded = self.refunded.contains(&id);
         let seats = &order.places.seats;
         if seats.iter().any(|seat| !seen.seats.contains(seat)) || !is_refunded && seats.len() != seen.seats.len() {
             return Err(format!("{id} has the seats {seats:?}, but the buyer was shown {:?}", seen.seats));
@@ -139,6 +139,11 @@ impl Checker for Kept {
         for record in look.played.iter().flat_map(|played| played.events()) {
             if let Fact::ShowtimeCanceled { .. } = record.event {
                 self.cancelled.extend(record.showtime);
+            }
+            if let Fact::RefundDue { order, .. } = record.event
+                && record.showtime.is_some_and(|showtime| self.cancelled.contains(&showtime))
+            {
+                self.refunded.insert(order);
             }
             if let Fact::HoldReleased { hold, .. } | Fact::HoldExpired { hold, .. } = &record.event {
                 self.ended.insert(*hold);

@@ -32,7 +32,7 @@ pub(super) fn main() -> ExitCode {
     let edges: Vec<&str> = EDGES.iter().map(|(_, name)| *name).collect();
     say!(
         "  {:<12} {}",
-        "EDGE",
+        "CRASH_POINT",
         edges.chunks(6).map(|some| some.join(", ")).collect::<Vec<_>>().join(&format!(",\n{:15}", ""))
     );
     say!("\nSettings, with their defaults in a scenario without `like`");

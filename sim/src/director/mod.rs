@@ -47,6 +47,8 @@ struct Sequence {
     todo: VecDeque<Step>,
     /// The times of the first and the latest attempt at the next step.
     tried: Option<(Duration, Duration)>,
+    /// The target of the last fault.
+    it: Option<Who>,
 }
 
 /// An expectation that does not hold yet.
@@ -68,12 +70,12 @@ pub(crate) struct Director {
     organiser: Option<ScriptedOrganiser>,
     facts: Facts,
     occurrences: Occurrences,
-    /// The target of the last fault.
-    it: Option<Who>,
     /// The faults injected so far.
     injected: Vec<Step>,
     /// The time in the sale until which steps have run, or their effects last.
     busy_until: Duration,
+    /// The planned length of the sale.
+    sale: Duration,
     now: Duration,
 }
 
@@ -105,9 +107,9 @@ impl Director {
             organiser: has_organiser.then(|| ScriptedOrganiser::start(&plan.options, plant, shop)),
             facts: Facts::default(),
             occurrences: Occurrences::new(plan.options.tick),
-            it: None,
             injected: Vec::new(),
             busy_until: Duration::ZERO,
+            sale: plan.sale,
             now: Duration::ZERO,
         }
     }
@@ -122,6 +124,13 @@ impl Director {
     /// An injected fault that has not taken effect, if any.
     pub(crate) fn without_effect(&self, plant: &Plant) -> Option<&Step> {
         self.injected.iter().find(|step| step.sentence.kind().is_some_and(|kind| plant.tally.of(kind) == 0))
+    }
+
+    /// Describes a provider outage that no call met, or an action that the organiser could not perform.
+    pub(crate) fn missed_step(&self) -> Option<String> {
+        let outage = self.injected.iter().find(|step| step.sentence.meaning == Meaning::ProviderOutage);
+        let outage = outage.filter(|_| !self.shop.web.books.has_outage_taken_effect());
+        outage.map(|step| format!("`{step}` never took effect")).or_else(|| self.organiser.as_ref()?.failure())
     }
 
     pub(crate) fn observe(&mut self, look: &Look) {
@@ -166,23 +175,27 @@ impl Director {
     /// Fails if an event has not occurred long after everything else is done.
     fn check_triggers(&self) -> Result<(), Violation> {
         let mut unfinished = self.sequences.iter().filter(|sequence| !sequence.todo.is_empty());
-        if self.now < self.busy_until + TIMEOUT || unfinished.clone().any(|sequence| sequence.start.is_some()) {
+        let is_busy = unfinished.clone().any(|sequence| sequence.start.is_some())
+            || self.awaited.iter().any(|expected| expected.deadline.is_some());
+        let Some(sequence) =
+            unfinished.next().filter(|_| !is_busy && self.now >= self.busy_until.max(self.sale) + TIMEOUT)
+        else {
             return Ok(());
-        }
-        unfinished.next().map_or(Ok(()), |sequence| {
-            let (step, now) = (&sequence.todo[0], Span(self.now));
-            Err(Violation {
-                checker: "scenario",
-                what: format!("`{step}` never ran: its event did not occur in {now}"),
-            })
-        })
+        };
+        let hint = match sequence.occurred_before {
+            Some(1..) => "it occurred only before the sale began",
+            _ => "a longer `sale` waits longer",
+        };
+        let what = format!("`{}` never ran: its event did not occur in {}; {hint}", sequence.todo[0], Span(self.now));
+        Err(Violation { checker: "scenario", what })
     }
 
     fn run_due_steps(&mut self, sequence: &mut Sequence, faults: &mut Faults, plant: &mut Plant) -> Result<(), Halt> {
         let (Some(start), now) = (sequence.start, self.now) else { return Ok(()) };
         let is_due = |step: &&Step| !matches!(step.when, When::At(at) if start + at > now);
         while let Some(step) = sequence.todo.front().filter(is_due).cloned() {
-            let fill = |who: Option<Who>| who.and_then(|who| if who == Who::It { self.it.clone() } else { Some(who) });
+            let fill =
+                |who: Option<Who>| who.and_then(|who| if who == Who::It { sequence.it.clone() } else { Some(who) });
             let written = step.sentence.clone();
             let mut sentence = Sentence { who: fill(written.who), other: fill(written.other), ..written };
             let deadline = step.when.time().map(|time| start + time);
@@ -205,7 +218,12 @@ impl Director {
                 }
                 Meaning::Fact(_) => self.awaited.push(Expectation { step, fact: sentence.clone(), deadline }),
                 _ => match self.try_inject(&step, &sentence, &mut sequence.tried, faults, plant)? {
-                    Some(injected) => sentence = injected,
+                    Some(injected) => {
+                        if injected.meaning != Meaning::ProviderOutage {
+                            sequence.it = injected.named().find(|who| **who != Who::Others).cloned();
+                        }
+                        sentence = injected;
+                    }
                     None => break,
                 },
             }
@@ -231,21 +249,18 @@ impl Director {
             return Ok(None);
         }
         if let Some(struck) = faults.strike(fault, plant).filter(|struck| struck.meaning == fault.meaning) {
-            if struck.meaning != Meaning::ProviderOutage {
-                self.it = struck.named().find(|who| **who != Who::Others).cloned();
-            }
             *tried = None;
             self.injected.push(step.clone());
             return Ok(Some(struck));
         }
         let first = tried.map_or(now, |(first, _)| first);
         if tried.replace((first, now)).is_none() {
-            self.trace.note("world", format!("WAITS: `{step}` cannot come yet"));
+            self.trace.note("world", format!("WAITS: `{step}` cannot be injected yet"));
         }
         if now > first + TIMEOUT {
             return Err(Halt::Stuck(format!(
-                "`{step}` could not come within {}: there was nobody whom it names, no spare machine, or it would \
-                 have taken data from a majority",
+                "`{step}` could not be injected within {}: its target was missing, there was no spare machine, or it \
+                 would have destroyed the data of a quorum",
                 Span(TIMEOUT)
             )));
         }

@@ -29,35 +29,47 @@ struct Action {
     order: Option<OrderId>,
 }
 
-pub(super) struct ScriptedOrganiser(Rc<RefCell<VecDeque<Action>>>);
+#[derive(Default)]
+struct State {
+    todo: VecDeque<Action>,
+    /// The first action that was refused, with the reason.
+    failure: Option<String>,
+}
+
+pub(super) struct ScriptedOrganiser(Rc<RefCell<State>>);
 
 impl ScriptedOrganiser {
     /// Adds the organiser's machine. The run waits until all actions are done.
     pub(super) fn start(options: &Options, plant: &mut Plant, shop: &Shop) -> Self {
-        let todo = Rc::<RefCell<VecDeque<Action>>>::default();
+        let state = Rc::<RefCell<State>>::default();
         shop.web.expect_visitors(1);
-        let (actions, options, shop) = (todo.clone(), options.clone(), shop.clone());
-        plant.add_host(ORGANISER_HOST, false, move || run(actions.clone(), options.clone(), shop.clone()));
-        Self(todo)
+        let (shared, options, shop) = (state.clone(), options.clone(), shop.clone());
+        plant.add_host(ORGANISER_HOST, false, move || run(shared.clone(), options.clone(), shop.clone()));
+        Self(state)
     }
 
     pub(super) fn enqueue(&self, act: OrganiserAct, sentence: Sentence, order: Option<OrderId>) {
-        self.0.borrow_mut().push_back(Action { act, sentence, order });
+        self.0.borrow_mut().todo.push_back(Action { act, sentence, order });
+    }
+
+    pub(super) fn failure(&self) -> Option<String> {
+        self.0.borrow().failure.clone()
     }
 }
 
-async fn run(todo: Rc<RefCell<VecDeque<Action>>>, options: Options, shop: Shop) {
+async fn run(state: Rc<RefCell<State>>, options: Options, shop: Shop) {
     let (trace, catalogue) = (shop.history.trace(), shop.await_catalogue().await);
     let seeds = (1..=options.nodes).map(address).collect();
     let cluster = GrpcCluster::new(seeds, Arc::new(SimConnector::new(trace.clone())));
     let dice = Dice::new(options.seed, ORGANISER_HOST);
     let client = Client::new("organiser".to_owned(), cluster, shop.history.clone(), dice, 0);
     loop {
-        let next = todo.borrow_mut().pop_front();
+        let next = state.borrow_mut().todo.pop_front();
         match next {
             Some(action) => {
                 if let Err(why) = perform(&action, &client, &catalogue).await {
                     trace.note("organiser", format!("GIVES UP: `{}`: {why}", action.sentence));
+                    state.borrow_mut().failure.get_or_insert(format!("`{}` failed: {why}", action.sentence));
                 }
             }
             None if shop.stage() >= Stage::Closing => return shop.web.leave(),

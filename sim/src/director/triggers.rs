@@ -32,10 +32,11 @@ impl Occurrences {
         let Meaning::Trigger(trigger) = event.meaning else { return 0 };
         let counted = self.counts.get(&(trigger, showtime, user)).copied().unwrap_or(0);
         match trigger {
-            // The leader proposes the draw at the opening time, so the fault must come just before that.
+            // A leader proposes the draw from the opening time on, so the fault must come just before that.
             Trigger::DrawBegins => {
                 let soon = plant.elapsed() + 2 * self.tick + plant.clock_lead_max();
-                counted + u64::from(self.opens_at.get(&showtime).is_some_and(|at| soon >= *at))
+                let is_due = counted > 0 || self.opens_at.get(&showtime).is_some_and(|at| soon >= *at);
+                u64::from(is_due && plant.leader(showtime.group()).is_some())
             }
             Trigger::LeaderElected => event.group.and_then(|group| plant.leader(group)).map_or(0, |(_, term)| term),
             Trigger::CrashPointReached => event.edge.and_then(|edge| plant.passed().get(&edge).copied()).unwrap_or(0),

@@ -26,6 +26,21 @@ async fn write_during_sync_needs_another_sync() {
     assert_eq!(disk.durable_files()["ballast"], b"acdefg");
 }
 
+#[tokio::test(start_paused = true)]
+async fn delayed_sync_outlasts_its_fault() {
+    let (disk, _, file) = with_file().await;
+    disk.set_sync_delay(Duration::from_millis(100));
+    let meanwhile = async {
+        tokio::time::sleep(Duration::from_millis(50)).await;
+        disk.clear_faults();
+        disk.is_delayed()
+    };
+    let (synced, was_delayed) = tokio::join!(file.sync_data(), meanwhile);
+    synced.expect("the file syncs");
+    assert!(was_delayed);
+    assert!(!disk.is_delayed());
+}
+
 #[tokio::test]
 async fn disk_is_full_when_free_space_is_below_ballast() {
     let (disk, tally, _file) = with_file().await;

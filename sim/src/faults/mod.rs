@@ -24,7 +24,7 @@ pub use crate::tally::Tally;
 
 use crate::dice::Dice;
 use crate::names::{gateway_name, host_name};
-use crate::pause::Pauser;
+use crate::pause::Pause;
 use crate::plant::Plant;
 use crate::sentence::{Meaning, Sentence, Who};
 use crate::trace::{Annotation, Trace};
@@ -60,7 +60,7 @@ enum Heal {
     BootHost(String),
     End(u64),
     /// A paused process continues.
-    Resume(String),
+    Resume(Pause),
     EndProviderOutage,
     /// An old copy of the disks is restored. See [`rollback`].
     PutBack(Rc<OldCopy>),
@@ -266,13 +266,18 @@ impl Faults {
                 fault: None,
             });
         }
+        // A process that has restarted is no longer paused, so its packets no longer wait.
+        let is_cut_short = |pending: &&Pending| matches!(&pending.heal, Heal::Resume(pause) if !pause.is_active());
+        if let Some(fault) = self.pending.iter().find(is_cut_short).map(|pending| pending.fault) {
+            self.pending.iter_mut().filter(|pending| pending.fault == fault).for_each(|pending| pending.due = now);
+        }
         while let Some(index) = self.pending.iter().position(|pending| is_due(pending.due)) {
             let Pending { heal, fault, due } = self.pending.remove(index);
             match &heal {
                 Heal::Boot(node) => plant.boot(*node),
                 Heal::BootHost(name) => plant.boot_host(name),
                 Heal::End(effect) => plant.end(*effect),
-                Heal::Resume(host) => plant.pauser(host).into_iter().for_each(Pauser::resume),
+                Heal::Resume(pause) => pause.end(),
                 Heal::EndProviderOutage => plant.web.books.end_outage(),
                 Heal::PutBack(copy) if self.roll_back_disks(copy, plant) => {}
                 Heal::PutBack(_) => {

@@ -68,11 +68,11 @@ impl Faults {
 
     /// Pauses a process. Its packets wait, as they would in the kernel's buffers.
     fn pause(&mut self, host: &str, span: Duration, plant: &mut Plant) -> Option<String> {
-        plant.pauser(host).filter(|pauser| plant.is_up(host) && !pauser.is_paused())?.pause(span);
+        let pause = plant.pauser(host).filter(|pauser| plant.is_up(host) && !pauser.is_paused())?.pause(span);
         for other in plant.peers_of(host) {
             self.begin(span, Effect::Held { one: host.to_owned(), other }, plant);
         }
-        self.schedule_heal(span, Heal::Resume(host.to_owned()), plant);
+        self.schedule_heal(span, Heal::Resume(pause), plant);
         plant.tally.happened(Kind::Stall);
         Some(String::new())
     }

@@ -165,7 +165,7 @@ impl Plant {
     }
 
     /// The machines affected by any active effect. A link fault affects both ends. One node's clock skew affects all
-    /// nodes, since they compare clocks.
+    /// nodes, since they compare clocks. A disk fault lasts until the last operation that it delayed has ended.
     pub(crate) fn affected_hosts(&self) -> BTreeSet<String> {
         let hosts = |effect: &Effect| match effect {
             Effect::Skew(..) => self.machines.keys().map(|node| host_name(*node)).collect(),
@@ -179,7 +179,8 @@ impl Plant {
                 effect.link().map(|(one, other)| vec![one, other]).unwrap_or_default()
             }
         };
-        self.effects.values().flat_map(hosts).collect()
+        let delayed = self.machines.iter().filter(|(_, machine)| machine.disk.is_delayed());
+        self.effects.values().flat_map(hosts).chain(delayed.map(|(node, _)| host_name(*node))).collect()
     }
 
     /// The most by which a node's clock is permanently ahead.

@@ -12,6 +12,9 @@ const STEPS_MAX: usize = 2_000;
 /// The maximum length of a non-comment line, in characters.
 const LINE_LEN_MAX: usize = 200;
 
+/// A step's event, and what `it` means in the later steps with that event.
+type Antecedent = (Option<Sentence>, Option<Who>);
+
 /// A parsed scenario file.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Script {
@@ -44,24 +47,24 @@ impl Script {
         let text = text.trim_start_matches('\u{feff}');
         let top = text.lines().map_while(|line| line.strip_prefix('#')).map(str::trim);
         let mut script = Self { about: top.collect::<Vec<_>>().join(" "), ..Self::default() };
-        let mut it = None;
+        let mut its = Vec::new();
         for (index, line) in text.lines().enumerate() {
             let line = line.split('#').next().unwrap_or_default().trim();
             if !line.is_empty() {
-                script.parse_line(line, &mut it).map_err(|error| format!("line {}: {error}", index + 1))?;
+                script.parse_line(line, &mut its).map_err(|error| format!("line {}: {error}", index + 1))?;
             }
         }
         Ok(script)
     }
 
-    fn parse_line(&mut self, line: &str, it: &mut Option<Who>) -> Result<(), String> {
+    fn parse_line(&mut self, line: &str, its: &mut Vec<Antecedent>) -> Result<(), String> {
         if line.chars().nth(LINE_LEN_MAX).is_some() {
             return Err(format!("it is longer than {LINE_LEN_MAX} characters"));
         }
         let line = line.to_lowercase();
         match (line.split_once('='), line.split_once(':')) {
             (Some((name, value)), _) => self.parse_setting(name.trim(), value.trim()),
-            (_, Some((when, what))) => self.parse_step(when.trim(), what.trim(), it),
+            (_, Some((when, what))) => self.parse_step(when.trim(), what.trim(), its),
             _ => {
                 Err(format!("`{line}` is neither a setting, as `nodes = 5`, nor a step, as `at 3 s: node 2 is killed`"))
             }
@@ -80,8 +83,9 @@ impl Script {
         }
     }
 
-    fn parse_step(&mut self, when: &str, what: &str, it: &mut Option<Who>) -> Result<(), String> {
+    fn parse_step(&mut self, when: &str, what: &str, its: &mut Vec<Antecedent>) -> Result<(), String> {
         let (when, trigger) = parse_when(when)?;
+        let it = its.iter().rfind(|(event, _)| *event == trigger).and_then(|(_, it)| it.clone());
         let before = self.steps.iter().rev().filter(|step| step.trigger == trigger).find_map(|step| match step.when {
             When::At(at) => Some(at),
             _ => None,
@@ -110,8 +114,12 @@ impl Script {
                 return Err("this expectation covers the whole sale: expect it `in the end`".to_owned());
             }
             (Meaning::Fault(_) | Meaning::Pause, _) => {
-                let named = sentence.named().find(|who| **who != Who::Others);
-                *it = if named == Some(&Who::It) { it.take() } else { named.cloned() };
+                let named = match sentence.who.iter().chain(&sentence.other).find(|who| **who != Who::Others) {
+                    Some(Who::It) => it,
+                    Some(Who::List(_)) => None,
+                    named => named.cloned(),
+                };
+                its.push((trigger.clone(), named));
             }
             _ => {}
         }
@@ -195,6 +203,8 @@ mod tests {
             ("when the draw ends: node 2 is killed", "the draw begins"),
             ("within 3 s after the draw begins: node 2 is killed", "only expectations accept"),
             ("2 s after the queue opens: ann pays\nwhen the queue opens: ann orders", "an earlier one is at 2 s"),
+            ("at 1 s: node 1 crashes\nwhen the queue opens: it is paused", "`it` means the target"),
+            ("at 1 s: nodes 1 and 2 crash\nat 2 s: it is paused", "`it` means the target"),
             ("at 3: node 2 is killed", "`3` is not a duration"),
             ("at 3 s: node 2 is killed\nat 2 s: node 1 is killed", "an earlier one is at 3 s"),
             ("in the end: node 2 is killed", "come `at` a time"),

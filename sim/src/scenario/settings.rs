@@ -245,7 +245,7 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!(
         "crash point",
         "none",
-        "the EDGE at which most faults in a write occur, unless they name one",
+        "the CRASH_POINT at which most faults in a write occur, unless they name one",
         |plan, value| {
             let edges: Vec<_> = EDGES.iter().map(|&(edge, name)| (name, Some(edge))).chain([("none", None)]).collect();
             plan.options.faults.edge = choice(value, &edges)?;

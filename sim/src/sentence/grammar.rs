@@ -33,7 +33,7 @@ impl Sentence {
         let mut forms = wanted().flat_map(|(meaning, pattern)| forms(pattern).map(move |form| (meaning, form)));
         forms.find_map(|(meaning, form)| fill(Self::open(meaning), &form, &words, it)).ok_or_else(|| {
             if it.is_none() && Self::read(text, Some(&Who::AnyNode), is_wanted).is_ok() {
-                return "`it` means the target of the last fault, but no earlier fault names a machine".to_owned();
+                return "`it` means the target of the last fault with the same event, but no earlier fault names one machine".to_owned();
             }
             if let Some(it) = it.filter(|it| !it.is_node() && Self::read(text, Some(&Who::AnyNode), is_wanted).is_ok())
             {
@@ -60,7 +60,7 @@ impl Sentence {
                     (who == Who::It || fits(word, &who)).then(|| who.to_string())?
                 }
                 "GROUP" => left.group.take()?.to_string(),
-                "EDGE" => left.edge.take()?.to_string(),
+                "CRASH_POINT" => left.edge.take()?.to_string(),
                 "TIME" => Span(left.span.take()?).to_string(),
                 "DELAY" | "OFFSET" => {
                     let amount = left.amount.take()?;
@@ -116,7 +116,7 @@ fn fill(mut sentence: Sentence, form: &[&str], mut words: &[&str], it: Option<&W
                 sentence.group = Some(group(word)?);
                 1
             }
-            ("EDGE", [word, ..]) => {
+            ("CRASH_POINT", [word, ..]) => {
                 sentence.edge = Some(EDGES.iter().find(|(_, name)| name == word)?.0);
                 1
             }
@@ -254,7 +254,7 @@ mod tests {
             "NAME" | "SERVICE" | "MACHINE" => "ann",
             "MACHINES" => "the others",
             "GROUP" => "g1",
-            "EDGE" => "frame-sync",
+            "CRASH_POINT" => "frame-sync",
             "TIME" => "1.5 s",
             "DELAY" => "20 ms",
             "OFFSET" => "-3 s",
@@ -282,6 +282,10 @@ mod tests {
     #[test]
     fn every_alias_is_printed_in_the_standard_wording() {
         for (meaning, text) in samples(ALIASES.iter().copied()) {
+            let is_event = matches!(meaning, Meaning::Trigger(_));
+            let read = |text: &str| {
+                if is_event { Sentence::read(text, None, |it| matches!(it, Meaning::Trigger(_))) } else { read(text) }
+            };
             let sentence = read(&text).expect("the alias parses");
             assert_eq!(sentence.meaning, meaning, "{text}");
             assert_ne!(sentence.to_string(), text);

@@ -53,7 +53,7 @@ impl Person {
             match next {
                 Some((act, sentence)) => {
                     if let Err(why) = buying.act(act, &sentence).await {
-                        trace.note(name, format!("GIVES UP: {why}"));
+                        trace.note(name, format!("GIVES UP: `{sentence}`: {why}"));
                     }
                 }
                 None if shop.stage() >= Stage::Closing => return,
@@ -115,7 +115,7 @@ impl Buying<'_> {
             {
                 (said, Some(answer)) => return Ok((said, answer)),
                 (Said::Unknown(_) | Said::NotDone(_), _) => tokio::time::sleep(PAUSE).await,
-                (said, _) => return Err(format!("{} met {said:?}", action.name())),
+                (said, _) => return Err(describe(&said)),
             }
         }
     }
@@ -244,8 +244,16 @@ impl Buying<'_> {
                     return Ok(());
                 }
                 (Said::Unknown(_), _) if self.shop.stage() < Stage::Closing => tokio::time::sleep(PAUSE).await,
-                (said, _) => return Err(format!("Pay met {said:?}")),
+                (said, _) => return Err(describe(&said)),
             }
         }
+    }
+}
+
+/// Describes a response that ends an action.
+fn describe(said: &Said) -> String {
+    match said {
+        Said::Refused(status, code) => format!("refused with {status} {code}"),
+        said => format!("unexpected response: {said:?}"),
     }
 }

@@ -90,7 +90,7 @@ impl SimProvider {
                 let ways = [(); 2].map(|()| dice.millis(0..=way_max));
                 // A hosted payment needs several calls, so lower the loss rate to let enough payments succeed.
                 let lost = if is_page { options.lost / 3 } else { options.lost };
-                let is_down = now % DOWN_EVERY < u128::from(options.pages.down) || books.has_outage();
+                let is_down = books.meets_outage() || now % DOWN_EVERY < u128::from(options.pages.down);
                 (ways, is_down, dice.percent(options.pages.busy), dice.percent(options.missed), dice.percent(lost))
             });
             let silence = |why: &str| ProviderError::NoAnswer(why.to_owned());

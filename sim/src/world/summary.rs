@@ -83,7 +83,7 @@ impl World {
     /// Checks the run's expectations for the fault injection period, which began at `start`.
     pub(super) fn check_expectations(&self, start: Duration) -> Result<(), Violation> {
         if self.options.demands.short_of_memory && !self.summary.refusals.contains_key(SHORT_OF_MEMORY) {
-            let what = "nothing was refused for want of memory".to_owned();
+            let what = "no command was refused for lack of memory".to_owned();
             return Err(Violation { checker: "expectations", what });
         }
         if let Some(moment) = self.missing_probe() {

@@ -50,7 +50,7 @@ fn named_buyers_follow_the_script() {
          in the end: expect bob has tickets",
     );
     let (has_passed, said, _) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
-    assert!(!has_passed && said.contains("GIVES UP: there is no order to pay"), "{said}");
+    assert!(!has_passed && said.contains("GIVES UP: `bob pays`: there is no order to pay"), "{said}");
     assert_eq!(said.matches("TRUE").count(), 11, "{said}");
     assert!(said.contains("FAILED violation: scenario: `in the end: expect bob has tickets` does not hold"), "{said}");
     assert!(said.ends_with("\nFAIL\n"), "{said}");
@@ -72,6 +72,18 @@ fn steps_wait_for_their_events() {
     let (has_passed, said, _) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
     assert!(has_passed && said.ends_with("\nPASS\n") && !said.contains("HoldSeats="), "{said}");
     assert_eq!((said.matches("TRUE").count(), said.matches("seats_unavailable").count()), (3, 3), "{said}");
+}
+
+#[test]
+fn step_without_effect_makes_the_run_inconclusive() {
+    for (step, reason) in [
+        ("the provider is down for 1 s", "never took effect"),
+        ("the organiser undoes the opening", "`the organiser undoes the opening` failed"),
+    ] {
+        let folder = with_scenario(&format!("staff = no\ntick = 10 ms\nsale = 1 s\nat 0 s: {step}"));
+        let (has_passed, said, _) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
+        assert!(!has_passed && said.contains("FAILED inconclusive") && said.contains(reason), "{said}");
+    }
 }
 
 #[test]
