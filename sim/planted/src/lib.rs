@@ -22,8 +22,9 @@
 //! # Running
 //!
 //! - `just planted "credit"` enables each engine bug with that word in turn. An engine test must fail.
-//! - `just mutants` runs seeds with each cluster bug until a checker reports it. Late or void runs do not count.
-//! - `target/planted/target/release/vestibule-sim run --seed 7 --plant refund-twice` runs one bug. `explain`, `shrink`
+//! - `just mutants` enables each cluster bug in turn and replays the run that `catches.txt` stores for it. If no
+//!   checker reports the bug, it searches other runs. Inconclusive runs do not count.
+//! - `target/planted/target/checks/vestibule-sim run --seed 7 --plant refund-twice` runs one bug. `explain`, `shrink`
 //!   and `sweep` also take `--plant`.
 //! - `cargo test every_bug` reports the entries that no longer apply.
 
@@ -114,7 +115,7 @@ pub const IS_COPY: bool = cfg!(feature = "copied");
 
 /// The error for requesting a bug in a build without planted bugs.
 pub const NO_COPY: &str = "this build has no planted bugs. `just mutants` makes a copy that has them, in target/planted: \
-                           its simulator is target/planted/target/release/vestibule-sim";
+                           its simulator is target/planted/target/checks/vestibule-sim";
 
 /// Shared state for bugs that pass a number between snippets.
 pub static NOTE: AtomicU64 = AtomicU64::new(0);
