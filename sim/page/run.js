@@ -242,7 +242,7 @@ function lineUnder({ offsetX, offsetY }) {
   return lines.slice(Math.max(0, next - 1), next + 1).sort((one, other) => distance(one) - distance(other))[0];
 }
 
-// Events and stories ----------------------------------------------------------------------------------------------
+// Events and history ----------------------------------------------------------------------------------------------
 
 /**
  * Turns every id in `text` that has a history into a button.
@@ -353,7 +353,7 @@ function showStory(id) {
   const faults = run.faults.filter((bar) => bar.from <= to && bar.to >= from).map((bar) => bar.line);
   const all = [...lines, ...faults].sort((one, other) => one - other);
   const about = `${lines.length} events from ${seconds(from)} s to ${seconds(to)} s${faults.length ? ", and the faults of that time" : ""}`;
-  aside.replaceChildren(make("h2", "", `The story of ${id}`), make("p", "muted small", about), make("ol", "", ...all.flatMap(renderLine)));
+  aside.replaceChildren(make("h2", "", `History of ${id}`), make("p", "muted small", about), make("ol", "", ...all.flatMap(renderLine)));
   aside.scrollTop = 0;
   aside.scrollIntoView({ block: "nearest" });
   highlighted = new Set(lines);

@@ -34,8 +34,8 @@ fn html_report_opens_at_the_failure_and_shows_histories() {
     assert!(rows.is_some_and(|rows| rows < 40), "only visible rows are rendered: {rows:?}");
     axe::check(&window, "the page of a run");
 
-    window.click("#story .broken .id");
-    assert!(window.wait_for("#story h2").starts_with("The story of Order(g1."));
+    window.click("#story .broken .id:last-of-type");
+    assert!(window.wait_for("#story h2").starts_with("History of Order(g1."));
     let story = window.run("return document.querySelector('#story').textContent");
     for words in ["SeatsHeld", "OrderPlaced", "provider", "OrderCompleted"] {
         assert!(story.as_str().is_some_and(|story| story.contains(words)), "{words}: {story}");
