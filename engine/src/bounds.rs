@@ -46,6 +46,8 @@ pub(crate) struct Bounds {
     pub(crate) notified_per_step: u64,
     /// The number of pages of queue tickets deleted per step of a purge. This bounds latency.
     pub(crate) purged_pages_per_step: usize,
+    /// The number of orders and holds deleted per step of a purge. This bounds latency.
+    pub(crate) purged_orders_per_step: usize,
     /// The maximum number of queue contacts across all showtimes of a group.
     pub(crate) contacts_max: usize,
     /// The maximum size in bytes of dead-lettered deliveries.
@@ -118,6 +120,7 @@ impl Bounds {
         refunded_per_step: 64,
         notified_per_step: 256,
         purged_pages_per_step: 64,
+        purged_orders_per_step: 256,
         contacts_max: 1_000_000,
         parked_len_max: 64 << 20,
         lanes_max: 50_000,
@@ -163,6 +166,7 @@ impl Bounds {
         refunded_per_step: 2,
         notified_per_step: 2,
         purged_pages_per_step: 1,
+        purged_orders_per_step: 2,
         contacts_max: 6,
         parked_len_max: 4 << 10,
         lanes_max: 4,

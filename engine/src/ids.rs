@@ -165,6 +165,26 @@ grouped_id!(HoldId);
 grouped_id!(OrderId);
 grouped_id!(OfferId);
 
+impl OrganisationId {
+    /// The owner of all [rehearsals](crate::PutRehearsal). It has no record, no members and no settings.
+    pub const REHEARSAL: Self = Self(u64::MAX);
+}
+
+impl ShowtimeId {
+    /// The highest bit of the counter, which the directory's counter never reaches.
+    const REHEARSAL_BIT: u64 = 1 << (COUNTER_BITS - 1);
+
+    /// An id for a [rehearsal](crate::PutRehearsal) in this group, from the low 47 bits of `random`.
+    pub const fn rehearsal(group: GroupId, random: u64) -> Self {
+        Self::new(group, random | Self::REHEARSAL_BIT)
+    }
+
+    /// Whether this is the id of a rehearsal. The answer needs no lookup, so it also holds after the purge.
+    pub const fn is_rehearsal(self) -> bool {
+        self.0 & Self::REHEARSAL_BIT != 0
+    }
+}
+
 /// A waiting room for an outside site: `room` and 13 characters. It has no underscore, because Queue-it's tokens use
 /// that as a separator.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

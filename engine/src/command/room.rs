@@ -179,9 +179,9 @@ impl PutRoomRun {
     }
 }
 
-/// Deletes a temporary showtime, which is a room's run, before its purge deadline. The showtime disappears at once, and
-/// its queue tickets are deleted in bounded steps. Its events age out. Any other showtime is refused with
-/// [`Refusal::InUse`].
+/// Deletes a temporary showtime, which is a room's run or a [rehearsal](crate::PutRehearsal), before its purge deadline.
+/// Orders, holds and queue tickets are deleted in bounded steps, and the showtime disappears once it has no orders or
+/// holds. Its events age out. Any other showtime is refused with [`Refusal::InUse`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PurgeShowtime {
     /// The showtime.

@@ -223,13 +223,15 @@ pub enum ShardCommand {
     SetBillingAddress(crate::SetBillingAddress),
     /// See [`HoldWithLatestTicket`](crate::HoldWithLatestTicket).
     HoldWithLatestTicket(crate::HoldWithLatestTicket),
+    /// See [`PutRehearsal`](crate::PutRehearsal).
+    PutRehearsal(Box<crate::PutRehearsal>),
 }
 
 impl ShardCommand {
     /// Whether the command changes the group's limits or level. Only operators may send such a command.
     pub fn is_for_operators(&self) -> bool {
         match self {
-            Self::SetLimits(_) | Self::RaiseLevel(_) => true,
+            Self::SetLimits(_) | Self::RaiseLevel(_) | Self::PutRehearsal(_) => true,
             Self::Tick
             | Self::CreateShowtime(_)
             | Self::UpdateSale(_)
@@ -406,6 +408,7 @@ impl ShardCommand {
             | Self::CancelPassTransfer(_)
             | Self::SetReturnTerms(_)
             | Self::ReturnPasses(_)
+            | Self::PutRehearsal(_)
             | Self::PutRoomRun(_)
             | Self::PurgeShowtime(_)
             | Self::SetTicketTypes(_)

@@ -164,7 +164,7 @@ impl Shard {
             self.showtime_mut(hold.showtime).queue.record_last_hold_ended(ticket);
         }
         let is_new = id.counter() + self.state.bounds.past_holders_max > self.counters.hold;
-        if self.state.rules().keeps_holders && is_new {
+        if self.state.rules().keeps_holders && is_new && !hold.showtime.is_rehearsal() {
             self.past_holders.insert(id.counter(), Holder { showtime: hold.showtime, user: hold.user });
         }
         hold

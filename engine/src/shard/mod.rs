@@ -5,7 +5,7 @@
 //! [`notifications`] schedules messages to buyers, and [`relays`] tracks outbox delivery. [`identity`] has accounts and
 //! gates. [`passes`] has order lines, check-in, transfers and returns. [`pricing`] has ticket types and promo codes,
 //! [`counter`] has counter sales and exchanges, and [`receipts`] has tax. [`compression`] compresses old data, and
-//! [`purge`] deletes the runs of rooms.
+//! [`purge`] deletes the runs of rooms and each [`rehearsal`].
 //!
 //! All due deadlines are processed in time order before and after each command. The result therefore depends only on
 //! the commands and their timestamps, not on how they were batched.
@@ -47,6 +47,7 @@ mod queries;
 mod queue;
 mod ranks;
 mod receipts;
+mod rehearsal;
 mod relays;
 mod rows;
 pub(crate) mod seating;

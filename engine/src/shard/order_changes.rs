@@ -45,6 +45,11 @@ impl ChangeTracker {
         }
     }
 
+    /// Removes an order without a tracked change from the list.
+    pub(super) fn remove(&mut self, order: OrderId, organisation: OrganisationId) {
+        self.index.remove(&(organisation, self.position_of(order.counter())));
+    }
+
     fn position_of(&self, counter: u64) -> ChangePosition {
         self.positions.get(counter).copied().unwrap_or(ChangePosition { at: Timestamp(0), number: counter })
     }
@@ -64,7 +69,8 @@ impl Shard {
         let showtime = self.orders.get(counter).expect("the caller found the order").showtime;
         let (organisation, changes) = (self.showtimes[&showtime].organisation(), &mut self.changes);
         let mut position = changes.position_of(counter);
-        if self.state.rules().tracks_order_changes {
+        // `last_number` is derived from the stored positions, so a purge must not delete any of them.
+        if self.state.rules().tracks_order_changes && !showtime.is_rehearsal() {
             changes.index.remove(&(organisation, position));
             // An order without a tracked change has its counter as its number, so the numbers start above all counters.
             changes.last_number = changes.last_number.max(self.counters.order).saturating_add(1);

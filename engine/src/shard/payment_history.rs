@@ -60,11 +60,18 @@ impl OlderPayments {
     }
 
     fn push(&mut self, order: OrderId, payment: PaymentView) {
-        let number = self.table.len() + 1;
+        let number = self.table.iter_before(u64::MAX).next().map_or(1, |(last, _)| last + 1);
         assert_eq!(self.number(order, payment.payment), None, "{} of {order} is here already", payment.payment);
         let older = OlderPayment { order, payment };
         self.add_to_index(number, &older);
         self.table.insert(number, older);
+    }
+
+    /// Deletes the entries of an order.
+    pub(super) fn remove(&mut self, order: OrderId) {
+        for number in self.of_orders.remove(&order).into_iter().flat_map(|of_order| of_order.numbers.into_values()) {
+            self.table.remove(number);
+        }
     }
 
     /// Adds an entry to the index.
@@ -111,7 +118,7 @@ impl OlderPayments {
         self.table = table;
     }
 
-    /// Verifies that entries are numbered without gaps, are indexed, and are successes or bounced refunds. Each entry's
+    /// Verifies that entries are indexed, and are successes or bounced refunds. Each entry's
     /// order must exist and must have replaced the entry with `listed_max` newer successes.
     pub(super) fn audit(
         &self,
@@ -119,10 +126,10 @@ impl OlderPayments {
         listed_max: usize,
         is_reversed: impl Fn(OrderId, PaymentId) -> bool,
     ) -> Result<(), String> {
-        for ((number, older), wanted) in self.table.iter().zip(1..) {
+        for (number, older) in self.table.iter() {
             let OlderPayment { order, payment } = older;
-            if number != wanted || self.number(*order, payment.payment) != Some(number) {
-                return Err(format!("older payment {wanted} is not where it should be"));
+            if self.number(*order, payment.payment) != Some(number) {
+                return Err(format!("older payment {number} is not where it should be"));
             }
             let has_bounced = payment.outcome == PaymentOutcome::Failed;
             if has_bounced && !payment.refund && !is_reversed(*order, payment.payment) {

@@ -1,7 +1,7 @@
-//! Temporary showtimes, which are the runs of rooms: `PutRoomRun` and `PurgeShowtime`.
+//! Temporary showtimes, which are the runs of rooms and rehearsals: `PutRoomRun` and `PurgeShowtime`.
 //!
-//! A purge removes the showtime at once, with all its rows except the pages of queue tickets. Those can be many, so
-//! later steps delete them. Counters never go back, and the showtime's events age out.
+//! Once it has no orders or holds, a purge removes the showtime with all its rows except the pages of queue tickets.
+//! Those can be many, so later steps delete them. Counters never go back, and the showtime's events age out.
 
 use super::Shard;
 use super::deadlines::Due;
@@ -22,9 +22,9 @@ pub(super) const TABLE_PURGES: u8 = 0x73;
 /// The time between two steps.
 const STEP_PAUSE: Millis = Millis(20);
 
-/// The settings that make a showtime a room's run.
+/// The settings that make a showtime temporary.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
-pub(super) struct RoomRun {
+pub(super) struct Temporary {
     pub(super) idle_timeout: Option<Millis>,
     pub(super) purge_at: Timestamp,
 }
@@ -69,9 +69,9 @@ impl Purges {
 }
 
 impl Shard {
-    /// A showtime that sells seats, as opposed to a room's run.
+    /// A permanent showtime, as opposed to a room's run or a rehearsal.
     pub(super) fn seated_showtime(&self, id: ShowtimeId) -> Result<&Showtime, Refusal> {
-        self.showtimes.get(&id).filter(|showtime| showtime.room_run.as_ref().is_none()).ok_or(Refusal::NoSuchShowtime)
+        self.showtimes.get(&id).filter(|showtime| showtime.temporary.as_ref().is_none()).ok_or(Refusal::NoSuchShowtime)
     }
 
     pub(super) fn put_room_run(&mut self, args: &PutRoomRun, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -81,19 +81,24 @@ impl Shard {
         if purge_at <= self.state.now {
             return Err(Refusal::out_of_bounds("closesAt", "the run has ended"));
         }
-        let before = match self.showtimes.get(&id).map(|known| (known.room_run.get(), known.organisation())) {
+        let before = match self.showtimes.get(&id).map(|known| (known.temporary.get(), known.organisation())) {
             Some((Some(run), organisation)) if organisation == args.organisation => Some(run.purge_at),
             Some(_) => return Err(Refusal::AlreadyExists),
             None => self.create_showtime(&args.as_showtime(), events).map(|_| None)?,
         };
 
-        self.showtime_mut(id).room_run.set(Some(RoomRun { idle_timeout, purge_at }));
-        self.deadlines.replace(before, Some(purge_at), Due::Purge(id));
+        self.schedule_purge(id, before, Temporary { idle_timeout, purge_at });
         Ok(Outcome::Done)
     }
 
+    /// Stores a temporary showtime's settings. `before` is its pending purge deadline, if it has one.
+    pub(super) fn schedule_purge(&mut self, id: ShowtimeId, before: Option<Timestamp>, settings: Temporary) {
+        self.showtime_mut(id).temporary.set(Some(settings));
+        self.deadlines.replace(before, Some(settings.purge_at), Due::Purge(id));
+    }
+
     pub(super) fn purge_showtime(&mut self, args: &PurgeShowtime) -> Result<Outcome, Refusal> {
-        let run = self.showtime(args.showtime)?.room_run.get().ok_or(Refusal::InUse)?;
+        let run = self.showtime(args.showtime)?.temporary.get().ok_or(Refusal::InUse)?;
 
         self.deadlines.remove(run.purge_at, Due::Purge(args.showtime));
         self.purge_next_batch(args.showtime);
@@ -102,6 +107,11 @@ impl Shard {
 
     /// Runs one step of a purge. The caller has already removed the deadline.
     pub(super) fn purge_next_batch(&mut self, id: ShowtimeId) {
+        if let Some(settings) = self.showtimes.get(&id).and_then(|showtime| showtime.temporary.get())
+            && self.delete_orders_and_holds(id)
+        {
+            return self.schedule_purge(id, None, Temporary { purge_at: self.state.now + STEP_PAUSE, ..settings });
+        }
         if let Some(mut showtime) = self.showtimes.remove(id) {
             self.discard_showtime(&mut showtime);
         }
@@ -132,7 +142,7 @@ impl Shard {
             self.deadlines.remove(at, due);
         }
         self.freed.remove(&id);
-        self.identity.remove_erasure_level(id);
+        self.identity.remove_showtime(id);
         // The stored pages of tickets must be current, since they outlive the other rows.
         showtime.write_dirty(&mut self.purges.changed);
         self.purges.tickets.insert(id, showtime.queue.take_tickets());

@@ -366,7 +366,7 @@ impl Showtime {
             (self.lottery_due, Due::Lottery(id)),
             (self.offers_due(), Due::Offers(id)),
             (self.refund_batch_due(), Due::RefundBatch(id)),
-            (self.room_run.get().map(|run| run.purge_at), Due::Purge(id)),
+            (self.temporary.get().map(|run| run.purge_at), Due::Purge(id)),
         ] {
             deadlines.extend(at.map(|at| (at, due)));
         }

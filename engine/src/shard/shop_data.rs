@@ -73,6 +73,11 @@ impl ShopRecords {
         }
     }
 
+    pub(super) fn remove(&mut self, order: &OrderView) {
+        self.erase(order.order);
+        self.keys.remove(&(hash_of_user(order.user), order.order.counter()));
+    }
+
     /// The counters below `before` of the orders that may have this key, the highest first. `None` for an empty key.
     pub(super) fn candidates(&self, key: &OrderKey, before: u64) -> Option<impl Iterator<Item = u64> + use<'_>> {
         let hash = key.reference.as_deref().map(hash_of_reference).or(key.user.map(hash_of_user))?;

@@ -84,6 +84,13 @@ impl Transactions {
         self.histories.insert(counter, history);
     }
 
+    /// Deletes an order's payment history.
+    pub(super) fn remove(&mut self, order: OrderId) {
+        for entry in index_of(order.counter(), &self.histories.remove(order.counter()).unwrap_or_default()) {
+            self.references.remove(&entry);
+        }
+    }
+
     /// The first transaction with this reference or charge, and the counter of its order. Reversed entries come last.
     pub(super) fn referenced(&self, reference: &str) -> Option<(u64, PaymentId)> {
         let hash = hash(reference);

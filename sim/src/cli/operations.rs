@@ -25,6 +25,8 @@ const BY_OTHERS: &[&str] = &[
     "ChangeRoom",
     "PutRoomRun",
     "PurgeShowtime",
+    // Sent by `vestibule rehearse`.
+    "PutRehearsal",
     // Sent by gateways for shops that use the API.
     "PlaceReferencedOrder",
     "SetReturnUrl",

@@ -33,6 +33,10 @@ impl Shard {
     pub(crate) fn cancel_showtime(&mut self, args: &CancelShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
         check_user_text(self.state.rules(), "reason", &args.reason, 1, 200)?;
         let (id, now) = (args.showtime, self.state.now);
+        // A cancellation counts on the showtime's orders to stay.
+        if id.is_rehearsal() {
+            return Err(Refusal::NoSuchShowtime);
+        }
         if self.showtime(id)?.cancellation.as_ref().is_some() {
             return Ok(Outcome::Done);
         }

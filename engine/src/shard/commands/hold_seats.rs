@@ -107,7 +107,7 @@ impl Shard {
         let showtime = self.showtime(id)?;
         let has_queue = match showtime.sale().method {
             Method::Reject => return Err(Refusal::SaleRejects),
-            _ if showtime.room_run.as_ref().is_some() => return Err(Refusal::SaleRejects),
+            _ if showtime.temporary.as_ref().is_some() && !id.is_rehearsal() => return Err(Refusal::SaleRejects),
             Method::Passthrough => false,
             Method::Draw | Method::Fifo => true,
         };

@@ -30,7 +30,7 @@ pub(crate) mod refund_order;
 mod release_hold;
 mod rename_order;
 mod renew_link;
-mod report_presence;
+pub(super) mod report_presence;
 mod reverse_entry;
 mod set_prices;
 mod set_queue_message;
@@ -138,6 +138,7 @@ impl Shard {
             ShardCommand::ReturnPasses(args) => self.return_passes(args, events),
             ShardCommand::RefundPasses(args) => self.refund_passes(args, events),
             ShardCommand::PutRoomRun(args) => self.put_room_run(args, events),
+            ShardCommand::PutRehearsal(args) => self.put_rehearsal(args, events),
             ShardCommand::PurgeShowtime(args) => self.purge_showtime(args),
             ShardCommand::SetTicketTypes(args) => self.set_ticket_types(args, events),
             ShardCommand::PutPromoCode(args) => self.put_promo_code(args, events),

@@ -4,7 +4,7 @@ use crate::shard::Shard;
 use crate::{HEARD_MAX, Millis, Outcome, Refusal, ReportPresence};
 
 /// The idle timeout after which a buyer counts as absent. A room's run has its own.
-const IDLE_TIMEOUT: Millis = Millis(60_000);
+pub(crate) const IDLE_TIMEOUT: Millis = Millis(60_000);
 
 impl Shard {
     pub(crate) fn report_presence(&mut self, args: &ReportPresence) -> Result<Outcome, Refusal> {
@@ -13,7 +13,7 @@ impl Shard {
             return Err(Refusal::out_of_bounds("heard", reason));
         }
         let idle_timeout =
-            self.showtime(args.showtime)?.room_run.get().map_or(Some(IDLE_TIMEOUT), |run| run.idle_timeout);
+            self.showtime(args.showtime)?.temporary.get().map_or(Some(IDLE_TIMEOUT), |run| run.idle_timeout);
 
         let now = self.state.now;
         self.showtime_mut(args.showtime).queue.report(&args.heard, now, idle_timeout);

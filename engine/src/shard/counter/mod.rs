@@ -67,6 +67,12 @@ impl Counter {
         self.records.get_mut(order.counter()).into_iter().for_each(|record| record.reason.clear());
     }
 
+    pub(super) fn remove(&mut self, order: OrderId, organisation: OrganisationId) {
+        for (entry, index) in self.records.remove(order.counter()).into_iter().flat_map(|it| it.entries).zip(0..) {
+            self.index.remove(&(organisation, CounterCursor { at: entry.at, order: order.counter(), index }));
+        }
+    }
+
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
         self.records.write_all(TABLE_COUNTER, &[], rows);
     }

@@ -46,8 +46,9 @@ pub(super) struct IdentityState {
 }
 
 impl IdentityState {
-    pub(super) fn remove_erasure_level(&mut self, id: ShowtimeId) {
+    pub(super) fn remove_showtime(&mut self, id: ShowtimeId) {
         self.erasure_levels.remove([id.0]);
+        self.orders_with_email.remove(&id);
     }
 
     pub(super) fn write_all(&self, rows: &mut RowWriter) {

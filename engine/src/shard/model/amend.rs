@@ -33,6 +33,9 @@ impl Model {
     fn cancel_showtime(&mut self, args: &CancelShowtime) -> Result<Outcome, Refusal> {
         check_text_len(self.level, "reason", &args.reason, 1, 200)?;
         let (id, now) = (args.showtime, self.now);
+        if id.is_rehearsal() {
+            return Err(Refusal::NoSuchShowtime);
+        }
         if self.show(id)?.cancellation.is_none() {
             if self.shows[&id].state != QueueState::Closed {
                 self.close(id);

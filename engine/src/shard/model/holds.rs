@@ -364,7 +364,7 @@ impl Model {
         let show = self.show(id)?;
         match show.sale.method {
             Method::Reject => Err(Refusal::SaleRejects),
-            _ if self.runs.contains_key(&id) => Err(Refusal::SaleRejects),
+            _ if self.runs.contains_key(&id) && !id.is_rehearsal() => Err(Refusal::SaleRejects),
             Method::Passthrough if show.state == QueueState::Open => Ok(None),
             Method::Draw | Method::Fifo if show.allows_hold(ticket) => {
                 let index = ticket.map(|number| show.ticket_of(number, user)).transpose()?;
@@ -544,7 +544,7 @@ impl Model {
     /// Removes a hold and records its buyer.
     pub(super) fn end_hold(&mut self, id: HoldId) -> ModelHold {
         let hold = self.holds.remove(&id).unwrap();
-        if self.level >= 2 {
+        if self.level >= 2 && !hold.showtime.is_rehearsal() {
             self.past_holders.insert(id, Holder { showtime: hold.showtime, user: hold.user });
         }
         hold

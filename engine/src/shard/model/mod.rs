@@ -77,8 +77,9 @@ pub struct Model {
     pub(crate) shows: BTreeMap<ShowtimeId, ModelShowtime>,
     pub(crate) holds: BTreeMap<HoldId, ModelHold>,
     holds_made: u64,
-    /// All orders: number n is at index n - 1.
+    /// All orders, oldest first.
     pub(crate) orders: Vec<OrderView>,
+    pub(crate) orders_made: u64,
     /// Older payments, which the orders no longer list.
     older_payments: Vec<(OrderId, PaymentView)>,
     /// Refunded places of orders.
@@ -119,8 +120,8 @@ pub struct Model {
     pub(crate) pricing: pricing::ModelPricing,
     pub(crate) counter: counter::ModelCounter,
     pub(crate) receipts: receipts::ModelReceipts,
-    /// The latest `PutRoomRun` of each run.
-    runs: BTreeMap<ShowtimeId, PutRoomRun>,
+    /// The temporary showtimes: runs of rooms and rehearsals.
+    runs: BTreeMap<ShowtimeId, rooms::ModelRun>,
     /// The next step of each unfinished purge, and the number of tickets left.
     purges: BTreeMap<ShowtimeId, (Timestamp, usize)>,
     /// How many more offers the current step may make.
@@ -215,6 +216,7 @@ impl Model {
             holds: BTreeMap::new(),
             holds_made: 0,
             orders: Vec::new(),
+            orders_made: 0,
             older_payments: Vec::new(),
             refunded: BTreeMap::new(),
             names: BTreeMap::new(),
@@ -373,7 +375,7 @@ impl Model {
                 ModelTimer::Opening(id) => self.open_on_time(id),
                 ModelTimer::Closing(id) => self.close(id),
                 ModelTimer::Order(id)
-                    if self.preserve_holds_if_closed(self.orders[id.counter() as usize - 1].showtime) => {}
+                    if self.preserve_holds_if_closed(self.orders[self.order_index(id).unwrap()].showtime) => {}
                 ModelTimer::Hold(id) if self.preserve_holds_if_closed(self.holds[&id].showtime) => {}
                 ModelTimer::Order(id) => self.expire_order(id),
                 ModelTimer::Hold(id) => self.expire_hold(id),

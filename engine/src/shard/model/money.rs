@@ -188,7 +188,7 @@ impl Model {
         if made.count() as u32 >= show.sale.seats_per_buyer_max + self.bounds.spare_orders_max as u32 {
             return Err(Refusal::AtCapacity { what: "orders of the buyer".into() });
         }
-        let id = OrderId::new(self.group, self.orders.len() as u64 + 1);
+        let id = OrderId::new(self.group, self.orders_made + 1);
         let nothing = Money { amount: 0, currency: show.created.prices[0].currency };
         let pay_by = self.now + show.sale.payment_ttl;
         let order = OrderView {
@@ -211,6 +211,7 @@ impl Model {
             foreign: Vec::new(),
         };
         self.orders.push(order);
+        self.orders_made += 1;
         let held = self.holds.get_mut(&args.hold).unwrap();
         held.order = Some(id);
         held.expires_at = pay_by;

@@ -118,7 +118,7 @@ impl Model {
             hold.held_at = (hold.held_at + by).min(now);
             count += 1;
             if let Some(order) = hold.order {
-                self.orders[order.counter() as usize - 1].pay_by = hold.expires_at;
+                self.orders.iter_mut().find(|it| it.order == order).unwrap().pay_by = hold.expires_at;
             }
         }
         for (&id, show) in &mut self.shows {

@@ -11,7 +11,7 @@ use crate::group_state::Events;
 use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use crate::table::Table;
-use crate::{Contact, HolderMessage, LanguageCode, Millis, ShowtimeId, Timestamp};
+use crate::{Contact, HolderMessage, LanguageCode, Millis, OrderId, ShowtimeId, Timestamp};
 use announcements::NotificationSchedule;
 pub(super) use contacts::check_contact;
 pub(super) use orders::check_language;
@@ -59,6 +59,10 @@ impl Notifications {
     /// The next notification deadline of every showtime.
     pub(super) fn deadlines(&self) -> impl Iterator<Item = (Timestamp, Due)> {
         self.schedules.keys().filter_map(|&[id]| Some((self.due(ShowtimeId(id))?, Due::Notifications(ShowtimeId(id)))))
+    }
+
+    pub(super) fn remove_language(&mut self, order: OrderId) {
+        self.languages.remove(order.counter());
     }
 
     pub(super) fn write_all(&self, rows: &mut RowWriter) {

@@ -67,8 +67,8 @@ pub(crate) struct Showtime {
     pub(super) transfer: OptionalField<TransferTerms>,
     /// The state recorded when the queue was closed, while it stays closed.
     pub(super) closing: OptionalField<Closing>,
-    /// Set if the showtime is a room's run.
-    pub(super) room_run: OptionalField<super::purge::RoomRun>,
+    /// Set if the showtime is a room's run or a rehearsal.
+    pub(super) temporary: OptionalField<super::purge::Temporary>,
     /// The number of ordered places per email address. Derived.
     pub(super) addresses: Addresses,
     /// The total extension granted to each session, by ticket number.
@@ -176,7 +176,7 @@ impl Showtime {
             cancellation: OptionalField::default(),
             transfer: OptionalField::default(),
             closing: OptionalField::default(),
-            room_run: OptionalField::default(),
+            temporary: OptionalField::default(),
             addresses: Addresses::new(),
             session_extensions: Table::default(),
             tickets_that_held: Table::default(),

@@ -60,8 +60,8 @@ const TABLE_RETURNED: u8 = 0x26;
 const TABLE_TRANSFER: u8 = 0x27;
 /// Pages of the queue tickets that ever had a hold.
 const TABLE_TICKETS_THAT_HELD: u8 = 0x2f;
-/// The idle timeout and purge deadline of a room's run.
-const TABLE_ROOM_RUNS: u8 = 0x72;
+/// The idle timeout and purge deadline of a temporary showtime.
+const TABLE_TEMPORARY: u8 = 0x72;
 
 /// The queue's tables.
 const QUEUE_TABLES: QueueTables = QueueTables {
@@ -112,7 +112,7 @@ impl Showtime {
         self.earlier_prices.write_all(TABLE_EARLIER_PRICES, id, rows);
         self.cancellation.write_all(TABLE_CANCELLATION, id, rows);
         self.transfer.write_all(TABLE_TRANSFER, id, rows);
-        self.room_run.write_all(TABLE_ROOM_RUNS, id, rows);
+        self.temporary.write_all(TABLE_TEMPORARY, id, rows);
         self.session_extensions.write_all(TABLE_EXTENDED, &[id], rows);
         self.tickets_that_held.write_all(TABLE_TICKETS_THAT_HELD, &[id], rows);
         self.queue.write_all(QUEUE_TABLES, id, rows);
@@ -145,7 +145,7 @@ impl Showtime {
         self.earlier_prices.write_dirty(TABLE_EARLIER_PRICES, id, rows);
         self.cancellation.write_dirty(TABLE_CANCELLATION, id, rows);
         self.transfer.write_dirty(TABLE_TRANSFER, id, rows);
-        self.room_run.write_dirty(TABLE_ROOM_RUNS, id, rows);
+        self.temporary.write_dirty(TABLE_TEMPORARY, id, rows);
         self.session_extensions.write_dirty(TABLE_EXTENDED, &[id], rows);
         self.tickets_that_held.write_dirty(TABLE_TICKETS_THAT_HELD, &[id], rows);
         self.queue.write_dirty(QUEUE_TABLES, id, rows);
@@ -220,7 +220,7 @@ pub(in crate::shard) fn parse_key(table: u8, row: &Row) -> Result<(ShowtimeId, u
     let (id, page) = match table {
         TABLE_PROGRESS | TABLE_AREAS | TABLE_BLOCKS | TABLE_OFFERS | TABLE_ACCESSIBLE | TABLE_DRAW_TIMES
         | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_EARLIER_PRICES | TABLE_CANCELLATION
-        | TABLE_TRANSFER | TABLE_CALLS | TABLE_ATTENDANCE | TABLE_ROOM_RUNS => (row.key_parts::<1>()?[0], 0),
+        | TABLE_TRANSFER | TABLE_CALLS | TABLE_ATTENDANCE | TABLE_TEMPORARY => (row.key_parts::<1>()?[0], 0),
         TABLE_SEATS
         | TABLE_EXTENDED
         | TABLE_TICKETS
@@ -278,7 +278,7 @@ impl Showtime {
             TABLE_EARLIER_PRICES => self.earlier_prices.load(row)?,
             TABLE_CANCELLATION => self.cancellation.load(row)?,
             TABLE_TRANSFER => self.transfer.load(row)?,
-            TABLE_ROOM_RUNS => self.room_run.load(row)?,
+            TABLE_TEMPORARY => self.temporary.load(row)?,
             TABLE_TICKETS_THAT_HELD => self.tickets_that_held.load_page(page, row)?,
             TABLE_EXTENDED => self.session_extensions.load_page(page, row)?,
             TABLE_TICKETS => self.queue.load_tickets(page, row)?,

@@ -242,6 +242,7 @@ impl World {
         let area = option("area").map_or(AreaId(0), |number| AreaId(number.parse().unwrap()));
         let mut ticket = option("ticket").map(|number| TicketNumber(number.parse().unwrap()));
         let showtime = match option("showtime") {
+            Some(name) if name == "rehearsal" => ShowtimeId::rehearsal(GROUP, 1),
             Some(number) => ShowtimeId::new(GROUP, number.parse().unwrap()),
             None => showtime_id(),
         };

@@ -1,4 +1,4 @@
-//! The runs of rooms: admission without seats, idle timeouts and the purge.
+//! The runs of rooms: admission without seats, idle timeouts and the purge. Rehearsals share that purge.
 
 use super::commands::script;
 use super::*;
@@ -73,4 +73,43 @@ fn purge_returns_the_rows_to_their_earlier_count_in_bounded_steps() {
     assert_eq!(rows(&world), before + 2);
     script(&mut world, "3040ms org tick");
     assert_eq!((rows(&world), world.shard.next_due()), (before, None));
+}
+
+#[test]
+fn rehearsal_sells_until_its_deadline_which_can_be_renewed() {
+    check(expect![[r#"
+        0s org raise 4                                 => done
+        0s org rehearse                                => refused: showtimeId is out of bounds: it is not the id of a rehearsal
+        0s org rehearse showtime=rehearsal purge=3601s => refused: purgeAfter is out of bounds: must be more than 0 and at most one hour
+        0s org rehearse showtime=rehearsal purge=10s   => done
+        1s ann hold A1 showtime=rehearsal              => h1 of ann: A1, 5000 until 301s
+        1s org people gate invited showtime=rehearsal  => refused: there is no such showtime
+        9s org rehearse showtime=rehearsal purge=10s   => done
+        18s bob hold A1 showtime=rehearsal             => refused: A1 not available
+        19s bob hold A1 showtime=rehearsal             => refused: there is no such showtime
+        19s org show due                               => nothing due
+    "#]]);
+}
+
+#[test]
+fn purge_of_a_rehearsal_returns_the_rows_to_their_earlier_count() {
+    let mut world = World::with_bounds(Bounds::SMALL);
+    let rows = |world: &World| world.stored.keys().filter(|key| ![0x70, 0x71].contains(&key[0])).count();
+    script(
+        &mut world,
+        "0s org raise 4; 0s org sale passthrough; 0s ann hold A1; 0s ann order h1; 0s ann pay o1 p1 ok 5000",
+    );
+    let before = rows(&world);
+    script(&mut world, "0s org rehearse showtime=rehearsal purge=10s");
+    for (number, seat) in (2..).zip(["A1", "A2", "A3", "A4"]) {
+        script(&mut world, &format!("1s u{number} hold {seat} showtime=rehearsal; 1s u{number} order h{number}"));
+    }
+    script(
+        &mut world,
+        "1s u2 pay o2 p2 ok 5000; 1s u3 pay o3 p3 ok 5000; 1s bob hold B1 showtime=rehearsal; 10s org tick",
+    );
+    assert_eq!(world.shard.orders.len(), 3, "a step deletes two orders");
+    world.restart();
+    script(&mut world, "10020ms org tick; 10040ms org tick");
+    assert_eq!((world.shard.orders.len(), world.shard.holds.len(), rows(&world)), (1, 0, before));
 }

@@ -190,7 +190,7 @@ impl Targets {
             hold.1 = user;
         }
         let made = model.orders.len() as u64;
-        let mut order = (OrderId::new(GROUP, (made + 2).saturating_sub(dice.below(6))), user);
+        let mut order = (OrderId::new(GROUP, (model.orders_made + 2).saturating_sub(dice.below(6))), user);
         let (mut total, mut due, mut order_seats) = (eur(5_000), 1_000, vec![SeatId(dice.below(seats) as u32)]);
         let (mut refund, mut order_areas) = (None, Vec::new());
         if made > 0 && !dice.one_in(10) {

@@ -33,7 +33,7 @@ mod passes;
 pub(super) mod pricing;
 mod queue;
 mod relays;
-mod rooms;
+pub(super) mod rooms;
 mod sale;
 mod shop_data;
 mod transactions;

@@ -1,11 +1,12 @@
-//! Commands that create and purge the runs of rooms.
+//! Commands that create and purge the runs of rooms and rehearsals.
 
 use super::*;
 
 const RUN: ShowtimeId = ShowtimeId::new(GROUP, 3);
+const REHEARSAL: ShowtimeId = ShowtimeId::rehearsal(GROUP, 1);
 
 pub(super) fn entries() -> Vec<Entry> {
-    vec![put_room_run(), purge_showtime()]
+    vec![put_room_run(), purge_showtime(), put_rehearsal()]
 }
 
 /// A run that admits one visitor at a time.
@@ -65,6 +66,44 @@ fn purge_showtime() -> Entry {
         },
         weight: 3,
         may_have_effect: |_, _| true,
-        generate: |dice, _, of| purge_command(if dice.one_in(10) { of.showtime } else { RUN }),
+        generate: |dice, _, of| {
+            purge_command(if dice.one_in(10) || of.showtime.is_rehearsal() { of.showtime } else { RUN })
+        },
+    }
+}
+
+fn rehearsal_of(args: CreateShowtime, purge_after: u64) -> ShardCommand {
+    let CreateShowtime { showtime, seat_map, prices, sale, draw_secret, .. } = args;
+    let purge_after = Millis(purge_after);
+    ShardCommand::PutRehearsal(Box::new(PutRehearsal { showtime, seat_map, prices, sale, draw_secret, purge_after }))
+}
+
+/// An open rehearsal without a queue.
+pub(in crate::shard::tests) fn rehearsal_command(showtime: ShowtimeId, purge_after: u64) -> ShardCommand {
+    ShardCommand::PutRehearsal(Box::new(PutRehearsal {
+        showtime,
+        seat_map: small_venue(),
+        prices: vec![eur(5_000), eur(3_000), eur(1_000)],
+        sale: Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() },
+        draw_secret: [9; 32],
+        purge_after: Millis(purge_after),
+    }))
+}
+
+fn put_rehearsal() -> Entry {
+    Entry {
+        verb: "rehearse",
+        read: |Line { words, showtime, .. }| {
+            rehearsal_command(showtime, value_of(words, "purge").map_or(60_000, parse_time))
+        },
+        samples: vec![(9_962, rehearsal_command(REHEARSAL, 60_000))],
+        valid_cases: vec![(rehearsal_command(REHEARSAL, 60_000), no_setup)],
+        refusal_cases: |_| vec![row!(PutRehearsal, "OutOfBounds", |args| args.purge_after = Millis(0))],
+        weight: 2,
+        may_have_effect: |_, _| true,
+        generate: |dice, _, of| {
+            let showtime = if dice.one_in(20) { of.showtime } else { REHEARSAL };
+            rehearsal_of(CreateShowtime { showtime, ..any::create(dice, 1) }, dice.pick(&[0, 2_000, 20_000, 200_000]))
+        },
     }
 }

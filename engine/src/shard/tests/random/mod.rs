@@ -8,6 +8,7 @@ mod box_office;
 mod identity;
 mod kinds;
 mod notifications;
+mod rehearsal;
 mod shop_data;
 
 use super::commands::{self, ENTRIES, any};
@@ -320,7 +321,8 @@ impl MachineAndModel {
             let is_booked =
                 |line: &&LedgerLine| matches!(line.kind, TransactionKind::Payment | TransactionKind::Refund);
             for line in lines.iter().filter(is_booked) {
-                let is_own = model.orders[line.order.counter() as usize - 1].total.currency == line.amount.currency;
+                let order = model.orders.iter().find(|it| it.order == line.order).ok_or("a line has no order")?;
+                let is_own = order.total.currency == line.amount.currency;
                 *kept.entry(line.order).or_default() += if is_own { line.amount.amount } else { 0 };
             }
             filter.before = next;

@@ -46,7 +46,9 @@ impl MachineAndModel {
         if self.model.level < 4 {
             return Ok(());
         }
-        for organisation in self.model.shows.keys().map(|id| self.shard.showtimes[id].organisation()) {
+        for organisation in
+            self.model.shows.keys().filter(|id| !id.is_rehearsal()).map(|id| self.shard.showtimes[id].organisation())
+        {
             let (after, mut has_more) = (self.replica.cursors.entry(organisation).or_default(), true);
             while has_more {
                 let query = ShardQuery::OrderChanges { organisation, after: *after, limit: 2 };
@@ -58,7 +60,8 @@ impl MachineAndModel {
                 }
             }
         }
-        let wanted = self.model.orders.iter().map(|order| (order.order, self.model.bought_view(order))).collect();
+        let tracked = self.model.orders.iter().filter(|order| !order.showtime.is_rehearsal());
+        let wanted = tracked.map(|order| (order.order, self.model.bought_view(order))).collect();
         require_equal("changed orders", &self.replica.orders, &wanted)
     }
 }
