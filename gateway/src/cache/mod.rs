@@ -18,11 +18,11 @@ mod layout;
 mod pages;
 mod pictures;
 mod read_your_writes;
-mod room_run;
 mod seats;
 mod showtime;
 mod showtime_cache;
 mod summaries;
+mod temporary;
 
 pub(crate) use brands::{SiteBrandCache, logo_name};
 pub(crate) use broadcast::StatusEvent;

@@ -6,8 +6,8 @@ use super::forwards::HOPS_MAX;
 use super::holders::HolderCache;
 use super::layout::Layout;
 use super::read_your_writes::SeatWrite;
-use super::room_run::run_as_showtime;
 use super::showtime::Showtime;
+use super::temporary::{read_rehearsal, run_as_showtime};
 use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::metrics::Metrics;
@@ -165,6 +165,11 @@ impl ShowtimeCache {
         {
             let (record, venue) = run_as_showtime(&room);
             (record, Arc::new(Layout::new(&venue)?), Some(room.room))
+        } else if id.is_rehearsal()
+            && self.check_group(id.group(), no_such_showtime).await.map(|()| true)?
+            && let Some((record, venue)) = read_rehearsal(&self.cluster, id).await?
+        {
+            (record, Arc::new(Layout::new(&venue)?), None)
         } else {
             self.absent.lock().put(id, Instant::now());
             return Err(no_such_showtime());

@@ -99,22 +99,23 @@ pub(crate) fn guarded(
 }
 
 /// Makes a request that names a showtime by a former id name the current one. `route` is the matched path template.
-pub(crate) async fn forward_former_id(app: &Arc<AppState>, route: &str, parts: &mut Parts) {
+/// Returns the id in the path, if there is one.
+pub(crate) async fn forward_former_id(app: &Arc<AppState>, route: &str, parts: &mut Parts) -> Option<ShowtimeId> {
     let mut segments = route.split('/').zip(parts.uri.path().split('/'));
-    let Some((_, named)) = segments.find(|(name, _)| *name == "{showtime}") else { return };
-    if named.parse().is_ok_and(|id| app.ctx.forwards.is_unmoved(id)) {
-        return;
+    let (_, named) = segments.find(|(name, _)| *name == "{showtime}")?;
+    if let Some(id) = named.parse().ok().filter(|&id| app.ctx.forwards.is_unmoved(id)) {
+        return Some(id);
     }
     // Boxed, so that this future does not enlarge the future of every request.
     Box::pin(async {
-        if let Ok(Id(id)) = Id::<ShowtimeId>::from_request_parts(parts, app).await {
-            let current = app.ctx.forwards.resolve(id).await;
-            if current != id {
-                parts.extensions.insert(ForwardedShowtime(current));
-            }
+        let Id(id) = Id::<ShowtimeId>::from_request_parts(parts, app).await.ok()?;
+        let current = app.ctx.forwards.resolve(id).await;
+        if current != id {
+            parts.extensions.insert(ForwardedShowtime(current));
         }
+        Some(id)
     })
-    .await;
+    .await
 }
 
 /// Like [`forward_former_id`], but never stale, so that a change to a sale does not go to its former id.

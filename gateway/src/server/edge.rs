@@ -4,10 +4,12 @@ use super::cors::{Cors, CorsDecision};
 use super::header_limits::{head_too_large, is_head_too_large};
 use super::load_shed::Slots;
 use super::rate_limit::{AddressLimits, Charges, SubjectLimits, peer_of};
+use super::rehearsal;
 use super::request_id::{REQUEST_ID, RequestIds};
 use super::request_span;
 use super::reserved_slots::ReservedSlots;
 use super::security_headers::{add_nosniff, add_security_headers};
+use crate::common::error::no_such_showtime;
 use crate::common::metrics::{RouteMetrics, ShedReason};
 use crate::common::secret::RawSecret;
 use crate::http::problem::{OwnBody, Problem};
@@ -170,12 +172,14 @@ async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Respo
     };
     let answer = async {
         let ((mut parts, body), mut charges) = (request.into_parts(), Charges::default());
-        let mut response = match charges.take(app, limits.get(), subjects, &mut parts).await {
+        let rehearsal = rehearsal::of_request(app, route, &parts.headers);
+        let limits = limits.get().filter(|_| rehearsal.is_none());
+        let mut response = match charges.take(app, limits, subjects, &mut parts).await {
             Some(rejection) => rejection,
-            None => {
-                forward_former_id(app, route, &mut parts).await;
-                next.run(Request::from_parts(parts, body)).await
-            }
+            None => match forward_former_id(app, route, &mut parts).await {
+                Some(id) if !rehearsal::may_access(rehearsal, id) => Problem::from(no_such_showtime()).into_response(),
+                _ => next.run(Request::from_parts(parts, body)).await,
+            },
         };
         charges.finish(&mut response);
         response

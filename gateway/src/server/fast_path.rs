@@ -12,6 +12,7 @@ use http::{Method, Request};
 use hyper::body::Body;
 use std::net::SocketAddr;
 use tokio::time::Instant;
+use vestibule_engine::ShowtimeId;
 
 impl Edge {
     /// Returns the response that the router would give, or `None` if the router must handle or reject the request.
@@ -25,7 +26,8 @@ impl Edge {
             return None;
         }
         let (started, headers) = (Instant::now(), request.headers());
-        let mut response = cached_status_response(&self.app, showtime.parse().ok()?, headers)?;
+        let showtime = showtime.parse::<ShowtimeId>().ok().filter(|id| !id.is_rehearsal())?;
+        let mut response = cached_status_response(&self.app, showtime, headers)?;
         if self.limits.get().is_some_and(|limits| !limits.allows_read(peer, headers, response.headers_mut())) {
             return None;
         }

@@ -18,7 +18,7 @@ use std::time::Duration;
 use vestibule_cluster::Cluster;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::seams::{Clock, Connector, IdSource};
-use vestibule_engine::{OrganisationId, Role};
+use vestibule_engine::{OrganisationId, Role, ShowtimeId};
 use vestibule_payments::Accounts;
 use vestibule_payments::direct::{Direct, PaymentProvider, Sandbox};
 
@@ -314,6 +314,15 @@ impl Gateway {
     pub async fn admin_token(&self) -> Result<String, GatewayError> {
         self.require_operator()?;
         Ok(self.app.ctx.tokens.issue_for_operator(admin_user_id(), self.app.ctx.config.access_ttl.as_secs()).await?)
+    }
+
+    /// Issues the token of a [rehearsal](vestibule_engine::PutRehearsal), for the `Vestibule-Rehearsal` header. It expires
+    /// after `lives`, or up to a minute earlier.
+    ///
+    /// Requires an operator certificate if the nodes use mTLS.
+    pub async fn rehearsal_token(&self, rehearsal: ShowtimeId, lives: Duration) -> Result<String, GatewayError> {
+        self.require_operator()?;
+        Ok(super::rehearsal::issue_token(&self.app, rehearsal, lives).await?)
     }
 
     /// Like [`sign_in_link`](Self::sign_in_link), but signs an operator in to the cluster page.

@@ -19,6 +19,7 @@ mod load_shed;
 mod organisations;
 mod protocols;
 mod rate_limit;
+mod rehearsal;
 mod request_id;
 mod request_span;
 mod reserved_slots;

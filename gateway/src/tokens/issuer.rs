@@ -396,6 +396,12 @@ impl Tokens {
         Ok((self.clock.now() < until).then_some((channel, until)))
     }
 
+    /// Returns the channel of an unexpired code, using the keys that are already loaded.
+    pub(crate) fn verify_channel_code_locally(&self, showtime: ShowtimeId, code: &str) -> Option<String> {
+        let (channel, until) = self.loaded.read().as_ref()?.ring.verify_channel_code(showtime, code)?;
+        (self.clock.now() < until).then_some(channel)
+    }
+
     async fn sign_for_ticket(
         self: &Arc<Self>,
         mut claims: Claims,

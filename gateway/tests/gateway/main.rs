@@ -67,6 +67,7 @@ mod reconciler_isolation;
 mod reconciliation;
 mod refund_sync;
 mod refunds;
+mod rehearsals;
 mod reserved_seats;
 mod response_cache;
 mod restore;

@@ -3,7 +3,7 @@
 use super::GroupSink;
 use crate::context::RETRY_DELAY;
 use tokio::time::sleep;
-use vestibule_engine::{EventRecord, Lane, OutboxMessage, Sequence};
+use vestibule_engine::{EventRecord, Lane, OutboxMessage, Sequence, ShowtimeId};
 
 /// A batch of routed messages.
 #[derive(Default)]
@@ -15,8 +15,11 @@ pub(super) struct ReadBatch {
     pub(super) dead_letters_changed: bool,
 }
 
-/// Retries until routing succeeds, because no event may be skipped.
+/// Retries until routing succeeds, because no event may be skipped. A rehearsal's events go to no lane.
 pub(super) async fn route(target: &GroupSink, record: &EventRecord) -> Vec<(Lane, u64)> {
+    if record.showtime.is_some_and(ShowtimeId::is_rehearsal) {
+        return Vec::new();
+    }
     loop {
         match target.deliverer.route(record).await {
             Ok(lanes) => return lanes,

@@ -8,8 +8,17 @@ use vestibule_engine::{
     MoneyView, NoteTransaction, OrderId, OrganisationId, Outcome, PaymentId, RequestId, ShardCommand, Transaction,
     TransactionKind,
 };
+use vestibule_payments::direct::{Direct, Sandbox};
 use vestibule_payments::{Account, Accounts, Capabilities, Payment, ProviderError, ProviderFuture};
 use vestibule_trace::{Span, SpanKind};
+
+/// No configured account can have this name, because it has an underscore.
+const REHEARSAL_ACCOUNT: &str = "_rehearsal";
+
+/// The account of all rehearsals, whatever the configuration. It takes the sandbox's test cards and moves no money.
+fn rehearsal_account() -> Account {
+    Account { name: REHEARSAL_ACCOUNT.to_owned(), provider: Arc::new(Direct(Arc::new(Sandbox))) }
+}
 
 /// Describes a payment for a provider call.
 pub(super) fn provider_payment(view: &MoneyView, id: PaymentId) -> Payment {
@@ -35,6 +44,9 @@ impl PaymentService {
 
     /// The provider account that receives an organisation's payments.
     pub(super) fn payment_account(&self, organisation: OrganisationId) -> Option<Account> {
+        if organisation == OrganisationId::REHEARSAL {
+            return Some(rehearsal_account());
+        }
         self.providers.accounts.read().of_organisation(organisation).cloned()
     }
 
@@ -43,6 +55,9 @@ impl PaymentService {
     }
 
     pub(super) fn payment_account_by_name(&self, name: &str) -> Option<Account> {
+        if name == REHEARSAL_ACCOUNT {
+            return Some(rehearsal_account());
+        }
         self.providers.accounts.read().named(name).cloned()
     }
 

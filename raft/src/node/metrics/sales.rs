@@ -2,7 +2,7 @@
 //! nothing for them.
 //!
 //! Only a shard's leader counts, so the sum over all nodes is the cluster's total. A change of leader can miss or
-//! repeat the events of one [`INTERVAL`].
+//! repeat the events of one [`INTERVAL`]. Rehearsals are not counted.
 
 use super::{MetricSources, Scrape, signed};
 use crate::state::{GroupState, earlier};
@@ -160,7 +160,8 @@ impl ShardReader {
 
     /// Not part of the `async fn`, which is compiled in the less optimised crate that awaits it.
     fn record_events(&mut self, events: &[Bytes], counting: Option<(&SalesMetrics, Timestamp)>) {
-        for record in events.iter().filter_map(|bytes| codec::decode::<EventRecord>(bytes).ok()) {
+        let records = events.iter().filter_map(|bytes| codec::decode::<EventRecord>(bytes).ok());
+        for record in records.filter(|record| !record.showtime.is_some_and(ShowtimeId::is_rehearsal)) {
             if let Some((metrics, _)) = counting.filter(|(_, from)| record.at >= *from) {
                 metrics.count(&record.event);
             }

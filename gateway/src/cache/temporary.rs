@@ -1,0 +1,65 @@
+//! Placeholder records for the runs of rooms and for rehearsals, which have none in the directory. They exist only in this
+//! cache, so that the code and pages for showtimes can serve both.
+
+use crate::common::error::ServiceError;
+use vestibule_cluster::ClusterCalls;
+use vestibule_engine::{
+    CreateShowtime, EventId, Millis, RoomRecord, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeState,
+    Timestamp, VenueId, VenueRecord,
+};
+
+/// How far ahead a rehearsal's show starts. Its queue tickets must outlast it.
+const REHEARSAL_STARTS_IN: Millis = Millis::from_secs(24 * 60 * 60);
+
+/// The venue has the room's name. The showtime starts when the run ends, since queue tickets and links stay valid until a
+/// showtime's start.
+pub(super) fn run_as_showtime(room: &RoomRecord) -> (ShowtimeRecord, VenueRecord) {
+    placeholders(room.put_run().as_showtime(), &room.settings.name, room.ends_at())
+}
+
+/// Reads a rehearsal from its group, which must exist.
+pub(super) async fn read_rehearsal(
+    cluster: &ClusterCalls,
+    id: ShowtimeId,
+) -> Result<Option<(ShowtimeRecord, VenueRecord)>, ServiceError> {
+    let pick = |answer| if let ShardAnswer::Showtime(view) = answer { view } else { None };
+    let Some((view, _)) = cluster.find_in_shard(id.group(), &ShardQuery::Showtime(id), 0, pick).await? else {
+        return Ok(None);
+    };
+    let pick = |answer| if let ShardAnswer::SeatMap(map) = answer { map } else { None };
+    let found = cluster.find_in_shard(id.group(), &ShardQuery::SeatMap(id), 0, pick).await?;
+    Ok(found.map(|(seat_map, _)| {
+        let prices = view.availability.iter().map(|category| category.price).collect();
+        let (organisation, sale) = (view.organisation, view.sale);
+        let showtime = CreateShowtime { showtime: id, organisation, seat_map, prices, sale, draw_secret: [0; 32] };
+        placeholders(showtime, "Rehearsal", view.updated_at + REHEARSAL_STARTS_IN)
+    }))
+}
+
+fn placeholders(showtime: CreateShowtime, name: &str, starts_at: Timestamp) -> (ShowtimeRecord, VenueRecord) {
+    let CreateShowtime { showtime, organisation, seat_map, prices, sale, draw_secret } = showtime;
+    let record = ShowtimeRecord {
+        showtime,
+        organisation,
+        event: EventId(0),
+        venue: VenueId(0),
+        seat_map_version: 1,
+        starts_at,
+        prices,
+        sale,
+        draw_secret,
+        state: ShowtimeState::Active,
+        version: 1,
+    };
+    let venue = VenueRecord {
+        venue: record.venue,
+        organisation,
+        name: name.to_owned(),
+        city: String::new(),
+        country: String::new(),
+        version: 1,
+        seat_map_version: 1,
+        map: seat_map,
+    };
+    (record, venue)
+}
