@@ -304,6 +304,8 @@ Sign in as the operator to monitor, kill and restart nodes (single-use link):
         None => String::new(),
     };
     let addresses = state.nodes.values().map(ToString::to_string).collect::<Vec<_>>().join(",");
+    // Cargo sets this variable for the programs that it runs.
+    let program = if std::env::var_os("CARGO").is_some() { "cargo run --" } else { "vestibule" };
     let mail = if has_mailbox { format!("Outgoing emails are shown at {url}/mailbox.\n") } else { String::new() };
     println!(
         "Buy a ticket in your browser:
@@ -321,7 +323,7 @@ Sign in as the operator to monitor, kill and restart nodes (single-use link):
 
 Send 2,000 buyers to the queue, and watch the page:
 
-  cargo run -- rush --url {url} --showtime {showtime} --buyers 2000",
+  {program} rush --url {url} --showtime {showtime} --buyers 2000",
         state.nodes.len(),
         state.groups,
         root.display(),
