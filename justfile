@@ -7,7 +7,7 @@ default:
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
 ci $VESTIBULE_SERVERS="required":
-    {{just_executable()}} fmt-check clippy types unused features proto-check deny package test integration browser brokers graphql deploy long sim loom
+    {{just_executable()}} fmt-check clippy types unused features proto-check deny package test integration browser brokers graphql deploy long sim kiosk loom
     {{just_executable()}} guard --strict
 
 # What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size. A skip fails.
@@ -109,12 +109,14 @@ optimised:
     cargo build --profile checks --locked -q -p vestibule-sim -p vestibule-guard --bins
 
 # The first seed depends on the commit, so each commit tries other seeds. Seeds from 1,000,000 on all add groups, and are left out.
-[doc("Simulated clusters: a determinism check, seeds with faults, all scenarios, and the example.")]
+[doc("Simulated clusters: a determinism check, seeds with faults, and all scenarios.")]
 sim seeds="60" twice="2": optimised
     {{target}}/checks/vestibule-sim determinism --seeds {{twice}}
     {{target}}/checks/vestibule-sim sweep --first $((0x$(git rev-parse --short=8 HEAD) % 900000 + 1)) --seeds {{seeds}} --seeds-max 400 --jobs 2 --seed-seconds 900
     ls sim/scenarios/*.txt | xargs -n 1 -P 2 {{target}}/checks/vestibule-sim run --scenario
-    cargo build --locked -q --example kiosk
+
+# The simulator's extension example, without and with its bug. Building only the example would compile its dependencies again.
+kiosk: build
     {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt
     KIOSK_FORGETS=1 {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt | grep 'FAILED violation: one each'
 
