@@ -5,6 +5,7 @@
 //! - [`node`], [`gateway`] and [`relay`] run the parts of a cluster as separate processes. [`demo`] runs them all in
 //!   one.
 //! - [`ctl`] dispatches operator commands, such as [`backup`], [`verify`], [`certs`] and [`sale`].
+//! - [`rehearse`] load-tests a copy of a showtime on a real cluster.
 //! - [`plan`], [`draw`] and [`capacity`] are offline tools for seating plans, draw verification and capacity planning.
 //! - [`security`] configures mTLS, and [`cert_reload`] reloads certificates.
 //! - [`metrics`] serves metrics and health checks, and [`traces`] exports traces.
@@ -47,6 +48,7 @@ mod plan;
 mod protocols;
 mod reconcile;
 mod recover;
+mod rehearse;
 mod relay;
 mod replacement;
 mod restore;
@@ -121,6 +123,7 @@ async fn run(cli: Cli) -> anyhow::Result<ExitCode> {
             }
             Ok(if report.rush.is_clean() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
         }
+        Command::Rehearse(args) => rehearse::run(args).await,
         Command::Capacity(args) => capacity::run(args),
         Command::Plan(command) => plan::run(command),
         Command::Draw(command) => draw::run(command),

@@ -113,6 +113,8 @@ struct Counters {
 pub struct Client<C = HttpConnector> {
     shared: Arc<Shared<C>>,
     rng: Arc<Mutex<ChaCha8Rng>>,
+    /// The value of the `Vestibule-Rehearsal` header.
+    rehearsal: Option<HeaderValue>,
 }
 
 struct Shared<C> {
@@ -126,7 +128,7 @@ struct Shared<C> {
 
 impl<C> Clone for Client<C> {
     fn clone(&self) -> Self {
-        Self { shared: self.shared.clone(), rng: self.rng.clone() }
+        Self { shared: self.shared.clone(), rng: self.rng.clone(), rehearsal: self.rehearsal.clone() }
     }
 }
 
@@ -169,12 +171,20 @@ impl<C: Connector> Client<C> {
             .build(connector);
         let counters = Counters::default();
         let shared = Arc::new(Shared { http, gateways, preferred: AtomicUsize::new(0), settings, counters });
-        Ok(Self { shared, rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))) })
+        Ok(Self { shared, rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))), rehearsal: None })
     }
 
     /// A client that shares these connections but has its own random number generator.
     pub fn reseeded(&self, seed: u64) -> Self {
-        Self { shared: self.shared.clone(), rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))) }
+        Self { rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))), ..self.clone() }
+    }
+
+    /// A client that sends a rehearsal's token with every request. It can then reach that showtime, and no other.
+    pub fn with_rehearsal_token(self, token: &Token) -> Result<Self, Error> {
+        let mut value = HeaderValue::from_str(token.as_str())
+            .map_err(|_| Error::BadCall("the token has invalid characters".to_owned()))?;
+        value.set_sensitive(true);
+        Ok(Self { rehearsal: Some(value), ..self })
     }
 
     /// Generates an idempotency key for a new request.
@@ -326,8 +336,11 @@ impl<C: Connector> Client<C> {
     async fn response_head(
         &self,
         gateway: &BaseUrl,
-        request: Request<Full<Bytes>>,
+        mut request: Request<Full<Bytes>>,
     ) -> Result<Response<Incoming>, Error> {
+        if let Some(token) = &self.rehearsal {
+            request.headers_mut().insert(HeaderName::from_static("vestibule-rehearsal"), token.clone());
+        }
         self.shared.http.request(request).await.map_err(|error| {
             let (gateway, reason) = (gateway.to_string(), format_error_chain(&error));
             if error.is_connect() { Error::Unreachable { gateway, reason } } else { Error::Lost { gateway, reason } }

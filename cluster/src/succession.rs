@@ -112,6 +112,11 @@ async fn inherit_from_original(
 }
 
 impl Inheritance {
+    /// What a copy of this showtime inherits: its blocks and area sizes, but not its sales.
+    pub async fn of_copy(cluster: &dyn Cluster, original: ShowtimeId, timeout: Duration) -> Result<Self, AdminError> {
+        inherit_from_original(cluster, original, timeout).await
+    }
+
     fn merge_area_sizes(&mut self, mut sizes: Vec<AreaSize>) {
         for (size, known) in sizes.iter_mut().zip(&self.sizes).filter(|(size, known)| known.on_sale() < size.on_sale())
         {

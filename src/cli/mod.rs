@@ -13,6 +13,7 @@ mod gateway;
 mod node;
 mod organisations;
 mod plan;
+mod rehearse;
 mod relay;
 mod restore;
 mod sale;
@@ -30,6 +31,7 @@ pub(crate) use gateway::{AdminArgs, GatewayArgs, LimitArgs, PaymentsFile, Public
 pub(crate) use node::NodeArgs;
 pub(crate) use organisations::OrganisationsCommand;
 pub(crate) use plan::PlanCommand;
+pub(crate) use rehearse::RehearseArgs;
 pub(crate) use relay::{RelayArgs, RelayFile, WebhookHosts};
 pub(crate) use restore::{ReconcileArgs, RestoreArgs, Resumable, ResumeArgs};
 pub(crate) use sale::SaleArgs;
@@ -104,6 +106,8 @@ pub(crate) enum Command {
         #[command(flatten)]
         redirects: RedirectArgs,
     },
+    /// Rehearses an on-sale with simulated buyers on a temporary copy of a showtime, and writes an HTML report.
+    Rehearse(RehearseArgs),
     /// Estimates the nodes, gateways, memory, disk and bandwidth that an on-sale needs.
     Capacity(CapacityArgs),
     /// Generates and validates seating plans.

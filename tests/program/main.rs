@@ -27,6 +27,7 @@ mod operator;
 mod organisations;
 mod proxy;
 mod reference;
+mod rehearsal;
 mod relay;
 mod released_data;
 mod restore;

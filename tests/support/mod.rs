@@ -363,6 +363,14 @@ impl Cluster {
         cluster
     }
 
+    /// Starts a cluster whose gateways have these extra arguments.
+    pub(crate) fn start_with_gateway_args(nodes: usize, gateways: usize, args: &'static [&'static str]) -> Self {
+        let mut cluster = Self::prepare(nodes, gateways);
+        cluster.extra_gateway_args = args;
+        cluster.start_all();
+        cluster
+    }
+
     fn start_all(&mut self) {
         self.start_gateways();
         for id in (1..=self.nodes.len()).rev() {

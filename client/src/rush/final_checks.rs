@@ -117,7 +117,7 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &LoadTest<C>, buying: D
             !input.final_snapshot.complete || lacks_accounts || violations.iter().any(|violation| violation.may_pass);
         if !may_pass || last_time {
             let (outcomes, steps) = (lock(&rush.outcomes).clone(), lock(&rush.steps).stats());
-            let http = rush.client.figures();
+            let http = rush.client_stats();
             return RushReport::new(
                 &rush.options,
                 [buying, elapsed],

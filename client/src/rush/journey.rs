@@ -32,7 +32,8 @@ const DECLINED_CARD: &str = "tok_declined";
 pub(super) async fn run<C: Connector>(rush: Arc<LoadTest<C>>, number: u32) -> Outcome {
     let options = &rush.options;
     let mut script = Script::generate(options.seed, number, options.abandon, options.decline);
-    let client = rush.client.reseeded(script.rng.seed());
+    let Some(client) = rush.await_arrival(number).await else { return Outcome::Unfinished };
+    let client = client.reseeded(script.rng.seed());
     let absence = rush.absences.pick(BuyerRng::for_absence(options.seed, number), rush.has_queue);
     let mut buyer = Buyer { rush: &rush, client, script, absence, number, access: Token::new(""), ticket: None };
     match buyer.run_script().await {

@@ -23,7 +23,7 @@
 //! In reading order: [`options`](RushOptions); `script`, `absence` and `redirect` (buyer behaviour); `buyer`, `journey`
 //! and `payment_page` (their steps); `stock` (cached seat states); `record` (all responses); `settling` (waits for
 //! pending payments); `final_checks` and `check_input` (the final state); `reconcile` and `payment_checks` (the
-//! invariants); `report` and `redirect_report`.
+//! invariants); `report` and `redirect_report`. `ramp` and `timeline` serve `vestibule rehearse`.
 
 mod absence;
 mod args;
@@ -34,6 +34,7 @@ mod journey;
 mod monitor;
 mod payment_checks;
 mod payment_page;
+mod ramp;
 mod reconcile;
 mod record;
 mod redirect;
@@ -42,12 +43,15 @@ mod report;
 mod script;
 mod settling;
 mod stock;
+mod timeline;
 
 pub use absence::{AbsenceArgs, Absences};
 pub use args::{Percent, RushArgs};
+pub use ramp::run_ramped;
 pub use redirect::{RedirectArgs, Redirects};
 pub use redirect_report::{RedirectReport, RedirectStats};
 pub use report::{Check, Outcome, RushReport, SeatStats, Step, StepStats, Violation};
+pub use timeline::{Timeline, TimelineSecond};
 
 #[doc(hidden)]
 pub use crate::compat::rush::*;
@@ -168,17 +172,28 @@ pub async fn run_with_redirects<C: Connector>(
     redirects: Redirects,
     progress: ProgressBar,
 ) -> Result<RedirectReport, Error> {
-    let rush = LoadTest::start(client, options, absences, redirects, progress).await?;
+    run_to_end(LoadTest::start(client, options, absences, redirects, progress).await?).await
+}
+
+async fn run_to_end<C: Connector>(rush: LoadTest<C>) -> Result<RedirectReport, Error> {
+    let rush = Arc::new(rush);
     // Fail on an invalid organiser token before anything is bought.
     settling::fetch_ledger_snapshot(&rush).await?;
     journey::probe_admission_control(&rush).await?;
-    let monitor = tokio::spawn(monitor::watch(rush.clone()));
-    rush.run_buyers().await;
+    // The set stops the monitor if this future is dropped.
+    let mut monitor = JoinSet::new();
+    monitor.spawn(monitor::watch(rush.clone()));
+    tokio::select! {
+        biased;
+        () = rush.record_timeline() => {}
+        () = rush.run_buyers() => {}
+    }
+    rush.ramp.iter().for_each(|ramp| ramp.timeline.finish());
     let buying = rush.started.elapsed();
     settling::wait_for_payments(&rush).await;
     final_checks::wait_for_expiry(&rush).await;
     rush.stop.send_replace(true);
-    if let Err(panic) = monitor.await {
+    if let Some(Err(panic)) = monitor.join_next().await {
         rush.record().unexpected(format!("the monitor failed: {panic}"));
     }
     let report = final_checks::run_final_checks(&rush, buying).await;
@@ -193,6 +208,7 @@ struct LoadTest<C> {
     options: RushOptions,
     absences: Absences,
     redirects: Redirects,
+    ramp: Option<ramp::Ramp<C>>,
     progress: ProgressBar,
     started: Instant,
     /// Whether the sale has a queue.
@@ -218,11 +234,11 @@ impl<C: Connector> LoadTest<C> {
         absences: Absences,
         redirects: Redirects,
         progress: ProgressBar,
-    ) -> Result<Arc<Self>, Error> {
+    ) -> Result<Self, Error> {
         let status = client.queue_status(&options.showtime).await?;
         let stock = Self::fetch_initial_seats(&client, &options).await?;
         let record = Record { initial_seats: stock.states(), ..Record::default() };
-        Ok(Arc::new(Self {
+        Ok(Self {
             has_queue: status.method != "passthrough",
             fifo: status.method == "fifo",
             request_slots: Semaphore::new(options.concurrency.max(1) as usize),
@@ -230,6 +246,7 @@ impl<C: Connector> LoadTest<C> {
             options,
             absences,
             redirects,
+            ramp: None,
             progress,
             started: Instant::now(),
             seat_cache: Mutex::new(stock),
@@ -238,7 +255,7 @@ impl<C: Connector> LoadTest<C> {
             outcomes: Mutex::new(BTreeMap::new()),
             time_limit_reached: watch::Sender::new(false),
             stop: watch::Sender::new(false),
-        }))
+        })
     }
 
     /// Fetches the seats until two responses match, because a recent sale may not be visible yet.
@@ -292,6 +309,7 @@ impl<C: Connector> LoadTest<C> {
     /// Waits for a request slot, then makes the call and records its latency. Returns the result with its send and
     /// receive times.
     async fn step<T>(&self, step: Step, call: impl Future<Output = T>) -> (T, Instant, Instant) {
+        let ready = Instant::now();
         // The semaphore is never closed.
         let slot = self.request_slots.acquire().await;
         let sent = Instant::now();
@@ -299,6 +317,7 @@ impl<C: Connector> LoadTest<C> {
         let acked = Instant::now();
         drop(slot);
         lock(&self.steps).add(step, acked - sent);
+        self.ramp.iter().for_each(|ramp| ramp.timeline.add(step, sent - ready, acked - sent));
         (answer, sent, acked)
     }
 

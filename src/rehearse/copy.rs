@@ -1,0 +1,189 @@
+//! The temporary copy of a showtime: where it is placed, what it contains, and its purge.
+
+use crate::cli::RehearseArgs;
+use crate::cluster_admin::utc;
+use anyhow::{Context, bail, ensure};
+use std::sync::Arc;
+use std::time::Duration;
+use vestibule_cluster::admin::{Admin, Overview, is_short_of_memory};
+use vestibule_cluster::seams::{Clock, IdSource, SystemClock, SystemIds};
+use vestibule_cluster::succession::Inheritance;
+use vestibule_cluster::{Cluster, Consistency};
+use vestibule_engine::{
+    CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, GroupId, Level, Method, Millis, OpenQueue,
+    PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
+    Timestamp,
+};
+
+const TIMEOUT: Duration = Duration::from_secs(10);
+/// The cluster purges a copy that has not been renewed for this long, for example because the command was killed.
+const LEASE: Millis = Millis::from_secs(30);
+/// A rehearsal needs `--force` if the opening of a real sale is this close.
+const OPENING_DISTANCE_MIN: Millis = Millis::from_secs(30 * 60);
+/// The first level with rehearsals. Gateways and relays of lower levels would take a copy for a real showtime.
+const LEVEL_MIN: Level = 4;
+const PURGE_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// The copy of a showtime.
+pub(super) struct Rehearsal {
+    cluster: Arc<dyn Cluster>,
+    pub(super) id: ShowtimeId,
+    pub(super) copy: PutRehearsal,
+    /// The commands that copy the remaining settings.
+    settings: Vec<ShardCommand>,
+    /// The number of other showtimes in the copy's group.
+    pub(super) neighbours: u64,
+    pub(super) planned_at: Timestamp,
+}
+
+impl Rehearsal {
+    /// Reads the showtime and chooses a group for its copy. Changes nothing.
+    pub(super) async fn plan(cluster: Arc<dyn Cluster>, admin: &Admin, args: &RehearseArgs) -> anyhow::Result<Self> {
+        let (original, now) = (args.showtime, SystemClock.now());
+        let query = DirectoryQuery::Showtime(original);
+        let (found, _) = (cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT))
+            .await
+            .map_err(|error| cluster.isolation().map_or(error.into(), |it| anyhow::anyhow!("{it}")))?;
+        ensure!(matches!(found, DirectoryAnswer::Showtime(Some(_))), "there is no showtime {original}");
+        check_cluster(&admin.overview().await, now, args.force)?;
+        let (group, neighbours) = choose_group(&*cluster, admin, original.group(), args.force).await?;
+
+        let read = async |query| read(&*cluster, original.group(), query).await;
+        let (ShardAnswer::Showtime(Some(view)), ShardAnswer::SeatMap(Some(seat_map))) =
+            (read(ShardQuery::Showtime(original)).await?, read(ShardQuery::SeatMap(original)).await?)
+        else {
+            bail!("{original} is still being put on sale: try again in a moment");
+        };
+        ensure!(view.sale.method != Method::Reject, "{original} rejects all buyers: choose another queue method first");
+        ensure!(seat_map.seat_count() > 0, "{original} has only standing places, but simulated buyers choose seats");
+
+        let id = ShowtimeId::rehearsal(group, SystemIds.draw() as u64);
+        let inheritance = Inheritance::of_copy(&*cluster, original, TIMEOUT).await?;
+        let mut settings: Vec<_> = inheritance.blocks(id, &seat_map).collect();
+        if read(ShardQuery::CountsAddresses(original)).await? == ShardAnswer::CountsAddresses(true) {
+            settings.push(ShardCommand::CountAddresses(CountAddresses { showtime: id, counts: true }));
+        }
+        // An announced opening would stop rebalancing in the whole cluster, so the copy opens by command.
+        let sale =
+            Sale { prequeue_at: None, opens_at: None, closes_at: None, beacon: None, waitlist: false, ..view.sale };
+        let prices = view.availability.iter().map(|category| category.price).collect();
+        let copy = PutRehearsal { showtime: id, seat_map, prices, sale, draw_secret: [0; 32], purge_after: LEASE };
+        Ok(Self { cluster, id, copy, settings, neighbours, planned_at: now })
+    }
+
+    /// Whether buyers join before the opening, which then draws their positions.
+    pub(super) fn is_draw(&self) -> bool {
+        self.copy.sale.method == Method::Draw
+    }
+
+    /// Creates the copy, and opens it unless it is a draw.
+    pub(super) async fn create(&self) -> anyhow::Result<()> {
+        let create = ShardCommand::PutRehearsal(Box::new(self.copy.clone()));
+        for command in [create].iter().chain(&self.settings) {
+            self.send(command.clone()).await?.context("the cluster refused the copy")?;
+        }
+        ensure!(self.seats().await?.free > 0, "all seats of the showtime are blocked, so there is nothing to sell");
+        if self.is_draw() { Ok(()) } else { self.open().await }
+    }
+
+    pub(super) async fn open(&self) -> anyhow::Result<()> {
+        Ok(self.send(ShardCommand::OpenQueue(OpenQueue { showtime: self.id })).await??)
+    }
+
+    /// Postpones the purge. Returns `false` if it has already happened.
+    pub(super) async fn renew(&self) -> anyhow::Result<bool> {
+        let renewal = PutRehearsal::renewal(self.id, LEASE);
+        Ok(self.send(ShardCommand::PutRehearsal(Box::new(renewal))).await?.is_ok())
+    }
+
+    pub(super) async fn seats(&self) -> anyhow::Result<SeatTotals> {
+        let ShardAnswer::Seats(Some(seats)) = read(&*self.cluster, self.id.group(), ShardQuery::Seats(self.id)).await?
+        else {
+            bail!("the copy is gone");
+        };
+        let count = |wanted: &[u8]| seats.states.iter().filter(|state| wanted.contains(state)).count() as u32;
+        Ok(SeatTotals { free: count(&[0]), taken: count(&[1, 2]) })
+    }
+
+    /// Purges the copy, and waits until it is gone.
+    pub(super) async fn purge(&self) -> anyhow::Result<()> {
+        // The only possible refusal says that the copy does not exist.
+        let _ = self.send(ShardCommand::PurgeShowtime(PurgeShowtime { showtime: self.id })).await?;
+        let wait = async {
+            let query = ShardQuery::Showtime(self.id);
+            while read(&*self.cluster, self.id.group(), query.clone()).await? != ShardAnswer::Showtime(None) {
+                tokio::time::sleep(Duration::from_millis(100)).await;
+            }
+            Ok(())
+        };
+        tokio::time::timeout(PURGE_TIMEOUT, wait).await.context("it is still running")?
+    }
+
+    async fn send(&self, command: ShardCommand) -> anyhow::Result<Result<(), Refusal>> {
+        let envelope = Envelope { request: Some(RequestId(SystemIds.draw())), command };
+        Ok(self.cluster.propose::<Shard>(self.id.group(), &envelope, TIMEOUT).await?.0.result.map(drop))
+    }
+}
+
+/// The numbered seats of a copy.
+pub(super) struct SeatTotals {
+    pub(super) free: u32,
+    /// Held or sold.
+    pub(super) taken: u32,
+}
+
+async fn read(cluster: &dyn Cluster, group: GroupId, query: ShardQuery) -> anyhow::Result<ShardAnswer> {
+    Ok(cluster.query::<Shard>(group, &query, Consistency::Linearizable, TIMEOUT).await?.0)
+}
+
+/// The first node that is short of memory.
+pub(super) fn node_short_of_memory(overview: &Overview) -> Option<u64> {
+    overview.answers().find(|report| is_short_of_memory(report)).map(|report| report.node)
+}
+
+/// Refuses a cluster that cannot hold a rehearsal, or whose real sales it would endanger.
+fn check_cluster(overview: &Overview, now: Timestamp, force: bool) -> anyhow::Result<()> {
+    if let Some(node) = node_short_of_memory(overview) {
+        bail!("node {node} is short of memory, and a rehearsal would need more");
+    }
+    for (group, led) in overview.led() {
+        let status = led.with_context(|| format!("{group} has no leader: see `vestibule ctl status`"))?.status;
+        ensure!(
+            status.level >= LEVEL_MIN,
+            "{group} is not at level {LEVEL_MIN} yet: finish the upgrade first. `vestibule ctl status` shows what is missing"
+        );
+        if let Some(opening) = status.opening.filter(|at| !force && at.abs_diff(now.0) < OPENING_DISTANCE_MIN.0) {
+            bail!(
+                "a real sale in {group} has its opening at {}, and a rehearsal could slow it down: wait until it is 30 \
+                 minutes away, or use --force",
+                utc(Timestamp(opening))
+            );
+        }
+    }
+    Ok(())
+}
+
+/// The emptiest group that is neither reserved nor the original's, with its number of showtimes.
+async fn choose_group(
+    cluster: &dyn Cluster,
+    admin: &Admin,
+    original: GroupId,
+    force: bool,
+) -> anyhow::Result<(GroupId, u64)> {
+    let reserved = admin.group_plan().await?.kept;
+    let query = DirectoryQuery::Groups;
+    let (answer, _) =
+        cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await?;
+    let DirectoryAnswer::Groups(groups) = answer else { bail!("unexpected response to the query for groups") };
+    let free = groups.iter().filter(|it| it.group != original && !reserved.contains_key(&it.group));
+    // New showtimes fill the first groups first.
+    let emptiest = free.rev().min_by_key(|it| it.showtimes);
+    let chosen =
+        emptiest.context("the copy needs a group other than the showtime's: add one with `vestibule ctl groups`")?;
+    ensure!(
+        chosen.showtimes == 0 || force,
+        "no group is empty: add one with `vestibule ctl groups`, or use --force to share {} with its showtimes",
+        chosen.group
+    );
+    Ok((chosen.group, chosen.showtimes))
+}

@@ -1,0 +1,101 @@
+//! `vestibule rehearse`: a load test of a coming on-sale, on the real cluster.
+//!
+//! [`copy`] creates the [rehearsal](vestibule_engine::PutRehearsal) and purges it. The buyers are those of `vestibule rush`.
+//! Meanwhile [`supervisor`] protects the real sales and injects the leadership transfer. [`verdict`] judges the result,
+//! and [`report`] renders it with the [`chart`]s.
+
+mod chart;
+mod copy;
+mod report;
+mod supervisor;
+mod verdict;
+
+use crate::cli::RehearseArgs;
+use crate::exit_code::invalid_config;
+use crate::{cluster_admin, gateway, security, shutdown};
+use anyhow::{Context, anyhow};
+use copy::Rehearsal;
+use std::io::Write;
+use std::process::ExitCode;
+use std::sync::Arc;
+use std::time::Duration;
+use supervisor::Supervisor;
+use verdict::Run;
+use vestibule_client::rush::{RushOptions, Timeline, progress_bar, run_ramped};
+use vestibule_client::{Client, Token, entropy_seed};
+use vestibule_gateway::GatewayConfig;
+
+/// How long buyers wait for held seats to come back once no seat is free.
+const WAIT_FOR_RELEASES: Duration = Duration::from_secs(15);
+/// The time after the time limit for the last purchases and the final checks.
+const FINAL_CHECKS_TIMEOUT: Duration = Duration::from_secs(5 * 60);
+
+pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
+    if args.ramp_seconds >= args.time_limit {
+        return Err(invalid_config(anyhow!("--ramp-seconds must be less than --time-limit")));
+    }
+    // Fail now, not after the run, if the report cannot be written.
+    let failure = || format!("cannot write the report to {}", args.report.display());
+    let folder = args.report.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(".".as_ref());
+    anyhow::ensure!(!args.report.is_dir(), "{}: it is a directory", failure());
+    let mut file = tempfile::NamedTempFile::new_in(folder).with_context(failure)?;
+
+    let (cluster, admin) = (security::cluster(&args.nodes)?, cluster_admin::admin(&args.nodes)?);
+    let rehearsal = Rehearsal::plan(cluster, &admin, &args).await?;
+    let options = RushOptions {
+        buyers: args.buyers,
+        concurrency: args.concurrency,
+        seed: entropy_seed() >> 16,
+        wait_expiry: WAIT_FOR_RELEASES,
+        time_limit: Duration::from_secs(args.time_limit),
+        ..RushOptions::new(rehearsal.id.to_string().as_str().into())
+    };
+    let timeout = options.time_limit + FINAL_CHECKS_TIMEOUT;
+    let issuer = gateway::connect(GatewayConfig::default(), &args.nodes)?;
+    let token = Token::new(issuer.rehearsal_token(rehearsal.id, 2 * timeout).await?);
+    let clients = clients(&args.urls, &options, &token)?;
+    let timeline = Arc::new(Timeline::default());
+    let supervisor = Supervisor::connect(&args, &rehearsal, &admin, &timeline).await?;
+
+    let interrupted = shutdown::shutdown_signal()?;
+    eprintln!("Rehearsing {} with {} buyers in the group {}.", args.showtime, args.buyers, rehearsal.id.group());
+    let (progress, mut events) = (progress_bar(args.buyers), Vec::new());
+    let sale = async {
+        rehearsal.create().await?;
+        let ramp = Duration::from_secs(args.ramp_seconds);
+        tokio::select! {
+            report = run_ramped(clients, options, ramp, timeline.clone(), progress.clone()) => {
+                report.map(Ok).context("the buyers could not start")
+            }
+            reason = supervisor.watch(&mut events) => Ok(Err(reason)),
+            () = tokio::time::sleep(timeout) => Ok(Err("The final checks did not finish in time.".to_owned())),
+        }
+    };
+    let ended = tokio::select! {
+        ended = sale => ended,
+        () = interrupted => Ok(Err("The operator interrupted it.".to_owned())),
+    };
+    progress.finish_and_clear();
+    let purged = rehearsal.purge().await;
+    if let Err(error) = &purged {
+        eprintln!("warning: the purge is not confirmed ({error:#}). The cluster purges the copy by itself.");
+    }
+
+    let (seconds, sold_out_after, is_purged) = (timeline.seconds(), timeline.sold_out_after(), purged.is_ok());
+    let run = Run { args: &args, rehearsal: &rehearsal, ended: ended?, seconds, sold_out_after, events, is_purged };
+    let verdict = run.verdict();
+    println!("{verdict}");
+    file.write_all(report::render(&run, &verdict)?.as_bytes()).with_context(failure)?;
+    file.persist(&args.report).with_context(failure)?;
+    println!("The report is in {}.", args.report.display());
+    Ok(if verdict.has_held() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// One client for each gateway, which fails over to the others.
+fn clients(urls: &[String], options: &RushOptions, token: &Token) -> anyhow::Result<Vec<Client>> {
+    let client = |first| {
+        let rotated = urls.iter().cycle().skip(first).take(urls.len());
+        Ok(Client::new(rotated, options.client_settings(), entropy_seed())?.with_rehearsal_token(token)?)
+    };
+    (0..urls.len()).map(client).collect()
+}

@@ -1,0 +1,167 @@
+//! The work beside the buyers: renews the copy, protects the real sales, opens a draw and transfers the leadership.
+
+use super::copy::{Rehearsal, SeatTotals, node_short_of_memory};
+use crate::cli::RehearseArgs;
+use anyhow::{Context, anyhow};
+use std::time::Duration;
+use tokio::time::sleep;
+use vestibule_client::rush::Timeline;
+use vestibule_client::{Client, Error, Settings, ShowtimeId, entropy_seed};
+use vestibule_cluster::admin::Admin;
+
+const INTERVAL: Duration = Duration::from_secs(1);
+const RENEW_INTERVAL: Duration = Duration::from_secs(3);
+/// A rehearsal is aborted once a gateway has failed this many requests in a row for the real showtime.
+const SHED_IN_A_ROW_MAX: u32 = 3;
+const TRANSFER_ATTEMPTS_MAX: u32 = 5;
+/// A draw opens this long after the last buyer has arrived.
+const DRAW_DELAY: Duration = Duration::from_secs(2);
+
+/// An action during the rehearsal.
+pub(super) struct Event {
+    /// The time since the first buyer arrived.
+    pub(super) at: Duration,
+    pub(super) kind: EventKind,
+    /// A sentence for the report.
+    pub(super) text: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum EventKind {
+    Draw,
+    Transfer,
+    FailedTransfer,
+}
+
+pub(super) struct Supervisor<'a> {
+    args: &'a RehearseArgs,
+    rehearsal: &'a Rehearsal,
+    admin: &'a Admin,
+    timeline: &'a Timeline,
+    /// One client for each gateway. It asks for the real showtime as a buyer would, without retries.
+    canaries: Vec<Client>,
+}
+
+impl<'a> Supervisor<'a> {
+    /// Fails unless every gateway serves the real showtime, which shows that it belongs to this cluster.
+    pub(super) async fn connect(
+        args: &'a RehearseArgs,
+        rehearsal: &'a Rehearsal,
+        admin: &'a Admin,
+        timeline: &'a Timeline,
+    ) -> anyhow::Result<Self> {
+        let settings = Settings { attempts_max: 1, attempt_timeout: Duration::from_secs(5), ..Settings::default() };
+        let mut canaries = Vec::new();
+        for url in &args.urls {
+            let canary = Client::new([url], settings.clone(), entropy_seed())?;
+            let found = canary.showtime(&ShowtimeId(args.showtime.to_string())).await;
+            found.with_context(|| format!("the gateway at {url} does not serve {}", args.showtime))?;
+            canaries.push(canary);
+        }
+        Ok(Self { args, rehearsal, admin, timeline, canaries })
+    }
+
+    /// Runs until the rehearsal must be aborted, and returns the reason as a sentence. Appends its actions to `events`.
+    pub(super) async fn watch(&self, events: &mut Vec<Event>) -> String {
+        let canaries = self.canaries.iter().map(|canary| Box::pin(self.watch_gateway(canary)));
+        tokio::select! {
+            reason = self.renew() => reason,
+            reason = self.watch_memory() => reason,
+            (reason, ..) = futures::future::select_all(canaries) => reason,
+            reason = self.act(events) => reason,
+        }
+    }
+
+    async fn renew(&self) -> String {
+        // After an error, the next attempt shows whether the copy has survived.
+        while self.rehearsal.renew().await.unwrap_or(true) {
+            sleep(RENEW_INTERVAL).await;
+        }
+        "The cluster could not be reached for so long that it purged the copy.".to_owned()
+    }
+
+    async fn watch_memory(&self) -> String {
+        loop {
+            if let Some(node) = node_short_of_memory(&self.admin.quick_overview().await) {
+                return format!("Node {node} ran short of memory.");
+            }
+            sleep(RENEW_INTERVAL).await;
+        }
+    }
+
+    async fn watch_gateway(&self, canary: &Client) -> String {
+        let (showtime, mut in_a_row) = (ShowtimeId(self.args.showtime.to_string()), 0);
+        loop {
+            sleep(INTERVAL).await;
+            let error = canary.showtime(&showtime).await.err();
+            // An unreachable gateway sheds nothing, and the buyers fail over.
+            let is_shed = |error: &Error| {
+                matches!(error, Error::TimedOut { .. }) || error.problem().is_some_and(|problem| problem.status == 503)
+            };
+            in_a_row = if error.as_ref().is_some_and(is_shed) { in_a_row + 1 } else { 0 };
+            if let Some(error) = error.filter(|_| in_a_row >= SHED_IN_A_ROW_MAX) {
+                let gateway = &canary.gateways()[0];
+                return format!("The gateway at {gateway} stopped serving requests for the real showtime: {error}.");
+            }
+        }
+    }
+
+    async fn act(&self, events: &mut Vec<Event>) -> String {
+        let now = || self.timeline.elapsed().unwrap_or_default();
+        if self.rehearsal.is_draw() {
+            while now() < Duration::from_secs(self.args.ramp_seconds) + DRAW_DELAY {
+                sleep(INTERVAL / 10).await;
+            }
+            let at = now();
+            if let Err(error) = self.rehearsal.open().await {
+                return format!("The draw could not be opened: {error:#}.");
+            }
+            events.push(Event { at, kind: EventKind::Draw, text: "The draw opened the queue.".to_owned() });
+        }
+        if self.args.transfer_leadership {
+            while !self.is_transfer_due().await {
+                sleep(INTERVAL / 4).await;
+            }
+            let at = now();
+            events.push(match self.transfer().await {
+                Ok(text) => Event { at, kind: EventKind::Transfer, text },
+                Err(error) => {
+                    let text = format!("The leadership transfer failed: {error:#}.");
+                    Event { at, kind: EventKind::FailedTransfer, text }
+                }
+            });
+        }
+        std::future::pending().await
+    }
+
+    /// Whether a quarter of the seats are taken, or as many as a quarter of the buyers.
+    async fn is_transfer_due(&self) -> bool {
+        let is_reached = |seats: SeatTotals| 4 * seats.taken >= self.args.buyers.min(seats.free + seats.taken);
+        self.rehearsal.seats().await.is_ok_and(is_reached)
+    }
+
+    /// Under load, another node than the chosen one may win the election. Any change of leader serves the purpose.
+    async fn transfer(&self) -> anyhow::Result<String> {
+        let (group, mut first_leader) = (self.rehearsal.id.group(), None);
+        let mut error = anyhow!("{group} has no leader");
+        for _ in 0..TRANSFER_ATTEMPTS_MAX {
+            let overview = self.admin.quick_overview().await;
+            if let Some(led) = overview.led().remove(&group).flatten() {
+                let (from, leader) = (*first_leader.get_or_insert(led.leader.node), led.leader.node);
+                let moved_to = |to| format!("The leadership of {group} moved from node {from} to node {to}.");
+                if leader != from {
+                    return Ok(moved_to(leader));
+                }
+                let others = led.status.voters.iter().copied().filter(|&node| node != from && overview.is_there(node));
+                let to = others.min_by_key(|&node| led.lag_of(node));
+                let to = to.with_context(|| format!("{group} has no other voter that responds"))?;
+                match self.admin.transfer(group, to).await {
+                    Ok(()) => return Ok(moved_to(to)),
+                    Err(failure) => error = failure.into(),
+                }
+            }
+            sleep(INTERVAL).await;
+        }
+        Err(error)
+    }
+}
