@@ -57,6 +57,7 @@ impl Chart {
 
 /// The smallest round, even number that is at least `peak`.
 fn axis_end(peak: f64) -> u64 {
-    let candidates = (0..18).flat_map(|exponent| [2, 4, 6, 8, 10].map(|digit| digit * 10_u64.pow(exponent)));
+    let candidates =
+        (0..17).flat_map(|exponent| [10, 12, 16, 20, 24, 30, 40, 50, 60, 80].map(|it| it * 10_u64.pow(exponent)));
     candidates.into_iter().find(|&end| end as f64 >= peak).unwrap_or(u64::MAX)
 }

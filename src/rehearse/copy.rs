@@ -2,7 +2,8 @@
 
 use crate::cli::RehearseArgs;
 use crate::cluster_admin::utc;
-use anyhow::{Context, bail, ensure};
+use anyhow::{Context, anyhow, bail, ensure};
+use std::cmp::Reverse;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::admin::{Admin, Overview, is_short_of_memory};
@@ -10,9 +11,9 @@ use vestibule_cluster::seams::{Clock, IdSource, SystemClock, SystemIds};
 use vestibule_cluster::succession::Inheritance;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
-    CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, GroupId, Level, Method, Millis, OpenQueue,
-    PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    Timestamp,
+    CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, GroupId, GroupRecord, Level, Method, Millis,
+    OpenQueue, PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale, Shard, ShardAnswer, ShardCommand, ShardQuery,
+    ShowtimeId, Timestamp,
 };
 
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -34,19 +35,31 @@ pub(super) struct Rehearsal {
     /// The number of other showtimes in the copy's group.
     pub(super) neighbours: u64,
     pub(super) planned_at: Timestamp,
+    /// The title of the original's event.
+    pub(super) title: String,
+    /// When the original show starts.
+    pub(super) starts_at: Timestamp,
 }
 
 impl Rehearsal {
     /// Reads the showtime and chooses a group for its copy. Changes nothing.
     pub(super) async fn plan(cluster: Arc<dyn Cluster>, admin: &Admin, args: &RehearseArgs) -> anyhow::Result<Self> {
         let (original, now) = (args.showtime, SystemClock.now());
-        let query = DirectoryQuery::Showtime(original);
-        let (found, _) = (cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT))
-            .await
-            .map_err(|error| cluster.isolation().map_or(error.into(), |it| anyhow::anyhow!("{it}")))?;
-        ensure!(matches!(found, DirectoryAnswer::Showtime(Some(_))), "there is no showtime {original}");
-        check_cluster(&admin.overview().await, now, args.force)?;
+        let found = read_directory(&*cluster, DirectoryQuery::Showtime(original)).await;
+        let found = found.map_err(|error| cluster.isolation().map_or(error, |isolation| anyhow!("{isolation}")))?;
+        let DirectoryAnswer::Showtime(Some(record)) = found else { bail!("there is no showtime {original}") };
+        let title = match read_directory(&*cluster, DirectoryQuery::Event(record.event)).await? {
+            DirectoryAnswer::Event(Some(event)) => event.details.title,
+            _ => original.to_string(),
+        };
+        let overview = admin.overview().await;
+        check_groups(&overview)?;
+        if let Some(danger) = danger_to_real_sales(&overview, now, args.force) {
+            bail!("{danger}");
+        }
         let (group, neighbours) = choose_group(&*cluster, admin, original.group(), args.force).await?;
+        let has_followers = overview.placements.get(&group).is_some_and(|placement| placement.voters.len() > 1);
+        ensure!(has_followers || !args.transfer_leadership, "--transfer-leadership needs at least two nodes");
 
         let read = async |query| read(&*cluster, original.group(), query).await;
         let (ShardAnswer::Showtime(Some(view)), ShardAnswer::SeatMap(Some(seat_map))) =
@@ -68,7 +81,7 @@ impl Rehearsal {
             Sale { prequeue_at: None, opens_at: None, closes_at: None, beacon: None, waitlist: false, ..view.sale };
         let prices = view.availability.iter().map(|category| category.price).collect();
         let copy = PutRehearsal { showtime: id, seat_map, prices, sale, draw_secret: [0; 32], purge_after: LEASE };
-        Ok(Self { cluster, id, copy, settings, neighbours, planned_at: now })
+        Ok(Self { cluster, id, copy, settings, neighbours, planned_at: now, title, starts_at: record.starts_at })
     }
 
     /// Whether buyers join before the opening, which then draws their positions.
@@ -136,34 +149,38 @@ async fn read(cluster: &dyn Cluster, group: GroupId, query: ShardQuery) -> anyho
     Ok(cluster.query::<Shard>(group, &query, Consistency::Linearizable, TIMEOUT).await?.0)
 }
 
-/// The first node that is short of memory.
-pub(super) fn node_short_of_memory(overview: &Overview) -> Option<u64> {
-    overview.answers().find(|report| is_short_of_memory(report)).map(|report| report.node)
+async fn read_directory(cluster: &dyn Cluster, query: DirectoryQuery) -> anyhow::Result<DirectoryAnswer> {
+    Ok(cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await?.0)
 }
 
-/// Refuses a cluster that cannot hold a rehearsal, or whose real sales it would endanger.
-fn check_cluster(overview: &Overview, now: Timestamp, force: bool) -> anyhow::Result<()> {
-    if let Some(node) = node_short_of_memory(overview) {
-        bail!("node {node} is short of memory, and a rehearsal would need more");
-    }
+/// Refuses a cluster that cannot hold a rehearsal.
+fn check_groups(overview: &Overview) -> anyhow::Result<()> {
     for (group, led) in overview.led() {
         let status = led.with_context(|| format!("{group} has no leader: see `vestibule ctl status`"))?.status;
         ensure!(
             status.level >= LEVEL_MIN,
             "{group} is not at level {LEVEL_MIN} yet: finish the upgrade first. `vestibule ctl status` shows what is missing"
         );
-        if let Some(opening) = status.opening.filter(|at| !force && at.abs_diff(now.0) < OPENING_DISTANCE_MIN.0) {
-            bail!(
-                "a real sale in {group} has its opening at {}, and a rehearsal could slow it down: wait until it is 30 \
-                 minutes away, or use --force",
-                utc(Timestamp(opening))
-            );
-        }
     }
     Ok(())
 }
 
-/// The emptiest group that is neither reserved nor the original's, with its number of showtimes.
+/// Why a rehearsal must not start or continue at this time.
+pub(super) fn danger_to_real_sales(overview: &Overview, now: Timestamp, force: bool) -> Option<String> {
+    if let Some(report) = overview.answers().find(|report| is_short_of_memory(report)) {
+        return Some(format!("node {} is short of memory, and a rehearsal needs more", report.node));
+    }
+    let openings = overview.answers().flat_map(|report| &report.groups).filter_map(|group| group.opening);
+    let opening = Timestamp(openings.filter(|at| !force && at.abs_diff(now.0) < OPENING_DISTANCE_MIN.0).max()?);
+    Some(format!(
+        "a real sale has its opening at {}, and a rehearsal could slow it down: wait until {}, or use --force",
+        utc(opening),
+        utc(opening + OPENING_DISTANCE_MIN)
+    ))
+}
+
+/// The emptiest group that is not the original's, is not reserved and has no other rehearsal, with its number of
+/// showtimes.
 async fn choose_group(
     cluster: &dyn Cluster,
     admin: &Admin,
@@ -171,19 +188,21 @@ async fn choose_group(
     force: bool,
 ) -> anyhow::Result<(GroupId, u64)> {
     let reserved = admin.group_plan().await?.kept;
-    let query = DirectoryQuery::Groups;
-    let (answer, _) =
-        cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await?;
-    let DirectoryAnswer::Groups(groups) = answer else { bail!("unexpected response to the query for groups") };
-    let free = groups.iter().filter(|it| it.group != original && !reserved.contains_key(&it.group));
-    // New showtimes fill the first groups first.
-    let emptiest = free.rev().min_by_key(|it| it.showtimes);
-    let chosen =
-        emptiest.context("the copy needs a group other than the showtime's: add one with `vestibule ctl groups`")?;
-    ensure!(
-        chosen.showtimes == 0 || force,
-        "no group is empty: add one with `vestibule ctl groups`, or use --force to share {} with its showtimes",
-        chosen.group
-    );
-    Ok((chosen.group, chosen.showtimes))
+    let DirectoryAnswer::Groups(mut groups) = read_directory(cluster, DirectoryQuery::Groups).await? else {
+        bail!("unexpected response to the query for groups");
+    };
+    groups.retain(|it| it.group != original && !reserved.contains_key(&it.group));
+    // New showtimes go to the last groups least often.
+    groups.sort_by_key(|it| (it.showtimes, Reverse(it.group)));
+    for GroupRecord { group, showtimes } in groups {
+        let stored = read(cluster, group, ShardQuery::Showtimes).await?;
+        if !matches!(stored, ShardAnswer::Showtimes(ids) if ids.iter().any(|id| id.is_rehearsal())) {
+            ensure!(
+                showtimes == 0 || force,
+                "no group is empty: add one with `vestibule ctl groups`, or use --force to share {group} with its showtimes"
+            );
+            return Ok((group, showtimes));
+        }
+    }
+    bail!("no group is free for the copy: add one with `vestibule ctl groups`")
 }

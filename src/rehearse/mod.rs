@@ -15,7 +15,7 @@ use crate::exit_code::invalid_config;
 use crate::{cluster_admin, gateway, security, shutdown};
 use anyhow::{Context, anyhow};
 use copy::Rehearsal;
-use std::io::Write;
+use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::Duration;
@@ -36,9 +36,7 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
     }
     // Fail now, not after the run, if the report cannot be written.
     let failure = || format!("cannot write the report to {}", args.report.display());
-    let folder = args.report.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(".".as_ref());
-    anyhow::ensure!(!args.report.is_dir(), "{}: it is a directory", failure());
-    let mut file = tempfile::NamedTempFile::new_in(folder).with_context(failure)?;
+    check_writable(&args.report).with_context(failure)?;
 
     let (cluster, admin) = (security::cluster(&args.nodes)?, cluster_admin::admin(&args.nodes)?);
     let rehearsal = Rehearsal::plan(cluster, &admin, &args).await?;
@@ -52,16 +50,18 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
     };
     let timeout = options.time_limit + FINAL_CHECKS_TIMEOUT;
     let issuer = gateway::connect(GatewayConfig::default(), &args.nodes)?;
-    let token = Token::new(issuer.rehearsal_token(rehearsal.id, 2 * timeout).await?);
+    let token = issuer.rehearsal_token(rehearsal.id, 2 * timeout).await;
+    let token = Token::new(token.map_err(|error| anyhow!("cannot issue the buyers' token: {}", error.detail))?);
     let clients = clients(&args.urls, &options, &token)?;
     let timeline = Arc::new(Timeline::default());
-    let supervisor = Supervisor::connect(&args, &rehearsal, &admin, &timeline).await?;
+    let supervisor = Supervisor::new(&args, &rehearsal, &admin, &timeline)?;
 
     let interrupted = shutdown::shutdown_signal()?;
-    eprintln!("Rehearsing {} with {} buyers in the group {}.", args.showtime, args.buyers, rehearsal.id.group());
+    eprintln!("Rehearsing a copy of {} in the group {}.", args.showtime, rehearsal.id.group());
     let (progress, mut events) = (progress_bar(args.buyers), Vec::new());
     let sale = async {
         rehearsal.create().await?;
+        supervisor.check_gateways(&token).await?;
         let ramp = Duration::from_secs(args.ramp_seconds);
         tokio::select! {
             report = run_ramped(clients, options, ramp, timeline.clone(), progress.clone()) => {
@@ -75,6 +75,7 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
         ended = sale => ended,
         () = interrupted => Ok(Err("The operator interrupted it.".to_owned())),
     };
+    let lasted = timeline.elapsed().unwrap_or_default();
     progress.finish_and_clear();
     let purged = rehearsal.purge().await;
     if let Err(error) = &purged {
@@ -82,13 +83,21 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
     }
 
     let (seconds, sold_out_after, is_purged) = (timeline.seconds(), timeline.sold_out_after(), purged.is_ok());
-    let run = Run { args: &args, rehearsal: &rehearsal, ended: ended?, seconds, sold_out_after, events, is_purged };
+    let run =
+        Run { args: &args, rehearsal: &rehearsal, ended: ended?, lasted, seconds, sold_out_after, events, is_purged };
     let verdict = run.verdict();
     println!("{verdict}");
-    file.write_all(report::render(&run, &verdict)?.as_bytes()).with_context(failure)?;
-    file.persist(&args.report).with_context(failure)?;
+    std::fs::write(&args.report, report::render(&run, &verdict)?).with_context(failure)?;
     println!("The report is in {}.", args.report.display());
     Ok(if verdict.has_held() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// Checks that a file could be written, without creating or changing it.
+fn check_writable(file: &Path) -> anyhow::Result<()> {
+    anyhow::ensure!(!file.is_dir(), "it is a directory");
+    let folder = file.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let existing = if file.exists() { file } else { &folder.join(".") };
+    Ok(rustix::fs::access(existing, rustix::fs::Access::WRITE_OK)?)
 }
 
 /// One client for each gateway, which fails over to the others.

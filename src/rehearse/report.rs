@@ -2,15 +2,14 @@
 
 use super::chart::{Chart, Series, position, time_axis_end};
 use super::supervisor::EventKind;
-use super::verdict::{Run, Verdict, duration_text, request_name};
+use super::verdict::{Run, Verdict, duration_text, errors, grouped, request_name};
 use crate::cli::VERSION;
-use crate::cluster_admin::utc;
 use minijinja::value::Serde;
 use minijinja::{AutoEscape, Environment, Value};
 use serde_json::json;
 use std::time::Duration;
 use vestibule_client::rush::{Outcome, RushReport, Step};
-use vestibule_engine::Method;
+use vestibule_engine::{Method, Timestamp};
 
 const TEMPLATE: &str = include_str!("report.html");
 
@@ -45,11 +44,14 @@ pub(super) fn render(run: &Run<'_>, verdict: &Verdict) -> anyhow::Result<String>
         Chart::new("Seats", seconds, &SEATS),
     ];
     let times = [Duration::ZERO, end / 2, end].map(|at| duration_text(at).replace(".0", ""));
+    let charts = &charts[usize::from(sale.method == Method::Passthrough)..];
     let context = json!({
         "verdict": verdict,
         "showtime": args.showtime.to_string(),
         "venue": rehearsal.copy.seat_map.name,
-        "started": utc(rehearsal.planned_at),
+        "title": rehearsal.title,
+        "starts_at": date_text(rehearsal.starts_at),
+        "started": date_text(rehearsal.planned_at),
         "version": VERSION,
         "buyers": args.buyers,
         "ramp": args.ramp_seconds,
@@ -67,9 +69,10 @@ pub(super) fn render(run: &Run<'_>, verdict: &Verdict) -> anyhow::Result<String>
             .then(|| json!({ "rate": sale.admission.rate_per_minute, "active": sale.admission.active_max })),
         "has_areas": !rehearsal.copy.seat_map.areas.is_empty(),
         "is_purged": run.is_purged,
-        "sold_out": run.sold_out_after.map(duration_text),
+        "sold_out": run.time_to_sell_out().map(duration_text),
         "has_seconds": !seconds.is_empty(),
         "times": times,
+        "is_draw": rehearsal.is_draw(),
         "charts": charts,
         "generator_chart": Chart::new("Longest delay in the load generator, in milliseconds", seconds, &GENERATOR),
         "events": events.collect::<Vec<_>>(),
@@ -92,6 +95,8 @@ fn totals(report: &RushReport) -> serde_json::Value {
     let checks = report.checks.iter().filter(|check| check.looked_at > 0);
     json!({
         "duration": duration_text(Duration::from_secs_f64(report.buying_seconds)),
+        "requests": report.http.attempts,
+        "errors": errors(report),
         "orders": report.orders_paid,
         "sold": report.seats.after.sold,
         "on_sale": report.seats.before.available,
@@ -122,10 +127,8 @@ const fn outcome_name(outcome: Outcome) -> &'static str {
     }
 }
 
-/// Formats a number with thousands separators.
-fn grouped(number: u64) -> String {
-    match number {
-        0..1_000 => number.to_string(),
-        _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
-    }
+/// Formats a time as `29 December 2026, 22:48 UTC`.
+fn date_text(at: Timestamp) -> String {
+    let at = i64::try_from(at.0).ok().and_then(|millis| jiff::Timestamp::from_millisecond(millis).ok());
+    at.map(|at| at.strftime("%-d %B %Y, %H:%M UTC").to_string()).unwrap_or_default()
 }

@@ -1,18 +1,19 @@
 //! The work beside the buyers: renews the copy, protects the real sales, opens a draw and transfers the leadership.
 
-use super::copy::{Rehearsal, SeatTotals, node_short_of_memory};
+use super::copy::{Rehearsal, SeatTotals, danger_to_real_sales};
 use crate::cli::RehearseArgs;
 use anyhow::{Context, anyhow};
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_client::rush::Timeline;
-use vestibule_client::{Client, Error, Settings, ShowtimeId, entropy_seed};
+use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
 use vestibule_cluster::admin::Admin;
+use vestibule_cluster::seams::{Clock, SystemClock};
 
 const INTERVAL: Duration = Duration::from_secs(1);
 const RENEW_INTERVAL: Duration = Duration::from_secs(3);
 /// A rehearsal is aborted once a gateway has failed this many requests in a row for the real showtime.
-const SHED_IN_A_ROW_MAX: u32 = 3;
+const FAILED_IN_A_ROW_MAX: u32 = 3;
 const TRANSFER_ATTEMPTS_MAX: u32 = 5;
 /// A draw opens this long after the last buyer has arrived.
 const DRAW_DELAY: Duration = Duration::from_secs(2);
@@ -43,22 +44,30 @@ pub(super) struct Supervisor<'a> {
 }
 
 impl<'a> Supervisor<'a> {
-    /// Fails unless every gateway serves the real showtime, which shows that it belongs to this cluster.
-    pub(super) async fn connect(
+    pub(super) fn new(
         args: &'a RehearseArgs,
         rehearsal: &'a Rehearsal,
         admin: &'a Admin,
         timeline: &'a Timeline,
     ) -> anyhow::Result<Self> {
         let settings = Settings { attempts_max: 1, attempt_timeout: Duration::from_secs(5), ..Settings::default() };
-        let mut canaries = Vec::new();
-        for url in &args.urls {
-            let canary = Client::new([url], settings.clone(), entropy_seed())?;
-            let found = canary.showtime(&ShowtimeId(args.showtime.to_string())).await;
-            found.with_context(|| format!("the gateway at {url} does not serve {}", args.showtime))?;
-            canaries.push(canary);
+        let canaries = args.urls.iter().map(|url| Client::new([url], settings.clone(), entropy_seed()));
+        Ok(Self { args, rehearsal, admin, timeline, canaries: canaries.collect::<Result<_, _>>()? })
+    }
+
+    /// Fails unless every gateway admits guests and finds the copy, so that a mistake in the setup is not blamed on the
+    /// cluster.
+    pub(super) async fn check_gateways(&self, token: &Token) -> anyhow::Result<()> {
+        let copy = ShowtimeId(self.rehearsal.id.to_string());
+        for url in &self.args.urls {
+            let client = Client::new([url], Settings::default(), entropy_seed())?.with_rehearsal_token(token)?;
+            client.guest().await.with_context(|| format!("the gateway at {url} does not admit a guest"))?;
+            let found = client.queue_status(&copy).await;
+            found.with_context(|| {
+                format!("the gateway at {url} cannot find the copy: does it belong to this cluster?")
+            })?;
         }
-        Ok(Self { args, rehearsal, admin, timeline, canaries })
+        Ok(())
     }
 
     /// Runs until the rehearsal must be aborted, and returns the reason as a sentence. Appends its actions to `events`.
@@ -66,7 +75,7 @@ impl<'a> Supervisor<'a> {
         let canaries = self.canaries.iter().map(|canary| Box::pin(self.watch_gateway(canary)));
         tokio::select! {
             reason = self.renew() => reason,
-            reason = self.watch_memory() => reason,
+            reason = self.watch_cluster() => reason,
             (reason, ..) = futures::future::select_all(canaries) => reason,
             reason = self.act(events) => reason,
         }
@@ -80,10 +89,11 @@ impl<'a> Supervisor<'a> {
         "The cluster could not be reached for so long that it purged the copy.".to_owned()
     }
 
-    async fn watch_memory(&self) -> String {
+    async fn watch_cluster(&self) -> String {
         loop {
-            if let Some(node) = node_short_of_memory(&self.admin.quick_overview().await) {
-                return format!("Node {node} ran short of memory.");
+            let overview = self.admin.quick_overview().await;
+            if let Some(danger) = danger_to_real_sales(&overview, SystemClock.now(), self.args.force) {
+                return format!("It endangered real sales: {danger}.");
             }
             sleep(RENEW_INTERVAL).await;
         }
@@ -94,14 +104,11 @@ impl<'a> Supervisor<'a> {
         loop {
             sleep(INTERVAL).await;
             let error = canary.showtime(&showtime).await.err();
-            // An unreachable gateway sheds nothing, and the buyers fail over.
-            let is_shed = |error: &Error| {
-                matches!(error, Error::TimedOut { .. }) || error.problem().is_some_and(|problem| problem.status == 503)
-            };
-            in_a_row = if error.as_ref().is_some_and(is_shed) { in_a_row + 1 } else { 0 };
-            if let Some(error) = error.filter(|_| in_a_row >= SHED_IN_A_ROW_MAX) {
+            let error = error.filter(|error| error.problem().is_none_or(|problem| problem.status >= 500));
+            in_a_row = if error.is_some() { in_a_row + 1 } else { 0 };
+            if let Some(error) = error.filter(|_| in_a_row >= FAILED_IN_A_ROW_MAX) {
                 let gateway = &canary.gateways()[0];
-                return format!("The gateway at {gateway} stopped serving requests for the real showtime: {error}.");
+                return format!("The gateway at {gateway} stopped serving the real showtime: {error}.");
             }
         }
     }

@@ -12,8 +12,11 @@ use vestibule_client::rush::{Outcome, RushReport, Step, TimelineSecond};
 const ERROR_PERCENT_MAX: u64 = 1;
 /// In a second with a longer delay, the load generator held its buyers back.
 const GENERATOR_DELAY_MAX: Duration = Duration::from_millis(100);
-/// The load generator was the limit if it did so in more than one second of this many, and more than once.
+/// The load generator was the limit if it did so in more than one second of this many, during the opening or the
+/// whole run.
 const DELAYED_ONE_IN: usize = 20;
+/// The opening lasts this many seconds longer than the ramp, and so includes a draw.
+const OPENING_TAIL_SECONDS: usize = 10;
 
 /// Everything that was observed in a rehearsal.
 pub(super) struct Run<'a> {
@@ -21,6 +24,8 @@ pub(super) struct Run<'a> {
     pub(super) rehearsal: &'a Rehearsal,
     /// The result of the load test, or the reason why it was aborted.
     pub(super) ended: Result<RushReport, String>,
+    /// The time from the first buyer to the end.
+    pub(super) lasted: Duration,
     pub(super) seconds: Vec<TimelineSecond>,
     pub(super) sold_out_after: Option<Duration>,
     pub(super) events: Vec<Event>,
@@ -33,7 +38,7 @@ pub(super) struct Verdict {
     headline: &'static str,
     /// Why the rehearsal failed. Empty if the cluster held.
     failures: Vec<String>,
-    sell_out: String,
+    sell_out: Option<String>,
     /// How the load generator limited the load. Empty if it did not.
     generator_limits: Vec<String>,
 }
@@ -47,87 +52,121 @@ impl Verdict {
 impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.", self.headline)?;
-        let mut lines = self.failures.iter().chain([&self.sell_out]).chain(&self.generator_limits);
+        let mut lines = self.failures.iter().chain(&self.sell_out).chain(&self.generator_limits);
         lines.try_for_each(|line| write!(f, "\n  {line}"))
     }
 }
 
 impl Run<'_> {
+    /// The time from the opening until every seat was held or sold.
+    pub(super) fn time_to_sell_out(&self) -> Option<Duration> {
+        let draw = self.events.iter().find(|event| event.kind == EventKind::Draw);
+        Some(self.sold_out_after?.saturating_sub(draw.map_or(Duration::ZERO, |draw| draw.at)))
+    }
+
     pub(super) fn verdict(&self) -> Verdict {
-        let mut failures = match &self.ended {
-            Ok(report) => failures_of(report, self.args),
-            Err(reason) => vec![reason.clone()],
+        let (faults, gaps) = match &self.ended {
+            Ok(report) => (self.faults(report), self.gaps(report)),
+            Err(reason) => (Vec::new(), vec![format!("{reason} It had run for {}.", duration_text(self.lasted))]),
         };
-        let transfer = self.events.iter().find(|event| event.kind != EventKind::Draw);
-        match transfer {
-            Some(Event { kind: EventKind::FailedTransfer, text, .. }) => failures.push(text.clone()),
-            None if self.args.transfer_leadership && self.ended.is_ok() => {
-                failures.push("The leadership was not transferred, because too few seats were taken.".to_owned());
-            }
-            _ => {}
-        }
-        let generator_limits = generator_limits(&self.seconds, self.args.concurrency);
-        let headline = match (self.ended.is_ok(), failures.is_empty(), generator_limits.is_empty()) {
-            (false, ..) => "The rehearsal was aborted",
-            (true, false, true) => "The cluster did not hold",
-            (true, false, false) => "The cluster did not hold, but the load generator was a limit too",
-            (true, true, true) => "The cluster held",
+        let generator_limits = generator_limits(&self.seconds, self.args.ramp_seconds, self.args.concurrency);
+        let headline = match (faults.is_empty(), gaps.is_empty(), generator_limits.is_empty()) {
+            _ if self.ended.is_err() => "The rehearsal was aborted",
+            (false, ..) => "The cluster did not hold",
+            (true, false, _) => "The rehearsal was inconclusive",
             (true, true, false) => "The cluster held, but the load generator was the limit",
+            (true, true, true) => "The cluster held",
         };
-        let sell_out = match self.sold_out_after {
-            Some(after) => format!("Every seat was held or sold after {}.", duration_text(after)),
-            None => "The seats did not sell out.".to_owned(),
+        let sell_out = match self.time_to_sell_out() {
+            Some(after) => Some(format!("Every seat was held or sold after {}.", duration_text(after))),
+            None => self.ended.is_ok().then(|| "The seats did not sell out.".to_owned()),
         };
-        Verdict { headline, failures, sell_out, generator_limits }
+        Verdict { headline, failures: [faults, gaps].concat(), sell_out, generator_limits }
     }
-}
 
-fn failures_of(report: &RushReport, args: &RehearseArgs) -> Vec<String> {
-    let mut failures = Vec::new();
-    let unfinished = report.outcomes.get(&Outcome::Unfinished).copied().unwrap_or(0);
-    if unfinished > 0 {
-        failures.push(format!(
-            "{unfinished} buyers had not finished at the time limit. Check the sale's admission rate, or raise --time-limit."
-        ));
-    }
-    // The unfinished buyers count as one violation.
-    if let violations @ 1.. = report.violation_count - u64::from(unfinished > 0) {
-        let first = report.violations.first().map_or("", |violation| &violation.detail);
-        failures.push(format!("The consistency checks found {violations} violations, such as: {first}."));
-    }
-    for (step, stats) in &report.steps {
-        if let Some(name) = request_name(*step).filter(|_| stats.p99_ms > f64::from(args.p99_limit)) {
-            let (p99, limit) = (stats.p99_ms, args.p99_limit);
-            failures.push(format!("\"{name}\" had a 99th percentile of {p99:.0} ms, above the limit of {limit} ms."));
+    /// What the cluster did wrong.
+    fn faults(&self, report: &RushReport) -> Vec<String> {
+        let mut faults = Vec::new();
+        // The unfinished buyers count as one violation, which comes last.
+        if report.violation_count > u64::from(unfinished(report) > 0) {
+            let first = report.violations.first().map_or("", |violation| &violation.detail);
+            faults.push(format!("Requests failed, or their results were inconsistent. The first case was: {first}."));
         }
+        let limit = self.args.p99_limit;
+        let requests = report.steps.iter().filter_map(|(step, stats)| Some((request_name(*step)?, stats.p99_ms)));
+        let slowest = requests.max_by(|one, other| one.1.total_cmp(&other.1));
+        if let Some((name, p99)) = slowest.filter(|(_, p99)| *p99 > f64::from(limit)) {
+            let [p99, limit] = [p99.ceil() as u64, limit.into()].map(grouped);
+            faults.push(format!(
+                "The slowest request, \"{name}\", had a 99th percentile of {p99} ms. The limit is {limit} ms."
+            ));
+        }
+        if 100 * errors(report) > ERROR_PERCENT_MAX * report.http.attempts {
+            let [errors, requests] = [errors(report), report.http.attempts].map(grouped);
+            faults.push(format!(
+                "{errors} of {requests} requests were rejected or got no response, which is more than {ERROR_PERCENT_MAX}%."
+            ));
+        }
+        let failed = self.events.iter().filter(|event| event.kind == EventKind::FailedTransfer);
+        faults.extend(failed.map(|event| event.text.clone()));
+        faults
     }
-    let (errors, requests) = (report.http.turned_away + report.http.unanswered, report.http.attempts);
-    if 100 * errors > ERROR_PERCENT_MAX * requests {
-        failures.push(format!(
-            "{errors} of {requests} requests were rejected or got no response, which is more than {ERROR_PERCENT_MAX}%."
-        ));
+
+    /// What the run did not get to test.
+    fn gaps(&self, report: &RushReport) -> Vec<String> {
+        let mut gaps = Vec::new();
+        if unfinished(report) > 0 {
+            gaps.push(format!(
+                "The time limit stopped {} of the buyers. Check the sale's admission rate, or raise --time-limit.",
+                grouped(unfinished(report))
+            ));
+        }
+        if self.args.transfer_leadership && self.events.iter().all(|event| event.kind == EventKind::Draw) {
+            gaps.push("The sale ended before the leadership was transferred.".to_owned());
+        }
+        gaps
     }
-    failures
 }
 
-fn generator_limits(seconds: &[TimelineSecond], concurrency: u32) -> Vec<String> {
+fn unfinished(report: &RushReport) -> u64 {
+    report.outcomes.get(&Outcome::Unfinished).copied().unwrap_or(0)
+}
+
+/// The requests that got 429, 503 or no response.
+pub(super) const fn errors(report: &RushReport) -> u64 {
+    report.http.turned_away + report.http.unanswered
+}
+
+fn generator_limits(seconds: &[TimelineSecond], ramp_seconds: u64, concurrency: u32) -> Vec<String> {
+    let opening = &seconds[..seconds.len().min(ramp_seconds as usize + OPENING_TAIL_SECONDS)];
     let share = |delay: fn(&TimelineSecond) -> Duration| {
-        let delayed = seconds.iter().filter(|second| delay(second) > GENERATOR_DELAY_MAX).count();
-        (delayed > 1 && delayed * DELAYED_ONE_IN > seconds.len()).then(|| format!("{delayed} of {}", seconds.len()))
+        [opening, seconds].into_iter().find_map(|period| {
+            let delayed = period.iter().filter(|second| delay(second) > GENERATOR_DELAY_MAX).count();
+            (delayed * DELAYED_ONE_IN > period.len())
+                .then(|| format!("{delayed} of the first {} seconds", period.len()))
+        })
     };
     let processor = share(|second| second.timer_lag_max).map(|share| {
         format!(
-            "The load generator lacked processor time in {share} seconds, which adds to the latencies. Run it on a larger \
-             machine of its own."
+            "The load generator lacked processor time in {share}, which adds to the latencies. Run it on a larger machine \
+             of its own."
         )
     });
     let slots = share(|second| second.slot_wait_max).map(|share| {
         format!(
-            "Buyers had to wait for one of the {concurrency} request slots in {share} seconds, so a real crowd would send \
-             more. Raise --concurrency."
+            "The load generator's limit of {concurrency} requests at once delayed buyers in {share}, so a real crowd would \
+             send more. Raise --concurrency."
         )
     });
     processor.into_iter().chain(slots).collect()
+}
+
+/// Formats a number with thousands separators.
+pub(super) fn grouped(number: u64) -> String {
+    match number {
+        0..1_000 => number.to_string(),
+        _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
+    }
 }
 
 /// The name of a step that is one request of a buyer.
@@ -159,18 +198,22 @@ pub(super) fn duration_text(duration: Duration) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::ops::Range;
 
-    fn limits(len: usize, lagging: usize, waiting: usize) -> Vec<String> {
-        let mut seconds = vec![TimelineSecond::default(); len];
-        seconds[..lagging].iter_mut().for_each(|second| second.timer_lag_max = 2 * GENERATOR_DELAY_MAX);
-        seconds[..waiting].iter_mut().for_each(|second| second.slot_wait_max = 2 * GENERATOR_DELAY_MAX);
-        generator_limits(&seconds, 500)
+    /// The limits in a run of 1,000 seconds with a ramp of 30.
+    fn limits(lagging: Range<usize>, waiting: Range<usize>) -> Vec<String> {
+        let mut seconds = vec![TimelineSecond::default(); 1_000];
+        seconds[lagging].iter_mut().for_each(|second| second.timer_lag_max = 2 * GENERATOR_DELAY_MAX);
+        seconds[waiting].iter_mut().for_each(|second| second.slot_wait_max = 2 * GENERATOR_DELAY_MAX);
+        generator_limits(&seconds, 30, 500)
     }
 
     #[test]
-    fn load_generator_is_the_limit_only_if_it_often_delays_buyers() {
-        assert!(limits(10, 1, 1).is_empty() && limits(100, 5, 5).is_empty());
-        assert!(matches!(&limits(100, 6, 0)[..], [only] if only.contains("processor time in 6 of 100 seconds")));
-        assert!(matches!(&limits(10, 0, 2)[..], [only] if only.contains("500 request slots in 2 of 10 seconds")));
+    fn load_generator_is_the_limit_if_it_often_delays_buyers_in_the_opening_or_overall() {
+        assert!(limits(0..2, 100..150).is_empty());
+        assert!(matches!(&limits(0..3, 0..0)[..], [only] if only.contains("processor time in 3 of the first 40 ")));
+        assert!(
+            matches!(&limits(0..0, 100..151)[..], [only] if only.contains("delayed buyers in 51 of the first 1000"))
+        );
     }
 }

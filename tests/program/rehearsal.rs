@@ -44,6 +44,14 @@ fn wait_for_level_4(cluster: &Cluster) {
     });
 }
 
+/// Waits until a rehearsal has buyers, and returns its id.
+fn wait_for_buyers(cluster: &Cluster) -> ShowtimeId {
+    let copy = eventually("the copy exists", || stored_rehearsals(cluster).pop());
+    let applied = cluster.applied(copy.group().0.into());
+    eventually("buyers have bought", || (cluster.applied(copy.group().0.into()) > applied + 30).then_some(()));
+    copy
+}
+
 #[test]
 #[ignore = "long: just long"]
 fn long_rehearsal_of_2000_buyers_holds_and_leaves_no_trace() {
@@ -90,9 +98,7 @@ fn long_killed_rehearsal_is_purged_by_the_cluster() {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let args = rehearse(&cluster, &showtime, &folder.path().join("report.html"), "--buyers 3000 --ramp-seconds 600");
     let mut command = Process::start("rehearse", &args);
-    let copy = eventually("the copy exists", || stored_rehearsals(&cluster).pop());
-    let applied = cluster.applied(copy.group().0.into());
-    eventually("buyers have bought", || (cluster.applied(copy.group().0.into()) > applied + 30).then_some(()));
+    let copy = wait_for_buyers(&cluster);
 
     command.kill();
     assert_eq!(stored_rehearsals(&cluster), [copy]);
@@ -113,6 +119,7 @@ fn rehearsal_is_refused_near_a_real_opening_unless_forced_and_can_be_interrupted
     let unknown = ShowtimeId::new(GroupId(1), 99).to_string();
     assert!(refusal(&rehearse(&cluster, &unknown, &report, "")).contains("there is no showtime"));
     assert!(refusal(&rehearse(&cluster, &showtime, &report.join("x"), "")).contains("cannot write the report"));
+    assert!(refusal(&rehearse(&cluster, &showtime, &report, "--transfer-leadership")).contains("two nodes"));
 
     let original = cluster.call(&token, "GET", &format!("/showtimes/{showtime}"), &Value::Null);
     let now = jiff::Timestamp::now().as_second();
@@ -132,4 +139,20 @@ fn rehearsal_is_refused_near_a_real_opening_unless_forced_and_can_be_interrupted
     let (status, summary) = command.finish();
     assert!(!status.success() && summary.starts_with("The rehearsal was aborted.\n  The operator"), "{summary}");
     assert!(stored_rehearsals(&cluster).is_empty() && report.exists());
+}
+
+#[test]
+fn rehearsal_is_aborted_when_a_gateway_stops_serving_the_real_showtime() {
+    let mut cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &[]);
+    wait_for_level_4(&cluster);
+    let folder = tempfile::tempdir().expect("a temporary directory");
+    let args = rehearse(&cluster, &showtime, &folder.path().join("report.html"), "--buyers 3000 --ramp-seconds 600");
+    let command = Process::start("rehearse", &args);
+    wait_for_buyers(&cluster);
+
+    cluster.kill_gateways();
+    let (status, summary) = command.finish();
+    assert!(!status.success() && summary.contains("stopped serving the real showtime"), "{summary}");
+    assert!(stored_rehearsals(&cluster).is_empty());
 }

@@ -1,7 +1,7 @@
 //! Rehearsal tokens, which open a [rehearsal](vestibule_engine::PutRehearsal) to the operator's load generator.
 //!
 //! Without its token, a rehearsal does not exist. With it, a buyer's requests are exempt from the address limit, because
-//! they all come from one machine, and they cannot act on any other showtime.
+//! they all come from one machine, and routes that name another showtime refuse them.
 
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::services::AppState;

@@ -27,7 +27,7 @@ impl PaymentService {
         headers: &[(&str, &str)],
         body: &[u8],
     ) -> Result<(), ServiceError> {
-        let account = self.payment_account_by_name(name).ok_or(ServiceError::NoSuchAccount)?;
+        let account = self.providers.accounts.read().named(name).cloned().ok_or(ServiceError::NoSuchAccount)?;
         let event = account.provider.notice(headers, body, self.ctx.clock.now());
         self.ctx.metrics.record_provider_webhook(name, event.is_ok());
         match event.map_err(ServiceError::InvalidWebhook)? {
