@@ -67,7 +67,7 @@ impl Run<'_> {
     pub(super) fn verdict(&self) -> Verdict {
         let (faults, gaps) = match &self.ended {
             Ok(report) => (self.faults(report), self.gaps(report)),
-            Err(reason) => (Vec::new(), vec![format!("{reason} It had run for {}.", duration_text(self.lasted))]),
+            Err(reason) => (Vec::new(), vec![format!("{reason} The run ended after {}.", duration_text(self.lasted))]),
         };
         let generator_limits = generator_limits(&self.seconds, self.args.ramp_seconds, self.args.concurrency);
         let headline = match (faults.is_empty(), gaps.is_empty(), generator_limits.is_empty()) {
@@ -155,7 +155,7 @@ fn generator_limits(seconds: &[TimelineSecond], ramp_seconds: u64, concurrency: 
     let slots = share(|second| second.slot_wait_max).map(|share| {
         format!(
             "The load generator's limit of {concurrency} requests at once delayed buyers in {share}, so a real crowd would \
-             send more. Raise --concurrency."
+             send more. --concurrency sets that limit."
         )
     });
     processor.into_iter().chain(slots).collect()

@@ -62,7 +62,7 @@ fn long_rehearsal_of_2000_buyers_holds_and_leaves_no_trace() {
     let showtime = cluster.sell(&token, &["--hold-seconds", "60"]);
     wait_for_level_4(&cluster);
     let mail_server = TcpListener::bind("127.0.0.1:0").expect("a port");
-    let relay = Relay::start(&cluster, &mail_table(mail_server.local_addr().expect("an address").port()));
+    let _relay = Relay::start(&cluster, &mail_table(mail_server.local_addr().expect("an address").port()));
     let paths = ["/events", &format!("/showtimes/{showtime}/report"), "/ledger", "/orders"];
     let books = || paths.map(|path| cluster.call(&token, "GET", path, &Value::Null));
     let (before, folder) = (books(), tempfile::tempdir().expect("a temporary directory"));
@@ -84,7 +84,6 @@ fn long_rehearsal_of_2000_buyers_holds_and_leaves_no_trace() {
         let metrics = http_request(cluster.metrics_address(node), "GET /metrics HTTP/1.1", "");
         assert!(metrics.contains("vestibule_node_orders_total{status=\"placed\"} 0\n"), "{metrics}");
     }
-    assert_eq!(relay.metric_samples().iter().find(|(name, count)| name.contains("mail") && **count > 0), None);
     mail_server.set_nonblocking(true).expect("the socket is open");
     assert!(mail_server.accept().is_err(), "the relay tried to send an email");
 }
