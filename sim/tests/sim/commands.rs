@@ -145,8 +145,8 @@ fn invalid_scenario_is_rejected_with_file_and_line() {
 }
 
 #[test]
-#[ignore = "long: just long"]
-fn long_seed_exported_as_scenario_gives_the_same_run() {
+#[ignore = "runs whole seeds unoptimised: just nightly"]
+fn nightly_seed_exported_as_scenario_gives_the_same_run() {
     let folder = tempfile::tempdir().expect("a temporary directory can be created");
     let digest = |args: &[&str]| {
         let (has_passed, said, _) = sim(folder.path(), args);
@@ -159,8 +159,8 @@ fn long_seed_exported_as_scenario_gives_the_same_run() {
 }
 
 #[test]
-#[ignore = "long: just long"]
-fn long_sweep_resumes_from_its_folder() {
+#[ignore = "runs whole seeds unoptimised: just nightly"]
+fn nightly_sweep_resumes_from_its_folder() {
     let folder = tempfile::tempdir().expect("a temporary directory can be created");
     for passed in 1..=2 {
         let (has_passed, said, _) = sim(folder.path(), &["sweep", "--seeds", "1", "--first", "3", "--into", "night"]);
