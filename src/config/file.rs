@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 /// The commands to which top-level keys and settings sections apply. The demo must never get a real cluster's data
 /// directory or payment accounts.
-const CLUSTER_COMMANDS: [&str; 4] = ["node", "gateway", "relay", "ctl"];
+const CLUSTER_COMMANDS: [&str; 5] = ["node", "gateway", "relay", "ctl", "rehearse"];
 /// The options that name a settings file, whose content may be in the section of the same name instead.
 pub(super) const SETTINGS_SECTIONS: [&str; 3] = ["payments", "sign_in", "relay"];
 

@@ -45,6 +45,14 @@ fn command_line_overrides_section_which_overrides_top_level() {
 }
 
 #[test]
+fn rehearsal_finds_the_cluster_at_the_top_level() {
+    let text = "nodes = ['a:1']\n[rehearse]\nurl = ['http://b:1']";
+    let line = "rehearse --showtime showtime_0008000000001";
+    let Subcommand::Rehearse(args) = parse(text, line) else { panic!("another command") };
+    assert_eq!((args.nodes.nodes, args.urls), (vec!["a:1".to_owned()], vec!["http://b:1".to_owned()]));
+}
+
+#[test]
 fn global_options_work_in_any_position() {
     for (line, log) in
         [("plan arena", "file"), ("--log a plan arena", "a"), ("plan arena --log b --", "b"), ("", "file")]
