@@ -98,6 +98,7 @@ pub mod scan;
 pub mod scenario;
 mod sentence;
 pub mod spawner;
+mod stalls;
 pub mod store;
 mod story;
 mod tally;

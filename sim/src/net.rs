@@ -2,6 +2,7 @@
 
 use crate::clock::SimClock;
 use crate::kind::Kind;
+use crate::stalls::{ByteCounts, Side};
 use crate::tally::Tally;
 use crate::trace::Trace;
 use futures::Stream;
@@ -24,12 +25,20 @@ use vestibule_raft::seams::{Clock, Connector, endpoint};
 pub struct Connection {
     stream: TcpStream,
     trace: Trace,
+    counts: Arc<ByteCounts>,
 }
 
 impl Connection {
     /// A connection over this stream.
     pub(crate) fn new(stream: TcpStream, trace: Trace) -> Self {
-        Self { stream, trace }
+        Self { stream, trace, counts: Arc::default() }
+    }
+
+    /// One end of a connection to a node. These connections are watched for stalls.
+    fn to_node(stream: TcpStream, trace: Trace, side: Side) -> io::Result<Self> {
+        let (local, peer) = (stream.local_addr()?, stream.peer_addr()?);
+        let counts = trace.stalls.register(if side == Side::Client { (local, peer) } else { (peer, local) }, side);
+        Ok(Self { stream, trace, counts })
     }
 }
 
@@ -38,13 +47,18 @@ impl AsyncRead for Connection {
         let before = buf.filled().len();
         let polled = Pin::new(&mut self.stream).poll_read(cx, buf);
         self.trace.record_network_bytes(&buf.filled()[before..]);
+        self.counts.read.fetch_add((buf.filled().len() - before) as u64, Ordering::Relaxed);
         polled
     }
 }
 
 impl AsyncWrite for Connection {
     fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
-        Pin::new(&mut self.stream).poll_write(cx, bytes)
+        let polled = Pin::new(&mut self.stream).poll_write(cx, bytes);
+        if let Poll::Ready(Ok(written)) = polled {
+            self.counts.written.fetch_add(written as u64, Ordering::Relaxed);
+        }
+        polled
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
@@ -112,7 +126,9 @@ pub async fn listen(
             match listener.accept().await {
                 // The handshake has failed: drop the connection.
                 Ok(_) if certificate.check().is_err() => {}
-                accepted => break accepted.map(|(stream, _)| Connection { stream, trace: trace.clone() }),
+                accepted => {
+                    break accepted.and_then(|(stream, _)| Connection::to_node(stream, trace.clone(), Side::Server));
+                }
             }
         };
         Some((accepted, (listener, trace, certificate)))
@@ -147,7 +163,7 @@ impl Connector for SimConnector {
                 let host = uri.host().unwrap_or_default().to_owned();
                 let stream = TcpStream::connect((host, uri.port_u16().unwrap_or_default())).await?;
                 certificate.as_ref().map_or(Ok(()), Certificate::check)?;
-                Ok::<_, io::Error>(TokioIo::new(Connection { stream, trace }))
+                Connection::to_node(stream, trace, Side::Client).map(TokioIo::new)
             }
         };
         Ok(endpoint("http", address)?.connect_with_connector_lazy(tower::service_fn(connect)))

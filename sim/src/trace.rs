@@ -51,6 +51,8 @@ pub(crate) enum Annotation {
 #[derive(Clone, Default)]
 pub struct Trace {
     inner: Arc<Mutex<Inner>>,
+    /// The byte counts of the connections to nodes.
+    pub(crate) stalls: crate::stalls::Stalls,
 }
 
 #[derive(Default)]

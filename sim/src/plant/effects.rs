@@ -99,7 +99,17 @@ impl Plant {
     pub fn end(&mut self, id: u64) {
         if let Some(effect) = self.effects.remove(&id) {
             self.apply(&effect);
+            if let Effect::Cut { from: one, to: other } | Effect::Loss { one, other, .. } = effect {
+                self.trace.stalls.link_healed(self.sim.lookup(one), self.sim.lookup(other), self.trace.now());
+            }
         }
+    }
+
+    /// The pairs of nodes in which the first has a [stalled connection](crate::stalls) to the second.
+    pub(crate) fn stalled_connections(&self) -> Vec<(NodeId, NodeId)> {
+        let node = |address| self.machines.keys().copied().find(|node| self.sim.lookup(host_name(*node)) == address);
+        let stalled = self.trace.stalls.stalled(self.trace.now());
+        stalled.into_iter().filter_map(|(client, server)| node(client).zip(node(server))).collect()
     }
 
     /// Recomputes the state of the affected link or device from all its active effects.

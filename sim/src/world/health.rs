@@ -23,6 +23,8 @@ pub(super) struct HealthTracker {
     /// fetches a new checkpoint. A replica that needs a snapshot counts only once it has installed one, because seeds
     /// throttle snapshots so much that a transfer takes seconds.
     hosts_since: BTreeMap<(GroupId, NodeId), Duration>,
+    /// When each node last had a stalled connection to another node.
+    stalled_at: BTreeMap<(NodeId, NodeId), Duration>,
     /// When the operator became idle.
     idle_since: Option<Duration>,
     next: Duration,
@@ -44,6 +46,7 @@ impl HealthTracker {
         let hosts = look.nodes.iter().flat_map(|(node, seen)| seen.groups.keys().map(move |group| (*group, *node)));
         let hosts = hosts.filter(|&(group, node)| !needs_snapshot(look, plant, group, node));
         self.hosts_since = hosts.map(|host| (host, self.hosts_since.get(&host).copied().unwrap_or(look.at))).collect();
+        self.stalled_at.extend(plant.stalled_connections().into_iter().map(|nodes| (nodes, look.at)));
         self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(look.at));
         let is_transferring = |&&(group, term, node): &&(GroupId, u64, NodeId)| {
             plant.machines[&node].node_or_stopping().is_some_and(|node| node.transfer_term(group) == Some(term))
@@ -57,7 +60,7 @@ impl HealthTracker {
             let since = since.max(self.idle_since?).max(*self.healthy_since.get(&node)?);
             Some((
                 group,
-                quorums.try_fold(since, |since, voters| Some(since.max(self.majority_since(group, voters)?)))?,
+                quorums.try_fold(since, |since, voters| Some(since.max(self.majority_since(group, node, voters)?)))?,
             ))
         });
         self.health.led_since = led.collect();
@@ -70,9 +73,13 @@ impl HealthTracker {
         self.health.calm_since = is_calm.then_some(since);
     }
 
-    /// The time since which one quorum of `voters` has been continuously healthy and hosting the group.
-    fn majority_since(&self, group: GroupId, voters: &BTreeSet<NodeId>) -> Option<Duration> {
-        let since = |voter: &NodeId| Some(*self.healthy_since.get(voter)?.max(self.hosts_since.get(&(group, *voter))?));
+    /// The time since which one quorum of `voters` has been continuously healthy, hosting the group and reachable
+    /// from the leader.
+    fn majority_since(&self, group: GroupId, leader: NodeId, voters: &BTreeSet<NodeId>) -> Option<Duration> {
+        let since = |voter: &NodeId| {
+            let reachable = self.stalled_at.get(&(leader, *voter)).copied().unwrap_or_default();
+            Some(reachable.max(*self.healthy_since.get(voter)?).max(*self.hosts_since.get(&(group, *voter))?))
+        };
         let mut times: Vec<Duration> = voters.iter().filter_map(since).collect();
         times.sort_unstable();
         times.get(voters.len() / 2).copied()
