@@ -81,8 +81,8 @@ impl Stalls {
             let read = |side| Some(sockets.get(&(*addresses, side))?.upgrade()?.read.load(Ordering::Relaxed));
             let Some(by_client) = read(Side::Client) else { return false };
             // If the server has closed the connection, its FIN may have been lost as well.
-            let lacks_bytes = by_client < suspect.from_server || read(Side::Server) < Some(suspect.from_client);
-            lacks_bytes && now < suspect.until
+            let server_lacks_bytes = read(Side::Server).is_none_or(|by_server| by_server < suspect.from_client);
+            (server_lacks_bytes || by_client < suspect.from_server) && now < suspect.until
         });
         suspects.keys().map(|(client, server)| (client.ip(), server.ip())).collect()
     }
@@ -114,6 +114,20 @@ mod tests {
         client.written.store(20, Ordering::Relaxed);
         server.read.store(10, Ordering::Relaxed);
         assert!(stalls.stalled(Duration::ZERO).is_empty());
+    }
+
+    #[test]
+    fn lost_response_or_close_stalls_the_client() {
+        let (stalls, _client, server) = connection();
+        server.read.store(10, Ordering::Relaxed);
+        stalls.link_healed(CLIENT, SERVER, Duration::ZERO);
+        assert!(stalls.stalled(Duration::ZERO).is_empty());
+        server.written.store(1, Ordering::Relaxed);
+        stalls.link_healed(CLIENT, SERVER, Duration::ZERO);
+        assert!(!stalls.stalled(Duration::ZERO).is_empty(), "the response is lost");
+        drop(server);
+        stalls.link_healed(CLIENT, SERVER, Duration::ZERO);
+        assert!(!stalls.stalled(Duration::ZERO).is_empty(), "the FIN is lost");
     }
 
     #[test]

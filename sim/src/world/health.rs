@@ -13,6 +13,9 @@ use vestibule_raft::types::NodeId;
 /// The health polling interval. Any relevant fault lasts longer or changes a leader.
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
+/// When each node last had a stalled connection to another node.
+type StalledAt = BTreeMap<(NodeId, NodeId), Duration>;
+
 #[derive(Default)]
 pub(super) struct HealthTracker {
     /// Every node that claims a group's leadership, with its term and the time it became leader.
@@ -23,8 +26,7 @@ pub(super) struct HealthTracker {
     /// fetches a new checkpoint. A replica that needs a snapshot counts only once it has installed one, because seeds
     /// throttle snapshots so much that a transfer takes seconds.
     hosts_since: BTreeMap<(GroupId, NodeId), Duration>,
-    /// When each node last had a stalled connection to another node.
-    stalled_at: BTreeMap<(NodeId, NodeId), Duration>,
+    stalled_at: StalledAt,
     /// When the operator became idle.
     idle_since: Option<Duration>,
     next: Duration,
@@ -55,29 +57,38 @@ impl HealthTracker {
         // If a group has several leaders, the last one has the highest term.
         let leaders: BTreeMap<_, _> =
             self.leaders.iter().map(|(&(group, _, node), since)| (group, (node, *since))).collect();
-        let led = leaders.into_iter().filter_map(|(group, (node, since))| {
-            let mut quorums = look.nodes[&node].groups[&group].quorums.iter();
-            let since = since.max(self.idle_since?).max(*self.healthy_since.get(&node)?);
-            Some((
-                group,
-                quorums.try_fold(since, |since, voters| Some(since.max(self.majority_since(group, node, voters)?)))?,
-            ))
-        });
-        self.health.led_since = led.collect();
+        let led = |stalled_at: &StalledAt| -> BTreeMap<GroupId, Duration> {
+            let led = leaders.iter().filter_map(|(&group, &(node, since))| {
+                let mut since = since.max(self.idle_since?).max(*self.healthy_since.get(&node)?);
+                for voters in &look.nodes[&node].groups[&group].quorums {
+                    since = since.max(self.majority_since(group, node, voters, stalled_at)?);
+                }
+                Some((group, since))
+            });
+            led.collect()
+        };
+        // The checkers that use `calm_since` already allow time for dead connections to close.
+        let (led_since, ignoring_stalls) = (led(&self.stalled_at), led(&StalledAt::new()));
+        self.health.led_since = led_since;
         let is_calm = troubled.is_empty()
             && self.health.led_since.len() == groups
             && plant.members().iter().all(is_well)
             && (1..=plant.gateways.len()).all(|gateway| plant.web.life(gateway).is_some());
-        let since =
-            self.health.led_since.values().copied().fold(self.health.calm_since.unwrap_or(look.at), Duration::max);
+        let since = ignoring_stalls.into_values().fold(self.health.calm_since.unwrap_or(look.at), Duration::max);
         self.health.calm_since = is_calm.then_some(since);
     }
 
     /// The time since which one quorum of `voters` has been continuously healthy, hosting the group and reachable
     /// from the leader.
-    fn majority_since(&self, group: GroupId, leader: NodeId, voters: &BTreeSet<NodeId>) -> Option<Duration> {
+    fn majority_since(
+        &self,
+        group: GroupId,
+        leader: NodeId,
+        voters: &BTreeSet<NodeId>,
+        stalled_at: &StalledAt,
+    ) -> Option<Duration> {
         let since = |voter: &NodeId| {
-            let reachable = self.stalled_at.get(&(leader, *voter)).copied().unwrap_or_default();
+            let reachable = stalled_at.get(&(leader, *voter)).copied().unwrap_or_default();
             Some(reachable.max(*self.healthy_since.get(voter)?).max(*self.hosts_since.get(&(group, *voter))?))
         };
         let mut times: Vec<Duration> = voters.iter().filter_map(since).collect();
