@@ -1,35 +1,34 @@
 //! Deletes the data of a group that leaves this node, and log entries that a snapshot has replaced.
 
 use super::Checkpoints;
-use crate::types::to_position;
 use crate::wal::{LogPosition, WalGroup};
 use std::io;
 
-/// Deletes the data of a group whose replica has stopped after applying `applied`. If this is interrupted at any point,
-/// the remaining checkpoint still reaches the start of the log. Returns `false`, and changes nothing, if the last
-/// checkpoint cannot be written now.
+/// Deletes the data of a group whose replica has stopped after applying `applied`. `membership` is a committed
+/// membership entry without this node.
+///
+/// The node's acknowledgements may have committed entries that it has not applied, including the change that removed
+/// it. If it forgot those, it could later form a quorum of the old voters with a lagging node. So the purge point moves
+/// to `membership` at least, and the replica can only start again from a checkpoint that includes that entry.
+///
+/// The commit point is cleared first. An empty log without a commit point shows that a checkpoint which ends before the
+/// purge point was left by an interrupted removal, and is not damaged.
 pub(crate) async fn delete_group_data(
     log: &WalGroup,
     checkpoints: &Checkpoints,
     applied: Option<LogPosition>,
-) -> io::Result<bool> {
+    membership: LogPosition,
+) -> io::Result<()> {
+    let end = applied.filter(|applied| applied.index > membership.index).unwrap_or(membership);
+    log.save_committed(None)?;
+    // No quorum counted this node for later entries.
+    if log.last().is_some_and(|last| last.index > end.index) {
+        log.truncate(Some(end)).await?;
+    }
+    log.purge(end).await?;
     // Other nodes host the group, so readers can retry there.
     checkpoints.unpin(log.id()).await?;
-    let saved = match checkpoints.save(log.id()).await {
-        Ok(meta) => meta.last.as_ref().map(to_position),
-        Err(error) if error.kind() == io::ErrorKind::StorageFull => None,
-        Err(error) => return Err(error),
-    };
-    if saved < applied {
-        return Ok(false);
-    }
-    // Entries that were never committed must not remain after the purge point.
-    log.truncate(applied).await?;
-    if let Some(applied) = applied {
-        log.purge(applied).await?;
-    }
-    checkpoints.forget(log.id()).await?;
-    Ok(true)
+    checkpoints.forget(log.id()).await
 }
 
 /// Drops log entries that a snapshot has superseded. A crash between installing a snapshot and purging the log can

@@ -312,19 +312,27 @@ async fn empty_snapshot_is_received() {
     assert_eq!(there.state.digest(), here.state.digest());
 }
 
-/// A node may die between purging the log and deleting the checkpoint. It must not lose both.
+/// Regression test for simulator seeds 118790 and 393268: the node forgot the change that had removed it, and formed a
+/// quorum of the old voters with a lagging node.
 #[tokio::test]
-async fn an_interrupted_removal_leaves_no_gap() {
-    let world = Fixture::with_twenty_entries().await;
-    world.store.fail_clear.store(true, Ordering::Relaxed);
-    let broken_off = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
-    assert!(broken_off.is_err(), "the checkpoint could not be cleared");
-    assert_eq!(world.log.purged(), Some(position(19)));
+async fn a_removed_replica_keeps_a_purge_point_at_the_change_that_removed_it() {
+    for (applied, membership, purged) in [(15, 18, 18), (15, 19, 19), (15, 30, 30), (19, 12, 19)] {
+        let world = Fixture::with_twenty_entries().await;
+        let deleted = delete_group_data(&world.log, &world.checkpoints, Some(position(applied)), position(membership));
+        deleted.await.expect("the disk is good");
+        assert_eq!((world.log.purged(), world.log.len()), (Some(position(purged)), 0));
+    }
+}
 
-    let (checkpoints, task) = Checkpoints::new(world.store.clone(), OWNER, INTERVAL);
-    tokio::spawn(task);
-    let left = GroupState::open(GROUP, &checkpoints).await.expect("the checkpoint loads");
-    assert_eq!(left.progress().next_index, 20, "the checkpoint reaches the remaining log");
+/// A node may die between purging the log and deleting the checkpoint.
+#[tokio::test]
+async fn an_interrupted_removal_leaves_an_empty_log_without_a_commit_point() {
+    let world = Fixture::with_twenty_entries().await;
+    world.log.save_committed(Some(position(15))).expect("the log is open");
+    world.store.fail_clear.store(true, Ordering::Relaxed);
+    let deleted = delete_group_data(&world.log, &world.checkpoints, Some(position(15)), position(21)).await;
+    assert!(deleted.is_err(), "the checkpoint could not be cleared");
+    assert_eq!((world.log.purged(), world.log.len(), world.log.committed()), (Some(position(21)), 0, None));
 }
 
 /// A failed flush during the receipt of a snapshot may have included rows of other groups.
@@ -339,16 +347,6 @@ async fn first_store_error_fails_all_groups() {
     assert_eq!(reason.expect("the failure is reported"), "the device failed");
     world.apply(0..5);
     assert!(world.checkpoints.save(GROUP).await.is_err(), "a later save fails");
-}
-
-/// Regression test for simulator seed 594: the log was purged although the checkpoint could not be written.
-#[tokio::test]
-async fn a_replica_is_not_removed_while_its_checkpoint_cannot_be_written() {
-    let world = Fixture::with_twenty_entries().await;
-    world.store.is_full.store(true, Ordering::Relaxed);
-    let is_forgotten = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
-    assert!(!is_forgotten.expect("a full disk is no error"));
-    assert_eq!((world.log.purged(), world.log.len()), (None, 20), "the log has what the checkpoint has not");
 }
 
 #[tokio::test(start_paused = true)]
@@ -452,8 +450,8 @@ async fn repeated_corruption_stops_the_node() {
 async fn a_replica_is_removed_even_while_its_checkpoint_is_read() {
     let world = Fixture::with_twenty_entries().await;
     let mut reading = world.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
-    let is_forgotten = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
-    assert!(is_forgotten.expect("the disk is good"));
+    let deleted = delete_group_data(&world.log, &world.checkpoints, Some(position(19)), position(19)).await;
+    deleted.expect("the disk is good");
     assert_eq!((world.log.purged(), world.log.len()), (Some(position(19)), 0));
     assert!(reading.next_page().await.is_err(), "the reader gets an error");
     let left = GroupState::open(GROUP, &world.checkpoints).await.expect("the checkpoint loads");

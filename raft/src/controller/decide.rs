@@ -333,7 +333,7 @@ fn drop_orphaned_replicas(view: &View, id: GroupId, group: &ObservedGroup, led: 
         .filter(|node| view.is_reachable(**node) && !led.voters.contains(node) && !led.learners.contains(node));
     for node in strangers {
         if view.is_disk_full(*node) {
-            // Removing a replica writes a last checkpoint, which a full disk cannot take.
+            // Deleting a checkpoint writes to the store, which a full disk cannot take.
             decision
                 .obstacles
                 .push(format!("{id} waits for room on the disk of node {node}, which must remove its replica"));

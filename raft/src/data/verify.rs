@@ -61,22 +61,22 @@ pub fn verify(path: &Path, scratch: &Path, timeout: Duration) -> Result<Report, 
             None
         }
     };
-    let owner = if wal_path.try_exists().map_err(io(&wal_path))? {
+    let log = if wal_path.try_exists().map_err(io(&wal_path))? {
         wal::verify(&wal_path, owner, &mut report).map_err(io(&wal_path))?
     } else {
         report.add(Finding::damage("wal", "the log is missing"));
-        owner
+        wal::LogSummary { owner, ..wal::LogSummary::default() }
     };
     if checkpoint_path.try_exists().map_err(io(&checkpoint_path))? {
         copy_files(&checkpoint_path, scratch).map_err(io(&checkpoint_path))?;
-        report = verify_checkpoints(scratch, owner, timeout, report)?;
+        report = verify_checkpoints(scratch, log.owner, timeout, report)?;
     } else if !report.purged.is_empty() {
         report.add(Finding::damage(
             "checkpoint",
             "the checkpoints are missing, and the log is too short to rebuild them",
         ));
     }
-    check_log_matches_checkpoints(&mut report);
+    check_log_matches_checkpoints(&log, &mut report);
     Ok(report)
 }
 
@@ -88,23 +88,28 @@ pub async fn verify_parts(
     owner: wal::Owner,
 ) -> io::Result<Report> {
     let mut report = Report::default();
-    wal::verify(wal_path, Some(owner), &mut report)?;
+    let log = wal::verify(wal_path, Some(owner), &mut report)?;
     checkpoint::verify(store, namespaces, Some(owner), &mut report).await?;
-    check_log_matches_checkpoints(&mut report);
+    check_log_matches_checkpoints(&log, &mut report);
     Ok(report)
 }
 
 /// Checks that the log and the checkpoints belong together.
-fn check_log_matches_checkpoints(report: &mut Report) {
+fn check_log_matches_checkpoints(log: &wal::LogSummary, report: &mut Report) {
     // sled treats some corruption as a torn write and reverts to an older state. That checkpoint is still valid if the
     // log has all later entries.
     for (group, purged) in report.purged.clone() {
         let next = report.checkpoints.get(&group).copied().unwrap_or(0);
         let is_empty = report.log_ends.get(&group).is_none_or(|end| *end <= purged + 1);
-        if next == 0 && is_empty && group != GroupId::DIRECTORY {
+        // The directory group never moves away.
+        let may_have_moved = is_empty && group != GroupId::DIRECTORY;
+        if may_have_moved && next == 0 {
             // A group that moved to other nodes leaves its vote behind, because votes must never be lost. If the group
-            // returns, its checkpoint may be empty until one is fetched. The directory group never moves away.
+            // returns, its checkpoint may be empty until one is fetched.
             let reason = format!("only its vote and its purge point, entry {purged}, are left");
+            report.add(Finding { group: Some(group), ..Finding::note("checkpoint", reason) });
+        } else if may_have_moved && next <= purged && !log.with_commit_point.contains(&group) {
+            let reason = "the replica was being removed; the node deletes this checkpoint when it starts";
             report.add(Finding { group: Some(group), ..Finding::note("checkpoint", reason) });
         } else if next <= purged {
             let reason = format!("the checkpoint ends before entry {next}, but the log begins after entry {purged}");
@@ -295,7 +300,7 @@ mod tests {
         let mut report = Report { purged: [(group, purged)].into(), ..Report::default() };
         report.checkpoints.extend(checkpoint.map(|next| (group, next)));
         report.log_ends.insert(group, log_end);
-        check_log_matches_checkpoints(&mut report);
+        check_log_matches_checkpoints(&log, &mut report);
         report.is_clean()
     }
 
@@ -313,7 +318,7 @@ mod tests {
     fn a_missing_directory_is_damage() {
         let mut report = Report { purged: [(GroupId::DIRECTORY, 455)].into(), ..Report::default() };
         report.log_ends.insert(GroupId::DIRECTORY, 456);
-        check_log_matches_checkpoints(&mut report);
+        check_log_matches_checkpoints(&log, &mut report);
         assert!(!report.is_clean(), "the data loss is reported");
     }
 
@@ -349,7 +354,7 @@ mod tests {
         report.checkpoints.insert(group, 33);
         report.log_ends.insert(group, 3);
         let is_clean = |mut report: Report| {
-            check_log_matches_checkpoints(&mut report);
+            check_log_matches_checkpoints(&log, &mut report);
             report.is_clean()
         };
         assert!(!is_clean(report.clone()), "the log has lost what was in it");

@@ -8,8 +8,8 @@
 //!       └──── the controller asks for removal, and it is safe ◀─────┘
 //! ```
 //!
-//! Every node has a replica of the directory. A removed replica leaves its vote and its purge point behind, because the
-//! node must not forget its vote if the group comes back.
+//! Every node has a replica of the directory. A removed replica leaves its vote and its purge point behind: if the
+//! group comes back, the node must not vote twice in a term, or vote for a log that lacks entries it has acknowledged.
 
 use crate::checkpoint::{Checkpoints, is_group_corruption};
 use crate::checkpoint::{delete_group_data, drop_superseded};
@@ -76,16 +76,31 @@ impl Replicas {
         self.start_with(directory).await?;
         let here = desired.placements.keys().copied().filter(|group| desired.is_placed_on(*group, self.shared.node));
         let groups: BTreeSet<GroupId> = here.chain(self.wal.groups()).collect();
+        let mut removed = Vec::new();
         for group in groups.into_iter().filter(|group| *group != GroupId::DIRECTORY) {
             let state = self.open_state(group).await?;
             // Otherwise these are the remains of a removed replica, or the directory here does not know yet that the
             // group is placed here.
             if !self.has_gap(&state) || desired.is_placed_on(group, self.shared.node) || self.has_entries(group) {
                 self.start_with(state).await?;
+            } else {
+                removed.push(state);
             }
         }
         self.checkpoints.note_all_attached();
+        for state in removed {
+            self.finish_removal(&state).await;
+        }
         Ok(())
+    }
+
+    /// Deletes the checkpoint that an interrupted removal has left, if there is one. The group must not be running, and
+    /// its log must be empty.
+    async fn finish_removal(&self, state: &GroupState) {
+        if state.progress().next_index > 0 && self.wal.group(state.group()).committed().is_none() {
+            // The checkpointer reports its own failures, and rebuilds the store without this group.
+            let _ = self.checkpoints.forget(state.group()).await;
+        }
     }
 
     /// Starts a group's replica unless it is already running. Returns `true` if a start or removal is in progress, in
@@ -198,7 +213,12 @@ impl Replicas {
             () = stop.stopped() => return,
         }
         self.shared.instruments.groups_waiting.fetch_sub(1, Ordering::Relaxed);
-        let started = if self.has_gap(&state) { Ok(()) } else { self.start_group(state).await };
+        let started = if self.has_gap(&state) {
+            self.finish_removal(&state).await;
+            Ok(())
+        } else {
+            self.start_group(state).await
+        };
         self.transitions.end(id);
         if let Err(error) = started {
             self.shared.fail.send_replace(Some(format!("{id} cannot start on a peer's checkpoint: {error}")));
@@ -247,8 +267,9 @@ impl Replicas {
         installed.map_err(|error| error.to_string())
     }
 
-    /// Removes the replica of a group. Refused if this node is a member in a newer membership than `seen`, or if the
-    /// directory places the group here. The directory must have applied at least `directory_applied`.
+    /// Removes the replica of a group. `seen` is a committed membership without this node. Refused if the log has a
+    /// newer one, or if the directory places the group here. The directory must have applied at least
+    /// `directory_applied`.
     pub(crate) async fn remove_replica(&self, id: GroupId, seen: LogId, directory_applied: u64) -> Result<(), String> {
         if id == GroupId::DIRECTORY {
             return Err("every node must host the metadata group".to_owned());
@@ -260,10 +281,9 @@ impl Replicas {
             return Err("this node's replica of the metadata group is lagging".to_owned());
         }
         let group = self.groups.get(id).map_err(|status| status.message().to_owned())?;
-        let metrics = group.raft.metrics().borrow_watched().clone();
-        let is_member = metrics.membership_config.membership().get_node(&self.shared.node).is_some();
-        if metrics.membership_config.log_id().is_some_and(|here| here.index > seen.index) && is_member {
-            return Err("this node has become a member again".to_owned());
+        // Even if the newest membership excludes this node, an earlier one after `seen` may have counted it.
+        if *group.raft.metrics().borrow_watched().membership_config.log_id() > Some(seen) {
+            return Err(format!("the members of {id} have changed again"));
         }
 
         self.transitions.begin_if(id, || {
@@ -278,22 +298,19 @@ impl Replicas {
             group = %id,
             "the group was moved to other nodes; its replica here is removed"
         );
-        let forgotten = self.delete_replica_data(&group).await;
+        let forgotten = self.delete_replica_data(&group, seen).await;
         self.transitions.end(id);
         forgotten
     }
 
-    async fn delete_replica_data(&self, group: &Group) -> Result<(), String> {
+    async fn delete_replica_data(&self, group: &Group, seen: LogId) -> Result<(), String> {
         self.groups.remove(group.id);
         group.announce_removal();
         group.raft.shutdown().await.map_err(|error| error.to_string())?;
         let applied = group.state.applied().0.as_ref().map(to_position);
-        let is_forgotten = delete_group_data(&self.wal.group(group.id), &self.checkpoints, applied).await;
-        if is_forgotten.map_err(|error| error.to_string())? {
-            return Ok(());
-        }
-        self.start_group(group.state.clone()).await.map_err(|error| error.to_string())?;
-        Err("cannot write the group's final checkpoint: the disk is full or too slow".to_owned())
+        let deleted =
+            delete_group_data(&self.wal.group(group.id), &self.checkpoints, applied, to_position(&seen)).await;
+        deleted.map_err(|error| error.to_string())
     }
 
     /// Follows the directory: updates the list of nodes, and starts the groups that are placed here.
@@ -415,7 +432,7 @@ mod tests {
         assert!(eventually(&|| !node.replicas.transitions.contains(group)).await, "the removal was not finished");
         assert!(node.state(group).is_none());
         assert!(
-            !node.replicas.start_replica(group).await.expect("an empty replica starts"),
+            !node.replicas.start_replica(group).await.expect("an empty state opens"),
             "the removed replica can start again"
         );
         node.shutdown().await.expect("the node stops cleanly");

@@ -1,8 +1,12 @@
-//! A single-node test cluster, with tests of configuration limits and of a panicking group.
+//! A single-node test cluster, with tests of configuration limits, a panicking group and an interrupted removal.
 
 use super::*;
 use crate::data::DataDir;
+use crate::data::verify::verify;
 use crate::seams::{SystemClock, SystemIds, TcpConnector, ThreadSpawner};
+use crate::state::GroupState;
+use crate::types::to_entry;
+use crate::wal::{EntryBody, LogPosition};
 use std::collections::BTreeMap;
 use std::path::Path;
 use tokio::net::TcpListener;
@@ -81,4 +85,39 @@ async fn panic_in_a_proposer_ends_the_node() {
         _ = tokio::time::timeout(Duration::from_secs(60), proposing) => panic!("the node goes on"),
     }
     assert!(node.shutdown().await.is_ok(), "the shutdown succeeds");
+}
+
+/// A checkpoint that ends before the purge point is either left by an interrupted removal, or damaged.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_restart_finishes_an_interrupted_removal() {
+    let directory = tempfile::tempdir().expect("a temporary directory");
+    let (node, data) = start_single_node(directory.path()).await;
+    let (removed, damaged) = (GroupId(7), GroupId(8));
+    let at = |index| LogPosition { term: 1, node: 1, index };
+    for (group, committed) in [(removed, None), (damaged, Some(at(5)))] {
+        let (log, checkpoints) = (node.replicas.wal.group(group), &node.replicas.checkpoints);
+        let state = Arc::new(GroupState::open(group, checkpoints).await.expect("an empty state opens"));
+        checkpoints.attach(state.clone(), log.clone()).await.expect("the disk is good");
+        log.append(vec![(at(0), EntryBody::Blank)], Box::new(|_| {})).await.expect("the log takes entries");
+        log.save_committed(committed).expect("the log is open");
+        log.purge(at(5)).await.expect("the disk is good");
+        state.apply(&to_entry(at(0), EntryBody::Blank).expect("a blank entry")).expect("a blank entry applies");
+        checkpoints.save(group).await.expect("the disk is good");
+    }
+    node.shutdown().await.expect("the node stops cleanly");
+    drop(data);
+    let verify = || {
+        let scratch = tempfile::tempdir().expect("a temporary directory");
+        let report = verify(directory.path(), scratch.path(), Duration::from_secs(60)).expect("verification runs");
+        [removed, damaged].map(|group| {
+            let is_damaged = report.findings.iter().any(|found| found.group == Some(group) && found.is_damage);
+            (report.checkpoints.get(&group).is_some_and(|next| *next > 0), is_damaged)
+        })
+    };
+    assert_eq!(verify(), [(true, false), (true, true)], "only the group with a commit point is damaged");
+
+    let (node, data) = start_single_node(directory.path()).await;
+    node.shutdown().await.expect("the node stops cleanly");
+    drop(data);
+    assert_eq!(verify(), [(false, false), (true, true)], "only the removed replica's checkpoint is deleted");
 }

@@ -42,7 +42,7 @@ pub use recover::RecoveryReport;
 pub use stamp::Owner;
 pub(crate) use stamp::{BadStamp, decode as decode_stamp, encode as encode_stamp};
 pub use torn_tail::accept;
-pub(crate) use verify::verify;
+pub(crate) use verify::{LogSummary, verify};
 pub use vestibule_cluster::LogPosition;
 
 use crate::seams::{Disk, Spawner};

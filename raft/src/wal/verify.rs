@@ -11,7 +11,7 @@ use super::segment::{self, BadHeader, SEGMENT_HEADER_LEN};
 use super::stamp::{BadStamp, Owner};
 use crate::findings::{Finding, Report};
 use bytes::Bytes;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::path::Path;
 use vestibule_engine::GroupId;
@@ -23,6 +23,15 @@ struct ExpectedRecord {
     /// dropped.
     link: Option<u64>,
     next_index: Option<u64>,
+    has_commit_point: bool,
+}
+
+/// What a log shows besides its findings.
+#[derive(Default)]
+pub(crate) struct LogSummary {
+    pub(crate) owner: Option<Owner>,
+    /// The groups whose log has a commit point. Removing a replica clears it.
+    pub(crate) with_commit_point: BTreeSet<GroupId>,
 }
 
 struct LogVerifier<'a> {
@@ -34,7 +43,7 @@ struct LogVerifier<'a> {
 }
 
 /// Checks the log in `directory`. Without an owner, takes the one from the manifest.
-pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report) -> io::Result<Option<Owner>> {
+pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report) -> io::Result<LogSummary> {
     let manifest_path = directory.join(MANIFEST_NAME);
     let bytes = match std::fs::read(&manifest_path) {
         Ok(bytes) => bytes,
@@ -50,7 +59,7 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
             wal_file_path(MANIFEST_NAME),
             "the manifest does not name the node that this log belongs to",
         ));
-        return Ok(None);
+        return Ok(LogSummary::default());
     };
     let extent = verify_manifest(&bytes, owner, report);
     verify_peer_positions(directory, owner, report)?;
@@ -78,6 +87,7 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
         let is_last = Some(&number) == listed.last();
         walk.verify_segment(&bytes, owner, listed[0], is_last, extent.map_or(0, |extent| extent.synced));
     }
+    let with_commit_point = groups.iter().filter(|(_, known)| known.has_commit_point).map(|(id, _)| *id).collect();
     for (group, known) in groups {
         let purged = report.purged.get(&group).map(|purged| purged + 1);
         if let Some(end) = known.next_index.max(purged).filter(|_| known.link.is_some()) {
@@ -97,7 +107,7 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
             report.add(Finding { offset: Some(offset), ..Finding::damage(file, "the manifest does not list it") });
         }
     }
-    Ok(Some(owner))
+    Ok(LogSummary { owner: Some(owner), with_commit_point })
 }
 
 fn wal_file_path(name: &str) -> String {
@@ -284,7 +294,11 @@ impl LogVerifier<'_> {
                     known.next_index = None;
                     (None, None)
                 }
-                RecordBody::Purge(_) | RecordBody::Vote(_) | RecordBody::Committed(_) => (None, None),
+                RecordBody::Committed(position) => {
+                    known.has_commit_point = position.is_some();
+                    (None, None)
+                }
+                RecordBody::Purge(_) | RecordBody::Vote(_) => (None, None),
             };
             if !is_linked {
                 self.report_damage(at, Some(record.group), index, "the record breaks the hash chain");

@@ -35,7 +35,7 @@ pub struct NodeLook {
     pub forgot: u64,
     /// Its groups.
     pub groups: BTreeMap<GroupId, GroupView>,
-    /// The last entry in the log of each of its groups.
+    /// The last entry in the log of each of its groups, including those whose replica it has removed since it started.
     pub last: BTreeMap<GroupId, LogPosition>,
 }
 

@@ -45,6 +45,7 @@ mod promo_codes;
 pub mod provider;
 pub mod reads;
 pub(crate) mod receipts;
+mod removals;
 pub mod replay;
 pub mod replica;
 pub mod seats;

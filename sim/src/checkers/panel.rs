@@ -5,8 +5,8 @@ use super::look::Look;
 use super::{
     acknowledged, address_limit, admitted, agreement, audits, cash_up, chains, contract, delivered, draw, durability,
     elections, families, formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer,
-    one_holder, outcomes, owners, paid_once, passes, promo_codes, provider, reads, receipts, replay, seats, served,
-    sessions, tickets, views, waitlist,
+    one_holder, outcomes, owners, paid_once, passes, promo_codes, provider, reads, receipts, removals, replay, seats,
+    served, sessions, tickets, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -56,6 +56,7 @@ pub fn all() -> Panel {
         Box::new(formed::Formed::default()),
         Box::new(monotony::Monotony::default()),
         Box::new(acknowledged::Acknowledged),
+        Box::new(removals::Removals::default()),
         Box::new(agreement::Agreement::default()),
         Box::new(replay::Replay::default()),
         Box::new(reads::Reads::default()),

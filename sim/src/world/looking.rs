@@ -43,10 +43,10 @@ impl World {
                     self.log_read_error =
                         read_applied_entries(&node, id, group, from, last, &mut look).or(self.log_read_error.take());
                 }
-                now.last.extend(node.log(group).last().map(|last| (group, last)));
                 now.groups.insert(group, view);
                 look.replicas.extend(Running::of(&node, group).map(|replica| ((id, group), replica)));
             }
+            now.last.extend(seen.keys().filter_map(|group| Some((*group, node.log(*group).last()?))));
             look.nodes.insert(id, now);
         }
         look.happenings = self.shop.history.since(self.happenings);
