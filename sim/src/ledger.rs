@@ -66,16 +66,17 @@ impl ProviderLedger {
     }
 
     /// Decides a token charge and schedules its webhook. A known payment id keeps its first outcome, even if the charge
-    /// differs. Returns the outcome, or `None` once the ledger is closed.
-    pub(crate) fn decide(&self, charged: Charged, notice_after: Duration) -> Option<PaymentOutcome> {
+    /// differs. A closed ledger declines new charges without a webhook. It must answer, because a gateway retries a
+    /// charge for as long as its order is open.
+    pub(crate) fn decide(&self, charged: Charged, notice_after: Duration) -> PaymentOutcome {
         let mut inner = self.lock();
-        if inner.is_closed {
-            return None;
-        }
+        let charged = if inner.is_closed { Charged { outcome: PaymentOutcome::Failed, ..charged } } else { charged };
         let known = inner.charges.get(&charged.payment).copied();
         if known.is_none() {
             inner.charges.insert(charged.payment, charged);
-            inner.charge_webhooks.push((self.trace.now() + notice_after, charged));
+            if !inner.is_closed {
+                inner.charge_webhooks.push((self.trace.now() + notice_after, charged));
+            }
         }
         drop(inner);
         let outcome = known.map_or(charged.outcome, |known| known.outcome);
@@ -83,7 +84,7 @@ impl ProviderLedger {
         if known != Some(asked) {
             self.visits.note_charge(PROVIDER, asked);
         }
-        Some(outcome)
+        outcome
     }
 
     /// Whether the provider collected money for an order.

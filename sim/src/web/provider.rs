@@ -157,7 +157,7 @@ impl Provider for SimProvider {
         let charged = Charged { payment: begin.payment, order: begin.order, amount: begin.amount, outcome };
         self.call(false, move || {
             let notice_after = self.draw(|options, dice| dice.millis(0..=options.notice_max));
-            Some(BeginOutcome::Over(status_of(self.shop.web.books.decide(charged, notice_after)?, begin.amount)))
+            Some(BeginOutcome::Over(status_of(self.shop.web.books.decide(charged, notice_after), begin.amount)))
         })
     }
 
@@ -328,8 +328,9 @@ mod tests {
         assert_eq!(books.take_due(true), seen(books));
         assert!(books.close());
         let other = BeginRequest { payment: PaymentId(8), ..begin(Some("tok_ok")) };
-        provider(&shop, ProviderOptions::default(), "3").begin(&other).await.expect_err("the ledger is closed");
-        assert_eq!(seen(books).len(), 1, "a closed ledger must record no charge");
+        let declined = provider(&shop, ProviderOptions::default(), "3").begin(&other).await;
+        assert_eq!(declined, Ok(BeginOutcome::Over(Status::Failed)), "a closed ledger declines new charges");
+        assert!(books.close(), "a closed ledger sends no webhook");
     }
 
     #[tokio::test(start_paused = true)]
