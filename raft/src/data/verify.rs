@@ -109,7 +109,7 @@ fn check_log_matches_checkpoints(log: &wal::LogSummary, report: &mut Report) {
             let reason = format!("only its vote and its purge point, entry {purged}, are left");
             report.add(Finding { group: Some(group), ..Finding::note("checkpoint", reason) });
         } else if may_have_moved && next <= purged && !log.with_commit_point.contains(&group) {
-            let reason = "the replica was being removed; the node deletes this checkpoint when it starts";
+            let reason = "the replica was being removed; the node deletes or replaces this checkpoint";
             report.add(Finding { group: Some(group), ..Finding::note("checkpoint", reason) });
         } else if next <= purged {
             let reason = format!("the checkpoint ends before entry {next}, but the log begins after entry {purged}");
@@ -296,11 +296,16 @@ mod tests {
     use super::*;
 
     fn is_consistent(checkpoint: Option<u64>, purged: u64, log_end: u64) -> bool {
+        let log = wal::LogSummary { owner: None, with_commit_point: [GroupId(1)].into() };
+        is_consistent_with(&log, checkpoint, purged, log_end)
+    }
+
+    fn is_consistent_with(log: &wal::LogSummary, checkpoint: Option<u64>, purged: u64, log_end: u64) -> bool {
         let group = GroupId(1);
         let mut report = Report { purged: [(group, purged)].into(), ..Report::default() };
         report.checkpoints.extend(checkpoint.map(|next| (group, next)));
         report.log_ends.insert(group, log_end);
-        check_log_matches_checkpoints(&log, &mut report);
+        check_log_matches_checkpoints(log, &mut report);
         report.is_clean()
     }
 
@@ -312,13 +317,16 @@ mod tests {
         assert!(is_consistent(Some(0), 455, 456), "a returning group may wait for a peer's checkpoint");
         assert!(!is_consistent(Some(0), 455, 457), "an entry after a gap is inconsistent");
         assert!(is_consistent(Some(456), 455, 456));
+        let cleared = wal::LogSummary::default();
+        assert!(is_consistent_with(&cleared, Some(100), 455, 456), "a removal was interrupted");
+        assert!(!is_consistent_with(&cleared, Some(100), 455, 457), "an entry after a gap is inconsistent");
     }
 
     #[test]
     fn a_missing_directory_is_damage() {
         let mut report = Report { purged: [(GroupId::DIRECTORY, 455)].into(), ..Report::default() };
         report.log_ends.insert(GroupId::DIRECTORY, 456);
-        check_log_matches_checkpoints(&log, &mut report);
+        check_log_matches_checkpoints(&wal::LogSummary::default(), &mut report);
         assert!(!report.is_clean(), "the data loss is reported");
     }
 
@@ -354,7 +362,7 @@ mod tests {
         report.checkpoints.insert(group, 33);
         report.log_ends.insert(group, 3);
         let is_clean = |mut report: Report| {
-            check_log_matches_checkpoints(&log, &mut report);
+            check_log_matches_checkpoints(&wal::LogSummary::default(), &mut report);
             report.is_clean()
         };
         assert!(!is_clean(report.clone()), "the log has lost what was in it");

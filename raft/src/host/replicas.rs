@@ -27,9 +27,8 @@ use crate::host::vote_recovery::VoteRecovery;
 use crate::peers::Peers;
 use crate::state::GroupState;
 use crate::stop::{Stop, supervise};
-use crate::types::{LogId, NodeId, to_position};
-use crate::wal::Wal;
-use openraft::async_runtime::WatchReceiver;
+use crate::types::{LogId, NodeId, to_log_id, to_position};
+use crate::wal::{EntryBody, Wal, WalGroup};
 use openraft::{Config, Raft};
 use std::collections::BTreeSet;
 use std::io;
@@ -44,6 +43,8 @@ const FETCH_INTERVAL: Duration = Duration::from_millis(500);
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long a node waits until its directory has applied as much as the controller's.
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(5);
+/// How many bytes of unapplied entries are read at a time.
+const READ_BYTES_MAX: usize = 1 << 20;
 
 /// The replicas on one node.
 #[derive(Clone)]
@@ -281,10 +282,7 @@ impl Replicas {
             return Err("this node's replica of the metadata group is lagging".to_owned());
         }
         let group = self.groups.get(id).map_err(|status| status.message().to_owned())?;
-        // Even if the newest membership excludes this node, an earlier one after `seen` may have counted it.
-        if *group.raft.metrics().borrow_watched().membership_config.log_id() > Some(seen) {
-            return Err(format!("the members of {id} have changed again"));
-        }
+        check_no_newer_membership(&group.state, &group.log, seen).await?;
 
         self.transitions.begin_if(id, || {
             match read_desired_placement(&directory.state).is_placed_on(id, self.shared.node) {
@@ -298,18 +296,22 @@ impl Replicas {
             group = %id,
             "the group was moved to other nodes; its replica here is removed"
         );
-        let forgotten = self.delete_replica_data(&group, seen).await;
+        let deleted = self.delete_replica_data(&group, seen).await;
         self.transitions.end(id);
-        forgotten
+        deleted
     }
 
     async fn delete_replica_data(&self, group: &Group, seen: LogId) -> Result<(), String> {
         self.groups.remove(group.id);
         group.announce_removal();
         group.raft.shutdown().await.map_err(|error| error.to_string())?;
+        // The replica accepted entries until it stopped.
+        if let Err(reason) = check_no_newer_membership(&group.state, &group.log, seen).await {
+            self.start_group(group.state.clone()).await.map_err(|error| error.to_string())?;
+            return Err(reason);
+        }
         let applied = group.state.applied().0.as_ref().map(to_position);
-        let deleted =
-            delete_group_data(&self.wal.group(group.id), &self.checkpoints, applied, to_position(&seen)).await;
+        let deleted = delete_group_data(&group.log, &self.checkpoints, applied, to_position(&seen)).await;
         deleted.map_err(|error| error.to_string())
     }
 
@@ -392,14 +394,32 @@ impl Replicas {
     }
 }
 
+/// Fails if a replica has a membership that is newer than `seen`. Even if the newest one excludes this node, an earlier
+/// one may have counted it.
+async fn check_no_newer_membership(state: &GroupState, log: &WalGroup, seen: LogId) -> Result<(), String> {
+    let check = |found: LogId| match found > seen && found.index > seen.index {
+        true => Err(format!("this node has a newer membership of {}, at entry {}", log.id(), found.index)),
+        false => Ok(()),
+    };
+    let (applied, membership) = state.applied();
+    membership.log_id().map_or(Ok(()), check)?;
+    let mut next = applied.map_or(0, |applied| applied.index + 1).max(seen.index);
+    loop {
+        let entries = log.read(next, u64::MAX, READ_BYTES_MAX).await.map_err(|error| error.to_string())?;
+        let Some((last, _)) = entries.last() else { return Ok(()) };
+        next = last.index + 1;
+        let mut memberships = entries.iter().filter(|(_, body)| matches!(body, EntryBody::Membership(_)));
+        memberships.try_for_each(|(position, _)| check(to_log_id(*position)))?;
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::host::steps;
     use crate::node::tests::start_single_node;
     use crate::peers::convert;
-    use crate::types::to_log_id;
-    use crate::wal::{EntryBody, LogPosition};
+    use crate::wal::LogPosition;
     use vestibule_proto::v1;
     use vestibule_proto::v1::change_group_request::Step;
 
@@ -433,8 +453,26 @@ mod tests {
         assert!(node.state(group).is_none());
         assert!(
             !node.replicas.start_replica(group).await.expect("an empty state opens"),
-            "the removed replica can start again"
+            "the removal no longer delays a new start"
         );
+        node.shutdown().await.expect("the node stops cleanly");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn only_a_newer_membership_prevents_a_removal() {
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let (node, _data) = start_single_node(directory.path()).await;
+        let log = node.replicas.wal.group(GroupId(7));
+        let at = |term, index| LogPosition { term, node: 1, index };
+        let body = |index| if index == 3 { EntryBody::Membership(bytes::Bytes::new()) } else { EntryBody::Blank };
+        let entries = (0..6).map(|index| (at(2, index), body(index))).collect();
+        log.append(entries, Box::new(|_| {})).await.expect("the log takes entries");
+        let state = node.replicas.open_state(GroupId(7)).await.expect("an empty state opens");
+        let check = async |term, index| check_no_newer_membership(&state, &log, to_log_id(at(term, index))).await;
+        assert_eq!(check(2, 1).await, Err("this node has a newer membership of g7, at entry 3".to_owned()));
+        check(2, 3).await.expect("this is the membership that the controller has seen");
+        check(3, 1).await.expect("a later leader has replaced entry 3");
+        check(1, 4).await.expect("entry 3 conflicts with the committed entry 4");
         node.shutdown().await.expect("the node stops cleanly");
     }
 

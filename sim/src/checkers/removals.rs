@@ -7,7 +7,8 @@ use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 use vestibule_raft::wal::{EntryBody, LogPosition};
 
-/// Checks that the log of a removed replica ends at or after every applied membership entry that it had.
+/// Checks that the log of a removed replica ends at or after every applied membership entry that it had from its last
+/// leader. A removal is observed until the node restarts.
 #[derive(Default)]
 pub(super) struct Removals {
     /// The membership entries that any node has applied.
