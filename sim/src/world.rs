@@ -60,6 +60,9 @@ const QUIET: Duration = Duration::from_secs(3);
 const OPENING_MAX: Duration = Duration::from_secs(60);
 /// How long the sale may run while waiting for each kind of fault to occur once.
 const CHAOS_MAX: Duration = Duration::from_secs(120);
+/// How long a seed's sale may run until enough is sold. If few seats are left, visitors can need minutes to pay once.
+/// A scenario that sells nothing is more likely a mistake, and fails after [`CHAOS_MAX`].
+const SALE_MAX: Duration = Duration::from_secs(600);
 /// When fault injection ended, if it has.
 pub(crate) fn end_of_faults(trace: &Trace) -> Option<Duration> {
     trace.beginning_of(LULL).or_else(|| trace.beginning_of(CLOSING))
@@ -273,7 +276,10 @@ impl World {
         let proves_nothing = || {
             let lacks_faults =
                 !self.faults.are_complete(&self.plant) || self.director.without_effect(&self.plant).is_some();
-            self.faults.misses_edge(&self.plant) || (lacks_faults || !self.shop.has_sold()) && elapsed < CHAOS_MAX
+            let lacks_sales = !self.shop.has_sold() && (elapsed < CHAOS_MAX || self.options.scenario.is_none());
+            self.faults.misses_edge(&self.plant)
+                || lacks_faults && elapsed < CHAOS_MAX
+                || lacks_sales && elapsed < SALE_MAX
         };
         elapsed < self.plan.sale || !self.director.is_done() || self.plan.is_thorough && proves_nothing()
     }
