@@ -27,7 +27,7 @@ pub struct NodeReach {
     pub node: NodeId,
     /// The connection error and the duration of the outage. `None` if the node is reachable.
     pub unreached: Option<(Unreached, Duration)>,
-    /// The current time on the node's clock, if the node has reported its time.
+    /// The current time on the node's clock, if the node has reported its time since it was last unreachable.
     pub clock: Option<Timestamp>,
 }
 
@@ -47,7 +47,8 @@ pub(crate) struct NodeConnectionState {
     identity: Option<NodeIdentity>,
     /// The connection error and the start of the outage. A response clears it.
     failing: Option<(Unreached, Instant)>,
-    /// The last clock sample, and when it was taken.
+    /// The last clock sample, and when it was taken. A failure clears it: a node that died with a wrong clock must not
+    /// count towards the median for as long as it is down.
     clock: Option<(Timestamp, Instant)>,
     /// Whether the node was logged as unreachable.
     is_logged: bool,
@@ -90,7 +91,7 @@ impl GrpcCluster {
         let contact = contacts.entry(address.to_owned()).or_default();
         // A later response shows that the node is reachable.
         if contact.last_response.is_none_or(|received| received < begun) {
-            contact.identity = None;
+            (contact.identity, contact.clock) = (None, None);
             contact.failing = match contact.failing.take() {
                 // A connection often closes without a cause, so keep the earlier, more specific error.
                 Some(known) if why == Unreached::Closed => Some(known),
@@ -163,5 +164,28 @@ impl GrpcCluster {
                 _ => {}
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::seams::TcpConnector;
+    use std::sync::Arc;
+
+    /// Regression test for simulator seed 1669: a dead node's wrong clock outvoted the gateway's own.
+    #[tokio::test(start_paused = true)]
+    async fn a_failure_discards_the_clock_sample() {
+        let address = "127.0.0.1:1";
+        let cluster = GrpcCluster::new(vec![address.to_owned()], Arc::new(TcpConnector));
+        // The client's background task does not run during this test, so it calls no node.
+        let has_clock = || cluster.known_nodes().iter().any(|node| node.clock.is_some());
+        let status = v1::StatusResponse { node: 1, now: 7_000, ..v1::StatusResponse::default() };
+        cluster.record_status(address, &status, Instant::now());
+        assert!(has_clock());
+        cluster.record_failure(address, Unreached::Refused, Instant::now() + Duration::from_millis(1));
+        assert!(!has_clock(), "the sample of an unreachable node is discarded");
+        record_response(&cluster.contacts, address);
+        assert!(!has_clock(), "only a status brings a new sample");
     }
 }
