@@ -257,6 +257,10 @@ impl World {
             if !self.shop.has_sold() && self.missing_coverage().is_none() {
                 self.shop.note_has_sold();
             }
+            // Many fast buyers can take every free seat from a few visitors.
+            if self.options.scenario.is_none() && self.plant.elapsed() > start + CHAOS_MAX {
+                self.shop.set_favours_visitors(self.lacks_online_sales());
+            }
             let calm_after = self.options.demands.calm_after;
             if self.terms.is_empty() && calm_after.is_some_and(|calm_after| self.plant.elapsed() > start + calm_after) {
                 self.terms = self.plant.terms();

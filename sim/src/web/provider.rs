@@ -73,7 +73,8 @@ impl SimProvider {
     /// Makes a random choice using the options currently in effect.
     pub(super) fn draw<T>(&self, draw: impl FnOnce(&ProviderOptions, &mut Dice) -> T) -> T {
         let reliable = ProviderOptions::default();
-        let options = if self.shop.stage() >= Stage::Closing { &reliable } else { &self.options };
+        let is_reliable = self.shop.stage() >= Stage::Closing || self.shop.favours_visitors();
+        let options = if is_reliable { &reliable } else { &self.options };
         draw(options, &mut self.dice.lock().expect("no holder of this lock panics"))
     }
 

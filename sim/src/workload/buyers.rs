@@ -20,6 +20,10 @@ pub async fn buy(client: Client, user: UserId, options: Options, shop: Shop, dic
     let catalogue = shop.await_catalogue().await;
     while shop.stage() < Stage::Closing {
         buyer.think().await;
+        if shop.favours_visitors() {
+            tokio::time::sleep(Duration::from_millis(100)).await;
+            continue;
+        }
         buyer.visit(&catalogue, &options).await;
     }
     for &showtime in &catalogue.showtimes {

@@ -31,6 +31,8 @@ pub struct Shop {
     stage: Arc<AtomicU8>,
     /// Whether enough has been sold for the run to be conclusive.
     has_sold: Arc<AtomicBool>,
+    /// Whether buyers who call the cluster directly wait, and the provider is reliable, so that a visitor can pay.
+    favours_visitors: Arc<AtomicBool>,
     /// The total number of shard groups requested while the cluster runs.
     pub(crate) groups_planned: Arc<AtomicU32>,
     /// Whether organisers leave the sale alone once it is open.
@@ -58,6 +60,7 @@ impl Shop {
             catalogue,
             stage,
             has_sold,
+            favours_visitors: Arc::default(),
             groups_planned,
             is_organiser_idle: false,
             clerks: 0,
@@ -91,6 +94,14 @@ impl Shop {
     /// Whether enough has been sold for the run to be conclusive.
     pub(crate) fn has_sold(&self) -> bool {
         self.has_sold.load(Ordering::SeqCst)
+    }
+
+    pub(crate) fn set_favours_visitors(&self, favours: bool) {
+        self.favours_visitors.store(favours, Ordering::SeqCst);
+    }
+
+    pub(crate) fn favours_visitors(&self) -> bool {
+        self.favours_visitors.load(Ordering::SeqCst)
     }
 
     pub(super) fn note_has_ticket_types(&self) {

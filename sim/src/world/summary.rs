@@ -130,6 +130,12 @@ impl World {
         too_few("", sold, &SOLD_MIN).filter(|_| has_buyers).or_else(online)
     }
 
+    /// Whether the run has HTTP buyers who have not held, ordered and paid often enough yet.
+    pub(super) fn lacks_online_sales(&self) -> bool {
+        let count = |name: &str| self.summary.sold_online.get(name).copied().unwrap_or(0);
+        self.options.web.visitors > 0 && SOLD_ONLINE_MIN.iter().any(|(name, min)| count(name) < *min)
+    }
+
     pub(super) fn count(&mut self, happening: &Happening) {
         let Happening::Answered { call, answer, .. } = happening else { return };
         match answer {
