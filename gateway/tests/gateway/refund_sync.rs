@@ -83,6 +83,29 @@ async fn refund_that_failed_without_a_webhook_can_be_paid_manually_at_once() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn refund_webhook_is_not_lost_behind_stale_ones() {
+    let (shop, fake, order) = sold(Service::Stripe).await;
+    fake.next_refunds(RefundFate::Hangs);
+    shop.refund(&order, json!({})).await;
+    shop.until_transactions(&order, "payment done 10000, refund pending 10000").await;
+    shop.stop_reconciling();
+    let stale = fake.take_notices().pop().expect("Stripe reports the pending refund");
+    fake.end_refunds(true);
+    let current = fake.take_notices().pop().expect("Stripe reports that the refund has succeeded");
+
+    // The repeated webhook waits for the rate limit, and the current one arrives meanwhile.
+    shop.deliver("main", &stale).await.expect(StatusCode::NO_CONTENT);
+    let meanwhile = async {
+        tokio::time::sleep(std::time::Duration::from_millis(500)).await;
+        shop.deliver("main", &current).await
+    };
+    let (repeated, current) = tokio::join!(shop.deliver("main", &stale), meanwhile);
+    repeated.expect(StatusCode::NO_CONTENT);
+    current.expect(StatusCode::NO_CONTENT);
+    assert_eq!(shop.transaction_summary(&order).await, "payment done 10000, refund done 10000");
+}
+
+#[tokio::test(start_paused = true)]
 async fn re_sync_finds_a_bounce_and_the_page_gives_the_reason() {
     let (shop, fake, order) = sold(Service::Stripe).await;
     shop.refund(&order, json!({})).await;

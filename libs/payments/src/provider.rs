@@ -208,7 +208,7 @@ pub enum Cause {
 }
 
 /// The state of a refund or dispute.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ReturnState {
     /// The refund is in progress, or the dispute is open.
     Pending,

@@ -9,8 +9,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{OrderId, PaymentId};
-use vestibule_payments::Accounts;
 use vestibule_payments::sandbox::Sandbox;
+use vestibule_payments::{Accounts, ReturnState};
 
 /// The minimum interval between polls for one order and trigger. Anyone can reload a page or replay a webhook, and
 /// providers rate-limit each account.
@@ -24,10 +24,12 @@ const WARNING_INTERVAL_MIN: Duration = Duration::from_secs(10);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum PollTrigger {
     Buyer,
-    /// `reference` is a hash of the provider's reference.
+    /// Webhooks may share a poll only if they are equal in everything that decides whether the provider is queried.
     Webhook {
+        /// A hash of the provider's reference.
         reference: PaymentId,
         of_returns: bool,
+        refund: Option<(PaymentId, ReturnState)>,
     },
 }
 

@@ -47,13 +47,14 @@ impl PaymentService {
         details: WebhookDetails,
     ) -> Result<(), ServiceError> {
         let WebhookEvent { reference, of_returns } = event;
-        let order = match self.providers.order_of_reference(&reference).or(details.order) {
+        let WebhookDetails { order, refund, .. } = details;
+        let order = match self.providers.order_of_reference(&reference).or(order) {
             Some(order) => Some(order),
             None => self.find_order_by_reference(&reference).await?,
         };
         let unknown = || Box::pin(UnmatchedPayments(self).check_webhook(account, &reference));
         let Some(order) = order else { return unknown().await };
-        let trigger = PollTrigger::Webhook { reference: payment_id(order, &reference), of_returns };
+        let trigger = PollTrigger::Webhook { reference: payment_id(order, &reference), of_returns, refund };
         if !self.providers.await_poll_slot(order, trigger).await {
             return Ok(());
         }
@@ -65,7 +66,7 @@ impl PaymentService {
         if payment.state != TransactionState::Done {
             return self.poll_payment(&view, payment.id, PollAction::Check, timeout).await.map(drop);
         }
-        let is_recorded = details.refund.is_some_and(|(refund, state)| {
+        let is_recorded = refund.is_some_and(|(refund, state)| {
             let wanted = match state {
                 ReturnState::Pending => TransactionState::Pending,
                 ReturnState::Done => TransactionState::Done,
