@@ -208,6 +208,10 @@ impl Node {
             if let Err(error) = replicas.close().await {
                 tracing::warn!(event = "final_checkpoint_failed", %error, "the checkpoints were not written");
             }
+            if matches!(error, StartError::Checkpoint(_)) {
+                // The caller would rebuild the checkpoints and start again, but a disk error must stop the node.
+                replicas.wal.check_no_failure()?;
+            }
             return Err(error);
         }
         let server = spawn_tasks(&config, &replicas, &options, seams.connector, incoming);
@@ -317,7 +321,7 @@ impl Node {
         {
             server.abort();
         }
-        saved
+        self.replicas.wal.check_no_failure().and(saved)
     }
 }
 

@@ -336,6 +336,11 @@ impl Wal {
         self.shared.failure.get().cloned().unwrap_or_default()
     }
 
+    /// Fails if the disk has failed. After [`Self::close`], this includes the last writes.
+    pub(crate) fn check_no_failure(&self) -> io::Result<()> {
+        self.shared.check_no_failure()
+    }
+
     /// Writes what is queued, then waits until no task of this log writes files any more, so that the log may be opened
     /// again. Later calls fail.
     pub async fn close(&self) {
@@ -352,10 +357,12 @@ impl Shared {
         self.failed.send_replace(true);
     }
 
+    fn check_no_failure(&self) -> io::Result<()> {
+        self.failure.get().map_or(Ok(()), |reason| Err(io::Error::other(format!("the log failed before: {reason}"))))
+    }
+
     fn check_open(&self) -> io::Result<()> {
-        if let Some(reason) = self.failure.get() {
-            return Err(io::Error::other(format!("the log failed before: {reason}")));
-        }
+        self.check_no_failure()?;
         if *self.stopping.borrow() {
             return Err(closed());
         }

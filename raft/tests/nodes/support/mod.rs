@@ -177,8 +177,10 @@ impl TestCluster {
     pub(crate) async fn cut_power(&mut self, ids: &[u64]) {
         ids.iter().for_each(|id| self.nodes[id].is_disk_dead.store(true, Ordering::SeqCst));
         for id in ids {
-            // Shutdown may fail without a disk. It is only needed to free the node's port and files.
-            let _ = self.nodes.remove(id).expect("the node is running").node.shutdown().await;
+            // This frees the node's port and files.
+            let stopped = self.nodes.remove(id).expect("the node is running").node.shutdown().await;
+            let error = stopped.expect_err("the log cannot be closed without a disk");
+            assert!(error.to_string().contains("no power"), "{error}");
         }
     }
 
