@@ -28,7 +28,7 @@ pub async fn keep_catalogue(client: Client, options: Options, shop: Shop, dice: 
     let mut registrar = CatalogueEditor { client, dice, catalogue, users: Vec::new(), keys: Vec::new() };
     while shop.stage() < Stage::Closing {
         tokio::time::sleep(registrar.dice.millis(300..=2_000)).await;
-        registrar.act(&options).await;
+        registrar.act(&options, &shop).await;
     }
 }
 
@@ -48,7 +48,7 @@ impl CatalogueEditor {
         self.client.directory(command).await?.ok()
     }
 
-    async fn act(&mut self, options: &Options) {
+    async fn act(&mut self, options: &Options, shop: &Shop) {
         let organisation = self.catalogue.organisation;
         match self.dice.within(0..=99) {
             0..=24 => self.exercise_event(organisation).await,
@@ -87,7 +87,9 @@ impl CatalogueEditor {
             // Keep this rare: every showtime adds a whole seat layout, which makes hashing the state slower.
             80..=84 => self.create_and_cancel_showtime(options).await,
             85..=94 if options.grows => self.create_and_cancel_showtime(options).await,
-            _ => self.rotate_key().await,
+            // Gateways install the initial keys only into an empty set. An issued token shows that they have done so.
+            _ if shop.web.token().is_some() => self.rotate_key().await,
+            _ => {}
         }
     }
 
