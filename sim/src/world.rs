@@ -259,7 +259,7 @@ impl World {
             }
             // Many fast buyers can take every free seat from a few visitors.
             if self.options.scenario.is_none() && self.plant.elapsed() > start + CHAOS_MAX {
-                self.shop.set_favours_visitors(self.lacks_online_sales());
+                self.shop.set_favours_visitors(self.missing_online_sales().is_some());
             }
             let calm_after = self.options.demands.calm_after;
             if self.terms.is_empty() && calm_after.is_some_and(|calm_after| self.plant.elapsed() > start + calm_after) {

@@ -24,6 +24,13 @@ const SOLD_ONLINE_MIN: [(&str, u64); 3] = [("Hold", 2), ("Order", 1), ("Pay", 1)
 /// The error text of a command rejected under memory pressure.
 const SHORT_OF_MEMORY: &str = "short of memory";
 
+/// Describes the first step in `wanted` whose count is below its minimum.
+fn too_few(channel: &str, counts: &BTreeMap<String, u64>, wanted: &[(&str, u64)]) -> Option<String> {
+    let count = |name: &str| counts.get(name).copied().unwrap_or(0);
+    let (name, min) = wanted.iter().find(|(name, min)| count(name) < *min)?;
+    Some(format!("{name} was done {} times{channel}, not {min}", count(name)))
+}
+
 /// The result of a run.
 #[derive(Debug, Clone, Default)]
 pub struct Summary {
@@ -109,7 +116,7 @@ impl World {
 
     /// Describes the missing coverage that makes the run inconclusive, if any.
     pub(super) fn missing_coverage(&self) -> Option<String> {
-        let Summary { sold, sold_online, commands, deeds: http_changes, .. } = &self.summary;
+        let Summary { sold, commands, deeds: http_changes, .. } = &self.summary;
         // A scenario may have no RPC buyers or no HTTP buyers.
         let (has_buyers, has_visitors) = (self.options.buyers > 0, self.options.web.visitors > 0);
         if has_buyers && *commands < OPERATIONS_MIN {
@@ -121,19 +128,12 @@ impl World {
         if let Some(moment) = self.missing_probe() {
             return Some(format!("the moment {moment} never occurred"));
         }
-        let too_few = |what: &str, counts: &BTreeMap<String, u64>, wanted: &[(&str, u64)]| {
-            let count = |name: &str| counts.get(name).copied().unwrap_or(0);
-            let (name, min) = wanted.iter().find(|(name, min)| count(name) < *min)?;
-            Some(format!("{name} was done {} times{what}, not {min}", count(name)))
-        };
-        let online = || too_few(" over HTTP", sold_online, &SOLD_ONLINE_MIN).filter(|_| has_visitors);
-        too_few("", sold, &SOLD_MIN).filter(|_| has_buyers).or_else(online)
+        too_few("", sold, &SOLD_MIN).filter(|_| has_buyers).or_else(|| self.missing_online_sales())
     }
 
-    /// Whether the run has HTTP buyers who have not held, ordered and paid often enough yet.
-    pub(super) fn lacks_online_sales(&self) -> bool {
-        let count = |name: &str| self.summary.sold_online.get(name).copied().unwrap_or(0);
-        self.options.web.visitors > 0 && SOLD_ONLINE_MIN.iter().any(|(name, min)| count(name) < *min)
+    /// The step that the run's HTTP buyers have not taken often enough yet, if it has such buyers.
+    pub(super) fn missing_online_sales(&self) -> Option<String> {
+        too_few(" over HTTP", &self.summary.sold_online, &SOLD_ONLINE_MIN).filter(|_| self.options.web.visitors > 0)
     }
 
     pub(super) fn count(&mut self, happening: &Happening) {
