@@ -367,7 +367,7 @@ impl Replicas {
     }
 
     /// Stops the groups and closes the files.
-    pub(crate) async fn close(&self) -> io::Result<()> {
+    pub(crate) async fn close(&self) -> Closed {
         let stops = self.groups.all().into_iter().map(|group| async move {
             // The group's task may wait for a disk that hangs.
             match tokio::time::timeout(CLOSE_TIMEOUT, group.raft.shutdown()).await {
@@ -387,11 +387,21 @@ impl Replicas {
             }
         });
         futures::future::join_all(stops).await;
-        let saved = self.checkpoints.close().await;
-        let late = || io::Error::new(io::ErrorKind::TimedOut, format!("the log has not closed in {CLOSE_TIMEOUT:?}"));
-        let closed = tokio::time::timeout(CLOSE_TIMEOUT, self.wal.close()).await.map_err(|_| late());
-        saved.and(closed)
+        Closed { checkpoints: self.checkpoints.close().await, log: self.close_log().await }
     }
+
+    async fn close_log(&self) -> io::Result<()> {
+        let late = |_| io::Error::new(io::ErrorKind::TimedOut, format!("the log has not closed in {CLOSE_TIMEOUT:?}"));
+        tokio::time::timeout(CLOSE_TIMEOUT, self.wal.close()).await.map_err(late)?;
+        self.wal.failure().map_or(Ok(()), |reason| Err(io::Error::other(format!("the log has failed: {reason}"))))
+    }
+}
+
+/// The results of closing a node's files.
+#[must_use]
+pub(crate) struct Closed {
+    pub(crate) checkpoints: io::Result<()>,
+    pub(crate) log: io::Result<()>,
 }
 
 /// Fails if a replica has a membership that is newer than `seen`. Even if the newest one excludes this node, an earlier

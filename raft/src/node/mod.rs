@@ -205,12 +205,13 @@ impl Node {
         };
         if let Err(error) = begun.await {
             // The caller may now repair the files, so nothing may write to them any more.
-            if let Err(error) = replicas.close().await {
+            let closed = replicas.close().await;
+            if let Err(error) = closed.checkpoints {
                 tracing::warn!(event = "final_checkpoint_failed", %error, "the checkpoints were not written");
             }
             if matches!(error, StartError::Checkpoint(_)) {
-                // The caller would rebuild the checkpoints and start again, but a disk error must stop the node.
-                replicas.wal.check_no_failure()?;
+                // The caller would rebuild the checkpoints and open the log again, although it has failed or hangs.
+                closed.log?;
             }
             return Err(error);
         }
@@ -314,14 +315,14 @@ impl Node {
     /// Unlike a crash, this flushes and closes the files, so that the same process can open them again.
     pub async fn kill(&self) -> io::Result<()> {
         self.stop.send_replace(true);
-        let saved = self.replicas.close().await;
+        let closed = self.replicas.close().await;
         let server = self.server.lock().expect("no holder of this lock panics").take();
         if let Some(mut server) = server
             && tokio::time::timeout(CLOSE_TIMEOUT, &mut server).await.is_err()
         {
             server.abort();
         }
-        self.replicas.wal.check_no_failure().and(saved)
+        closed.log.and(closed.checkpoints)
     }
 }
 

@@ -336,9 +336,9 @@ impl Wal {
         self.shared.failure.get().cloned().unwrap_or_default()
     }
 
-    /// Fails if the disk has failed. After [`Self::close`], this includes the last writes.
-    pub(crate) fn check_no_failure(&self) -> io::Result<()> {
-        self.shared.check_no_failure()
+    /// The reason why the disk has failed, if it has. After [`Self::close`], this includes the last writes.
+    pub(crate) fn failure(&self) -> Option<&str> {
+        self.shared.failure.get().map(String::as_str)
     }
 
     /// Writes what is queued, then waits until no task of this log writes files any more, so that the log may be opened
@@ -357,12 +357,10 @@ impl Shared {
         self.failed.send_replace(true);
     }
 
-    fn check_no_failure(&self) -> io::Result<()> {
-        self.failure.get().map_or(Ok(()), |reason| Err(io::Error::other(format!("the log failed before: {reason}"))))
-    }
-
     fn check_open(&self) -> io::Result<()> {
-        self.check_no_failure()?;
+        if let Some(reason) = self.failure.get() {
+            return Err(io::Error::other(format!("the log failed before: {reason}")));
+        }
         if *self.stopping.borrow() {
             return Err(closed());
         }
