@@ -26,7 +26,7 @@ pub(super) enum PollTrigger {
     Buyer,
     /// Webhooks may share a poll only if they are equal in everything that decides whether the provider is queried.
     Webhook {
-        /// A hash of the provider's reference.
+        /// A hash of the account's name and the provider's reference.
         reference: PaymentId,
         of_returns: bool,
         refund: Option<(PaymentId, ReturnState)>,

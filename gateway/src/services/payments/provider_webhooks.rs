@@ -54,7 +54,8 @@ impl PaymentService {
         };
         let unknown = || Box::pin(UnmatchedPayments(self).check_webhook(account, &reference));
         let Some(order) = order else { return unknown().await };
-        let trigger = PollTrigger::Webhook { reference: payment_id(order, &reference), of_returns, refund };
+        let hash = payment_id(order, &format!("{} {reference}", account.name));
+        let trigger = PollTrigger::Webhook { reference: hash, of_returns, refund };
         if !self.providers.await_poll_slot(order, trigger).await {
             return Ok(());
         }
