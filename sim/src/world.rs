@@ -298,7 +298,10 @@ impl World {
             (!waits_for_money || world.timely.refunds.is_done())
                 && world.checkers.due().into_values().all(|due| time_of(due) > until)
         })?;
-        self.run_until("all replicas are equal again", self.timeout(), Self::has_converged)
+        // The catalogue workload may have begun its last action after the sale closed.
+        self.run_until("all replicas are equal again, and the last cancellation has ended", self.timeout(), |world| {
+            world.shop.cancellation.try_lock().is_ok() && world.has_converged()
+        })
     }
 
     /// How long the cluster may take to converge: nodes may have to send each other all their data, twice.

@@ -85,8 +85,8 @@ impl CatalogueEditor {
             }
             50..=79 => self.exercise_user(organisation).await,
             // Keep this rare: every showtime adds a whole seat layout, which makes hashing the state slower.
-            80..=84 => self.create_and_cancel_showtime(options).await,
-            85..=94 if options.grows => self.create_and_cancel_showtime(options).await,
+            80..=84 => self.create_and_cancel_showtime(options, shop).await,
+            85..=94 if options.grows => self.create_and_cancel_showtime(options, shop).await,
             // Gateways install the initial keys only into an empty set. An issued token shows that they have done so.
             _ if shop.web.token().is_some() => self.rotate_key().await,
             _ => {}
@@ -149,7 +149,12 @@ impl CatalogueEditor {
     }
 
     /// Schedules, creates and cancels a showtime. The controller completes any unfinished step.
-    async fn create_and_cancel_showtime(&mut self, options: &Options) {
+    async fn create_and_cancel_showtime(&mut self, options: &Options, shop: &Shop) {
+        // The run waits for this action before it becomes still, and could end with an unpaid refund after that.
+        if shop.stage() == Stage::Still {
+            return;
+        }
+        let _running = shop.cancellation.try_lock();
         let mut draw_secret = [0; 32];
         draw_secret[..16].copy_from_slice(&self.dice.wide().to_le_bytes());
         let (prices, sale) = (super::setup::prices(&self.catalogue.seat_map), Sale::default());

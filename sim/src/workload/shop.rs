@@ -43,6 +43,8 @@ pub struct Shop {
     pub(crate) has_staff: bool,
     /// Whether ticket types and promo codes are on offer.
     has_ticket_types: Arc<AtomicBool>,
+    /// Locked while the catalogue workload creates, cancels and refunds a showtime. A crash of its gateway unlocks it.
+    pub(crate) cancellation: Arc<tokio::sync::Mutex<()>>,
     /// The hold most recently shared with other buyers.
     shared_hold: Arc<Mutex<Option<HoldId>>>,
     /// Events sent to sinks that the checkers have not seen yet.
@@ -66,6 +68,7 @@ impl Shop {
             clerks: 0,
             has_staff: true,
             has_ticket_types: Arc::default(),
+            cancellation: Arc::default(),
             shared_hold: some_hold,
             sent,
         }
