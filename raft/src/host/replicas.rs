@@ -392,8 +392,8 @@ impl Replicas {
 
     async fn close_log(&self) -> io::Result<()> {
         let late = |_| io::Error::new(io::ErrorKind::TimedOut, format!("the log has not closed in {CLOSE_TIMEOUT:?}"));
-        tokio::time::timeout(CLOSE_TIMEOUT, self.wal.close()).await.map_err(late)?;
-        self.wal.failure().map_or(Ok(()), |reason| Err(io::Error::other(format!("the log has failed: {reason}"))))
+        let closed = tokio::time::timeout(CLOSE_TIMEOUT, self.wal.close()).await.map_err(late);
+        self.wal.failure().map_or(closed, |reason| Err(io::Error::other(format!("the log has failed: {reason}"))))
     }
 }
 
@@ -402,6 +402,15 @@ impl Replicas {
 pub(crate) struct Closed {
     pub(crate) checkpoints: io::Result<()>,
     pub(crate) log: io::Result<()>,
+}
+
+impl Closed {
+    /// Fails if the log's disk has failed, or if the log or the checkpointer may still write to its files.
+    pub(crate) fn check_can_reopen(self) -> io::Result<()> {
+        self.log?;
+        // After any other error, the checkpointer has ended.
+        self.checkpoints.or_else(|error| if error.kind() == io::ErrorKind::TimedOut { Err(error) } else { Ok(()) })
+    }
 }
 
 /// Fails if a replica has a membership that is newer than `seen`. Even if the newest one excludes this node, an earlier

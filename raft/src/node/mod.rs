@@ -206,14 +206,17 @@ impl Node {
         if let Err(error) = begun.await {
             // The caller may now repair the files, so nothing may write to them any more.
             let closed = replicas.close().await;
-            if let Err(error) = closed.checkpoints {
+            if let Err(error) = &closed.checkpoints {
                 tracing::warn!(event = "final_checkpoint_failed", %error, "the checkpoints were not written");
             }
-            if matches!(error, StartError::Checkpoint(_)) {
-                // The caller would rebuild the checkpoints and open the log again, although it has failed or hangs.
-                closed.log?;
-            }
-            return Err(error);
+            return Err(match (error, closed.check_can_reopen()) {
+                // After `StartError::Checkpoint`, the caller would replace the checkpoints and open the log again.
+                (StartError::Checkpoint(damage), Err(cause)) => {
+                    let message = format!("the damaged checkpoints ({damage}) cannot be rebuilt now: {cause}");
+                    io::Error::new(cause.kind(), message).into()
+                }
+                (error, _) => error,
+            });
         }
         let server = spawn_tasks(&config, &replicas, &options, seams.connector, incoming);
         Ok(Self { config, replicas, stop, failed, server: Mutex::new(Some(server)), recovery })
