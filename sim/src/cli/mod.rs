@@ -91,6 +91,8 @@ impl Simulation {
     /// binary for each run.
     pub fn main(self) -> ExitCode {
         let command = Cli::parse().command;
+        // The output of `shrink` is a scenario.
+        let has_verdict = !matches!(command, Command::Shrink(_) | Command::Words);
         let done = self.validate().and_then(|()| match command {
             Command::Run(args) => run::main(&args, self.0),
             Command::Explain(args) => explain::main(&args, self.0),
@@ -102,7 +104,7 @@ impl Simulation {
         });
         done.unwrap_or_else(|error| {
             eprintln!("{error}");
-            ExitCode::FAILURE
+            if has_verdict { process::conclude(false) } else { ExitCode::FAILURE }
         })
     }
 

@@ -140,8 +140,9 @@ fn delayed_fault_does_not_extend_expectation_deadline() {
 #[test]
 fn invalid_scenario_is_rejected_with_file_and_line() {
     let folder = with_scenario("at 1 s: node 2 explodes");
-    let (has_passed, _, said) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
+    let (has_passed, verdict, said) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
     assert!(!has_passed && said.starts_with("it.txt: line 3: `node 2 explodes` is not understood"), "{said}");
+    assert_eq!(verdict, "FAIL\n");
 }
 
 #[test]
