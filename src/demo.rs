@@ -1,6 +1,6 @@
 //! `vestibule demo`: a cluster, a gateway and a relay in this process, with a showtime on sale.
 
-use crate::cli::{DemoArgs, Nodes, SecurityArgs, is_private};
+use crate::cli::{AdminArgs, DemoArgs, Nodes, SecurityArgs, VERSION, is_private};
 use crate::demo_details::{BRAND_COLOUR, add_details};
 use crate::demo_nodes::{Supervisor, node_directory};
 use crate::demo_room::create_room;
@@ -21,6 +21,7 @@ use std::time::{Duration, Instant};
 use tokio::net::TcpListener;
 use vestibule_client::{Client, Settings, Token, entropy_seed};
 use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, Mailbox, PrivateHostAllowlist, serve};
+use vestibule_raft::seams::{IdSource, SystemIds};
 
 const ORGANISATION: &str = "Demo House";
 /// Nodes get the first free ports from here on.
@@ -69,8 +70,12 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let defaults = GatewayConfig::default();
     let config =
         GatewayConfig { connections_max: open_files::connection_limit(None, defaults.connections_max)?, ..defaults };
+    let connect_as = |role| {
+        security::cluster(&nodes_at).inspect(|cluster| cluster.identify_as(role, SystemIds.draw() as u32, VERSION))
+    };
     // No rate limit by address, since a load test may run on this machine.
-    let gateway = gateway::connect(config, &nodes_at)?.with_sandbox(accounts)?.with_node_control(nodes.control());
+    let gateway = gateway::connect_with(connect_as("gateway")?, config, &nodes_at, &AdminArgs::default())?;
+    let gateway = gateway.with_sandbox(accounts)?.with_node_control(nodes.control());
     let gateway = if has_name {
         gateway.with_public_url(&url)?
     } else {
@@ -79,7 +84,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let gateway = args.sign_in.configure(gateway.with_drand(&[])?)?;
     let gateway = mailbox.iter().cloned().fold(gateway.with_webhook_hosts(hosts.clone()), Gateway::with_mailbox);
     let (origin, has_mailbox) = (args.public_url.given.as_ref().unwrap_or(&url), mailbox.is_some());
-    let relay = relay::RunningRelay::new(security::cluster(&nodes_at)?, origin, &args.relay, hosts, mailbox)?;
+    let relay = relay::RunningRelay::new(connect_as("relay")?, origin, &args.relay, hosts, mailbox)?;
     let (stop_relay, relay_stopped) = tokio::sync::oneshot::channel::<()>();
     let relaying = tokio::spawn(Arc::clone(&relay).run(relay_stopped.map(drop)));
     let (stop, stopped) = tokio::sync::oneshot::channel::<()>();

@@ -40,6 +40,14 @@ fn rush_on_the_demo_leaves_consistent_records() {
     let report = clean_report(rush.finish());
     assert_eq!(report["buyers"], 400, "{report}");
 
+    let node = line["nodes"][0]["grpc"].as_str().expect("an address");
+    eventually("`ctl status` lists the demo's gateway and relay", || {
+        let output = vestibule(&["ctl", "status", "--json", "--nodes", node]).output().expect("the binary runs");
+        let status: Value = serde_json::from_slice(&output.stdout).ok()?;
+        let is_listed = status["processes"].as_array()?.iter().map(|it| &it["role"]).eq(["gateway", "relay"]);
+        (is_listed && status["email"]["relayStopped"] == false).then_some(())
+    });
+
     demo.interrupt();
     assert!(demo.wait().success());
     assert!(!data.exists(), "a temporary directory is removed");
