@@ -295,7 +295,7 @@ pub enum StartError {
     /// Raft failed to start.
     #[error("{0}")]
     Raft(String),
-    /// No thread could be started.
+    /// A thread cannot be started, the disk has failed, or files cannot be closed.
     #[error("{0}")]
     Io(#[from] io::Error),
 }
