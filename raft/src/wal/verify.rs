@@ -184,7 +184,7 @@ impl LogVerifier<'_> {
         }
         let mut offset = SEGMENT_HEADER_LEN as usize;
         loop {
-            match self.verify_frame(bytes, offset, oldest) {
+            match self.verify_frame(bytes, offset, oldest, is_last.then_some(synced)) {
                 Ok(len) => offset += len,
                 Err(reason) => match find_later_frame(bytes, offset + 8, self.number) {
                     Some((at, sequence)) => {
@@ -202,18 +202,24 @@ impl LogVerifier<'_> {
 
     /// Checks what follows the last good frame of a segment.
     fn verify_segment_tail(&mut self, bytes: &Bytes, offset: usize, reason: &str, is_last: bool, synced: u64) {
-        let was_durable = is_last && self.next_sequence.is_some_and(|next| next < synced);
+        let was_durable = is_last && self.next_sequence.unwrap_or(1) < synced;
         if was_durable {
             self.report_damaged_records(bytes, offset, bytes.len());
             self.report_damage(offset, None, None, format!("{reason}, but a frame here had been synced"));
             return;
         }
         let rest = &bytes[offset.min(bytes.len())..];
+        let header = record::decode_frame_header(rest, self.number);
+        // An unfinished write explains neither a wrong frame number nor a frame that ends beyond the file.
+        let is_wrong = header.as_ref().is_some_and(|header| {
+            self.next_sequence.is_some_and(|due| due != header.sequence)
+                || header.body_len.saturating_add(FRAME_HEADER_LEN) > rest.len()
+        });
         // In earlier segments, a frame with a corrupt header is detected from the next segment's first frame number.
-        let is_begun = record::decode_frame_header(rest, self.number).is_some()
+        let is_begun = header.is_some()
             || is_last && record::is_broken_frame_header(rest, self.number, self.next_sequence.unwrap_or(1));
         if is_begun {
-            if is_last {
+            if is_last && !is_wrong {
                 let note = Finding::note(self.file.clone(), "an unfinished write, or damage to the last frame");
                 self.report.has_torn_tail = true;
                 self.report.add(Finding { offset: Some(offset as u64), ..note });
@@ -246,8 +252,15 @@ impl LogVerifier<'_> {
         }
     }
 
-    /// Checks one frame. Returns its length, or why it is not valid.
-    fn verify_frame(&mut self, bytes: &Bytes, offset: usize, oldest: u64) -> Result<usize, String> {
+    /// Checks one frame. Returns its length, or why it is not valid. In the last segment, `unsynced` is the first frame
+    /// that the manifest does not record as synced.
+    fn verify_frame(
+        &mut self,
+        bytes: &Bytes,
+        offset: usize,
+        oldest: u64,
+        unsynced: Option<u64>,
+    ) -> Result<usize, String> {
         let header = record::decode_frame_header(&bytes[offset.min(bytes.len())..], self.number)
             .ok_or_else(|| "there is no frame".to_owned())?;
         let start = offset + FRAME_HEADER_LEN;
@@ -255,11 +268,15 @@ impl LogVerifier<'_> {
         if end > bytes.len() {
             return Err("a frame is longer than its segment".to_owned());
         }
-        let mut records = Vec::new();
+        let (mut records, mut links) = (Vec::new(), BTreeMap::new());
         let mut at = start;
         for _ in 0..header.record_count {
             let (record, len, link) = record::decode_record(&bytes.slice(at..end)).map_err(|malformed| malformed.0)?;
-            records.push((at, record, link));
+            let stored = self.groups.get(&record.group).map_or((oldest == 1).then_some(0), |known| known.link);
+            let due = links.entry(record.group).or_insert(stored);
+            let is_linked = due.is_none_or(|due| due == record.link);
+            *due = is_linked.then_some(link);
+            records.push((at, record, link, is_linked));
             at += len;
         }
         if at != end {
@@ -270,18 +287,22 @@ impl LogVerifier<'_> {
         {
             self.report_damage(offset, None, None, format!("found frame {}, expected frame {due}", header.sequence));
         }
+        // In a recycled file, a sector that an unfinished write did not reach may still hold a whole old record.
+        if records.iter().any(|(.., is_linked)| !is_linked)
+            && unsynced.is_some_and(|unsynced| header.sequence >= unsynced)
+            && find_later_frame(bytes, offset + 8, self.number).is_none()
+        {
+            return Err("a record breaks the hash chain".to_owned());
+        }
         *self.next_sequence = Some(header.sequence + 1);
         self.report.frames += 1;
-        for (at, record, link) in records {
+        for (at, record, link, is_linked) in records {
             self.report.records += 1;
             if let RecordBody::Purge(upto) = &record.body {
                 let purged = self.report.purged.entry(record.group).or_default();
                 *purged = upto.index.max(*purged);
             }
-            let is_first = !self.groups.contains_key(&record.group);
             let known = self.groups.entry(record.group).or_default();
-            let due = known.link.or((is_first && oldest == 1).then_some(0));
-            let is_linked = due.is_none_or(|due| due == record.link);
             known.link = Some(link);
             let (index, due_index) = match &record.body {
                 RecordBody::Entry(position, _) => (Some(position.index), known.next_index.replace(position.index + 1)),
@@ -301,6 +322,7 @@ impl LogVerifier<'_> {
                 RecordBody::Purge(_) | RecordBody::Vote(_) => (None, None),
             };
             if !is_linked {
+                (known.link, known.next_index) = (None, None);
                 self.report_damage(at, Some(record.group), index, "the record breaks the hash chain");
             }
             if let (Some(index), Some(due)) = (index, due_index)
@@ -310,5 +332,93 @@ impl LogVerifier<'_> {
             }
         }
         Ok(end - offset)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::OpenError;
+    use super::super::tests::{GROUP, append, at, crash_image, end_of_frames, open, segment_files};
+    use super::*;
+    use tempfile::TempDir;
+
+    /// A log of three frames with one entry each.
+    struct Sample {
+        crashed: TempDir,
+        closed: TempDir,
+        /// The offset of each frame, and the end of the last.
+        starts: Vec<usize>,
+    }
+
+    async fn sample() -> Sample {
+        let closed = tempfile::tempdir().unwrap();
+        let (wal, _) = open(closed.path()).await.unwrap();
+        let mut starts = vec![SEGMENT_HEADER_LEN as usize];
+        for index in 0..3 {
+            append(&wal.group(GROUP), index..index + 1, 100).await;
+            starts.push(end_of_frames(&segment_files(closed.path())[0], 1));
+        }
+        let crashed = crash_image(closed.path());
+        wal.close().await;
+        Sample { crashed, closed, starts }
+    }
+
+    /// Changes every segment in a copy of the log, and checks that the verifier and recovery agree about damage.
+    async fn verify_changed(log: &TempDir, is_damaged: bool, change: impl Fn(&mut Vec<u8>)) -> Report {
+        let copy = crash_image(log.path());
+        for file in segment_files(copy.path()) {
+            let mut bytes = std::fs::read(&file).unwrap();
+            change(&mut bytes);
+            std::fs::write(file, bytes).unwrap();
+        }
+        let mut report = Report::default();
+        verify(copy.path(), None, &mut report).unwrap();
+        assert_eq!(report.findings.iter().any(|finding| finding.is_damage), is_damaged, "{report:?}");
+        assert_eq!(report.has_torn_tail, !is_damaged, "{report:?}");
+        match open(copy.path()).await.map(|(_, recovery)| recovery.trimmed) {
+            Ok(Some(_)) if !is_damaged => {}
+            Err(OpenError::Damaged { .. }) if is_damaged => {}
+            other => panic!("recovery disagrees: {other:?}"),
+        }
+        report
+    }
+
+    #[tokio::test]
+    async fn stale_record_is_damage_unless_its_frame_may_be_torn() {
+        let Sample { crashed, closed, starts } = sample().await;
+        for (log, frame, is_damaged) in [(&crashed, 2, false), (&crashed, 1, true), (&closed, 2, true)] {
+            let (first, stale) = (starts[0] + FRAME_HEADER_LEN..starts[1], starts[frame] + FRAME_HEADER_LEN);
+            let report = verify_changed(log, is_damaged, |bytes| bytes.copy_within(first.clone(), stale)).await;
+            let place = if is_damaged { (stale, Some(GROUP)) } else { (starts[frame], None) };
+            for finding in &report.findings {
+                assert_eq!((finding.offset, finding.group), (Some(place.0 as u64), place.1), "{report:?}");
+            }
+        }
+    }
+
+    #[tokio::test]
+    async fn file_that_ends_inside_unsynced_frame_is_damage() {
+        let Sample { crashed, starts, .. } = sample().await;
+        verify_changed(&crashed, true, |bytes| bytes.truncate(starts[3] - 8)).await;
+    }
+
+    #[tokio::test]
+    async fn incomplete_frame_with_wrong_number_is_damage() {
+        let Sample { crashed, starts, .. } = sample().await;
+        let change = |bytes: &mut Vec<u8>| bytes.copy_within(starts[0]..starts[0] + FRAME_HEADER_LEN + 8, starts[3]);
+        verify_changed(&crashed, true, change).await;
+    }
+
+    #[tokio::test]
+    async fn purged_log_that_lost_all_frames_is_damage() {
+        let dir = tempfile::tempdir().unwrap();
+        let (wal, _) = open(dir.path()).await.unwrap();
+        for start in (0..1000).step_by(20) {
+            append(&wal.group(GROUP), start..start + 20, 500).await;
+            wal.group(GROUP).purge(at(start)).await.unwrap();
+        }
+        wal.close().await;
+        assert!(!dir.path().join(segment::segment_name(1)).exists());
+        verify_changed(&dir, true, |bytes| bytes[SEGMENT_HEADER_LEN as usize..].fill(0)).await;
     }
 }
