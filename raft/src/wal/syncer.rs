@@ -338,7 +338,8 @@ impl Syncer {
     async fn drop_segments(&mut self) -> io::Result<()> {
         let Some(current) = self.head.segment.as_ref().map(|segment| segment.number) else { return Ok(()) };
         let Some(first) = lock(&self.shared.segments).keys().next().copied() else { return Ok(()) };
-        if first == current {
+        // Until the current segment has its first frame, only older segments hold the votes and purge points.
+        if first == current || self.head.offset == SEGMENT_HEADER_LEN {
             return Ok(());
         }
         let needed = self.head.extents.first_needed(first, &self.head.written).unwrap_or(current).min(current);

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use std::path::Path;
 
-const OWNER: Owner = Owner { cluster: 7, node: 1, incarnation: 77 };
+pub(super) const OWNER: Owner = Owner { cluster: 7, node: 1, incarnation: 77 };
 pub(super) const GROUP: GroupId = GroupId(3);
 
 fn small_config() -> WalConfig {
@@ -146,6 +146,27 @@ async fn truncated_and_purged_entries_stay_gone_and_segments_are_reused() {
     assert_eq!(read_all(&log).await, expected);
     assert_eq!(expected.first().map(|entry| entry.0.index), Some(1851));
     assert_eq!(expected[1990 - 1851], (at(1990), body(1990, 20)));
+}
+
+#[tokio::test]
+async fn segments_are_kept_while_the_newest_has_no_frame() {
+    let dir = tempfile::tempdir().expect("a temporary directory");
+    let (wal, _) = open(dir.path()).await.expect("an empty directory is a log");
+    append(&wal.group(GROUP), 0..5, 100).await;
+    wal.group(GROUP).purge(at(4)).await.expect("the log purges");
+    wal.close().await;
+    // Simulate a crash between starting a segment and writing its first frame.
+    let disk = StdDisk::open(dir.path()).expect("the directory can be opened");
+    segment::create_segment(&disk, 2, OWNER, small_config().segment_len).await.expect("the disk works");
+    let mut manifest = manifest::Manifest::open(&disk, OWNER).await.expect("the manifest is valid");
+    manifest.set(manifest::Extent { newest: 2, ..manifest.extent }).await.expect("the disk works");
+    drop((manifest, disk));
+
+    let (wal, _) = open(dir.path()).await.expect("an empty segment is no damage");
+    append(&wal.group(GROUP), 5..5, 100).await;
+    wal.close().await;
+    let (wal, _) = open(dir.path()).await.expect("the log opens again");
+    assert_eq!(wal.group(GROUP).purged(), Some(at(4)));
 }
 
 #[tokio::test]
