@@ -1,7 +1,7 @@
 //! Finds all damage in the files of a log.
 //!
 //! Opening a log stops at the first error. This applies the same rules, continues after each error, and changes
-//! nothing.
+//! nothing. Unlike recovery, it does not compare a group's purge and commit points with the entries in its log.
 
 use super::manifest::{Extent, MANIFEST_NAME, Slots, find_torn_tail};
 use super::peer_positions::{self, PEER_POSITIONS_FILE};
@@ -46,14 +46,14 @@ struct LogVerifier<'a> {
 pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report) -> io::Result<LogSummary> {
     let manifest_path = directory.join(MANIFEST_NAME);
     let bytes = match std::fs::read(&manifest_path) {
-        Ok(bytes) => bytes,
+        Ok(bytes) => Some(bytes),
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
             report.add(Finding::damage(wal_file_path(MANIFEST_NAME), "the manifest of the log is missing"));
-            Vec::new()
+            None
         }
         Err(error) => return Err(error),
     };
-    let owner = owner.or_else(|| owner_of(&bytes));
+    let owner = owner.or_else(|| owner_of(bytes.as_ref()?));
     let Some(owner) = owner else {
         report.add(Finding::damage(
             wal_file_path(MANIFEST_NAME),
@@ -61,7 +61,7 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
         ));
         return Ok(LogSummary::default());
     };
-    let extent = verify_manifest(&bytes, owner, report);
+    let extent = bytes.and_then(|bytes| verify_manifest(&bytes, owner, report));
     verify_peer_positions(directory, owner, report)?;
     let mut numbers = Vec::new();
     for entry in std::fs::read_dir(directory)? {
@@ -133,9 +133,6 @@ fn describe(bad: BadStamp, owner: Owner) -> String {
 }
 
 fn verify_manifest(bytes: &[u8], owner: Owner, report: &mut Report) -> Option<Extent> {
-    if bytes.is_empty() {
-        return None;
-    }
     let slots = Slots::decode(bytes, owner);
     for (slot, offset) in slots.0.iter().zip([0, super::manifest::SLOT_LEN]) {
         if let Err(bad) = slot {
@@ -202,7 +199,9 @@ impl LogVerifier<'_> {
 
     /// Checks what follows the last good frame of a segment.
     fn verify_segment_tail(&mut self, bytes: &Bytes, offset: usize, reason: &str, is_last: bool, synced: u64) {
-        let was_durable = is_last && self.next_sequence.unwrap_or(1) < synced;
+        // The next number is unknown after damage, and in a purged log in which no frame was found.
+        let is_intact = !self.report.findings.iter().any(|finding| finding.is_damage);
+        let was_durable = is_last && self.next_sequence.or(is_intact.then_some(1)).is_some_and(|next| next < synced);
         if was_durable {
             self.report_damaged_records(bytes, offset, bytes.len());
             self.report_damage(offset, None, None, format!("{reason}, but a frame here had been synced"));
@@ -338,7 +337,7 @@ impl LogVerifier<'_> {
 #[cfg(test)]
 mod tests {
     use super::super::OpenError;
-    use super::super::tests::{GROUP, append, at, crash_image, end_of_frames, open, segment_files};
+    use super::super::tests::{GROUP, OWNER, append, at, crash_image, end_of_frames, open, segment_files};
     use super::*;
     use tempfile::TempDir;
 
@@ -407,6 +406,15 @@ mod tests {
         let Sample { crashed, starts, .. } = sample().await;
         let change = |bytes: &mut Vec<u8>| bytes.copy_within(starts[0]..starts[0] + FRAME_HEADER_LEN + 8, starts[3]);
         verify_changed(&crashed, true, change).await;
+    }
+
+    #[tokio::test]
+    async fn empty_manifest_is_damage() {
+        let log = sample().await.closed;
+        std::fs::write(log.path().join(MANIFEST_NAME), "").unwrap();
+        let mut report = Report::default();
+        verify(log.path(), Some(OWNER), &mut report).unwrap();
+        assert!(report.findings.iter().any(|it| it.is_damage && it.file == "wal/manifest"), "{report:?}");
     }
 
     #[tokio::test]
