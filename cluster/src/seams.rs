@@ -17,7 +17,7 @@ pub trait Clock: Send + Sync + 'static {
     fn now(&self) -> Timestamp;
 
     /// Whether a jump of this clock is an error. A node then stops using the clock, even if all other clocks jumped
-    /// too.
+    /// too, and a gateway ignores the jump until it has compared its clock with those of the nodes.
     fn is_steady(&self) -> bool {
         false
     }

@@ -12,7 +12,8 @@ use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 
-/// The range of a gateway's clock skew. Two gateways can differ by twice the maximum, and tokens tolerate one minute.
+/// The size of one step of a gateway's clock. A gateway follows its own clock until it first measures the skew. Tokens
+/// tolerate one minute, so it takes several overlapping steps to exceed that.
 const GATEWAY_CLOCK_MS: RangeInclusive<u64> = 2_000..=20_000;
 
 /// The randomness of one fault. It depends only on the seed, the kind and the time, with one stream per parameter. A

@@ -1,6 +1,7 @@
 //! Health and readiness checks, node reachability and clock skew detection.
 
 use super::service::OperationsService;
+use crate::common::clock::CLOCK_SKEW_MAX_MS;
 use crate::common::error::ServiceError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
@@ -14,8 +15,6 @@ use vestibule_engine::{DirectoryQuery, Timestamp};
 const READY_TIMEOUT: Duration = Duration::from_millis(800);
 /// How often the clock is compared with those of the nodes.
 const CLOCK_CHECK_INTERVAL: Duration = Duration::from_secs(1);
-/// The tolerated skew from the median of the nodes' clocks.
-const CLOCK_SKEW_MAX_MS: u64 = 1_000;
 
 impl OperationsService {
     /// Checks that the token keys are loaded and the directory has a leader and a quorum. Returns the unreachable
