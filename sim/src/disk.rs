@@ -21,6 +21,7 @@ use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{RngCore, SeedableRng};
 use std::collections::BTreeMap;
 use std::io;
+use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use vestibule_raft::seams::{Disk, DiskFile};
@@ -31,6 +32,8 @@ const SEGMENT_STAMP_LEN: usize = 56;
 /// all frames below the watermark are synced.
 const FRAME_NUMBER_AT: usize = 16;
 const MANIFEST_SYNCED_AT: [usize; 2] = [72, 4096 + 72];
+/// The offsets of the run history after each manifest slot.
+const RUN_HISTORIES: [Range<usize>; 2] = [80..512, 4096 + 80..4096 + 512];
 /// The lengths of frame and record headers, the offset of a record's kind in its header, and the kinds that truncate
 /// and purge a log.
 const FRAME_HEADER_LEN: usize = 32;
@@ -324,7 +327,8 @@ impl SimDisk {
         Some((name, offset))
     }
 
-    /// Flips one bit in a used byte of the manifest. Returns the offset.
+    /// Flips one bit in a used byte of the manifest. Returns the offset. The run histories are left out: they have most
+    /// of the used bytes, but recovery does not depend on them.
     pub fn rot_manifest(&self) -> Option<usize> {
         const NAME: &str = "manifest";
         let (offset, mask) = {
@@ -332,7 +336,8 @@ impl SimDisk {
             let inner = &mut *guard;
             let file = inner.names.get(NAME)?;
             let durable = &inner.files[file].durable;
-            let said: Vec<usize> = (0..durable.len()).filter(|at| durable[*at] != 0).collect();
+            let is_history = |at: &usize| RUN_HISTORIES.iter().any(|history| history.contains(at));
+            let said: Vec<usize> = (0..durable.len()).filter(|at| durable[*at] != 0 && !is_history(at)).collect();
             let offset = *said.get(inner.random.next_u32() as usize % said.len().max(1))?;
             (offset, 1 << (inner.random.next_u32() % 8))
         };

@@ -157,7 +157,7 @@ impl Heartbeats {
         self.clock_watch.record_sample(node, ahead_ms);
         if let (Some(incarnation), Some(age)) = (self.peers.roster().registered_incarnation(node), answer.age) {
             // Ignore the error: a rolled-back peer detects the rollback from this call and stops itself.
-            let _ = self.peers.rollback_detector().record_peer_age(node, incarnation, age.into());
+            let _ = self.peers.rollback_detector().record_peer_age(node, incarnation, age.into(), None);
         }
         if let Some(known) = answer.known {
             self.peers.rollback_detector().check_known(known);

@@ -149,7 +149,9 @@ impl Node {
         config.check_for(options.name.as_deref())?;
         let raft_config = config.raft_config()?;
         let owner = seams.owner;
-        let (wal, recovery) = Wal::open(seams.disk, owner, config.wal.clone(), &*seams.spawner).await?;
+        let run = seams.clock.now().0;
+        let (wal, recovery) =
+            Wal::open_for_run(seams.disk, owner, config.wal.clone(), &*seams.spawner, Some(run)).await?;
         let instruments = Arc::new(Instruments::default());
         let store = Arc::new(TimedStore { store: seams.store, instruments: instruments.clone() });
         let (checkpoints, task) = Checkpoints::new(store, owner, config.checkpoint_interval);
@@ -166,7 +168,7 @@ impl Node {
         );
         // RPCs must time out before an election starts, which takes the lease plus the election timeout.
         let deadline = config.timing.election_max.mul_f64(0.8);
-        let ages = Arc::new(RollbackDetector::new(roster.clone(), wal.clone(), seams.clock.now()));
+        let ages = Arc::new(RollbackDetector::new(roster.clone(), wal.clone(), run));
         let connector = seams.connector.clone();
         let peers = Peers::new(&config.cluster, &config.address, roster.clone(), ages, connector, deadline)
             .map_err(|error| StartError::Config(error.to_string()))?;

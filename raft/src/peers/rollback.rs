@@ -16,22 +16,27 @@
 //!                                 ◀──────  calls say "150 is known": node 3 stops itself
 //! ```
 //!
+//! An old copy also writes frames, and may restart before it reaches a peer or has saved the refusal. It can then start
+//! with as many frames as its peers know of. So a node also stores its last runs ([`RunHistory`]) and sends them in
+//! each call. Both sides check the run and the frame that the peer knows against that history.
+//!
 //! Within one run calls can overtake each other, so a lower number means nothing there. A late call from an earlier run
 //! is refused, which does no harm.
 
 use crate::peers::roster::Roster;
 use crate::stop::Stop;
 use crate::types::NodeId;
-use crate::wal::{PeerPosition, Wal};
+use crate::wal::{PeerPosition, RunHistory, Wal};
 use std::sync::Arc;
 use std::time::Duration;
 use tonic::Request;
-use tonic::metadata::MetadataMap;
-use vestibule_engine::Timestamp;
+use tonic::metadata::{AsciiMetadataValue, MetadataMap};
 use vestibule_proto::v1;
 
 /// Metadata of every call between nodes: the caller's run id, and its last frame number both at startup and now.
 const FROM_AGE_KEY: &str = "vestibule-from-age";
+/// Metadata of every call between nodes: the caller's run history.
+const FROM_RUNS_KEY: &str = "vestibule-from-runs";
 /// Metadata of calls between nodes: the incarnation, run and last frame that the caller knows of the callee.
 const TO_AGE_KEY: &str = "vestibule-to-age";
 /// Part of the error that a node with older data gets from others.
@@ -70,6 +75,8 @@ pub(crate) struct RollbackDetector {
     /// The last frame on disk at startup. 0 if a rollback was detected earlier, since writing more frames does not undo
     /// it.
     frames_at_startup: u64,
+    /// The run history as a metadata value.
+    runs: AsciiMetadataValue,
 }
 
 /// The numbers in a metadata value.
@@ -78,16 +85,23 @@ fn parse_numbers<const COUNT: usize>(metadata: &MetadataMap, key: &str) -> Optio
     numbers.collect::<Option<Vec<u128>>>()?.try_into().ok()
 }
 
+fn parse_runs(value: &AsciiMetadataValue) -> Option<RunHistory> {
+    let words = value.to_str().ok()?.split('-').map(|word| word.parse().ok());
+    Some(RunHistory::from_words(&words.collect::<Option<Vec<u64>>>()?))
+}
+
 fn to_u64(number: u128) -> u64 {
     u64::try_from(number).unwrap_or(u64::MAX)
 }
 
 impl RollbackDetector {
-    /// Creates the detector for a node that started at `now`.
-    pub(crate) fn new(roster: Arc<Roster>, wal: Wal, now: Timestamp) -> Self {
+    /// Creates the detector for a node that has opened its log for `run`.
+    pub(crate) fn new(roster: Arc<Roster>, wal: Wal, run: u64) -> Self {
         let is_older = wal.peer_positions().borrow().contains_key(&roster.own_id());
         let opened = if is_older { 0 } else { wal.frames_at_open() };
-        Self { roster, wal, run: now.0, frames_at_startup: opened }
+        let words: Vec<String> = wal.runs().words().map(|word| word.to_string()).collect();
+        let runs = words.join("-").parse().expect("digits are valid gRPC metadata");
+        Self { roster, wal, run, frames_at_startup: opened, runs }
     }
 
     /// The age of this node's data.
@@ -105,6 +119,7 @@ impl RollbackDetector {
         if let Some(PeerPosition { incarnation, run, frames }) = self.wal.peer_positions().borrow().get(&to) {
             insert(TO_AGE_KEY, format!("{incarnation}-{run}-{frames}"));
         }
+        request.metadata_mut().insert(FROM_RUNS_KEY, self.runs.clone());
     }
 
     /// Checks the ages that a caller reports for both nodes. `Err` identifies the rolled-back node, and is returned to
@@ -124,7 +139,7 @@ impl RollbackDetector {
         match parse_numbers(metadata, FROM_AGE_KEY) {
             Some([run, opened, frames]) => {
                 let age = Age { run: to_u64(run), frames_at_startup: to_u64(opened), frames: to_u64(frames) };
-                self.record_peer_age(from, incarnation, age).map_err(RolledBack::Caller)
+                self.record_peer_age(from, incarnation, age, metadata.get(FROM_RUNS_KEY)).map_err(RolledBack::Caller)
             }
             None => Ok(()),
         }
@@ -141,29 +156,40 @@ impl RollbackDetector {
         let _ = self.check_own(self.roster.incarnation(), known.run, known.frames);
     }
 
-    /// Fails if another node knows of a later frame of this incarnation than this node has.
+    /// Fails if another node knows of a frame of this incarnation that this node lacks.
     fn check_own(&self, incarnation: u128, run: u64, frames: u64) -> Result<(), String> {
         // This can happen within one run too: a virtual machine can be rolled back together with its memory.
         let last = if run == self.run { self.wal.frames() } else { self.frames_at_startup };
-        let is_known = incarnation != self.roster.incarnation() || frames <= last;
-        if is_known {
+        let reason = if incarnation != self.roster.incarnation() {
             return Ok(());
-        }
-        let reason = rollback_error(self.roster.own_id(), last, frames);
+        } else if frames > last {
+            short_log_error(self.roster.own_id(), last, frames)
+        } else if self.wal.runs().lacks(run, frames) {
+            missing_frame_error(self.roster.own_id(), frames)
+        } else {
+            return Ok(());
+        };
         self.record_own_rollback();
         self.roster.expel_self(crate::expulsion::Expulsion::WrongData, reason.clone());
         Err(reason)
     }
 
-    /// Persists that this node was rolled back, as a record about itself. Otherwise repeated restarts would eventually
-    /// raise its frame count enough to hide the rollback.
+    /// Persists that this node was rolled back, as a record about itself. The run history is bounded, so enough
+    /// restarts would otherwise hide the rollback.
     fn record_own_rollback(&self) {
         let own = PeerPosition { incarnation: self.roster.incarnation(), run: self.run, frames: self.wal.frames() };
         self.wal.peer_positions().send_if_modified(|seen| seen.insert(self.roster.own_id(), own).is_none());
     }
 
-    /// Records the age of a node's data. Fails if the data was rolled back.
-    pub(crate) fn record_peer_age(&self, node: NodeId, incarnation: u128, age: Age) -> Result<(), String> {
+    /// Records the age of a node's data. Fails if the data was rolled back. Older versions send no `runs`, and neither
+    /// does a response: its sender has already checked its history against the call.
+    pub(crate) fn record_peer_age(
+        &self,
+        node: NodeId,
+        incarnation: u128,
+        age: Age,
+        runs: Option<&AsciiMetadataValue>,
+    ) -> Result<(), String> {
         let mut noted = Ok(());
         self.wal.peer_positions().send_if_modified(|seen| {
             let now = PeerPosition { incarnation, run: age.run, frames: age.frames };
@@ -171,7 +197,11 @@ impl RollbackDetector {
             let is_news = match known {
                 Some(known) if known.run == age.run => age.frames > known.frames,
                 Some(known) if age.frames_at_startup < known.frames => {
-                    noted = Err(rollback_error(node, age.frames_at_startup, known.frames));
+                    noted = Err(short_log_error(node, age.frames_at_startup, known.frames));
+                    false
+                }
+                Some(known) if runs.and_then(parse_runs).is_some_and(|runs| runs.lacks(known.run, known.frames)) => {
+                    noted = Err(missing_frame_error(node, known.frames));
                     false
                 }
                 _ => true,
@@ -218,12 +248,19 @@ pub(crate) enum RolledBack {
     Caller(String),
 }
 
-fn rollback_error(node: NodeId, last: u64, known: u64) -> String {
+fn short_log_error(node: NodeId, last: u64, known: u64) -> String {
+    rollback_error(node, &format!("its log ends at frame {last}, but previously reached frame {known}"))
+}
+
+fn missing_frame_error(node: NodeId, known: u64) -> String {
+    rollback_error(node, &format!("an earlier run wrote frame {known}, but its log has no such frame from that run"))
+}
+
+fn rollback_error(node: NodeId, evidence: &str) -> String {
     format!(
-        "the data of node {node} {ROLLBACK_MESSAGE}: its log ends at frame {last}, but previously reached frame \
-         {known}; an old copy was restored, or the machine was rolled back. Restore its newest data, or \
-         remove the directory and let the node join under a new id (if all nodes were restored together, \
-         stop them and run `vestibule ctl accept-data` on each data directory)"
+        "the data of node {node} {ROLLBACK_MESSAGE}: {evidence}; an old copy was restored, or the machine was rolled \
+         back. Restore its newest data, or remove the directory and let the node join under a new id (if all nodes \
+         were restored together, stop them and run `vestibule ctl accept-data` on each data directory)"
     )
 }
 
@@ -236,14 +273,15 @@ mod tests {
     use std::collections::BTreeMap;
     use std::path::Path;
 
-    async fn open(path: &Path, now: u64) -> (RollbackDetector, DataDir) {
+    async fn open(path: &Path, run: u64) -> (RollbackDetector, DataDir) {
         let data = DataDir::open(path, "north", 1, &SystemIds).expect("a data directory");
         let config = WalConfig { segment_len: 1 << 20, ballast_len: 0, ..WalConfig::default() };
         let disk = data.wal_disk().expect("a disk");
-        let (wal, _) = Wal::open(disk, data.owner(), config, &ThreadSpawner).await.expect("the log opens");
+        let (wal, _) =
+            Wal::open_for_run(disk, data.owner(), config, &ThreadSpawner, Some(run)).await.expect("the log opens");
         wal.write_empty_frame().await.expect("the disk is good");
         let roster = Arc::new(Roster::new(1, data.incarnation(), &BTreeMap::new()));
-        (RollbackDetector::new(roster, wal, Timestamp(now)), data)
+        (RollbackDetector::new(roster, wal, run), data)
     }
 
     const fn age(run: u64, opened: u64, frames: u64) -> Age {
@@ -254,28 +292,72 @@ mod tests {
     async fn rolled_back_peer_is_rejected_across_restarts() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (detector, data) = open(directory.path(), 1).await;
-        assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 150)), Ok(()));
+        assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 150), None), Ok(()));
         assert_eq!(
-            detector.record_peer_age(3, 30, age(7, 100, 120)),
+            detector.record_peer_age(3, 30, age(7, 100, 120), None),
             Ok(()),
             "calls of one run may arrive out of order"
         );
-        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "a restarted peer is accepted");
-        let refused =
-            detector.record_peer_age(3, 30, age(7, 100, 150)).expect_err("a late call from an earlier run is refused");
+        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151), None), Ok(()), "a restarted peer is accepted");
+        let refused = detector
+            .record_peer_age(3, 30, age(7, 100, 150), None)
+            .expect_err("a late call from an earlier run is refused");
         assert!(refused.contains("node 3") && refused.contains("frame 151"), "{refused}");
-        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 152)), Ok(()), "the late call changes nothing");
+        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 152), None), Ok(()), "the late call changes nothing");
         detector.wal.close().await;
         drop((detector, data));
 
         let (detector, _data) = open(directory.path(), 2).await;
-        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "the current run is still accepted");
+        assert_eq!(
+            detector.record_peer_age(3, 30, age(8, 150, 151), None),
+            Ok(()),
+            "the current run is still accepted"
+        );
         assert!(
-            detector.record_peer_age(3, 30, age(9, 151, 160)).is_err(),
+            detector.record_peer_age(3, 30, age(9, 151, 160), None).is_err(),
             "a rollback is detected despite later writes"
         );
-        assert_eq!(detector.record_peer_age(3, 31, age(10, 0, 1)), Ok(()), "a new incarnation is accepted");
+        assert_eq!(detector.record_peer_age(3, 31, age(10, 0, 1), None), Ok(()), "a new incarnation is accepted");
         detector.wal.close().await;
+    }
+
+    /// Runs a node once for each id, and leaves the last run open. Every run writes one frame.
+    async fn restart(path: &Path, earlier: &[u64], run: u64) -> (RollbackDetector, DataDir) {
+        for run in earlier {
+            open(path, *run).await.0.wal.close().await;
+        }
+        open(path, run).await
+    }
+
+    #[tokio::test]
+    async fn restarts_do_not_hide_a_rollback_from_the_node() {
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let (detector, data) = restart(directory.path(), &[11, 13, 14], 15).await;
+        assert_eq!(detector.check_own(data.incarnation(), 13, 2), Ok(()), "run 13 wrote frame 2");
+        for (run, frame) in [(11, 2), (12, 2)] {
+            let reason = detector.check_own(data.incarnation(), run, frame).expect_err("that frame is lost");
+            assert!(reason.contains("older than it was: an earlier run wrote frame 2"), "{reason}");
+        }
+        detector.wal.close().await;
+    }
+
+    #[tokio::test]
+    async fn restarts_do_not_hide_a_rollback_from_a_callee() {
+        let directories = [(); 2].map(|()| tempfile::tempdir().expect("a temporary directory"));
+        let (caller, _data) = restart(directories[0].path(), &[11, 13, 14], 15).await;
+        let (callee, _data) = open(directories[1].path(), 1).await;
+        let mut request = Request::new(());
+        caller.add_metadata(2, &mut request);
+        // The callee knows frame 2, from another run in each case.
+        for (node, run, is_accepted) in [(3, 11, false), (4, 12, false), (5, 13, true)] {
+            assert_eq!(callee.record_peer_age(node, 30, age(run, 1, 2), None), Ok(()));
+            let checked = callee.check_metadata(node, 30, request.metadata());
+            assert_eq!(checked.is_ok(), is_accepted, "run {run}: {checked:?}");
+        }
+        request.metadata_mut().remove(FROM_RUNS_KEY);
+        assert_eq!(callee.check_metadata(3, 30, request.metadata()), Ok(()), "an older version sends no history");
+        caller.wal.close().await;
+        callee.wal.close().await;
     }
 
     #[tokio::test(start_paused = true)]

@@ -2,7 +2,8 @@
 //!
 //! A log without its first or last segments looks complete, because the other segments do not show that they existed.
 //! So a small file names the first and the last segment, and a frame up to which the log was synced. It has two slots,
-//! written in turn and each in its own sector, so that one is always valid.
+//! written in turn and each in its own sector, so that one is always valid. Each slot is followed by the
+//! [run history](super::run_history).
 //!
 //! ```text
 //! begin segment n   file n made, with header, durable ─▶ manifest says n ─▶ first frame of n
@@ -13,6 +14,7 @@
 //! at the beginning. They are removed on opening. A crash never leaves a segment missing.
 
 use super::error::OpenError;
+use super::run_history::{RUN_HISTORY_LEN, RunHistory};
 use super::stamp::{self, BadStamp, Owner};
 use crate::seams::{Disk, DiskFile};
 use std::io;
@@ -24,6 +26,9 @@ const MAGIC: [u8; 8] = *b"VSTBWALM";
 const WORDS: usize = 4;
 /// A slot has a page of its own.
 pub(super) const SLOT_LEN: u64 = 4096;
+/// The offset of the run history from the start of its slot.
+const RUN_HISTORY_AT: u64 = stamp::stamp_len(WORDS) as u64;
+const _: () = assert!(RUN_HISTORY_AT as usize + RUN_HISTORY_LEN <= 512, "a slot and its history share a sector");
 /// Length of the file.
 pub(crate) const MANIFEST_LEN: u64 = 2 * SLOT_LEN;
 pub(super) const TORN_TAIL_MAGIC: [u8; 8] = *b"VSTBWCUT";
@@ -54,6 +59,8 @@ pub(crate) struct Manifest {
     pub(crate) extent: Extent,
     /// The frame that was truncated, if any: see [`super::torn_tail`].
     pub(super) torn_frame: Option<u64>,
+    /// Stored with every new extent.
+    pub(super) runs: RunHistory,
 }
 
 /// Both slots of the file, valid or not.
@@ -93,6 +100,12 @@ pub(super) fn find_torn_tail(manifest: &[u8], owner: Owner) -> Option<u64> {
     }
 }
 
+/// The run history that was written with the slot of this generation. Empty if an older version wrote that slot.
+pub(super) fn read_run_history(manifest: &[u8], owner: Owner, generation: u64) -> Result<RunHistory, BadStamp> {
+    let at = usize::try_from(generation % 2 * SLOT_LEN + RUN_HISTORY_AT).unwrap_or(usize::MAX);
+    RunHistory::decode(manifest.get(at..).unwrap_or_default(), owner, generation)
+}
+
 impl Manifest {
     /// Creates the manifest of an empty log.
     pub(crate) async fn create(disk: &dyn Disk, owner: Owner) -> io::Result<Self> {
@@ -100,7 +113,8 @@ impl Manifest {
             disk.remove(DRAFT_NAME).await?;
         }
         let file = disk.create(DRAFT_NAME, MANIFEST_LEN).await?;
-        let mut manifest = Self { file, owner, generation: 0, extent: Extent::EMPTY, torn_frame: None };
+        let mut manifest =
+            Self { file, owner, generation: 0, extent: Extent::EMPTY, torn_frame: None, runs: RunHistory::default() };
         manifest.set(Extent::EMPTY).await?;
         manifest.set(Extent::EMPTY).await?;
         disk.rename(DRAFT_NAME, MANIFEST_NAME).await?;
@@ -125,14 +139,23 @@ impl Manifest {
         let (generation, extent) = slots
             .newest()
             .map_err(|bad| OpenError::from_bad_header(bad, MANIFEST_NAME, owner, "neither of its slots is valid"))?;
-        Ok(Self { file, owner, generation, extent, torn_frame: find_torn_tail(&bytes, owner) })
+        // A damaged slot may have been the newer one, with a run that the other slot's history lacks.
+        let runs = slots.0.iter().all(Result::is_ok).then(|| read_run_history(&bytes, owner, generation).ok());
+        let runs = runs.flatten().unwrap_or_else(|| {
+            tracing::warn!(
+                event = "run_history_lost",
+                "the history of this node's runs is lost: the manifest is damaged"
+            );
+            RunHistory::default()
+        });
+        Ok(Self { file, owner, generation, extent, torn_frame: find_torn_tail(&bytes, owner), runs })
     }
 
     /// Writes a new extent. Returns once it is durable.
     pub(crate) async fn set(&mut self, extent: Extent) -> io::Result<()> {
         let generation = self.generation + 1;
         let words = [generation, extent.oldest, extent.newest, extent.synced];
-        let slot = stamp::encode(MAGIC, self.owner, &words);
+        let slot = [stamp::encode(MAGIC, self.owner, &words), self.runs.encode(self.owner, generation)].concat();
         self.file.write_at(generation % 2 * SLOT_LEN, &slot).await?;
         self.file.sync_data().await?;
         self.generation = generation;

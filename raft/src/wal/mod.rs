@@ -15,6 +15,7 @@
 //! purge are copied to the end of the log, so that they do not keep old segments. A manifest lists the segments.
 
 mod cold_reader;
+mod config;
 mod error;
 mod group_log;
 mod manifest;
@@ -23,6 +24,7 @@ mod peer_positions;
 mod record;
 mod recover;
 mod resident;
+mod run_history;
 mod segment;
 mod space;
 mod stamp;
@@ -33,12 +35,14 @@ mod torn_tail;
 #[expect(clippy::disallowed_methods, reason = "it reads the files of a node that does not run")]
 mod verify;
 
+pub use config::WalConfig;
 pub use error::OpenError;
 pub(crate) use manifest::MANIFEST_NAME;
 pub use move_up::MovedUp;
 pub(crate) use peer_positions::{PeerPosition, PeerPositions};
 pub use record::{Ballot, EntryBody};
 pub use recover::RecoveryReport;
+pub(crate) use run_history::RunHistory;
 pub use stamp::Owner;
 pub(crate) use stamp::{BadStamp, decode as decode_stamp, encode as encode_stamp};
 pub use torn_tail::accept;
@@ -60,50 +64,6 @@ use tokio::time::Instant;
 use vestibule_engine::GroupId;
 use vestibule_sync::distribution::Distribution;
 use vestibule_sync::hand_off::HandOff;
-
-/// Size limits of the write-ahead log.
-#[derive(Debug, Clone)]
-pub struct WalConfig {
-    /// Bytes of a segment file. Bounds the largest entry, see [`WalConfig::entry_len_max`].
-    pub segment_len: u64,
-    /// The size of the in-memory cache of written entries, in bytes, shared by all groups.
-    pub resident_bytes_max: usize,
-    /// The maximum number of bytes that may wait for the syncer. Beyond that, callers wait.
-    pub queue_bytes_max: usize,
-    /// No more writes are added to a frame once it reaches this size.
-    pub frame_bytes_max: usize,
-    /// The size of the ballast file, which is deleted to free space when the disk is full; 0 disables it. The disk
-    /// counts as full when free space drops below this size, and recovers at three times this size.
-    pub ballast_len: u64,
-}
-
-impl Default for WalConfig {
-    fn default() -> Self {
-        Self {
-            // An idle node has two segments and the ballast: 64 MiB. The largest entry is then 8 MiB; a venue of
-            // 100,000 seats needs 3 MiB. Starting a segment costs four syncs, about 2 ms here: 1 % of the time when
-            // writing 100 MB/s.
-            segment_len: 16 << 20,
-            resident_bytes_max: 64 << 20,
-            queue_bytes_max: 64 << 20,
-            frame_bytes_max: 4 << 20,
-            ballast_len: 32 << 20,
-        }
-    }
-}
-
-impl WalConfig {
-    /// The largest entry that the log accepts, in bytes: half a segment.
-    pub fn entry_len_max(&self) -> usize {
-        usize::try_from(self.segment_len / 2).unwrap_or(usize::MAX)
-    }
-
-    /// The size at which a frame accepts no more records. The largest entry fits into one frame.
-    fn frame_len_max(&self) -> u64 {
-        let segment_room = self.segment_len - segment::SEGMENT_HEADER_LEN;
-        segment_room / 2 + (self.frame_bytes_max as u64).min(segment_room / 4)
-    }
-}
 
 /// Called when a write is durable or has failed permanently.
 pub type OnFlushed = Box<dyn FnOnce(io::Result<()>) + Send>;
@@ -158,6 +118,7 @@ struct Shared {
     /// The number of the last frame when the log was opened, and of the last one on disk.
     frames_at_open: u64,
     frames: AtomicU64,
+    runs: RunHistory,
     peer_positions: watch::Sender<PeerPositions>,
     has_torn_tail: watch::Sender<bool>,
     instruments: WalInstruments,
@@ -211,10 +172,19 @@ impl Wal {
         config: WalConfig,
         spawner: &dyn Spawner,
     ) -> Result<(Self, RecoveryReport), OpenError> {
-        let recovered = recover::recover(&disk, owner, &config).await?;
+        Self::open_for_run(disk, owner, config, spawner, None).await
+    }
+
+    /// Like [`Self::open`], and adds `run` to the run history. A node must do so before it contacts a peer.
+    pub(crate) async fn open_for_run(
+        disk: Arc<dyn Disk>,
+        owner: Owner,
+        config: WalConfig,
+        spawner: &dyn Spawner,
+        run: Option<u64>,
+    ) -> Result<(Self, RecoveryReport), OpenError> {
+        let recovered = recover::recover(&disk, owner, &config, run).await?;
         let (generation, seen) = peer_positions::read(&*disk, owner).await.map_err(OpenError::Io)?;
-        // A truncated frame also used up a frame number.
-        let frames = (recovered.head.next_sequence - 1).max(recovered.manifest.torn_frame.unwrap_or(0));
         let is_cut = recovered.manifest.torn_frame.is_some();
         let queue_space = Arc::new(Semaphore::new(config.queue_bytes_max));
         let (cold_reader, reading) = ColdReader::new();
@@ -243,8 +213,9 @@ impl Wal {
             segment_bytes_left: AtomicU64::new(head_left),
             is_last_segment: AtomicBool::new(false),
             spare_taken: Notify::new(),
-            frames_at_open: frames,
-            frames: AtomicU64::new(frames),
+            frames_at_open: recovered.frames,
+            frames: AtomicU64::new(recovered.frames),
+            runs: recovered.manifest.runs.clone(),
             peer_positions: watch::Sender::new(seen),
             has_torn_tail: watch::Sender::new(is_cut),
         });

@@ -6,7 +6,7 @@
 use super::manifest::SLOT_LEN as PAGE_LEN;
 use super::record::RecordBody;
 use super::stamp::{self, BadStamp, Owner};
-use super::{Shared, Wal, lock, segment, wait_flushed};
+use super::{RunHistory, Shared, Wal, lock, segment, wait_flushed};
 use crate::seams::Disk;
 use std::collections::BTreeMap;
 use std::io;
@@ -152,6 +152,11 @@ impl Wal {
     /// The number of the last frame on disk.
     pub(crate) fn frames(&self) -> u64 {
         self.shared.frames.load(Ordering::SeqCst)
+    }
+
+    /// The node's last runs, including the current one.
+    pub(crate) fn runs(&self) -> &RunHistory {
+        &self.shared.runs
     }
 
     /// The peers' last known log positions. Changes are persisted.

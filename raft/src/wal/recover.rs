@@ -52,10 +52,18 @@ pub(crate) struct Recovered {
     pub(crate) segments: BTreeMap<u64, Segment>,
     pub(crate) head: Head,
     pub(crate) manifest: Manifest,
+    /// The number of the last frame.
+    pub(crate) frames: u64,
     pub(crate) report: RecoveryReport,
 }
 
-pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConfig) -> Result<Recovered, OpenError> {
+/// Recovers the log, and durably adds `run` to its run history.
+pub(crate) async fn recover(
+    disk: &Arc<dyn Disk>,
+    owner: Owner,
+    config: &WalConfig,
+    run: Option<u64>,
+) -> Result<Recovered, OpenError> {
     let names = disk.list().await.map_err(OpenError::Io)?;
     let found: Vec<u64> = names.iter().filter_map(|name| segment::parse_segment_name(name)).collect();
     let mut manifest = if names.iter().any(|name| name == MANIFEST_NAME) {
@@ -143,6 +151,11 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
         file.write_at(offset, &bytes).await.map_err(OpenError::Io)?;
         file.sync_data().await.map_err(OpenError::Io)?;
     }
+    // A truncated frame also used up a frame number.
+    let frames = (reader.next_sequence.unwrap_or(1) - 1).max(manifest.torn_frame.unwrap_or(0));
+    if let Some(run) = run {
+        manifest.runs.push(run, frames);
+    }
     manifest.set(extent).await.map_err(OpenError::Io)?;
     for number in &surplus {
         disk.remove(&segment::segment_name(*number)).await.map_err(OpenError::Io)?;
@@ -159,7 +172,7 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
         extents: reader.extents,
     };
     let next_stamp = reader.report.records + 1;
-    Ok(Recovered { groups: reader.groups, next_stamp, segments, head, manifest, report: reader.report })
+    Ok(Recovered { groups: reader.groups, next_stamp, segments, head, manifest, frames, report: reader.report })
 }
 
 async fn read_whole(file: &Arc<dyn DiskFile>) -> Result<Bytes, OpenError> {

@@ -11,7 +11,7 @@ use std::path::Path;
 pub(super) const OWNER: Owner = Owner { cluster: 7, node: 1, incarnation: 77 };
 pub(super) const GROUP: GroupId = GroupId(3);
 
-fn small_config() -> WalConfig {
+pub(super) fn small_config() -> WalConfig {
     WalConfig {
         segment_len: 64 << 10,
         resident_bytes_max: 4 << 10,

@@ -3,7 +3,7 @@
 //! Opening a log stops at the first error. This applies the same rules, continues after each error, and changes
 //! nothing. Unlike recovery, it does not compare a group's purge and commit points with the entries in its log.
 
-use super::manifest::{Extent, MANIFEST_NAME, Slots, find_torn_tail};
+use super::manifest::{Extent, MANIFEST_NAME, Slots, find_torn_tail, read_run_history};
 use super::peer_positions::{self, PEER_POSITIONS_FILE};
 use super::record::{self, FRAME_HEADER_LEN, RecordBody};
 use super::recover::find_later_frame;
@@ -135,8 +135,8 @@ fn describe(bad: BadStamp, owner: Owner) -> String {
 fn verify_manifest(bytes: &[u8], owner: Owner, report: &mut Report) -> Option<Extent> {
     let slots = Slots::decode(bytes, owner);
     for (slot, offset) in slots.0.iter().zip([0, super::manifest::SLOT_LEN]) {
-        if let Err(bad) = slot {
-            let reason = format!("a slot of the manifest: {}", describe(*bad, owner));
+        if let Err(bad) = slot.and_then(|(generation, _)| read_run_history(bytes, owner, generation)) {
+            let reason = format!("a slot of the manifest: {}", describe(bad, owner));
             report.add(Finding { offset: Some(offset), ..Finding::damage(wal_file_path(MANIFEST_NAME), reason) });
         }
     }

@@ -69,6 +69,27 @@ async fn an_old_copy_of_a_nodes_data_is_refused_and_no_committed_entry_is_lost()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_old_copy_is_refused_after_it_has_written_more_frames_and_restarted() {
+    let (mut world, _) = cluster_with_rolled_back_node(1..2).await;
+    world.restart(2).await;
+    let known = world.nodes[&2].node.frames_known_of(3).expect("node 2 has saved the position of node 3");
+    world.stop(2).await;
+    // No peer runs, so node 3 cannot learn of its rollback.
+    world.restart(3).await;
+    let log = world.nodes[&3].node.log(GroupId::DIRECTORY);
+    while world.nodes[&3].node.frames() <= known {
+        log.save_vote(log.vote().expect("node 3 has voted")).await.expect("the disk works");
+    }
+    drop(log);
+    world.stop(3).await;
+    world.restart(2).await;
+    world.restart(3).await;
+    let reason = wait_for_failure(&world, 3).await;
+    assert!(reason.contains(&format!("older than it was: an earlier run wrote frame {known},")), "{reason}");
+    world.stop_all().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_stops_and_keeps_its_log_if_a_leader_contradicts_committed_entries() {
     // Node 3 must not have been the leader: after its rollback it could lead the same term again and reuse log
     // positions for different entries.

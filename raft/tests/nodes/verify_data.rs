@@ -151,7 +151,7 @@ async fn corruption_is_reported_or_harmless() {
                 assert_eq!(report_of(offset).findings[0].file, "identity", "byte {offset}");
             }
         } else if name == "wal/manifest" {
-            for offset in [0, 9, 13, 20, 30, 40, 50, 60, 70, 79, 4096, 4096 + 79] {
+            for offset in [0, 9, 13, 20, 30, 40, 50, 60, 70, 79, 80, 150, 463, 4096, 4096 + 79, 4096 + 463] {
                 let found = report_of(offset).findings;
                 assert!(found.iter().all(|found| found.file == name) && found.len() == 1, "{offset}: {found:?}");
                 assert_eq!(found[0].offset, Some(offset as u64 / 4096 * 4096));

@@ -15,7 +15,7 @@ use std::time::Duration;
 use vestibule_planted::{Bug, Watcher, bugs};
 
 /// Liveness bugs, for which a timeout counts as detection. For other bugs it does not.
-const STALLING: [&str; 1] = ["ignore-age"];
+const STALLING: [&str; 2] = ["forget-runs", "ignore-age"];
 /// The number of seeds that a search tries before the scenarios. Most bugs need fewer.
 const EARLY_SEEDS: usize = 12;
 const HEADER: &str = "# Each planted bug, the arguments of `run` that catch it, and the checker. `just mutants 92 --write` renews this file.\n";
