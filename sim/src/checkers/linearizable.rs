@@ -231,6 +231,10 @@ impl Linearizable {
                         if let (Some(SeatChoice::Named(seats)), None) = (&request.add, answer) {
                             hold.seats.extend(seats);
                         }
+                        // The hold had these seats, although the reply that listed them may not count.
+                        if let (Some(SeatChoice::Named(seats)), Some(_)) = (&request.remove, answer) {
+                            hold.seats.extend(seats);
+                        }
                     }
                 }
                 (command, Some((Reply { result: Ok(Outcome::Held { hold }), .. }, _)))

@@ -118,6 +118,23 @@ fn a_seat_with_two_owners_is_noticed() {
     check(vec![opened, first, second]).expect_err("a second hold requires a release");
 }
 
+#[test]
+fn removed_seat_belonged_to_its_hold() {
+    let mut stage = Stage::without_queue();
+    stage.set_time(EPOCH.as_millis() as u64);
+    let (opened, granted) = (stage.open(), stage.hold(ANN, &[SeatId(4), SeatId(5)]));
+    let (hold, remove) = (HoldId::new(stage.group(), 1), Some(SeatChoice::Named(vec![SeatId(4)])));
+    let changed = stage.run(ShardCommand::ChangeHold(ChangeHold { hold, user: ANN, add: None, remove }));
+    let mut unanswered = granted.clone();
+    unanswered.happenings.pop();
+    check(vec![opened.clone(), unanswered, changed.clone()]).expect("a hold with an unknown outcome had the seat");
+
+    let mut other = Stage::without_queue();
+    other.set_time(EPOCH.as_millis() as u64);
+    other.open();
+    check(vec![opened, other.hold(ANN, &[SeatId(5)]), changed]).expect_err("a known hold never had the seat");
+}
+
 /// Ann holds seat 4 for 120 s. Then Bob is refused, but no client knows of her hold.
 fn refused(answer: impl FnOnce(&mut Vec<Happening>)) -> Result<(), String> {
     let mut stage = Stage::without_queue();
