@@ -10,6 +10,13 @@ use std::path::{Path, PathBuf};
 const SERVICE_METHODS_MAX: usize = 60;
 
 #[test]
+fn engine_follows_its_layers() {
+    let source = Source::read("engine/src/lib.rs");
+    assert_none(source.upward_uses(""));
+    assert_none(source.cycles());
+}
+
+#[test]
 fn raft_follows_its_layers() {
     assert_none(Source::read("raft/src/lib.rs").upward_uses(""));
 }
@@ -152,6 +159,20 @@ fn violations_are_reported() {
 }
 
 #[test]
+fn glob_reexports_do_not_hide_cycles() {
+    let files = [
+        ("", "mod a; mod b; pub use a::*; pub use b::*;"),
+        ("a", "use crate::B; pub struct A; impl A { pub const B: u8 = 0; }"),
+        ("b", "mod inner; pub use inner::*;"),
+        ("b/inner", "use crate::A; id! { B, u64 }"),
+    ];
+    let modules = files.map(|(module, text)| (name(module), Module::parse(&name(module), text))).into();
+    let source = Source { folder: PathBuf::new(), modules };
+    assert_eq!(source.cycles(), ["a → b → a", "b → a → b"]);
+    assert_eq!(source.layer_violations("", "b first\na second"), ["b/inner uses a/A: a is above b"]);
+}
+
+#[test]
 fn compat_module_and_its_reexports_are_ignored() {
     let module = Module::parse(&name(""), "mod compat; mod a; pub use crate::compat::{root::*, B}; use crate::a::A;");
     assert_eq!(module.children, [name("a")]);
@@ -224,7 +245,8 @@ impl Source {
             let (Some(own), Some(other)) = (inside(user), inside(&used)) else { continue };
             let (user, used) = (user.join("/"), used[..used.len().min(folder.len() + 2)].join("/"));
             // A folder's modules may use the items of its `mod.rs`, but the crate root is above every layer.
-            if folder.is_empty() && !present.contains(&other) {
+            // A name that the root only re-exports is judged by its origin.
+            if folder.is_empty() && !present.contains(&other) && self.origin(&vec![other.clone()]).is_none() {
                 violations.insert(format!("{user} uses {used}, which is in no layer"));
             } else if layer(&own).is_some() && layer(&other) > layer(&own) {
                 violations.insert(format!("{user} uses {used}: {other} is above {own}"));
@@ -309,7 +331,17 @@ impl Source {
     fn origin(&self, path: &Name) -> Option<Name> {
         let known = (0..=path.len()).rev().find(|&len| self.modules.contains_key(&path[..len]))?;
         let (item, rest) = path[known..].split_first()?;
-        Some([self.modules[&path[..known]].imports.get(item)?, rest].concat())
+        let module = &self.modules[&path[..known]];
+        match module.imports.get(item) {
+            Some(imported) => Some([imported, rest].concat()),
+            None => Some([self.glob_with(module, item)?, &path[known..]].concat()),
+        }
+    }
+
+    /// The module from which `pub use …::*` re-exports an item.
+    fn glob_with<'a>(&self, module: &'a Module, item: &String) -> Option<&'a Name> {
+        let exports = |source: &Module| source.exports.contains(item) || self.glob_with(source, item).is_some();
+        module.globs.iter().find(|glob| self.modules.get(*glob).is_some_and(exports))
     }
 }
 
@@ -323,6 +355,10 @@ struct Module {
     uses: Vec<Name>,
     /// The imported paths, by local name.
     imports: BTreeMap<String, Name>,
+    /// The modules that it re-exports with `pub use …::*`.
+    globs: Vec<Name>,
+    /// The names that it defines or re-exports.
+    exports: BTreeSet<String>,
 }
 
 impl Module {
@@ -343,15 +379,22 @@ impl Module {
                 }
                 [first, next, ..] if next == "::" && is_word(first) => {
                     let is_import = at > 0 && code[at - 1] == "use";
+                    let is_export = is_import && at > 1 && ["pub", ")"].contains(&code[at - 2].as_str());
                     let paths = paths(&code, &mut at, Name::new());
                     if ["crate", "super", "self"].contains(&first.as_str()) || declared.contains(&first) {
                         for (path, local_name) in paths {
+                            if is_export && local_name == "*" {
+                                module.globs.push(absolute_path(&here, &path[..path.len() - 1].to_vec()));
+                            } else if is_export {
+                                module.exports.insert(local_name.clone());
+                            }
                             module.uses.push(absolute_path(&here, &path));
                             module.imports.extend(is_import.then(|| (local_name, absolute_path(&here, &path))));
                         }
                     }
                     continue;
                 }
+                [item, ..] if names_an_item(&code[..at]) => drop(module.exports.insert(item.clone())),
                 _ if ends.pop_if(|end| *end == at).is_some() => drop(here.pop()),
                 _ => {}
             }
@@ -359,6 +402,15 @@ impl Module {
         }
         Self { code, ..module }
     }
+}
+
+/// Whether the token after this code is the name of a visible item, or of one that a macro declares: `id! { Name, … }`.
+fn names_an_item(before: &[String]) -> bool {
+    let [.., first, second] = before else { return false };
+    let is_visible = ["pub", ")", "const"].contains(&first.as_str())
+        && ["struct", "enum", "trait", "type", "const", "fn"].contains(&second.as_str());
+    let count = |brace: &str| before.iter().filter(|token| *token == brace).count();
+    is_visible && count("{") == count("}") || first == "!" && second == "{"
 }
 
 /// Parses `a::{b, c::d as e}` and advances `at` past it. Returns each path with its local name.
@@ -400,13 +452,15 @@ fn absolute_path(here: &Name, path: &Name) -> Name {
     name
 }
 
-/// Removes each `mod` and `use` under `#[cfg(test)]`, the `compat` module and its re-exports.
+/// Removes each `mod` and `use` that only tests and the reference models compile, the `compat` module and its re-exports.
 fn without_exempt_items(code: &[String]) -> Vec<String> {
     let compat = ["mod compat;", "pub use crate::compat::", "pub use compat::"].map(tokens);
-    let (mark, mut kept, mut at) = (tokens("#[cfg(test)]"), Vec::new(), 0);
+    let marks = ["#[cfg(test)]", "#[cfg(any(test, feature = \"model\"))]"].map(tokens);
+    let (mut kept, mut at) = (Vec::new(), 0);
     while at < code.len() {
         let is_visibility = |token: &&String| ["pub", "(", "crate", "super", ")"].contains(&token.as_str());
-        let item = code[at..].strip_prefix(&mark[..]).and_then(|rest| rest.iter().find(|token| !is_visibility(token)));
+        let marked = marks.iter().find_map(|mark| code[at..].strip_prefix(&mark[..]));
+        let item = marked.and_then(|rest| rest.iter().find(|token| !is_visibility(token)));
         let is_compat = compat.iter().any(|prefix| code[at..].starts_with(prefix));
         if is_compat || item.is_some_and(|item| item == "mod" || item == "use") {
             at = end_of_item(code, at);

@@ -127,42 +127,54 @@ public_id! {
     /// An organisation that runs events.
     OrganisationId, u64, "org", 13
 }
+
 public_id! {
     /// A buyer or operator, by pseudonymous subject.
     UserId, u128, "user", 26
 }
+
 public_id! {
     /// A venue.
     VenueId, u64, "venue", 13
 }
+
 public_id! {
     /// An event in the catalogue, such as a concert, with one or more showtimes. Not to be confused with
     /// [`Event`](crate::Event), an entry in the event log.
     EventId, u64, "event", 13
 }
+
 public_id! {
     /// One performance on sale. Carries its group.
     ShowtimeId, u64, "showtime", 13
 }
+
 public_id! {
     /// A hold on seats. Carries its group.
     HoldId, u64, "hold", 13
 }
+
 public_id! {
     /// An order. Carries its group.
     OrderId, u64, "order", 13
 }
+
 public_id! {
     /// A payment or refund. The gateway chooses the id, before it asks the payment provider.
     PaymentId, u64, "pay", 13
 }
+
 public_id! {
     /// An entry of a waitlist and the offer made to it. Carries its group.
     OfferId, u64, "offer", 13
 }
+
 grouped_id!(ShowtimeId);
+
 grouped_id!(HoldId);
+
 grouped_id!(OrderId);
+
 grouped_id!(OfferId);
 
 impl OrganisationId {
@@ -252,6 +264,23 @@ impl FromStr for TicketId {
         };
         parse().ok_or(ParseIdError { prefix: "ticket", width: 26 })
     }
+}
+
+/// Identifies a client request for idempotency. The id is derived from the caller and the idempotency key, or from the
+/// request itself. A retry with the same id gets the same reply.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct RequestId(pub u128);
+
+/// The position of an event in its group: 1, 2, 3 … without gaps.
+pub type Sequence = u64;
+
+/// Identifies a ticket type within its showtime. Type `n` is at index `n - 1` of the showtime's list.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct TicketTypeId(pub u8);
+
+impl TicketTypeId {
+    /// The price of the place's category. It is in no list and is always offered.
+    pub const FULL_PRICE: Self = Self(0);
 }
 
 #[cfg(test)]

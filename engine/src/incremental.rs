@@ -10,31 +10,7 @@
 //!
 //! The answer includes each record once, as of the step that read it.
 
-use crate::StateMachine;
 use crate::bounds::Bounds;
-
-/// The result of one step of a query.
-pub enum QueryStep<M: StateMachine> {
-    /// The answer.
-    Answer(M::Answer),
-    /// The query needs another step.
-    More(QueryContinuation<M>),
-}
-
-/// The next step of a query. The state may have changed since the previous step.
-pub type QueryContinuation<M> = Box<dyn FnOnce(&M) -> QueryStep<M> + Send>;
-
-impl<M: StateMachine> QueryStep<M> {
-    /// Runs all remaining steps against the same state.
-    pub fn finish(mut self, state: &M) -> M::Answer {
-        loop {
-            match self {
-                Self::Answer(answer) => return answer,
-                Self::More(rest) => self = rest(state),
-            }
-        }
-    }
-}
 
 /// The cost of query operations, in units of about 100 ns.
 pub(crate) mod cost {

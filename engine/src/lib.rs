@@ -13,19 +13,16 @@
 //! There are two state machines: the [`Directory`] (group 0: organisations, venues, events, and which group holds which
 //! showtime) and the [`Shard`] (every other group: all state of the showtimes placed there).
 //!
-//! In reading order:
+//! `layers.txt` lists the modules from the lowest layer up. In reading order:
 //!
 //! - [`machine`] and [`envelope`]: the state machine interface.
-//! - [`command`], [`outcome`], [`refusal`], [`event`], [`query`]: its inputs and outputs.
-//! - [`sale`] and [`status`]: sale settings and lifecycle states.
-//! - [`pass`]: order lines, check-in, transfers and returns. [`waitlist`]: waitlist entries and settings.
-//! - [`pricing`]: ticket types and promo codes. [`counter`]: counter sales and exchanges. [`tax`]: receipts.
+//! - `protocol`: the inputs and outputs, with one module per feature, such as `holds`, `payments` or [`pricing`].
+//!   [`command`], [`outcome`], [`refusal`], [`event`] and [`query`] list them.
+//! - [`shard`] and [`directory`]: the state machines, also with one module per feature.
 //! - [`rules`]: versioned rules for rolling upgrades. `bounds`: capacity limits.
 //! - [`ids`], [`money`], [`time`]: basic types. [`seat_map`]: the layout of a venue, imported by [`plan`].
-//! - [`shard`] and [`directory`]: the state machines. [`identity`]: accounts, teams and keys, used by both.
 //! - [`draw`] and [`merkle`]: independent verification of a draw.
-//! - `incremental`: queries that run in several steps. `search`: event search.
-//! - [`row`] and [`codec`]: storage. `model`: reference models for tests, behind the feature of that name.
+//! - [`row`], [`codec`] and `storage`: the stored form. `model`: reference models, behind the feature of that name.
 //!
 //! # Example
 //!
@@ -70,25 +67,16 @@
 mod bounds;
 pub mod calls;
 pub mod codec;
-pub mod command;
 mod compat;
-mod compression;
-pub mod counter;
 pub mod directory;
 pub mod draw;
 mod email_address;
-pub mod envelope;
-pub mod event;
-#[cfg(test)]
-mod golden;
+mod fingerprint;
 mod group_state;
-mod idempotency;
-pub mod identity;
+mod identity_store;
 pub mod ids;
 mod incremental;
-mod journal;
 mod limits;
-mod lookup;
 pub mod machine;
 mod mailbox;
 pub mod merkle;
@@ -96,64 +84,47 @@ pub mod merkle;
 pub mod model;
 pub mod money;
 mod neighbours;
-pub mod outcome;
-pub mod pass;
 pub mod plan;
-#[cfg(test)]
-mod precedence;
-pub mod pricing;
-pub mod query;
-mod record_log;
-pub mod refusal;
+mod protocol;
 pub mod row;
 pub mod rules;
-pub mod sale;
 mod search;
 pub mod seat_map;
 pub mod shard;
 pub mod status;
-mod stored_map;
-mod table;
-pub mod tax;
+mod storage;
 #[cfg(test)]
-mod test_rng;
+mod testing;
 mod text_folding;
 pub mod time;
-pub mod transaction;
-#[cfg(test)]
-mod transcript;
-pub mod waitlist;
 
 pub use calls::Calls;
-pub use command::*;
-pub use counter::*;
 pub use directory::Directory;
 pub use email_address::{canonical_email, email_spellings, is_same_email, parse_email_address, without_subaddress};
-pub use envelope::*;
-pub use event::*;
-pub use identity::*;
+pub use fingerprint::{Fingerprint, fingerprint};
 pub use ids::*;
-pub use incremental::{QueryContinuation, QueryStep};
 pub use limits::fixed_limit;
-pub use machine::{Growth, Loader, ShareSeatMap, StateMachine};
+pub use machine::{Loader, QueryContinuation, QueryStep, ShareSeatMap, StateMachine};
 pub use money::*;
-pub use outcome::Outcome;
-pub use pass::*;
-pub use pricing::*;
-pub use query::*;
-pub use refusal::Refusal;
+pub use protocol::{
+    buyers::*, catalogue::*, cluster::*, command::*, contact::*, counter::*, drafts::*, envelope::*, event::*,
+    group::*, holds::*, identity::*, keys::*, notifications::*, orders::*, outcome::*, pass::*, payments::*,
+    pictures::*, places::*, pricing::*, query::*, refusal::*, rehearsal::*, relays::*, reports::*, rooms::*, sale::*,
+    sales::*, schedule::*, seats::*, settings::*, shops::*, tax::*, transaction::*, users::*, waiting_room::*,
+    waitlist::*,
+};
+pub use protocol::{
+    command, counter, envelope, event, identity, outcome, pass, pricing, query, refusal, sale, tax, transaction,
+    waitlist,
+};
 pub use row::*;
 pub use rules::*;
-pub use sale::*;
 pub use search::{EventMatcher, EventText, SEARCH_LEN_MAX};
 pub use seat_map::*;
 pub use shard::Shard;
 pub use status::*;
-pub use tax::*;
 pub use text_folding::plain;
 pub use time::*;
-pub use transaction::*;
-pub use waitlist::*;
 
 #[doc(hidden)]
 #[allow(deprecated, reason = "keeps the released path")]

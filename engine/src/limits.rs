@@ -2,9 +2,9 @@
 //! cannot carry them, because its text is replicated.
 
 use crate::bounds::Bounds;
-use crate::identity::{account_store, changes, restore, roster};
+use crate::identity_store::{account_store, changes, restore, roster};
 use crate::shard::identity::{gates, guest_merge};
-use crate::shard::{order, seating};
+use crate::shard::{orders, seating};
 
 /// The value of the limit on `what`. `None` if the name is unknown, or if the limit frees itself as time passes.
 pub fn fixed_limit(what: &str) -> Option<u64> {
@@ -12,7 +12,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
     let max = match what {
         "API keys" => roster::API_KEYS_MAX,
         "accounts" => account_store::ACCOUNTS_MAX,
-        "amounts of the order" => return Some(order::CAPTURED_MAX.unsigned_abs()),
+        "amounts of the order" => return Some(orders::CAPTURED_MAX.unsigned_abs()),
         "blocks" => seating::BLOCKS_MAX,
         "bytes of a key" => roster::PUBLIC_KEY_LEN_MAX,
         "bytes of a passkey" => changes::PASSKEY_LEN_MAX,
@@ -20,7 +20,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "contacts" => bounds.contacts_max,
         "corrections of the invoice" => return Some(crate::INVOICE_CORRECTIONS_MAX.into()),
         "counter entries of the order" => crate::COUNTER_ENTRIES_MAX,
-        "currencies of the order" => order::FOREIGN_MAX,
+        "currencies of the order" => orders::FOREIGN_MAX,
         "doors" => crate::DOORS_MAX,
         "drafts" => bounds.drafts_max,
         "entries of the waitlist" => bounds.waitlist_len_max,
@@ -32,7 +32,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "lines of the order" => crate::ORDER_LINES_MAX,
         "links of the order" => crate::LINK_RENEWALS_MAX.into(),
         "members" => roster::MEMBERS_MAX,
-        "unsubscribed addresses" => crate::identity::suppression::SUPPRESSIONS_MAX,
+        "unsubscribed addresses" => crate::identity_store::suppression::SUPPRESSIONS_MAX,
         "messages to ticket holders" => crate::MESSAGES_MAX,
         "nodes" => bounds.nodes_max,
         // This many beyond the sale's seat limit per buyer.

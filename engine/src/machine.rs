@@ -1,10 +1,12 @@
 //! The interface of a state machine.
 
 use crate::{
-    CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Level, Needs, QueryStep, Reply, Row, SeatMap, Sequence,
-    Timestamp,
+    CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Level, Needs, Reply, Row, SeatMap, Sequence, Timestamp,
 };
 use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::compat::machine::*;
 
 /// A deterministic state machine: a value that changes only through [`apply`](StateMachine::apply).
 ///
@@ -133,15 +135,6 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
 /// Interns a seat map: given the map and the SHA-256 of its encoding, returns an equal, possibly shared instance.
 pub type ShareSeatMap = fn([u8; 32], Arc<SeatMap>) -> Arc<SeatMap>;
 
-/// The kind of permanent state that a command adds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Growth {
-    /// A venue, an event, a draft, a showtime or a picture.
-    Catalogue,
-    /// A queue ticket.
-    Line,
-}
-
 /// A state that is being rebuilt from its rows.
 pub trait Loader<M> {
     /// Takes the next row in key order. After an error the loader must not be used any more.
@@ -158,3 +151,26 @@ pub(crate) fn load_all<M>(mut loader: impl Loader<M>, rows: impl Iterator<Item =
     }
     loader.finish()
 }
+
+/// The result of one step of a query.
+pub enum QueryStep<M: StateMachine> {
+    /// The answer.
+    Answer(M::Answer),
+    /// The query needs another step.
+    More(QueryContinuation<M>),
+}
+
+impl<M: StateMachine> QueryStep<M> {
+    /// Runs all remaining steps against the same state.
+    pub fn finish(mut self, state: &M) -> M::Answer {
+        loop {
+            match self {
+                Self::Answer(answer) => return answer,
+                Self::More(rest) => self = rest(state),
+            }
+        }
+    }
+}
+
+/// The next step of a query. The state may have changed since the previous step.
+pub type QueryContinuation<M> = Box<dyn FnOnce(&M) -> QueryStep<M> + Send>;

@@ -3,8 +3,8 @@
 //! The first byte of a key identifies the table. The rest orders its rows so that data that changes together is
 //! adjacent. The first byte of a value is the version of its encoding.
 //!
-//! Small records share pages, which are rewritten whole. Indexes and deadlines are rebuilt at load. The `TABLE_…`
-//! constants name the tables, and `engine/tests/fixtures` pins their bytes.
+//! Small records share pages, which are rewritten whole. Indexes and deadlines are rebuilt at load. `storage::schema`
+//! explains how tables are declared, and `engine/tests/fixtures` pins their bytes.
 
 /// One stored row.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,14 +47,6 @@ pub struct CorruptRow {
 /// The current encoding version, stored as the first byte of each value.
 pub(crate) const ROW_VERSION: u8 = 1;
 
-/// Builds a row key from the table byte and big-endian numbers, so that keys sort numerically.
-pub(crate) fn row_key(table: u8, parts: &[u64]) -> Vec<u8> {
-    let mut key = Vec::with_capacity(1 + 8 * parts.len());
-    key.push(table);
-    parts.iter().for_each(|part| key.extend_from_slice(&part.to_be_bytes()));
-    key
-}
-
 /// Builds a row value from the version byte and the encoded value.
 pub(crate) fn row_value<T: serde::Serialize>(value: &T) -> Vec<u8> {
     row_value_with_capacity(value, 256)
@@ -82,10 +74,15 @@ impl Row {
 
     /// Parses the key after the table byte as exactly `N` numbers.
     pub(crate) fn key_parts<const N: usize>(&self) -> Result<[u64; N], CorruptRow> {
-        let (parts, rest) = self.key.get(1..).unwrap_or_default().as_chunks::<8>();
+        self.key_parts_after(0)
+    }
+
+    /// Like [`Self::key_parts`], but skips the first numbers.
+    pub(crate) fn key_parts_after<const N: usize>(&self, skipped: usize) -> Result<[u64; N], CorruptRow> {
+        let (parts, rest) = self.key.get(1 + 8 * skipped..).unwrap_or_default().as_chunks::<8>();
         match <[[u8; 8]; N]>::try_from(parts) {
             Ok(parts) if rest.is_empty() => Ok(parts.map(u64::from_be_bytes)),
-            _ => Err(self.corrupt(format!("the key does not hold {N} numbers"))),
+            _ => Err(self.corrupt(format!("the key does not hold {} numbers", skipped + N))),
         }
     }
 
@@ -104,7 +101,7 @@ impl Row {
     }
 }
 
-pub use crate::group_state::{begin_history, is_of_raised_groups, level_in};
+pub use crate::compat::row::*;
 
 /// Collects the rows that changed, or all rows.
 #[derive(Debug, Default)]
@@ -114,6 +111,11 @@ impl RowWriter {
     /// Adds a row with its new value.
     pub(crate) fn put(&mut self, key: Vec<u8>, value: Vec<u8>) {
         self.0.0.insert(key, Some(value));
+    }
+
+    /// Adds a row, or marks it as removed.
+    pub(crate) fn set(&mut self, key: Vec<u8>, value: Option<Vec<u8>>) {
+        self.0.0.insert(key, value);
     }
 
     /// Marks a row as removed.
@@ -152,4 +154,13 @@ pub(crate) fn digest_rows(rows: &[Row]) -> [u8; 32] {
     let mut digest = RowDigest::default();
     rows.iter().for_each(|row| digest.add(row));
     digest.finish()
+}
+
+/// Splits a 128-bit id into two row key parts.
+pub(crate) fn split_u128(id: u128) -> [u64; 2] {
+    [(id >> 64) as u64, id as u64]
+}
+
+pub(crate) fn join_u128([high, low]: [u64; 2]) -> u128 {
+    u128::from(high) << 64 | u128::from(low)
 }

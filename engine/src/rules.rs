@@ -3,6 +3,7 @@
 //! Every group starts at level 1. The controller raises the level once every node supports the next one: see
 //! [`RaiseLevel`](crate::RaiseLevel). Code whose behaviour has changed checks [`Rules`], so a log is replayed under the
 //! rules it was written with. `docs/engine/levels.md` explains how to change a rule, a command or a row.
+//! Raising the level is the only data migration: stored rows are never rewritten in a new encoding.
 //!
 //! Raising a shard from level 1 or 2 temporarily decompresses all its archived showtimes. Raising it from level 3
 //! touches no showtime, and later levels must not either. A queue's own copy of [`Rules`] therefore stops at level 3:
@@ -208,4 +209,13 @@ impl Needs {
     pub const fn level(level: Level) -> Self {
         Self { group: level, program: level }
     }
+}
+
+/// The kind of permanent state that a command adds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Growth {
+    /// A venue, an event, a draft, a showtime or a picture.
+    Catalogue,
+    /// A queue ticket.
+    Line,
 }

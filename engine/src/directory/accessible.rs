@@ -1,7 +1,6 @@
 //! The reservation period for wheelchair spaces, stored until a showtime's shard has received it.
 
 use super::Directory;
-use super::rows::Dirty;
 use crate::{Outcome, ShowtimeId, ShowtimeRecord};
 
 /// The showtimes that a command has scheduled.
@@ -18,14 +17,11 @@ impl Directory {
     pub(super) fn record_accessible_hours(&mut self, outcome: &Outcome, hours: u32) {
         for record in scheduled_showtimes(outcome) {
             self.accessible_hours.insert(record.showtime, hours);
-            self.dirty.insert(Dirty::AccessibleHours(record.showtime));
         }
     }
 
     /// Removes the reservation period of an active showtime, whose shard now stores it.
     pub(super) fn remove_accessible_hours(&mut self, showtime: ShowtimeId) {
-        if self.accessible_hours.remove(&showtime).is_some() {
-            self.dirty.insert(Dirty::AccessibleHours(showtime));
-        }
+        self.accessible_hours.remove(showtime);
     }
 }

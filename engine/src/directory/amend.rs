@@ -1,8 +1,8 @@
 //! `MoveShowtime` and `ChangeProfile`: rescheduling and public profile texts.
 
-use super::rows::Dirty;
 use super::{Directory, check_capacity};
-use crate::group_state::{Events, check_text, check_user_text};
+use crate::group_state::Events;
+use crate::protocol::validation::{check_text, check_user_text};
 use crate::{
     ChangeProfile, Event, Move, MoveShowtime, Outcome, PROFILE_TEXT_LEN_MAX, PROFILE_TEXTS_MAX, ProfileOf, Refusal,
     ShowtimeId, ShowtimeSchedule, ShowtimeState,
@@ -29,7 +29,6 @@ impl Directory {
             let reason = earlier.filter(|_| args.reason.is_empty()).map_or(&args.reason, |moved| &moved.reason).clone();
             let moved = Move { from, at: self.state.now, reason, before };
             self.moves.insert(args.showtime, moved);
-            self.dirty.insert(Dirty::Move(args.showtime));
             (record.starts_at, record.version) = (args.starts_at, record.version + 1);
             self.put_showtime(record.clone());
             events.push_group(Event::ShowtimeMoved { showtime: args.showtime, event: record.event });
@@ -53,9 +52,7 @@ impl Directory {
         profile.retain(|_, text| !text.is_empty());
         check_capacity("texts of a profile", profile.len(), PROFILE_TEXTS_MAX + 1)?;
 
-        self.profiles.remove(&args.of);
-        self.profiles.extend((!profile.is_empty()).then_some((args.of, profile)));
-        self.dirty.insert(Dirty::Profile(args.of));
+        self.profiles.set(args.of, (!profile.is_empty()).then_some(profile));
         Ok(Outcome::Done)
     }
 

@@ -1,7 +1,8 @@
 //! `MoveShowtimeFrom` and `AmendVenue`: changes that are refused if somebody else has made one since the sender's read.
 
 use super::{Directory, check_version};
-use crate::group_state::{Events, check_text, check_user_text};
+use crate::group_state::Events;
+use crate::protocol::validation::{check_text, check_user_text};
 use crate::{
     AmendVenue, ChangeProfile, DescribeVenue, MoveShowtimeFrom, Outcome, ProfileOf, Refusal, UpdateVenue, venue_digest,
 };

@@ -10,10 +10,9 @@
 
 use super::event::check_details;
 use super::overlap::ScheduleOptions;
-use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
-use crate::group_state::{Events, check_text};
-use crate::shard::{check_each_price, check_prices};
+use crate::group_state::Events;
+use crate::protocol::validation::{check_each_price, check_prices, check_text};
 use crate::{
     DraftRecord, DropDraft, Event, EventEntry, EventId, Outcome, PublishDraft, PutDraft, Refusal, ShowtimeId,
     ShowtimeRecord, ShowtimeState, Timestamp,
@@ -55,7 +54,7 @@ impl Directory {
 
         if is_new {
             self.counters.showtime += 1;
-            self.dirty.insert(Dirty::Cluster);
+            self.cluster_dirty = true;
         }
         let record = DraftRecord {
             showtime: draft,
@@ -106,7 +105,7 @@ impl Directory {
             events.push_group(Event::EventCreated { event });
         }
         self.remove_draft(args.draft);
-        self.dirty.insert(Dirty::Cluster);
+        self.cluster_dirty = true;
         let mut showtimes = Vec::with_capacity(args.dates.len());
         for (number, (chosen, date)) in groups.into_iter().zip(&args.dates).enumerate() {
             let keeps_id = number == 0 && chosen.group == args.draft.group();
@@ -114,7 +113,6 @@ impl Directory {
             let showtime = if keeps_id { args.draft } else { ShowtimeId::new(chosen.group, self.counters.showtime) };
             if number == 0 && !keeps_id {
                 self.renamed.insert(args.draft, showtime);
-                self.dirty.insert(Dirty::Renamed(args.draft));
             }
             let record = ShowtimeRecord {
                 showtime,

@@ -1,11 +1,9 @@
 //! `CreateEvent`, `UpdateEvent`, `DeleteEvent`: the catalogue.
 
-use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
-use crate::group_state::{Events, check_user_text};
-use crate::{
-    CreateEvent, DeleteEvent, Event, EventDetails, EventEntry, EventId, Outcome, ProfileOf, Refusal, UpdateEvent,
-};
+use crate::group_state::Events;
+use crate::protocol::validation::check_user_text;
+use crate::{CreateEvent, DeleteEvent, Event, EventDetails, EventEntry, EventId, Outcome, Refusal, UpdateEvent};
 
 pub(super) fn check_details(rules: crate::Rules, details: &EventDetails) -> Result<(), Refusal> {
     check_user_text(rules, "title", &details.title, 1, 300)?;
@@ -30,7 +28,7 @@ impl Directory {
         let event = EventId(self.counters.event);
         let details = args.details.clone();
         self.put_event(EventEntry { event, organisation: args.organisation, version: 1, details });
-        self.dirty.insert(Dirty::Cluster);
+        self.cluster_dirty = true;
         events.push_group(Event::EventCreated { event });
         Ok(Outcome::EventStored { event, version: 1 })
     }
@@ -74,9 +72,7 @@ impl Directory {
         }
 
         self.remove_event(args.event);
-        if self.profiles.remove(&ProfileOf::Event(args.event)).is_some() {
-            self.dirty.insert(Dirty::Profile(ProfileOf::Event(args.event)));
-        }
+        self.profiles.events.remove(args.event);
         events.push_group(Event::EventDeleted { event: args.event });
         Ok(Outcome::Done)
     }

@@ -4,7 +4,6 @@
 //!   planned ──formed by the controller──▶ gets showtimes ◀──▶ reserved for a high-demand sale
 //! ```
 
-use super::rows::Dirty;
 use super::{Directory, check_version};
 use crate::group_state::Events;
 use crate::{
@@ -51,11 +50,11 @@ impl Directory {
 
         if args.count > self.group_count {
             self.group_count = args.count;
-            self.dirty.insert(Dirty::Cluster);
+            self.cluster_dirty = true;
             events.push_group(Event::GroupsChanged { count: args.count });
         }
-        if self.groups_planned.take_if(|planned| *planned <= args.count).is_some() {
-            self.dirty.insert(Dirty::GroupsPlanned);
+        if self.groups_planned.get().is_some_and(|planned| planned <= args.count) {
+            self.groups_planned.set(None);
         }
         Ok(Outcome::Done)
     }
@@ -64,8 +63,7 @@ impl Directory {
         check_count(args.count, self.last_group())?;
 
         if args.count > self.last_group() {
-            self.groups_planned = Some(args.count);
-            self.dirty.insert(Dirty::GroupsPlanned);
+            self.groups_planned.set(Some(args.count));
         }
         Ok(Outcome::Done)
     }
@@ -80,16 +78,15 @@ impl Directory {
                 return Err(Refusal::AtCapacity { what: "groups for hot sales".into() });
             }
             (Some(until), _) => self.reserved_groups.insert(group, GroupReservation { showtime, until }),
-            (None, _) if holder == Some(showtime) => self.reserved_groups.remove(&group),
+            (None, _) if holder == Some(showtime) => self.reserved_groups.set(group, None),
             (None, _) => return Ok(Outcome::Done),
         };
-        self.dirty.insert(Dirty::ReservedGroup(group));
         Ok(Outcome::Done)
     }
 
     /// The number of the last group, planned ones included.
     pub(super) fn last_group(&self) -> u32 {
-        self.groups_planned.unwrap_or(self.group_count)
+        self.groups_planned.get().unwrap_or(self.group_count)
     }
 
     /// The shard groups and how many showtimes each has, archived ones not counted.
@@ -166,7 +163,6 @@ impl Directory {
         if chosen.is_dedicated {
             let until = KeepGroup::usual_end(self.state.now, record.sale.opens_at, record.starts_at);
             self.reserved_groups.insert(chosen.group, GroupReservation { showtime: record.showtime, until });
-            self.dirty.insert(Dirty::ReservedGroup(chosen.group));
         }
     }
 
@@ -229,7 +225,7 @@ impl Directory {
     }
 
     pub(super) fn audit_groups(&self) -> Result<(), String> {
-        if self.groups_planned.is_some_and(|planned| planned <= self.group_count || planned > GROUPS_MAX) {
+        if self.groups_planned.get().is_some_and(|planned| planned <= self.group_count || planned > GROUPS_MAX) {
             return Err("the planned group count is out of range".into());
         }
         let is_theirs = |(group, kept): (&GroupId, &GroupReservation)| {

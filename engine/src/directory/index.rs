@@ -1,7 +1,6 @@
 //! Secondary indexes of the directory. They are derived from the records and never stored.
 
 use super::Directory;
-use super::rows::Dirty;
 use crate::{
     DraftRecord, EventEntry, EventId, GroupId, OrganisationId, RoomId, RoomRecord, ShowtimeId, ShowtimeRecord,
     ShowtimeState, Timestamp, VenueId,
@@ -174,22 +173,19 @@ impl Index {
 /// Indexed records must be changed only through these methods.
 impl Directory {
     pub(super) fn put_event(&mut self, entry: EventEntry) {
-        self.dirty.insert(Dirty::Event(entry.event));
         self.index.events.insert((entry.organisation, entry.event));
         self.search_texts.insert(entry.event, OnceLock::new());
         self.events.insert(entry.event, entry);
     }
 
     pub(super) fn remove_event(&mut self, id: EventId) {
-        if let Some(entry) = self.events.remove(&id) {
-            self.dirty.insert(Dirty::Event(id));
+        if let Some(entry) = self.events.remove(id) {
             self.index.events.remove(&(entry.organisation, id));
             self.search_texts.remove(&id);
         }
     }
 
     pub(super) fn put_showtime(&mut self, record: ShowtimeRecord) {
-        self.dirty.insert(Dirty::Showtime(record.showtime));
         if let Some(before) = self.showtimes.get(&record.showtime) {
             self.index.remove_showtime(before);
         }
@@ -199,14 +195,12 @@ impl Directory {
 
     pub(super) fn store_draft(&mut self, draft: DraftRecord) {
         self.remove_draft(draft.showtime);
-        self.dirty.insert(Dirty::Draft(draft.showtime));
         self.index.add_draft(&draft);
         self.drafts.insert(draft.showtime, draft);
     }
 
     pub(super) fn remove_draft(&mut self, id: ShowtimeId) {
-        if let Some(draft) = self.drafts.remove(&id) {
-            self.dirty.insert(Dirty::Draft(id));
+        if let Some(draft) = self.drafts.remove(id) {
             self.index.remove_draft(&draft);
         }
     }

@@ -1,11 +1,10 @@
 //! `PutTokenKeys`, `RotateTokenKey`, `PutPassKeys`: the keys of the cluster.
 
-use super::rows::Dirty;
 use super::{Directory, check_version};
-use crate::group_state::{Events, check_text};
+use crate::group_state::Events;
+use crate::protocol::validation::check_text;
 use crate::{Event, Outcome, PutPassKeys, PutTokenKeys, Refusal, RotateTokenKey, TokenKey};
 use std::collections::BTreeSet;
-use std::collections::btree_map::Entry;
 
 /// The limit on the number of token keys. It also limits the pass keys in one command.
 pub(crate) const KEYS_MAX: usize = 16;
@@ -73,9 +72,8 @@ impl Directory {
         }
 
         for key in &args.keys {
-            if let Entry::Vacant(free) = self.pass_keys.entry(key.number) {
-                free.insert(key.clone());
-                self.dirty.insert(Dirty::PassKey(key.number));
+            if !self.pass_keys.contains_key(&key.number) {
+                self.pass_keys.insert(key.number, key.clone());
             }
         }
         Ok(Outcome::PassKeys { keys: self.pass_keys.values().cloned().collect() })
@@ -85,7 +83,7 @@ impl Directory {
     pub(super) fn store_keys(&mut self, keys: Vec<TokenKey>, events: &mut Events) {
         self.keys = keys;
         self.keys_version += 1;
-        self.dirty.insert(Dirty::Cluster);
+        self.cluster_dirty = true;
         events.push_group(Event::TokenKeysInstalled);
     }
 

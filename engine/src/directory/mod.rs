@@ -6,6 +6,7 @@
 
 mod accessible;
 mod amend;
+mod audit;
 mod backup;
 mod catalogue;
 mod conditional;
@@ -19,6 +20,7 @@ pub(crate) mod model;
 mod node;
 mod organisation;
 mod overlap;
+mod profiles;
 mod queries;
 mod restore;
 mod room;
@@ -36,16 +38,18 @@ pub(crate) mod tests;
 use crate::bounds::Bounds;
 use crate::group_state::{Events, GroupState, ReplyLookup};
 use crate::row::{RowWriter, digest_rows};
+use crate::storage::optional_field::OptionalField;
+use crate::storage::stored_map::StoredMap;
 use crate::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DirtyRows, DraftRecord, Envelope, EventEntry, EventId,
     EventRecord, EventText, Fingerprint, GroupId, Growth, Level, Loader, Move, Needs, NodeNumber, NodeRecord,
-    OrganisationId, OrganisationRecord, Outcome, PassKey, PlacementRecord, Planned, Profile, ProfileOf, PutDraft,
-    QueryStep, Refusal, Reply, Row, ScheduleShowtime, SeatMap, Sequence, ShowtimeId, ShowtimeRecord, StateMachine,
-    Timestamp, TokenKey, UserId, UserRecord, VenueId, VenueRecord, codec,
+    OrganisationId, OrganisationRecord, Outcome, PassKey, PlacementRecord, Planned, PutDraft, QueryStep, Refusal,
+    Reply, Row, ScheduleShowtime, SeatMap, Sequence, ShowtimeId, ShowtimeRecord, StateMachine, Timestamp, TokenKey,
+    UserId, UserRecord, VenueId, VenueRecord, codec,
 };
 use index::Index;
 use overlap::ScheduleOptions;
-use rows::Dirty;
+use profiles::Profiles;
 use sign_in::SignIn;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
@@ -57,61 +61,63 @@ pub struct Directory {
     /// The number of shard groups, which are numbered from 1.
     group_count: u32,
     /// The target number of groups, if above `group_count`.
-    groups_planned: Option<u32>,
+    groups_planned: OptionalField<u32>,
     /// The latest reservation of each group.
-    reserved_groups: BTreeMap<GroupId, crate::GroupReservation>,
+    reserved_groups: StoredMap<GroupId, crate::GroupReservation>,
     /// The new showtime id of each draft that was published in a different group.
-    renamed: BTreeMap<ShowtimeId, ShowtimeId>,
+    renamed: StoredMap<ShowtimeId, ShowtimeId>,
     /// The name of each node that has one.
-    node_names: BTreeMap<NodeNumber, String>,
+    node_names: StoredMap<NodeNumber, String>,
     /// When the last successful backup of this cluster began.
-    last_backup: Option<Timestamp>,
+    last_backup: OptionalField<Timestamp>,
     keys: Vec<TokenKey>,
     /// The version of the token keys. It is 0 until keys are installed, and is incremented on every change.
     keys_version: u64,
     /// Pass signing keys by key number.
-    pass_keys: BTreeMap<u8, PassKey>,
+    pass_keys: StoredMap<u8, PassKey>,
     counters: Counters,
-    organisations: BTreeMap<OrganisationId, OrganisationRecord>,
+    organisations: StoredMap<OrganisationId, OrganisationRecord>,
     venues: BTreeMap<VenueId, VenueRecord>,
     /// Earlier layouts of venues. Showtimes may have been planned with them.
     seat_maps: BTreeMap<(VenueId, u32), Arc<SeatMap>>,
     /// IANA names of the time zones that were set.
-    time_zones: BTreeMap<VenueId, String>,
+    time_zones: StoredMap<VenueId, String>,
     /// Unused sign-ins, keyed by the hash of their secret.
-    sign_ins: BTreeMap<Fingerprint, SignIn>,
-    users: BTreeMap<UserId, UserRecord>,
+    sign_ins: StoredMap<Fingerprint, SignIn>,
+    users: StoredMap<UserId, UserRecord>,
     /// Users by address in lower case. Derived.
     users_by_email: BTreeMap<String, UserId>,
-    nodes: BTreeMap<NodeNumber, NodeRecord>,
-    placements: BTreeMap<GroupId, PlacementRecord>,
-    events: BTreeMap<EventId, EventEntry>,
-    showtimes: BTreeMap<ShowtimeId, ShowtimeRecord>,
+    nodes: StoredMap<NodeNumber, NodeRecord>,
+    placements: StoredMap<GroupId, PlacementRecord>,
+    events: StoredMap<EventId, EventEntry>,
+    showtimes: StoredMap<ShowtimeId, ShowtimeRecord>,
     /// Drafts, under the ids that their showtimes will have.
-    drafts: BTreeMap<ShowtimeId, DraftRecord>,
+    drafts: StoredMap<ShowtimeId, DraftRecord>,
     /// The wheelchair space reservation period of each provisioning showtime: see
     /// [`ScheduleAccessible`](crate::ScheduleAccessible).
-    accessible_hours: BTreeMap<ShowtimeId, u32>,
+    accessible_hours: StoredMap<ShowtimeId, u32>,
     /// The showtime that each provisioning showtime was copied from.
-    originals: BTreeMap<ShowtimeId, ShowtimeId>,
+    originals: StoredMap<ShowtimeId, ShowtimeId>,
     /// The successor of each replaced showtime.
-    successors: BTreeMap<ShowtimeId, ShowtimeId>,
+    successors: StoredMap<ShowtimeId, ShowtimeId>,
     /// The reverse index of `successors`. Derived.
     replaced: BTreeSet<(ShowtimeId, ShowtimeId)>,
     /// The latest change of each rescheduled showtime.
-    moves: BTreeMap<ShowtimeId, Move>,
-    /// Only non-empty profiles are stored.
-    profiles: BTreeMap<ProfileOf, Profile>,
+    moves: StoredMap<ShowtimeId, Move>,
+    profiles: Profiles,
     /// Settings by organisation and name. Organisations without settings have no entry.
-    settings: BTreeMap<OrganisationId, BTreeMap<String, crate::Setting>>,
+    settings: StoredMap<OrganisationId, BTreeMap<String, crate::Setting>>,
     /// Rooms by id.
-    rooms: crate::stored_map::StoredMap<1, crate::RoomRecord>,
-    roster: crate::identity::roster::Roster,
+    rooms: StoredMap<[u64; 1], crate::RoomRecord>,
+    roster: crate::identity_store::roster::Roster,
     /// Secondary indexes, derived from the records.
     index: Index,
     /// Normalised search text of each event, computed on first use. Derived.
     search_texts: BTreeMap<EventId, OnceLock<Box<EventText>>>,
-    dirty: BTreeSet<Dirty>,
+    /// Whether the group count, the token keys or the counters have changed.
+    cluster_dirty: bool,
+    dirty_venues: BTreeSet<VenueId>,
+    dirty_seat_maps: BTreeSet<(VenueId, u32)>,
 }
 
 /// The last id assigned of each kind.
@@ -173,39 +179,41 @@ impl Directory {
         Self {
             state: GroupState::new(group, bounds),
             group_count: 0,
-            groups_planned: None,
-            reserved_groups: BTreeMap::new(),
-            renamed: BTreeMap::new(),
-            node_names: BTreeMap::new(),
-            last_backup: None,
+            groups_planned: OptionalField::default(),
+            reserved_groups: StoredMap::default(),
+            renamed: StoredMap::default(),
+            node_names: StoredMap::default(),
+            last_backup: OptionalField::default(),
             keys: Vec::new(),
             keys_version: 0,
-            pass_keys: BTreeMap::new(),
+            pass_keys: StoredMap::default(),
             counters: Counters::default(),
-            organisations: BTreeMap::new(),
+            organisations: StoredMap::default(),
             venues: BTreeMap::new(),
             seat_maps: BTreeMap::new(),
-            time_zones: BTreeMap::new(),
-            sign_ins: BTreeMap::new(),
-            users: BTreeMap::new(),
+            time_zones: StoredMap::default(),
+            sign_ins: StoredMap::default(),
+            users: StoredMap::default(),
             users_by_email: BTreeMap::new(),
-            nodes: BTreeMap::new(),
-            placements: BTreeMap::new(),
-            events: BTreeMap::new(),
-            showtimes: BTreeMap::new(),
-            drafts: BTreeMap::new(),
-            accessible_hours: BTreeMap::new(),
-            originals: BTreeMap::new(),
-            successors: BTreeMap::new(),
+            nodes: StoredMap::default(),
+            placements: StoredMap::default(),
+            events: StoredMap::default(),
+            showtimes: StoredMap::default(),
+            drafts: StoredMap::default(),
+            accessible_hours: StoredMap::default(),
+            originals: StoredMap::default(),
+            successors: StoredMap::default(),
             replaced: BTreeSet::new(),
-            moves: BTreeMap::new(),
-            profiles: BTreeMap::new(),
-            settings: BTreeMap::new(),
+            moves: StoredMap::default(),
+            profiles: Profiles::default(),
+            settings: StoredMap::default(),
             rooms: Default::default(),
             roster: Default::default(),
             index: Index::default(),
             search_texts: BTreeMap::new(),
-            dirty: BTreeSet::new(),
+            cluster_dirty: false,
+            dirty_venues: BTreeSet::new(),
+            dirty_seat_maps: BTreeSet::new(),
         }
     }
 

@@ -1,9 +1,9 @@
 //! `RegisterNode`, `RegisterNamedNode`, `SetNodeState`, `RetireNode`, `SetPlacement`: the nodes, and the desired
 //! placement of groups.
 
-use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
-use crate::group_state::{Events, check_text};
+use crate::group_state::Events;
+use crate::protocol::validation::check_text;
 use crate::{
     Event, NodeRecord, NodeState, Outcome, PlacementRecord, Refusal, RegisterNamedNode, RegisterNode, RetireNode,
     SetNodeState, SetPlacement, check_node_name,
@@ -42,7 +42,6 @@ impl Directory {
                 version,
             },
         );
-        self.dirty.insert(Dirty::Node(args.node));
         events.push_group(Event::NodeChanged { node: args.node, state });
         Ok(Outcome::Stored { version })
     }
@@ -64,10 +63,10 @@ impl Directory {
         self.register_node(&request, events)?;
 
         let state = self.nodes[&node].state;
-        if self.node_names.insert(node, args.name.clone()).is_none() {
-            self.dirty.insert(Dirty::NodeName(node));
+        if !self.node_names.contains_key(&node) {
             events.push_group(Event::NodeChanged { node, state });
         }
+        self.node_names.insert(node, args.name.clone());
         // The former holder is not removed at once: its data may be a shard's only way back to a quorum.
         for holder in holders.iter().filter(|it| matches!(it.state, NodeState::Active | NodeState::Draining)) {
             let change = |node, state| SetNodeState { node, expected_version: None, state };
@@ -81,7 +80,7 @@ impl Directory {
 
     pub(super) fn set_node_state(&mut self, args: &SetNodeState, events: &mut Events) -> Result<Outcome, Refusal> {
         let is_placed = self.placements.values().any(|placement| placement.voters.contains(&args.node));
-        let node = self.nodes.get_mut(&args.node).ok_or(Refusal::NoSuchNode)?;
+        let node = self.nodes.get_mut(args.node).ok_or(Refusal::NoSuchNode)?;
         if node.state == NodeState::Removed && args.state != NodeState::Removed {
             return Err(Refusal::AlreadyExists);
         }
@@ -93,7 +92,6 @@ impl Directory {
         if node.state != args.state {
             node.state = args.state;
             node.version += 1;
-            self.dirty.insert(Dirty::Node(args.node));
             events.push_group(Event::NodeChanged { node: args.node, state: args.state });
         }
         Ok(Outcome::Stored { version: node.version })
@@ -145,7 +143,6 @@ impl Directory {
 
         let (group, version) = (args.group, version + 1);
         self.placements.insert(group, PlacementRecord { group, voters: voters.clone(), version });
-        self.dirty.insert(Dirty::Placement(group));
         events.push_group(Event::PlacementChanged { group, voters });
         Ok(Outcome::Stored { version })
     }

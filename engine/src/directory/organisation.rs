@@ -1,8 +1,8 @@
 //! `CreateOrganisation` and `UpdateOrganisation`.
 
-use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
-use crate::group_state::{Events, check_text};
+use crate::group_state::Events;
+use crate::protocol::validation::check_text;
 use crate::{CreateOrganisation, Event, OrganisationId, OrganisationRecord, Outcome, Refusal, UpdateOrganisation};
 
 impl Directory {
@@ -18,7 +18,7 @@ impl Directory {
         let organisation = OrganisationId(self.counters.organisation);
         let record = OrganisationRecord { organisation, name: args.name.clone(), version: 1 };
         self.organisations.insert(organisation, record);
-        self.dirty.extend([Dirty::Cluster, Dirty::Organisation(organisation)]);
+        self.cluster_dirty = true;
         events.push_group(Event::OrganisationCreated { organisation });
         Ok(Outcome::OrganisationCreated { organisation })
     }
@@ -29,13 +29,12 @@ impl Directory {
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         check_text("name", &args.name, 1, 200)?;
-        let record = self.organisations.get_mut(&args.organisation).ok_or(Refusal::NoSuchOrganisation)?;
+        let record = self.organisations.get_mut(args.organisation).ok_or(Refusal::NoSuchOrganisation)?;
         check_version(args.expected_version, record.version)?;
 
         if record.name != args.name {
             record.name = args.name.clone();
             record.version += 1;
-            self.dirty.insert(Dirty::Organisation(args.organisation));
             events.push_group(Event::OrganisationUpdated { organisation: args.organisation });
         }
         Ok(Outcome::Stored { version: record.version })

@@ -13,9 +13,8 @@
 
 use super::Directory;
 use super::accessible::scheduled_showtimes;
-use super::rows::Dirty;
 use crate::group_state::Events;
-use crate::shard::check_accessible_hours;
+use crate::protocol::validation::check_accessible_hours;
 use crate::{
     Event, EventId, Millis, Outcome, Planned, Refusal, ScheduleAccessible, ScheduleOverlapping, ShowtimeId,
     ShowtimeRecord, ShowtimeState, Timestamp, VenueId, VenueRecord,
@@ -124,7 +123,6 @@ impl Directory {
         for new in scheduled_showtimes(&outcome) {
             if let Some((original, _)) = original.filter(|(_, same)| *same == layout(new)) {
                 self.originals.insert(new.showtime, original);
-                self.dirty.insert(Dirty::Original(new.showtime));
             }
         }
         for &old in &args.replaced {
@@ -161,7 +159,6 @@ impl Directory {
         });
         self.successors.insert(old, successor);
         self.replaced.insert((successor, old));
-        self.dirty.insert(Dirty::Successor(old));
         events.push_group(Event::ShowtimeArchived { showtime: old });
     }
 

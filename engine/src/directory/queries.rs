@@ -82,11 +82,11 @@ impl Directory {
             }
             &DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.list_start_times(from, after)),
             DirectoryQuery::Staff(query) => DirectoryAnswer::Staff(self.answer_staff(query)),
-            DirectoryQuery::NodeNames => DirectoryAnswer::NodeNames(self.node_names.clone()),
+            DirectoryQuery::NodeNames => DirectoryAnswer::NodeNames((*self.node_names).clone()),
             DirectoryQuery::Room(id) => self.room_answer([id]),
             DirectoryQuery::RoomOfRun(id) => self.room_answer(self.index.runs.get(id)),
             DirectoryQuery::Rooms(id) => self.room_answer(self.index.rooms_of(*id)),
-            DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.last_backup),
+            DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.last_backup.get()),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
             DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.state.level()),

@@ -1,7 +1,6 @@
 //! Adjusts the directory after a restore from backup.
 
 use super::Directory;
-use super::rows::Dirty;
 use crate::RestoreStatus;
 
 /// The first level whose gateways and relays respect a [`RestoreStatus`].
@@ -18,8 +17,8 @@ impl Directory {
     pub fn secure_restored(&mut self, status: RestoreStatus) {
         self.roster.secure_restored(std::mem::take(&mut self.keys), status);
         self.keys_version = 0;
-        self.dirty.insert(Dirty::Cluster);
-        self.dirty.extend(std::mem::take(&mut self.sign_ins).into_keys().map(Dirty::SignIn));
+        self.cluster_dirty = true;
+        self.sign_ins.clear();
         self.state.raise_restored(PAUSE_LEVEL);
     }
 
@@ -30,7 +29,7 @@ impl Directory {
         for counter in [organisation, venue, event, showtime] {
             *counter += count;
         }
-        self.dirty.insert(Dirty::Cluster);
+        self.cluster_dirty = true;
     }
 
     /// Prepares a restored directory for a new cluster.
@@ -41,15 +40,14 @@ impl Directory {
     ///
     /// This is not a replicated command: the events and their hash chain are unchanged.
     pub fn refound(&mut self, last_showtime: u64) {
-        let nodes = std::mem::take(&mut self.nodes).into_keys().map(Dirty::Node);
-        let placements = std::mem::take(&mut self.placements).into_keys().map(Dirty::Placement);
-        let names = std::mem::take(&mut self.node_names).into_keys().map(Dirty::NodeName);
-        self.dirty.extend(nodes.chain(names).chain(placements));
+        self.nodes.clear();
+        self.placements.clear();
+        self.node_names.clear();
         // The new cluster has no backup of its own yet.
-        self.dirty.extend(self.last_backup.take().map(|_| Dirty::LastBackup));
+        self.last_backup.set(None);
         if last_showtime > self.counters.showtime {
             self.counters.showtime = last_showtime;
-            self.dirty.insert(Dirty::Cluster);
+            self.cluster_dirty = true;
         }
     }
 }

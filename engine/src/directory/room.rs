@@ -1,6 +1,5 @@
 //! `ChangeRoom`: the settings, the secret and the current run of each room.
 
-use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
 use crate::{
     ChangeRoom, DirectoryAnswer, GroupId, Outcome, Refusal, RoomChange, RoomId, RoomRecord, ShowtimeId, codec,
@@ -86,7 +85,7 @@ impl Directory {
 
     fn next_run(&mut self, group: GroupId) -> ShowtimeId {
         self.counters.showtime += 1;
-        self.dirty.insert(Dirty::Cluster);
+        self.cluster_dirty = true;
         ShowtimeId::new(group, self.counters.showtime)
     }
 

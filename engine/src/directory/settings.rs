@@ -1,8 +1,7 @@
 //! `PutSetting`: organisation settings. Also lists showtime start times, which relays copy to the shards.
 
-use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
-use crate::group_state::check_text;
+use crate::protocol::validation::check_text;
 use crate::{
     Outcome, PutSetting, Refusal, SETTING_LEN_MAX, SETTINGS_MAX, SetStart, Setting, ShowtimeId, ShowtimeState, Starts,
     Timestamp,
@@ -30,9 +29,7 @@ impl Directory {
             SETTINGS_TOTAL_LEN_MAX + 1,
         )?;
 
-        self.settings.remove(&args.organisation);
-        self.settings.extend((!all.is_empty()).then_some((args.organisation, all)));
-        self.dirty.insert(Dirty::Settings(args.organisation));
+        self.settings.set(args.organisation, (!all.is_empty()).then_some(all));
         Ok(Outcome::Stored { version })
     }
 

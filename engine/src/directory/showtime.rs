@@ -5,10 +5,9 @@
 //! ```
 
 use super::overlap::ScheduleOptions;
-use super::rows::Dirty;
 use super::{Directory, check_version};
 use crate::group_state::Events;
-use crate::shard::{check_each_price, check_prices};
+use crate::protocol::validation::{check_each_price, check_prices};
 use crate::{
     ActivateShowtime, ArchiveShowtime, Event, Outcome, Refusal, ScheduleShowtime, ShowtimeId, ShowtimeRecord,
     ShowtimeState,
@@ -50,7 +49,7 @@ impl Directory {
         };
         self.put_showtime(record.clone());
         self.reserve_chosen_group(chosen, &record);
-        self.dirty.insert(Dirty::Cluster);
+        self.cluster_dirty = true;
         events.push_group(Event::ShowtimeScheduled { showtime, event: args.event });
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
     }
@@ -70,9 +69,7 @@ impl Directory {
             events.push_group(Event::ShowtimeActivated { showtime: args.showtime });
         }
         self.remove_accessible_hours(args.showtime);
-        if self.originals.remove(&args.showtime).is_some() {
-            self.dirty.insert(Dirty::Original(args.showtime));
-        }
+        self.originals.remove(args.showtime);
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
     }
 

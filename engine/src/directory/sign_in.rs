@@ -1,6 +1,5 @@
 //! `PutSignIn` and `TakeSignIn`: single-use sign-in secrets, valid at any gateway.
 
-use super::rows::Dirty;
 use super::{Directory, check_capacity};
 use crate::{Millis, OrganisationId, Outcome, PutSignIn, Refusal, Role, TakeSignIn, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
@@ -53,11 +52,8 @@ impl Directory {
             check_capacity("ways to sign in", waiting, self.state.bounds.sign_ins_max)?;
         }
 
-        let over = self.sign_ins.iter().filter(|(_, sign_in)| ended(sign_in));
-        self.dirty.extend(over.map(|(&hash, _)| Dirty::SignIn(hash)));
-        self.sign_ins.retain(|_, sign_in| !ended(sign_in));
+        self.sign_ins.retain(|sign_in| !ended(sign_in));
         self.sign_ins.insert(secret_hash, sign_in);
-        self.dirty.insert(Dirty::SignIn(secret_hash));
         Ok(Outcome::Done)
     }
 
@@ -66,8 +62,7 @@ impl Directory {
         let sign_in = self.sign_ins.get(&args.secret_hash).filter(|sign_in| sign_in.ends_at > now);
         let &SignIn { user, role, organisation, .. } = sign_in.ok_or(Refusal::NoSuchSignIn)?;
 
-        self.sign_ins.remove(&args.secret_hash);
-        self.dirty.insert(Dirty::SignIn(args.secret_hash));
+        self.sign_ins.remove(args.secret_hash);
         Ok(Outcome::SignedIn { user, role, organisation })
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Directory;
 use crate::group_state::Events;
-use crate::identity::roster::DirectoryContext;
+use crate::identity_store::roster::DirectoryContext;
 use crate::{Outcome, Refusal, StaffAnswer, StaffCommand, StaffQuery};
 
 impl Directory {

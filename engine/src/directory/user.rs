@@ -1,8 +1,8 @@
 //! `CreateUser`, `UpdateUser`, `GrantRole`, `RevokeRole`.
 
-use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
-use crate::group_state::{Events, check_email, check_text};
+use crate::group_state::Events;
+use crate::protocol::validation::{check_email, check_text};
 use crate::{CreateUser, Event, GrantRole, Outcome, Refusal, RevokeRole, Role, UpdateUser, UserId, UserRecord};
 use std::collections::BTreeMap;
 
@@ -29,7 +29,6 @@ impl Directory {
         };
         self.users_by_email.insert(email, args.user);
         self.users.insert(args.user, record);
-        self.dirty.insert(Dirty::User(args.user));
         events.push_group(Event::UserCreated { user: args.user });
         Ok(Outcome::UserCreated { user: args.user })
     }
@@ -87,7 +86,6 @@ impl Directory {
         let id: UserId = user.user;
         if self.users.get(&id) != Some(&user) {
             user.version += 1;
-            self.dirty.insert(Dirty::User(id));
             events.push_group(Event::UserUpdated { user: id });
         }
         let version = user.version;

@@ -1,8 +1,8 @@
 //! `CreateVenue`, `UpdateVenue` and `DescribeVenue`: a venue, the versions of its layout, and its time zone.
 
-use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
-use crate::group_state::{Events, check_text, check_user_text};
+use crate::group_state::Events;
+use crate::protocol::validation::{check_text, check_user_text};
 use crate::{
     CreateVenue, DescribeVenue, Event, Outcome, Refusal, SeatMap, UpdateVenue, VenueDetails, VenueId, VenueRecord,
 };
@@ -35,7 +35,9 @@ impl Directory {
         };
         self.venues.insert(venue, record);
         self.index.venues.insert((args.organisation, venue));
-        self.dirty.extend([Dirty::Cluster, Dirty::Venue(venue), Dirty::SeatMap(venue, 1)]);
+        self.cluster_dirty = true;
+        self.dirty_venues.insert(venue);
+        self.dirty_seat_maps.insert((venue, 1));
         events.push_group(Event::VenueCreated { venue });
         Ok(Outcome::VenueCreated { venue, version: 1 })
     }
@@ -69,9 +71,9 @@ impl Directory {
             let version = changed.seat_map_version;
             if venue.seat_map_version != version {
                 self.seat_maps.insert((args.venue, venue.seat_map_version), venue.map.clone());
-                self.dirty.insert(Dirty::SeatMap(args.venue, version));
+                self.dirty_seat_maps.insert((args.venue, version));
             }
-            self.dirty.insert(Dirty::Venue(args.venue));
+            self.dirty_venues.insert(args.venue);
             events.push_group(Event::VenueUpdated { venue: args.venue, version });
         }
         let version = changed.version;
@@ -83,9 +85,8 @@ impl Directory {
         check_text("timeZone", &args.time_zone, 1, 64)?;
         let venue = self.venues.get(&args.venue).ok_or(Refusal::NoSuchVenue)?;
 
-        let before = self.time_zones.insert(args.venue, args.time_zone.clone());
-        if before.as_ref() != Some(&args.time_zone) {
-            self.dirty.insert(Dirty::TimeZone(args.venue));
+        if self.time_zones.get(&args.venue) != Some(&args.time_zone) {
+            self.time_zones.insert(args.venue, args.time_zone.clone());
             events.push_group(Event::VenueUpdated { venue: args.venue, version: venue.seat_map_version });
         }
         Ok(Outcome::Done)

@@ -2,7 +2,7 @@
 //! The best seats are therefore in the first section listed.
 
 use super::ExtraArea;
-use super::order::{arrange_row_seats, sort_rows_front_to_back};
+use super::order::{ListedSeat, arrange_row_seats, sort_rows_front_to_back};
 use super::write::{
     Category, Plan, Position, ROW_DEPTH, Row, SEAT_WIDTH, Seat, SeatExtras, Size, Zone, write_with_areas,
 };
@@ -13,21 +13,6 @@ use std::collections::{BTreeMap, BTreeSet};
 const AISLE: i64 = 200;
 /// The maximum depth of a plan, in plan units.
 const DEPTH_MAX: i64 = crate::POSITION_MAX as i64 / 1_000;
-
-/// A seat from a seat list, which has a name but no coordinates.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct ListedSeat {
-    /// Its section.
-    pub section: String,
-    /// Its row, which may have no name.
-    pub row: String,
-    /// The number on the seat.
-    pub number: String,
-    /// Its price category; empty for a seat that is not for sale.
-    pub category: String,
-    /// The `SEAT_*` flags, except `SEAT_GAP_AFTER`.
-    pub flags: u8,
-}
 
 /// A row's name and seats.
 type ListedRow<'a> = (&'a str, Vec<&'a ListedSeat>);

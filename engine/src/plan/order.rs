@@ -1,6 +1,19 @@
 //! Infers the physical order of rows and seats from their names in a seat list.
 
-use super::ListedSeat;
+/// A seat from a seat list, which has a name but no coordinates.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct ListedSeat {
+    /// Its section.
+    pub section: String,
+    /// Its row, which may have no name.
+    pub row: String,
+    /// The number on the seat.
+    pub number: String,
+    /// Its price category; empty for a seat that is not for sale.
+    pub category: String,
+    /// The `SEAT_*` flags, except `SEAT_GAP_AFTER`.
+    pub flags: u8,
+}
 
 /// The maximum gap left for missing seat numbers in a row, in seat widths.
 const MISSING_MAX: u64 = 4;

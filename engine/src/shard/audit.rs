@@ -5,9 +5,9 @@
 //! the total. Its remaining seats must not cost more than the total, unless some were exchanged.
 
 use super::Shard;
-use super::hold::count;
-use super::order::{due_in, has_refund_due};
-use super::payment_history::{FAILURES_MAX, check_listed, failures};
+use super::holds::count;
+use super::orders::{due_in, has_refund_due};
+use super::payments::history::{FAILURES_MAX, check_listed, failures};
 use super::queue::TicketStanding;
 use super::showtime::Buyer;
 use crate::bounds::Bounds;

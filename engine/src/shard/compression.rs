@@ -8,7 +8,7 @@
 
 use super::Shard;
 use crate::Timestamp;
-use crate::table::PAGE_LEN;
+use crate::storage::table::PAGE_LEN;
 
 /// The id counters below which orders and holds are old enough to compress.
 #[derive(Debug, Default)]

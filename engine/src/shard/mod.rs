@@ -1,62 +1,51 @@
 //! The shard state machine, which holds all state of the showtimes assigned to one Raft group.
 //!
-//! `commands` has one file per command. The commands work on [`showtime`] (settings and seat map), [`seating`] (seat
-//! states and best-seat caches), [`queue`] (cursor and queue tickets), [`hold`], [`order`] and [`deadlines`].
-//! [`notifications`] schedules messages to buyers, and [`relays`] tracks outbox delivery. [`identity`] has accounts and
-//! gates. [`passes`] has order lines, check-in, transfers and returns. [`pricing`] has ticket types and promo codes,
-//! [`counter`] has counter sales and exchanges, and [`receipts`] has tax. [`compression`] compresses old data, and
-//! [`purge`] deletes the runs of rooms and each [`rehearsal`].
+//! [`dispatch`] routes each command to the module of its feature, which has the same name as the module of `protocol`
+//! that defines the command. The features share [`showtime`] (settings and seat map), [`seating`] (seat states and
+//! best-seat caches), [`queue`] (cursor and queue tickets) and [`deadlines`]. [`rows`] lists the stored tables,
+//! [`compression`] compresses old data, and [`purge`] deletes temporary showtimes.
 //!
 //! All due deadlines are processed in time order before and after each command. The result therefore depends only on
 //! the commands and their timestamps, not on how they were batched.
 
-mod address_limit;
 mod audit;
 mod best;
-mod box_office;
-mod closing;
-mod commands;
 mod compressed_showtime;
 mod compression;
 mod counter;
 mod deadlines;
-mod demand;
-mod due_refunds;
-mod hold;
+mod dispatch;
+mod holds;
 pub(crate) mod identity;
 mod layouts;
-mod lottery;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
 mod notifications;
-mod optional_field;
-pub(crate) mod order;
-mod order_changes;
-mod order_notes;
+pub(crate) mod orders;
 mod orphans;
 mod outage;
 mod passes;
-pub(crate) mod payment_history;
-mod payment_queries;
+pub(crate) mod payments;
 mod pictures;
-mod poll_queues;
-mod prices;
 mod pricing;
 mod purge;
 mod queries;
 mod queue;
 mod ranks;
-mod receipts;
 mod rehearsal;
 mod relays;
+mod reports;
+mod rooms;
 mod rows;
+mod sales;
 pub(crate) mod seating;
-mod shop_data;
+mod seats;
+mod shops;
 mod showtime;
 mod showtimes;
-mod transactions;
+mod tax;
+mod waiting_room;
 mod waitlist;
-mod waitlist_entry;
 mod waitlist_index;
 
 #[cfg(test)]
@@ -65,19 +54,17 @@ mod tests;
 use crate::bounds::Bounds;
 use crate::group_state::{Events, GroupState, ReplyLookup};
 use crate::row::{RowWriter, digest_rows};
-use crate::table::Table;
+use crate::storage::table::Table;
 use crate::{
     DirtyRows, DueRefund, Envelope, EventRecord, GroupId, Growth, HoldId, Holder, Level, Loader, Needs, OrderView,
     Outcome, Places, QueryStep, RaiseLevel, Refusal, Reply, Row, Sequence, ShardAnswer, ShardCommand, ShardQuery,
     ShareSeatMap, ShowtimeId, StateMachine, Timestamp, codec,
 };
-use commands::begin_payment::PaymentUnderWay;
-pub(crate) use commands::create_showtime::{check_each_price, check_prices};
-pub(crate) use commands::keep_accessible::check_accessible_hours;
 use deadlines::{Deadlines, Due};
-use hold::Hold;
+use holds::Hold;
 use layouts::Layouts;
-use payment_history::OlderPayments;
+use payments::begin_payment::PaymentUnderWay;
+use payments::history::OlderPayments;
 use showtime::Showtime;
 use showtimes::Showtimes;
 use std::collections::BTreeSet;
@@ -112,21 +99,21 @@ pub struct Shard {
     pending_payments: Table<PaymentUnderWay>,
     /// The next refund of each order that owes money, by order counter.
     due_refunds: Table<DueRefund>,
-    transactions: transactions::Transactions,
-    poll_index: poll_queues::PollIndex,
+    transactions: payments::transactions::Transactions,
+    poll_index: payments::poll_queues::PollIndex,
     relays: relays::Relays,
     notifications: notifications::Notifications,
     identity: identity::IdentityState,
     /// Live entries of waitlists by counter.
     entries: Table<Entry>,
-    waitlist_records: waitlist_entry::WaitlistRecords,
+    waitlist_records: waitlist::entry::WaitlistRecords,
     passes: passes::Passes,
     pricing: pricing::Pricing,
     counter: counter::Counter,
-    receipts: receipts::Receipts,
+    receipts: tax::Receipts,
     purges: purge::Purges,
-    shops: shop_data::ShopRecords,
-    changes: order_changes::ChangeTracker,
+    shops: shops::ShopRecords,
+    changes: shops::order_changes::ChangeTracker,
     counters: Counters,
     counters_dirty: bool,
     /// The pending deadlines, derived from the rest of the state.
@@ -178,20 +165,20 @@ impl Shard {
             past_holders: Table::default(),
             pending_payments: Table::default(),
             due_refunds: Table::default(),
-            transactions: transactions::Transactions::default(),
-            poll_index: poll_queues::PollIndex::default(),
+            transactions: payments::transactions::Transactions::default(),
+            poll_index: payments::poll_queues::PollIndex::default(),
             relays: relays::Relays::default(),
             notifications: notifications::Notifications::default(),
             identity: identity::IdentityState::default(),
             entries: Table::default(),
-            waitlist_records: waitlist_entry::WaitlistRecords::default(),
+            waitlist_records: waitlist::entry::WaitlistRecords::default(),
             passes: passes::Passes::default(),
             pricing: pricing::Pricing::default(),
             counter: counter::Counter::default(),
-            receipts: receipts::Receipts::default(),
+            receipts: tax::Receipts::default(),
             purges: purge::Purges::default(),
-            shops: shop_data::ShopRecords::default(),
-            changes: order_changes::ChangeTracker::default(),
+            shops: shops::ShopRecords::default(),
+            changes: shops::order_changes::ChangeTracker::default(),
             counters: Counters::default(),
             counters_dirty: false,
             deadlines: Deadlines::default(),

@@ -1,25 +1,20 @@
 //! `PutPicture`: stores event images, subject to quotas.
 
 use super::Shard;
-use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
+use crate::storage::stored_map::StoredMap;
 use crate::{EventId, OrganisationId, Outcome, PICTURE_LEN_MAX, Picture, PutPicture, Refusal};
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// One row for each picture.
-pub(super) const TABLE_PICTURES: u8 = 0x3b;
 /// The minimum size charged per picture, so that the quotas also bound the number of pictures.
 const QUOTA_SIZE_MIN: usize = 1 << 10;
-
-type Key = (OrganisationId, EventId);
 
 /// The pictures of a group.
 #[derive(Debug, Default)]
 pub(super) struct Pictures {
-    all: BTreeMap<Key, Arc<Picture>>,
+    /// Pictures by organisation and event.
+    pub(super) all: StoredMap<[u64; 2], Arc<Picture>>,
     /// The total quota used, in bytes. Derived.
     quota_used: usize,
-    dirty: BTreeSet<Key>,
 }
 
 fn quota_size(picture: &Picture) -> usize {
@@ -28,44 +23,23 @@ fn quota_size(picture: &Picture) -> usize {
 
 impl Pictures {
     pub(super) fn get(&self, organisation: OrganisationId, event: EventId) -> Option<&Arc<Picture>> {
-        self.all.get(&(organisation, event))
+        self.all.get(&[organisation.0, event.0])
     }
 
     fn quota_used_by(&self, organisation: OrganisationId) -> usize {
-        self.all
-            .range((organisation, EventId(0))..=(organisation, EventId(u64::MAX)))
-            .map(|(_, picture)| quota_size(picture))
-            .sum()
+        self.all.with_prefix(&[organisation.0]).map(|(_, picture)| quota_size(picture)).sum()
     }
 
-    fn put(&mut self, key: Key, picture: Option<Picture>) {
-        self.quota_used -= self.all.remove(&key).map_or(0, |before| quota_size(&before));
+    fn put(&mut self, key: [u64; 2], picture: Option<Picture>) {
+        self.quota_used -= self.all.remove(key).map_or(0, |before| quota_size(&before));
         if let Some(picture) = picture {
             self.quota_used += quota_size(&picture);
             self.all.insert(key, Arc::new(picture));
         }
     }
 
-    fn write(&self, key: Key, rows: &mut RowWriter) {
-        let row = row_key(TABLE_PICTURES, &[key.0.0, key.1.0]);
-        match self.all.get(&key) {
-            Some(picture) => rows.put(row, row_value(&**picture)),
-            None => rows.remove(row),
-        }
-    }
-
-    pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.all.keys().for_each(|&key| self.write(key, rows));
-    }
-
-    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        std::mem::take(&mut self.dirty).into_iter().for_each(|key| self.write(key, rows));
-    }
-
-    pub(super) fn load(&mut self, row: &Row) -> Result<(), CorruptRow> {
-        let [organisation, event] = row.key_parts()?;
-        self.put((OrganisationId(organisation), EventId(event)), Some(row.decode()?));
-        Ok(())
+    pub(super) fn finish_load(&mut self) {
+        self.quota_used = self.all.values().map(|picture| quota_size(picture)).sum();
     }
 }
 
@@ -84,9 +58,7 @@ impl Shard {
             return Err(Refusal::AtCapacity { what: "pictures".into() });
         }
 
-        let key = (args.organisation, args.event);
-        self.pictures.put(key, args.picture.clone());
-        self.pictures.dirty.insert(key);
+        self.pictures.put([args.organisation.0, args.event.0], args.picture.clone());
         Ok(Outcome::Done)
     }
 }

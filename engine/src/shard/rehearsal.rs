@@ -3,10 +3,10 @@
 //! Each deletion leaves a consistent state and emits no event, so a purge can span many steps and survive a restart.
 
 use super::Shard;
-use super::commands::report_presence::IDLE_TIMEOUT;
 use super::deadlines::Due;
-use super::hold::count;
-use super::purge::Temporary;
+use super::holds::count;
+use super::showtime::Temporary;
+use super::waiting_room::report_presence::IDLE_TIMEOUT;
 use crate::group_state::Events;
 use crate::{
     HoldId, Millis, OrderId, OrderState, OrderView, OrganisationId, Outcome, PutRehearsal, REHEARSAL_LIFE_MAX, Refusal,

@@ -1,49 +1,79 @@
 //! Serialises a shard to storage rows and loads it from them.
 
-use super::closing::FREEZE_MAX;
 use super::deadlines::Deadlines;
-use super::hold::count;
-use super::pictures::TABLE_PICTURES;
-use super::purge::TABLE_PURGES;
-use super::shop_data::TABLE_SHOP_DATA;
+use super::holds::count;
 use super::showtime::Showtime;
-use super::showtime::rows::{ShowtimeLoader, TABLE_SEAT_MAP, TABLE_SETTINGS, TABLE_TICKETS, parse_key};
-use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS, TABLE_REMINDERS};
-use super::{
-    Counters, Due, Shard, counter, identity, notifications, order_changes, passes, pricing, receipts, relays,
-    waitlist_entry,
-};
+use super::showtime::rows::{SEAT_MAP, SETTINGS, ShowtimeLoader, showtime_of};
+use super::waiting_room::closing::FREEZE_MAX;
+use super::{Counters, Due, Shard, queue, showtime};
 use crate::bounds::Bounds;
-use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
-use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId, Timestamp};
+use crate::row::{CorruptRow, Row, RowWriter, row_value};
+use crate::storage::schema::{Schema, UniqueIds, table};
+use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId, Timestamp, group_state};
 use std::collections::BTreeMap;
 
-/// The counters of ids.
-const TABLE_COUNTERS: u8 = 0x02;
-/// Pages of holds.
-const TABLE_HOLDS: u8 = 0x30;
-/// Pages of waitlist entries.
-const TABLE_ENTRIES: u8 = 0x32;
-/// Pages of orders.
-const TABLE_ORDERS: u8 = 0x31;
-/// Pages of older payments, which the orders no longer list.
-const TABLE_OLDER_PAYMENTS: u8 = 0x33;
-/// Pages of pending payments.
-const TABLE_PENDING_PAYMENTS: u8 = 0x34;
-/// Pages of refunded places.
-const TABLE_REFUNDED: u8 = 0x35;
-/// Pages of planned refunds.
-const TABLE_DUE_REFUNDS: u8 = 0x36;
-/// Pages of places that buyers keep although they were refunded.
-const TABLE_REFUNDED_BUT_KEPT: u8 = 0x37;
-/// Pages of the buyers of holds that have ended.
-const TABLE_PAST_HOLDERS: u8 = 0x38;
-/// Pages of buyers' names.
-const TABLE_NAMES: u8 = 0x39;
-/// Pages of ticket link generations.
-const TABLE_LINKS: u8 = 0x3a;
-/// Pages of order notes, which record organisers' changes.
-const TABLE_NOTES: u8 = 0x3f;
+/// The tables of a shard, besides those of its showtimes and of the group state.
+const TABLES: Schema<Shard> = Schema(&[
+    table!(0x02, dirty: counters_dirty, value: Shard::counters_row, load: Shard::load_counters),
+    table!(0x30, holds),
+    table!(0x31, orders),
+    table!(0x32, entries),
+    table!(0x33, older_payments.table),
+    table!(0x34, pending_payments),
+    table!(0x35, refunded),
+    table!(0x36, due_refunds),
+    table!(0x37, refunded_but_kept),
+    table!(0x38, past_holders),
+    table!(0x39, names),
+    table!(0x3a, links),
+    table!(0x3b, pictures.all),
+    table!(0x3f, notes),
+    table!(0x40, transactions.histories),
+    table!(0x41, transactions.polls),
+    table!(0x42, relays.leases),
+    table!(0x43, relays.dead_letters.lanes),
+    table!(0x44, relays.dead_letters.messages),
+    table!(0x45, relays.attempts),
+    table!(0x46, notifications.schedules),
+    table!(0x47, notifications.messages),
+    table!(0x48, notifications.contacts),
+    table!(0x49, notifications.languages),
+    table!(0x4a, identity.register.accounts),
+    table!(0x4b, identity.register.addresses),
+    table!(0x4c, identity.gates),
+    table!(0x4d, identity.claims),
+    table!(0x4e, identity.passed),
+    table!(0x4f, identity.merged_guests),
+    table!(0x50, identity.erasure_levels),
+    table!(0x60, transactions.reminders),
+    table!(0x61, passes.lines),
+    table!(0x62, passes.attendance),
+    table!(0x63, passes.conflicts),
+    table!(0x64, passes.return_terms),
+    table!(0x65, waitlist_records.settings),
+    table!(0x66, waitlist_records.contacts),
+    table!(0x73, purges.step_at),
+    table!(0x78, shops.data),
+    table!(0x79, changes.positions),
+    table!(0x7a, changes.tracked_since),
+    table!(0x8e, identity.register.details),
+    table!(0x8f, notifications.contact_times),
+    table!(0x90, notifications.recipients),
+    table!(0xa0, pricing.types),
+    table!(0xa1, pricing.promo_codes),
+    table!(0xa2, receipts.terms),
+    table!(0xa3, receipts.issued),
+    table!(0xa4, receipts.invoices),
+    table!(0xa5, receipts.series),
+    table!(0xa6, counter.records),
+]);
+
+const _: UniqueIds = UniqueIds::NONE
+    .and(&group_state::TABLES)
+    .and(&TABLES)
+    .and(&showtime::rows::TABLES)
+    .and(&Schema(&[SEAT_MAP]))
+    .and(&queue::TABLES);
 
 fn corrupt_state(reason: impl Into<String>) -> CorruptRow {
     CorruptRow { key: String::new(), reason: reason.into() }
@@ -85,69 +115,17 @@ impl Loader<Shard> for ShardLoader {
 
 impl Shard {
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.state.write_all(rows);
-        if self.counters != Counters::default() {
-            rows.put(row_key(TABLE_COUNTERS, &[]), row_value(&self.counters));
-        }
+        group_state::TABLES.write_all(&self.state, None, rows);
+        TABLES.write_all(self, None, rows);
         self.purges.write_all(rows);
         self.showtimes.write_all(rows);
-        self.holds.write_all(TABLE_HOLDS, &[], rows);
-        self.orders.write_all(TABLE_ORDERS, &[], rows);
-        self.entries.write_all(TABLE_ENTRIES, &[], rows);
-        self.older_payments.write_all(TABLE_OLDER_PAYMENTS, rows);
-        self.pending_payments.write_all(TABLE_PENDING_PAYMENTS, &[], rows);
-        self.refunded.write_all(TABLE_REFUNDED, &[], rows);
-        self.due_refunds.write_all(TABLE_DUE_REFUNDS, &[], rows);
-        self.refunded_but_kept.write_all(TABLE_REFUNDED_BUT_KEPT, &[], rows);
-        self.past_holders.write_all(TABLE_PAST_HOLDERS, &[], rows);
-        self.names.write_all(TABLE_NAMES, &[], rows);
-        self.links.write_all(TABLE_LINKS, &[], rows);
-        self.pictures.write_all(rows);
-        self.notes.write_all(TABLE_NOTES, &[], rows);
-        self.transactions.write_all(rows);
-        self.relays.write_all(rows);
-        self.notifications.write_all(rows);
-        self.identity.write_all(rows);
-        self.passes.write_all(rows);
-        self.pricing.write_all(rows);
-        self.counter.write_all(rows);
-        self.receipts.write_all(rows);
-        self.shops.write_all(rows);
-        self.changes.write_all(rows);
-        self.waitlist_records.write_all(rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.state.write_dirty(rows);
-        if std::mem::take(&mut self.counters_dirty) {
-            rows.put(row_key(TABLE_COUNTERS, &[]), row_value(&self.counters));
-        }
+        group_state::TABLES.write_dirty(&mut self.state, None, rows);
+        TABLES.write_dirty(self, None, rows);
         self.purges.write_dirty(rows);
         self.showtimes.write_dirty(rows);
-        self.holds.write_dirty(TABLE_HOLDS, &[], rows);
-        self.orders.write_dirty(TABLE_ORDERS, &[], rows);
-        self.entries.write_dirty(TABLE_ENTRIES, &[], rows);
-        self.older_payments.write_dirty(TABLE_OLDER_PAYMENTS, rows);
-        self.pending_payments.write_dirty(TABLE_PENDING_PAYMENTS, &[], rows);
-        self.refunded.write_dirty(TABLE_REFUNDED, &[], rows);
-        self.due_refunds.write_dirty(TABLE_DUE_REFUNDS, &[], rows);
-        self.refunded_but_kept.write_dirty(TABLE_REFUNDED_BUT_KEPT, &[], rows);
-        self.past_holders.write_dirty(TABLE_PAST_HOLDERS, &[], rows);
-        self.names.write_dirty(TABLE_NAMES, &[], rows);
-        self.links.write_dirty(TABLE_LINKS, &[], rows);
-        self.pictures.write_dirty(rows);
-        self.notes.write_dirty(TABLE_NOTES, &[], rows);
-        self.transactions.write_dirty(rows);
-        self.relays.write_dirty(rows);
-        self.notifications.write_dirty(rows);
-        self.identity.write_dirty(rows);
-        self.passes.write_dirty(rows);
-        self.pricing.write_dirty(rows);
-        self.counter.write_dirty(rows);
-        self.receipts.write_dirty(rows);
-        self.shops.write_dirty(rows);
-        self.changes.write_dirty(rows);
-        self.waitlist_records.write_dirty(rows);
     }
 
     fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, ShowtimeLoader>) -> Result<(), CorruptRow> {
@@ -159,99 +137,37 @@ impl Shard {
         Ok(())
     }
 
+    fn counters_row(&self) -> Option<Vec<u8>> {
+        (self.counters != Counters::default()).then(|| row_value(&self.counters))
+    }
+
+    fn load_counters(&mut self, row: &Row) -> Result<(), CorruptRow> {
+        self.counters = row.decode()?;
+        Ok(())
+    }
+
     fn load_row(
         &mut self,
         table: u8,
         row: &Row,
         loading: &mut BTreeMap<ShowtimeId, ShowtimeLoader>,
     ) -> Result<(), CorruptRow> {
-        match table {
-            TABLE_COUNTERS => {
-                let [] = row.key_parts()?;
-                self.counters = row.decode()?;
-            }
-            TABLE_SETTINGS => {
-                let (id, showtime) = ShowtimeLoader::begin(row)?;
-                loading.insert(id, showtime);
-            }
-            TABLE_SEAT_MAP => {
-                let [id, piece] = row.key_parts()?;
-                let showtime = loading.get_mut(&ShowtimeId(id));
-                showtime.ok_or_else(|| row.corrupt("its showtime is missing"))?.add_seat_map_chunk(piece, row)?;
-            }
-            TABLE_HOLDS => {
-                let [page] = row.key_parts()?;
-                self.holds.load_page(page, row)?;
-            }
-            TABLE_ORDERS => {
-                let [page] = row.key_parts()?;
-                self.orders.load_page(page, row)?;
-            }
-            TABLE_ENTRIES => {
-                let [page] = row.key_parts()?;
-                self.entries.load_page(page, row)?;
-            }
-            TABLE_OLDER_PAYMENTS => {
-                let [page] = row.key_parts()?;
-                self.older_payments.load_page(page, row)?;
-            }
-            TABLE_PENDING_PAYMENTS => {
-                let [page] = row.key_parts()?;
-                self.pending_payments.load_page(page, row)?;
-            }
-            TABLE_REFUNDED => {
-                let [page] = row.key_parts()?;
-                self.refunded.load_page(page, row)?;
-            }
-            TABLE_DUE_REFUNDS => {
-                let [page] = row.key_parts()?;
-                self.due_refunds.load_page(page, row)?;
-            }
-            TABLE_REFUNDED_BUT_KEPT => {
-                let [page] = row.key_parts()?;
-                self.refunded_but_kept.load_page(page, row)?;
-            }
-            TABLE_PAST_HOLDERS => {
-                let [page] = row.key_parts()?;
-                self.past_holders.load_page(page, row)?;
-            }
-            TABLE_LINKS => {
-                let [page] = row.key_parts()?;
-                self.links.load_page(page, row)?;
-            }
-            TABLE_PURGES => self.purges.load(row)?,
-            TABLE_PICTURES => self.pictures.load(row)?,
-            TABLE_PAYMENT_HISTORY | TABLE_POLLS | TABLE_REMINDERS => self.transactions.load(table, row)?,
-            _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
-            notifications::TABLE_CONTACT_TIMES | notifications::TABLE_RECIPIENTS => {
-                self.notifications.load(table, row)?
-            }
-            _ if notifications::TABLES.contains(&table) => self.notifications.load(table, row)?,
-            crate::identity::account_store::TABLE_ACCOUNT_DETAILS => self.identity.load(table, row)?,
-            _ if identity::TABLES.contains(&table) => self.identity.load(table, row)?,
-            _ if passes::TABLES.contains(&table) => self.passes.load(table, row)?,
-            _ if waitlist_entry::TABLES.contains(&table) => self.waitlist_records.load(table, row)?,
-            _ if pricing::TABLES.contains(&table) => self.pricing.load(table, row)?,
-            _ if receipts::TABLES.contains(&table) => self.receipts.load(table, row)?,
-            counter::TABLE_COUNTER => self.counter.load(row)?,
-            TABLE_SHOP_DATA => self.shops.load(row)?,
-            _ if order_changes::TABLES.contains(&table) => self.changes.load(table, row)?,
-            TABLE_NOTES => {
-                let [page] = row.key_parts()?;
-                self.notes.load_page(page, row)?;
-            }
-            TABLE_NAMES => {
-                let [page] = row.key_parts()?;
-                self.names.load_page(page, row)?;
-            }
-            _ => {
-                self.finish_showtimes(loading)?;
-                let (id, page) = parse_key(table, row)?;
-                match self.showtimes.get_mut(&id) {
-                    Some(showtime) => showtime.load_row(table, page, row)?,
-                    None if table == TABLE_TICKETS => self.purges.load_tickets(id, page, row)?,
-                    None => return Err(row.corrupt("its showtime is missing")),
-                }
+        if table == SETTINGS.id {
+            let (id, showtime) = ShowtimeLoader::begin(row)?;
+            loading.insert(id, showtime);
+        } else if table == SEAT_MAP.id {
+            let [id, piece] = row.key_parts()?;
+            let showtime = loading.get_mut(&ShowtimeId(id));
+            showtime.ok_or_else(|| row.corrupt("its showtime is missing"))?.add_seat_map_chunk(piece, row)?;
+        } else if TABLES.contains(table) {
+            TABLES.load(self, None, row)?;
+        } else {
+            self.finish_showtimes(loading)?;
+            let id = showtime_of(row)?;
+            match self.showtimes.get_mut(&id) {
+                Some(showtime) => showtime.load_row(row)?,
+                None if table == queue::TICKETS.id => self.purges.load_tickets(id, row)?,
+                None => return Err(row.corrupt("its showtime is missing")),
             }
         }
         Ok(())
@@ -259,6 +175,8 @@ impl Shard {
 
     fn finish_load(&mut self) -> Result<(), CorruptRow> {
         self.state.finish_load()?;
+        self.identity.finish_load();
+        self.pictures.finish_load();
         self.audit_purges().map_err(corrupt_state)?;
         let rules = self.state.rules();
         for (id, showtime) in self.showtimes.iter_mut_for_load() {

@@ -1,7 +1,7 @@
 //! All queries, and the model's answers.
 
 use super::{Model, ModelVenue};
-use crate::test_rng::SeededRng;
+use crate::testing::rng::SeededRng;
 use crate::text_folding::plain;
 use crate::*;
 

@@ -103,7 +103,7 @@ pub struct Model {
     last_showtime_number: u64,
     pub(super) users: Vec<UserRecord>,
     /// The production type, not a model: `identity/tests` covers its rules.
-    roster: crate::identity::roster::Roster,
+    roster: crate::identity_store::roster::Roster,
     pub(super) nodes: BTreeMap<NodeNumber, NodeRecord>,
     pub(super) placements: BTreeMap<GroupId, PlacementRecord>,
     /// Idempotency records, oldest first.

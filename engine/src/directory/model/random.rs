@@ -7,8 +7,8 @@
 use super::Model;
 use crate::bounds::Bounds;
 use crate::directory::tests::{commands, load, precedence};
-use crate::precedence::{name_of, variants};
-use crate::test_rng::SeededRng;
+use crate::testing::precedence::{name_of, variants};
+use crate::testing::rng::SeededRng;
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
@@ -438,7 +438,7 @@ fn run_half_of_seeds(number: u64) {
     assert_eq!(tally.questions.len() + 2, variants::<DirectoryQuery>().len(), "questions: {:?}", tally.questions);
     // Every observed refusal is in the precedence table.
     let refused: BTreeSet<_> = tally.refused.keys().cloned().collect();
-    let unknown = crate::precedence::unknown(&refused, &precedence::reasons());
+    let unknown = crate::testing::precedence::unknown(&refused, &precedence::reasons());
     assert!(unknown.is_empty(), "refusals that the table of precedence lacks: {unknown:?}");
     // Every refusal in the precedence table was observed.
     let reused = tally.refused.iter().filter(|((_, refusal), _)| refusal == "RequestIdReused");

@@ -1,7 +1,7 @@
 //! Model of teams and key rotation. It delegates to the production `Roster`.
 
 use super::Model;
-use crate::identity::roster::DirectoryContext;
+use crate::identity_store::roster::DirectoryContext;
 use crate::*;
 
 impl Model {

@@ -22,25 +22,25 @@ fn audit_detects_corrupt_records() {
     type Corruption = fn(&mut Directory);
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
     fn showtime(directory: &mut Directory) -> &mut ShowtimeRecord {
-        directory.showtimes.get_mut(&SHOWTIME).unwrap()
+        directory.showtimes.get_mut(SHOWTIME).unwrap()
     }
     fn user(directory: &mut Directory) -> &mut UserRecord {
         directory.users.values_mut().next().unwrap()
     }
     fn placement(directory: &mut Directory) -> &mut PlacementRecord {
-        directory.placements.get_mut(&GroupId(1)).unwrap()
+        directory.placements.get_mut(GroupId(1)).unwrap()
     }
     let bends: &[(&str, Corruption)] = &[
         ("keys", |directory| directory.keys_version = 0),
-        ("an organisation", |directory| drop(directory.organisations.remove(&OrganisationId(1)))),
+        ("an organisation", |directory| drop(directory.organisations.remove(OrganisationId(1)))),
         ("an organisation's id", |directory| {
-            directory.organisations.get_mut(&OrganisationId(1)).unwrap().organisation = OrganisationId(2);
+            directory.organisations.get_mut(OrganisationId(1)).unwrap().organisation = OrganisationId(2);
         }),
         ("an organisation that was never made", |directory| directory.counters.organisation = 1),
         ("a venue", |directory| drop(directory.venues.remove(&VenueId(1)))),
         ("a venue's version", |directory| directory.venues.get_mut(&VenueId(1)).unwrap().version = 1),
         ("a pass key of another number", |directory| directory.pass_keys.values_mut().for_each(|key| key.number = 9)),
-        ("a time zone of no venue", |directory| drop(directory.time_zones.insert(VenueId(9), "UTC".into()))),
+        ("a time zone of no venue", |directory| directory.time_zones.insert(VenueId(9), "UTC".into())),
         ("a way to sign in", |directory| {
             directory.sign_ins.values_mut().for_each(|sign_in| sign_in.organisation = Some(OrganisationId(9)));
         }),
@@ -66,15 +66,15 @@ fn audit_detects_corrupt_records() {
         ("a draft of another id", |directory| {
             directory.drafts.values_mut().for_each(|draft| draft.showtime = SHOWTIME);
         }),
-        ("an event", |directory| drop(directory.events.remove(&EventId(1)))),
-        ("an event's version", |directory| directory.events.get_mut(&EventId(1)).unwrap().version = 0),
+        ("an event", |directory| drop(directory.events.remove(EventId(1)))),
+        ("an event's version", |directory| directory.events.get_mut(EventId(1)).unwrap().version = 0),
         ("an event that was never made", |directory| directory.counters.event = 2),
         ("a showtime's id", |directory| showtime(directory).showtime = ShowtimeId::new(GroupId(1), 2)),
         ("a showtime's version", |directory| showtime(directory).version = 2),
         ("a showtime that was never made", |directory| directory.counters.showtime = 1),
         ("a showtime's organisation", |directory| showtime(directory).organisation = OrganisationId(2)),
         ("the organisation of a showtime's event", |directory| {
-            directory.events.get_mut(&EventId(1)).unwrap().organisation = OrganisationId(2);
+            directory.events.get_mut(EventId(1)).unwrap().organisation = OrganisationId(2);
         }),
         ("the organisation of a showtime's venue", |directory| {
             directory.venues.get_mut(&VenueId(1)).unwrap().organisation = OrganisationId(2);
@@ -91,7 +91,7 @@ fn audit_detects_corrupt_records() {
             directory.accessible_hours.clear();
             directory.successors.clear();
             directory.replaced.clear();
-            directory.showtimes.retain(|id, _| id.counter() < 8);
+            directory.showtimes.retain(|record| record.showtime.counter() < 8);
             directory.originals.clear();
             let record = showtime(directory).clone();
             for number in 3..=Bounds::SMALL.group_showtimes_max as u64 + 1 {
@@ -111,10 +111,10 @@ fn audit_detects_corrupt_records() {
         ("a role in no organisation", |directory| {
             user(directory).roles.insert(Some(OrganisationId(9)), Role::Staff);
         }),
-        ("a node", |directory| drop(directory.nodes.remove(&NodeNumber(1)))),
-        ("a node's version", |directory| directory.nodes.get_mut(&NodeNumber(2)).unwrap().version = 0),
+        ("a node", |directory| drop(directory.nodes.remove(NodeNumber(1)))),
+        ("a node's version", |directory| directory.nodes.get_mut(NodeNumber(2)).unwrap().version = 0),
         ("a removed node", |directory| {
-            directory.nodes.get_mut(&NodeNumber(1)).unwrap().state = NodeState::Removed;
+            directory.nodes.get_mut(NodeNumber(1)).unwrap().state = NodeState::Removed;
         }),
         ("a placement's group", |directory| placement(directory).group = GroupId(2)),
         ("a placement's version", |directory| placement(directory).version = 0),

@@ -4,8 +4,8 @@
 
 use super::commands::ENTRIES;
 use super::precedence;
-use crate::precedence::name_of;
-use crate::transcript::{lines, matches_refusal, refusals};
+use crate::testing::precedence::name_of;
+use crate::testing::transcript::{lines, matches_refusal, refusals};
 use std::collections::BTreeMap;
 
 const TRANSCRIPTS: [&str; 11] = [

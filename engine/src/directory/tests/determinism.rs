@@ -25,7 +25,7 @@ fn state_is_independent_of_hash_seeds_and_batching() {
     let wanted = play(1);
     assert!(wanted.0[log.len() / 2..].iter().all(|reply| reply.replayed));
     for (other, batch_max) in [(0, 7), (0, usize::MAX), (1, 1), (u64::MAX, 3)] {
-        let got = crate::lookup::with_other_seeds(other, || play(batch_max));
+        let got = crate::storage::lookup::with_other_seeds(other, || play(batch_max));
         assert!(got == wanted, "seed {other}, batches of {batch_max}");
     }
 }

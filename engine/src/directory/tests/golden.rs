@@ -2,7 +2,8 @@
 
 use super::commands::{samples, samples_of_level};
 use super::*;
-use crate::golden::{self, command_line, row_line, rows_of};
+use crate::testing::golden;
+use crate::testing::golden::{command_line, row_line, rows_of};
 
 const ROWS: &str = include_str!("../../../tests/fixtures/directory-rows-v1.txt");
 

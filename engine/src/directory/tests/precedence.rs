@@ -1,12 +1,12 @@
 //! Refusal precedence: tests every refusal of every command, alone and in pairs.
 
 use super::commands::{apply_request, base_state, cases};
-use crate::precedence::check;
+use crate::testing::precedence::check;
 use crate::{DirectoryCommand, RemoveSink};
 
 /// Every command with every reason to refuse it.
 pub(crate) fn reasons() -> Vec<(String, String)> {
-    crate::precedence::reasons(&cases())
+    crate::testing::precedence::reasons(&cases())
 }
 
 #[test]

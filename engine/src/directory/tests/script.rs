@@ -434,7 +434,7 @@ impl World {
 #[track_caller]
 pub(super) fn check(expect: Expect) {
     let [mut world, mut small] = [Bounds::PRODUCTION, Bounds::SMALL].map(World::with_bounds);
-    crate::transcript::check(expect, |left| {
+    crate::testing::transcript::check(expect, |left| {
         let answer = world.run(left);
         assert_eq!(small.run(left), answer, "small bounds give another answer to {left}");
         answer
@@ -445,5 +445,5 @@ pub(super) fn check(expect: Expect) {
 #[track_caller]
 pub(super) fn check_bounds(expect: Expect) {
     let mut world = World::with_bounds(Bounds::SMALL);
-    crate::transcript::check(expect, |left| world.run(left));
+    crate::testing::transcript::check(expect, |left| world.run(left));
 }

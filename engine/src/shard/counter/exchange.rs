@@ -4,8 +4,8 @@ use super::sales::check_customer;
 use super::{NewEntry, negated};
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::hold::{apply_place_changes, count};
-use crate::shard::order::{AMOUNT_MAX, CAPTURED_MAX, capture, net_captured};
+use crate::shard::holds::{apply_place_changes, count};
+use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, net_captured};
 use crate::shard::pricing::{PricedFor, check_selection, require_amount, set_discount};
 use crate::{
     CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats, Money,

@@ -7,8 +7,7 @@ mod sales;
 use super::Shard;
 use crate::group_state::Events;
 use crate::incremental::{QueryBudget, cost};
-use crate::row::{CorruptRow, Row, RowWriter};
-use crate::table::Table;
+use crate::storage::table::Table;
 use crate::{
     BlockView, COUNTER_ENTRIES_MAX, CounterCursor, CounterEntry, CounterEntryKind, CounterFilter, CounterHistory,
     CounterMethod, CounterPage, Money, OrderId, OrderView, OrganisationId, Outcome, PaymentId, RecordOwnRefund,
@@ -17,8 +16,6 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::ops::Bound;
-
-pub(super) const TABLE_COUNTER: u8 = 0xa6;
 
 type EntryIndex = BTreeSet<(OrganisationId, CounterCursor)>;
 
@@ -71,18 +68,6 @@ impl Counter {
         for (entry, index) in self.records.remove(order.counter()).into_iter().flat_map(|it| it.entries).zip(0..) {
             self.index.remove(&(organisation, CounterCursor { at: entry.at, order: order.counter(), index }));
         }
-    }
-
-    pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.records.write_all(TABLE_COUNTER, &[], rows);
-    }
-
-    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.records.write_dirty(TABLE_COUNTER, &[], rows);
-    }
-
-    pub(super) fn load(&mut self, row: &Row) -> Result<(), CorruptRow> {
-        row.key_parts().and_then(|[page]| self.records.load_page(page, row))
     }
 }
 

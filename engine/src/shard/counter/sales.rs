@@ -1,11 +1,12 @@
 //! `HoldAtCounter`, `SellAtCounter` and `VoidSale`.
 
 use super::{NewEntry, negated};
-use crate::group_state::{Events, check_text, check_user_text};
+use crate::group_state::Events;
+use crate::protocol::validation::{check_text, check_user_text};
 use crate::shard::Shard;
-use crate::shard::commands::change_hold::{check_change, split_removed_places};
-use crate::shard::commands::place_named_order::check_name;
-use crate::shard::hold::count;
+use crate::shard::holds::change_hold::{check_change, split_removed_places};
+use crate::shard::holds::count;
+use crate::shard::orders::place_named_order::check_name;
 use crate::shard::pricing::{PricedFor, check_selection, require_amount, set_discount};
 use crate::shard::seating::BLOCKS_MAX;
 use crate::{

@@ -1,7 +1,8 @@
 //! Sale eligibility (gates) and invitation codes: `SetGate`, `AddCodes`, `WithdrawCodes` and `Qualify`.
 
-use crate::group_state::{Events, check_text};
-use crate::identity::{check_capacity, join_u128, split_u128};
+use crate::group_state::Events;
+use crate::protocol::validation::{check_capacity, check_text};
+use crate::row::{join_u128, split_u128};
 use crate::shard::Shard;
 use crate::{
     CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, JoinQueue, Outcome, PeopleAnswer, Refusal, SaleAudience,

@@ -6,8 +6,9 @@
 
 use super::IdentityState;
 use crate::group_state::Events;
-use crate::identity::{check_capacity, split_u128};
 use crate::incremental::QueryBudget;
+use crate::protocol::validation::check_capacity;
+use crate::row::split_u128;
 use crate::shard::Shard;
 use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;

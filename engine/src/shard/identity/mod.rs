@@ -8,38 +8,30 @@ mod privacy;
 
 use super::Shard;
 use crate::group_state::Events;
-use crate::identity::account_store::{self, AccountStore};
-use crate::row::{CorruptRow, Row, RowWriter};
-use crate::stored_map::StoredMap;
+use crate::identity_store::account_store::AccountStore;
+use crate::storage::stored_map::StoredMap;
 use crate::{
     ErasureLevel, GateView, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, QueryStep, Refusal, ShardAnswer,
     ShowtimeId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-const TABLE_GATES: u8 = 0x4c;
-const TABLE_CLAIMS: u8 = 0x4d;
-const TABLE_PASSED: u8 = 0x4e;
-const TABLE_MERGED_GUESTS: u8 = 0x4f;
-const TABLE_ERASURE_LEVELS: u8 = 0x50;
-pub(super) const TABLES: std::ops::RangeInclusive<u8> = account_store::TABLES[0]..=TABLE_ERASURE_LEVELS;
-
 #[derive(Debug, Default)]
 pub(super) struct IdentityState {
-    register: AccountStore,
+    pub(super) register: AccountStore,
     /// The gate of each showtime.
-    gates: StoredMap<1, GateView>,
+    pub(super) gates: StoredMap<[u64; 1], GateView>,
     /// The user who claimed each invitation code, mailbox or login; `None` for an unused code. Keyed by showtime and
     /// the credential's two 64-bit halves.
-    claims: StoredMap<3, Option<UserId>>,
+    pub(super) claims: StoredMap<[u64; 3], Option<UserId>>,
     /// The gate version that each user has passed, keyed by showtime and user id.
-    passed: StoredMap<3, u64>,
+    pub(super) passed: StoredMap<[u64; 3], u64>,
     /// The guests merged into each account.
-    merged_guests: StoredMap<2, Vec<UserId>>,
+    pub(super) merged_guests: StoredMap<[u64; 2], Vec<UserId>>,
     /// The account into which each guest was merged. Derived.
     merged_into: BTreeMap<UserId, UserId>,
     /// The erasure level that each showtime has reached.
-    erasure_levels: StoredMap<1, ErasureLevel>,
+    pub(super) erasure_levels: StoredMap<[u64; 1], ErasureLevel>,
     addresses: address_index::AddressIndex,
     /// The number of orders per showtime that still have an email address. Derived.
     orders_with_email: BTreeMap<ShowtimeId, u64>,
@@ -51,38 +43,9 @@ impl IdentityState {
         self.orders_with_email.remove(&id);
     }
 
-    pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.register.write_all(rows);
-        self.gates.write_all(TABLE_GATES, rows);
-        self.claims.write_all(TABLE_CLAIMS, rows);
-        self.passed.write_all(TABLE_PASSED, rows);
-        self.merged_guests.write_all(TABLE_MERGED_GUESTS, rows);
-        self.erasure_levels.write_all(TABLE_ERASURE_LEVELS, rows);
-    }
-
-    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.register.write_dirty(rows);
-        self.gates.write_dirty(TABLE_GATES, rows);
-        self.claims.write_dirty(TABLE_CLAIMS, rows);
-        self.passed.write_dirty(TABLE_PASSED, rows);
-        self.merged_guests.write_dirty(TABLE_MERGED_GUESTS, rows);
-        self.erasure_levels.write_dirty(TABLE_ERASURE_LEVELS, rows);
-    }
-
-    pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
-        match table {
-            TABLE_GATES => self.gates.load(row),
-            TABLE_CLAIMS => self.claims.load(row),
-            TABLE_PASSED => self.passed.load(row),
-            TABLE_MERGED_GUESTS => {
-                let key = self.merged_guests.load(row).and(row.key_parts())?;
-                self.merged_into.extend(
-                    self.merged_guests[&key].iter().map(|former| (*former, UserId(crate::identity::join_u128(key)))),
-                );
-                Ok(())
-            }
-            TABLE_ERASURE_LEVELS => self.erasure_levels.load(row),
-            _ => self.register.load(table, row),
+    pub(super) fn finish_load(&mut self) {
+        for (&account, guests) in self.merged_guests.iter() {
+            self.merged_into.extend(guests.iter().map(|guest| (*guest, UserId(crate::row::join_u128(account)))));
         }
     }
 }

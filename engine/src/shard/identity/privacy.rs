@@ -18,7 +18,7 @@ const SCANNED_MAX: usize = 4 * BATCH_LEN;
 
 /// Whether a payment or refund is outstanding, so that the buyer must remain reachable.
 fn has_outstanding_money(order: &OrderView) -> bool {
-    order.state == OrderState::PendingPayment || crate::shard::order::has_refund_due(order)
+    order.state == OrderState::PendingPayment || crate::shard::orders::has_refund_due(order)
 }
 
 fn should_anonymise(order: &OrderView, what: ErasureLevel) -> bool {

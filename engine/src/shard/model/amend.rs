@@ -71,7 +71,7 @@ impl Model {
 
     fn set_prices(&mut self, args: &SetPrices) -> Result<Outcome, Refusal> {
         let given: Vec<Money> = args.prices.iter().flatten().copied().collect();
-        crate::shard::check_each_price(&given)?;
+        crate::protocol::validation::check_each_price(&given)?;
         let show = self.show(args.showtime)?;
         let (before, currency) = (show.prices.clone(), show.created.prices[0].currency);
         if given.iter().any(|price| price.currency != currency) {
@@ -110,7 +110,7 @@ impl Model {
         };
         match args.change.clone() {
             SaleAmendment::Prices(prices) => {
-                crate::shard::check_each_price(&prices.iter().flatten().copied().collect::<Vec<_>>())?;
+                crate::protocol::validation::check_each_price(&prices.iter().flatten().copied().collect::<Vec<_>>())?;
                 check_digest(self)?;
                 self.set_prices(&SetPrices { showtime, prices })
             }

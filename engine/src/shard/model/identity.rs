@@ -3,7 +3,7 @@
 
 use super::show::{ModelShowtime, ModelTicketState};
 use super::{Model, bounds, check_len};
-use crate::identity::account_store::AccountStore;
+use crate::identity_store::account_store::AccountStore;
 use crate::*;
 use std::collections::BTreeMap;
 

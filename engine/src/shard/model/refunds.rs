@@ -5,7 +5,7 @@ use super::money::{
     store_payment,
 };
 use super::{Model, bounds};
-use crate::shard::due_refunds::{refund_id, retry_backoff};
+use crate::shard::payments::due_refunds::{refund_id, retry_backoff};
 use crate::*;
 
 impl Model {

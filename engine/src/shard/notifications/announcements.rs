@@ -4,7 +4,8 @@
 //! a failing address does not delay the others.
 
 use super::{DAY, Notifications};
-use crate::group_state::{Events, check_user_text};
+use crate::group_state::Events;
+use crate::protocol::validation::check_user_text;
 use crate::shard::Shard;
 use crate::{
     Event, HolderMessage, MESSAGE_LEN_MAX, MESSAGES_MAX, News, OrderState, Outcome, Refusal, SUBJECT_LEN_MAX, SetStart,
@@ -15,7 +16,7 @@ use std::collections::VecDeque;
 
 /// A showtime's pending announcements and reminder.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(super) struct NotificationSchedule {
+pub(in crate::shard) struct NotificationSchedule {
     /// The showtime's start, and the version of the `SetStart` that set it.
     start: Option<(Timestamp, u64)>,
     pub(super) remind_at: Option<Timestamp>,

@@ -4,8 +4,8 @@
 
 use super::Notifications;
 use super::orders::check_language;
-use crate::group_state::{check_email, check_text};
 use crate::incremental::{QueryBudget, cost};
+use crate::protocol::validation::{check_email, check_text};
 use crate::shard::Shard;
 use crate::{
     Contact, ExactAddress, Outcome, PLACES_PER_ANSWER_MAX, PutContact, QueryStep, Reachable, Refusal, ShardAnswer,

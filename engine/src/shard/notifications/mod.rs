@@ -8,21 +8,12 @@ mod orders;
 use super::Shard;
 use super::deadlines::Due;
 use crate::group_state::Events;
-use crate::row::{CorruptRow, Row, RowWriter};
-use crate::stored_map::StoredMap;
-use crate::table::Table;
+use crate::storage::stored_map::StoredMap;
+use crate::storage::table::Table;
 use crate::{Contact, HolderMessage, LanguageCode, Millis, OrderId, ShowtimeId, Timestamp};
 use announcements::NotificationSchedule;
 pub(super) use contacts::check_contact;
 pub(super) use orders::check_language;
-
-const TABLE_SCHEDULES: u8 = 0x46;
-const TABLE_MESSAGES: u8 = 0x47;
-const TABLE_CONTACTS: u8 = 0x48;
-const TABLE_LANGUAGES: u8 = 0x49;
-pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_SCHEDULES..=TABLE_LANGUAGES;
-pub(super) const TABLE_CONTACT_TIMES: u8 = 0x8f;
-pub(super) const TABLE_RECIPIENTS: u8 = 0x90;
 
 const DAY: Millis = Millis::from_secs(24 * 60 * 60);
 /// The delay between two batches of a showtime's announcements or contact removals.
@@ -31,19 +22,19 @@ const STEP_PAUSE: Millis = Millis(20);
 #[derive(Debug, Default)]
 pub(super) struct Notifications {
     /// The notification schedule of each showtime.
-    schedules: StoredMap<1, NotificationSchedule>,
+    pub(super) schedules: StoredMap<[u64; 1], NotificationSchedule>,
     /// Announcements by showtime and index.
-    messages: StoredMap<2, HolderMessage>,
+    pub(super) messages: StoredMap<[u64; 2], HolderMessage>,
     /// The number of recipients of each announcement sent from level 4, by showtime and index.
-    recipients: StoredMap<2, u64>,
+    pub(super) recipients: StoredMap<[u64; 2], u64>,
     /// Contact details by showtime and user id.
-    contacts: StoredMap<3, Contact>,
+    pub(super) contacts: StoredMap<[u64; 3], Contact>,
     /// When each contact with an email address was given, so that a repeated erasure leaves later ones.
-    contact_times: StoredMap<3, Timestamp>,
+    pub(super) contact_times: StoredMap<[u64; 3], Timestamp>,
     /// The truncated hash of each contact's email address, with the contact's key. Derived.
     contacts_by_address: std::collections::BTreeSet<(u64, [u64; 3])>,
     /// Non-default languages, by order counter.
-    languages: Table<LanguageCode>,
+    pub(super) languages: Table<LanguageCode>,
 }
 
 impl Notifications {
@@ -63,35 +54,6 @@ impl Notifications {
 
     pub(super) fn remove_language(&mut self, order: OrderId) {
         self.languages.remove(order.counter());
-    }
-
-    pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.schedules.write_all(TABLE_SCHEDULES, rows);
-        self.messages.write_all(TABLE_MESSAGES, rows);
-        self.contacts.write_all(TABLE_CONTACTS, rows);
-        self.languages.write_all(TABLE_LANGUAGES, &[], rows);
-        self.contact_times.write_all(TABLE_CONTACT_TIMES, rows);
-        self.recipients.write_all(TABLE_RECIPIENTS, rows);
-    }
-
-    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.schedules.write_dirty(TABLE_SCHEDULES, rows);
-        self.messages.write_dirty(TABLE_MESSAGES, rows);
-        self.contacts.write_dirty(TABLE_CONTACTS, rows);
-        self.languages.write_dirty(TABLE_LANGUAGES, &[], rows);
-        self.contact_times.write_dirty(TABLE_CONTACT_TIMES, rows);
-        self.recipients.write_dirty(TABLE_RECIPIENTS, rows);
-    }
-
-    pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
-        match table {
-            TABLE_SCHEDULES => self.schedules.load(row),
-            TABLE_MESSAGES => self.messages.load(row),
-            TABLE_CONTACTS => self.contacts.load(row),
-            TABLE_CONTACT_TIMES => self.contact_times.load(row),
-            TABLE_RECIPIENTS => self.recipients.load(row),
-            _ => row.key_parts().and_then(|[page]| self.languages.load_page(page, row)),
-        }
     }
 }
 

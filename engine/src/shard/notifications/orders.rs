@@ -1,6 +1,7 @@
 //! Individual emails and their bounces: `SetLanguage`, `ResendTickets`, `NoteMailBounce` and `AskErrand`.
 
-use crate::group_state::{Events, check_email, check_text};
+use crate::group_state::Events;
+use crate::protocol::validation::{check_email, check_text};
 use crate::shard::Shard;
 use crate::shard::relays::check_response_text;
 use crate::{

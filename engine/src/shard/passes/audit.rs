@@ -2,7 +2,7 @@
 
 use super::{StoredLine, StoredLines};
 use crate::shard::Shard;
-use crate::shard::order::CAPTURED_MAX;
+use crate::shard::orders::CAPTURED_MAX;
 use crate::{OrderView, PassHolder, PassTransferState, Places, ShowtimeId, TRANSFERS_PER_PASS_MAX};
 use std::collections::BTreeMap;
 

@@ -1,7 +1,8 @@
 //! `RecordScans`: check-in at the doors. The order of the log decides who was first.
 
 use super::{StoredLine, StoredLines};
-use crate::group_state::{Events, check_user_text};
+use crate::group_state::Events;
+use crate::protocol::validation::check_user_text;
 use crate::shard::Shard;
 use crate::{
     Arrivals, CheckIn, DOOR_LEN_MAX, DOORS_MAX, DoorCounts, Event, LineState, OrderView, Outcome, PassTransferState,
@@ -20,7 +21,7 @@ const LISTED_CONFLICTS_MAX: usize = 200;
 
 /// The counts of a showtime.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(super) struct Attendance {
+pub(in crate::shard) struct Attendance {
     pub(super) arrived: u64,
     pub(super) inside: u64,
     doors: Vec<DoorCounts>,

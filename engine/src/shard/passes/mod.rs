@@ -13,9 +13,8 @@ mod transfers;
 use super::Shard;
 use crate::group_state::Events;
 use crate::incremental::{QueryBudget, cost};
-use crate::row::{CorruptRow, Row, RowWriter};
-use crate::stored_map::StoredMap;
-use crate::table::Table;
+use crate::storage::stored_map::StoredMap;
+use crate::storage::table::Table;
 use crate::{
     AreaId, CheckIn, Event, LineState, ListedPass, Money, News, OrderId, OrderLine, OrderLines, OrderState, OrderView,
     PassHolder, PassPage, PassTransfer, PassTransferState, Places, ReturnTerms, ScanAction, ScanConflict, ShowtimeId,
@@ -28,21 +27,15 @@ use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-const TABLE_LINES: u8 = 0x61;
-const TABLE_ATTENDANCE: u8 = 0x62;
-const TABLE_CONFLICTS: u8 = 0x63;
-const TABLE_RETURN_TERMS: u8 = 0x64;
-pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_LINES..=TABLE_RETURN_TERMS;
-
 #[derive(Debug, Default)]
 pub(super) struct Passes {
     /// The stored lines, by order counter.
     pub(super) lines: Table<StoredLines>,
     /// The counts of each showtime that has had a scan.
-    attendance: StoredMap<1, Attendance>,
+    pub(super) attendance: StoredMap<[u64; 1], Attendance>,
     /// Conflicts by showtime, order, line and nonce.
-    conflicts: StoredMap<4, ScanConflict>,
-    return_terms: StoredMap<1, ReturnTerms>,
+    pub(super) conflicts: StoredMap<[u64; 4], ScanConflict>,
+    pub(super) return_terms: StoredMap<[u64; 1], ReturnTerms>,
     /// The hash of each recipient's address, with the order counter. Derived from the lines.
     recipients: BTreeSet<(u128, u64)>,
 }
@@ -118,29 +111,6 @@ impl StoredLines {
 }
 
 impl Passes {
-    pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.lines.write_all(TABLE_LINES, &[], rows);
-        self.attendance.write_all(TABLE_ATTENDANCE, rows);
-        self.conflicts.write_all(TABLE_CONFLICTS, rows);
-        self.return_terms.write_all(TABLE_RETURN_TERMS, rows);
-    }
-
-    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.lines.write_dirty(TABLE_LINES, &[], rows);
-        self.attendance.write_dirty(TABLE_ATTENDANCE, rows);
-        self.conflicts.write_dirty(TABLE_CONFLICTS, rows);
-        self.return_terms.write_dirty(TABLE_RETURN_TERMS, rows);
-    }
-
-    pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
-        match table {
-            TABLE_LINES => row.key_parts().and_then(|[page]| self.lines.load_page(page, row)),
-            TABLE_ATTENDANCE => self.attendance.load(row),
-            TABLE_CONFLICTS => self.conflicts.load(row),
-            _ => self.return_terms.load(row),
-        }
-    }
-
     pub(super) fn finish_load(&mut self) {
         self.recipients = self.index_recipients();
     }

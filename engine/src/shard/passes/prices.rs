@@ -3,7 +3,7 @@
 
 use super::{StoredLine, StoredLines, choose_lines};
 use crate::shard::Shard;
-use crate::shard::hold::apply_place_changes;
+use crate::shard::holds::apply_place_changes;
 use crate::{
     CounterRefusal, LineState, Money, OrderId, OrderState, OrderView, PassHolder, Places, Quote, QuotedLine, Refusal,
     SpotId, TicketTypeId,

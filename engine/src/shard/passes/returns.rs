@@ -1,7 +1,8 @@
 //! `SetReturnTerms`, `ReturnPasses` and `RefundPasses`: refunds of particular passes.
 
 use super::StoredLines;
-use crate::group_state::{Events, check_user_text};
+use crate::group_state::Events;
+use crate::protocol::validation::check_user_text;
 use crate::shard::Shard;
 use crate::{
     Event, Money, OrderId, OrderState, OrderView, Outcome, PassHolder, PassRefusal, Places, RefundPasses, Refusal,

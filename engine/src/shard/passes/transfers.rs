@@ -2,7 +2,8 @@
 //! the buyer.
 
 use super::{Passes, StoredLines};
-use crate::group_state::{Events, check_email};
+use crate::group_state::Events;
+use crate::protocol::validation::check_email;
 use crate::shard::Shard;
 use crate::shard::notifications::check_language;
 use crate::{

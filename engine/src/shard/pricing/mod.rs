@@ -4,11 +4,10 @@ mod promo_codes;
 mod quote;
 
 use super::Shard;
-use super::commands::place_named_order::check_name;
-use super::shop_data::check_line;
+use super::orders::place_named_order::check_name;
+use super::shops::check_line;
 use crate::group_state::Events;
-use crate::row::{CorruptRow, Row, RowWriter};
-use crate::stored_map::StoredMap;
+use crate::storage::stored_map::StoredMap;
 use crate::{
     EXTERNAL_REFERENCE_LEN_MAX, Event, Money, Outcome, PRICE_MAX, PlacePricedOrder, PricingOptions, PricingRefusal,
     PromoCodeView, Refusal, Rules, SetTicketTypes, ShowtimeId, TICKET_TYPE_CONDITION_LEN_MAX, TICKET_TYPE_NAME_LEN_MAX,
@@ -18,19 +17,15 @@ pub(super) use quote::{PricedFor, check_selection, set_discount};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-const TABLE_TICKET_TYPES: u8 = 0xa0;
-const TABLE_PROMO_CODES: u8 = 0xa1;
-pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_TICKET_TYPES..=TABLE_PROMO_CODES;
-
 #[derive(Debug, Default)]
 pub(super) struct Pricing {
-    types: StoredMap<1, TicketTypes>,
+    pub(super) types: StoredMap<[u64; 1], TicketTypes>,
     /// By showtime and hash of the code.
-    promo_codes: StoredMap<2, PromoCodeView>,
+    pub(super) promo_codes: StoredMap<[u64; 2], PromoCodeView>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
-struct TicketTypes {
+pub(super) struct TicketTypes {
     version: u64,
     types: Vec<TicketType>,
 }
@@ -42,20 +37,6 @@ impl Pricing {
 
     fn version_of(&self, id: ShowtimeId) -> u64 {
         self.types.get(&[id.0]).map_or(0, |stored| stored.version)
-    }
-
-    pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.types.write_all(TABLE_TICKET_TYPES, rows);
-        self.promo_codes.write_all(TABLE_PROMO_CODES, rows);
-    }
-
-    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.types.write_dirty(TABLE_TICKET_TYPES, rows);
-        self.promo_codes.write_dirty(TABLE_PROMO_CODES, rows);
-    }
-
-    pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
-        if table == TABLE_TICKET_TYPES { self.types.load(row) } else { self.promo_codes.load(row) }
     }
 }
 

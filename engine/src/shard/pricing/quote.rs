@@ -1,8 +1,8 @@
 //! Prices a selection of ticket types and a promo code. Queries and commands share this code, so they always agree.
 
-use crate::group_state::check_text;
+use crate::protocol::validation::check_text;
 use crate::shard::Shard;
-use crate::shard::hold::Hold;
+use crate::shard::holds::Hold;
 use crate::shard::showtime::Showtime;
 use crate::{
     HoldId, Money, PricingRefusal, PromoEffect, Quote, QuoteRequest, QuotedLine, Refusal, SEAT_WHEELCHAIR,

@@ -8,7 +8,7 @@ use std::hash::BuildHasher;
 
 /// The hash of a buyer in the index of tickets.
 pub(super) fn hash_of(user: UserId) -> u64 {
-    crate::lookup::hasher(0x6c69_6e65).hash_one(user.0)
+    crate::storage::lookup::hasher(0x6c69_6e65).hash_one(user.0)
 }
 
 impl Queue {

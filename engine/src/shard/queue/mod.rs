@@ -23,9 +23,9 @@ mod ticket;
 
 use crate::bounds::Bounds;
 use crate::draw::Shuffle;
-use crate::lookup::Index;
 use crate::merkle::{Frontier, Hash};
-use crate::table::Table;
+use crate::storage::lookup::Index;
+use crate::storage::table::Table;
 use crate::{Calls, Method, QueueReport, QueueState, Rules, TicketNumber, TicketState, Timestamp, UserId};
 use gaps::Gaps;
 use joining::hash_of;
@@ -37,7 +37,7 @@ use ticket::{Flag, Ticket};
 
 pub(crate) use admission::Step;
 pub(crate) use progress::Progress;
-pub(crate) use rows::{QueueTables, TicketPages};
+pub(crate) use rows::{TABLES, TICKETS, TicketPages};
 
 /// Tickets per page.
 const PAGE_LEN: usize = 1_024;

@@ -7,7 +7,7 @@
 //! called but never seen are counted per segment and need no storage, however many a step calls.
 
 use super::{Queue, TicketStanding};
-use crate::table::Table;
+use crate::storage::table::Table;
 use crate::{Millis, TicketNumber, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,7 +1,7 @@
 //! Buyers who return after missing their call. They keep their queue positions and are called first.
 
 use super::{Queue, TicketStanding};
-use crate::table::Table;
+use crate::storage::table::Table;
 use crate::{TicketNumber, Timestamp};
 use std::collections::BTreeMap;
 

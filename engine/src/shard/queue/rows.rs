@@ -7,20 +7,36 @@ use super::{PAGE_LEN, Queue};
 use crate::TicketNumber;
 use crate::draw::Shuffle;
 use crate::group_state::TICKETS_MAX;
-use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_key, row_value};
+use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_value};
+use crate::storage::schema::{KeyPrefix, Schema, TableDef, table};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The tables in which a queue is stored.
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct QueueTables {
-    pub(crate) tickets: u8,
-    pub(crate) segments: u8,
-    pub(crate) roots: u8,
-    pub(crate) calls: u8,
-    pub(crate) attendance: u8,
-    pub(crate) heard: u8,
-    pub(crate) returned: u8,
+/// The tables of a queue. The showtime stores the queue's head.
+pub(crate) const TABLES: Schema<Queue> = Schema(&[
+    TICKETS,
+    table!(0x21, segments),
+    table!(0x22, roots),
+    table!(0x23, dirty: calls_dirty, value: Queue::calls_row, load: Queue::load_calls),
+    table!(0x24, dirty: attendance_dirty, value: Queue::attendance_row, load: Queue::load_attendance),
+    table!(0x25, presence.last_seen),
+    table!(0x26, returned.tickets),
+]);
+
+/// Pages of queue tickets, which outlive their showtime during a purge.
+pub(crate) const TICKETS: TableDef<Queue> = TableDef {
+    id: 0x20,
+    write_all: |queue, prefix, rows| write_pages(&queue.pages, prefix, rows),
+    write_dirty: |queue, prefix, rows| {
+        for page in std::mem::take(&mut queue.dirty) {
+            rows.put(prefix.key(&[page]), page_row(&queue.pages[page as usize]));
+        }
+    },
+    load: |queue, _, row| load_page(&mut queue.pages, row),
+};
+
+fn tickets_of(showtime: u64) -> KeyPrefix {
+    KeyPrefix { table: TICKETS.id, showtime: Some(showtime) }
 }
 
 /// Small fields stored in their own row, because the head's stored format cannot be extended.
@@ -41,13 +57,14 @@ fn page_row(page: &[Ticket]) -> Vec<u8> {
     value
 }
 
-fn write_pages(pages: &[Vec<Ticket>], table: u8, showtime: u64, rows: &mut RowWriter) {
+fn write_pages(pages: &[Vec<Ticket>], prefix: KeyPrefix, rows: &mut RowWriter) {
     for (number, page) in pages.iter().enumerate() {
-        rows.put(row_key(table, &[showtime, number as u64]), page_row(page));
+        rows.put(prefix.key(&[number as u64]), page_row(page));
     }
 }
 
-fn load_page(pages: &mut Vec<Vec<Ticket>>, page: u64, row: &Row) -> Result<(), CorruptRow> {
+fn load_page(pages: &mut Vec<Vec<Ticket>>, row: &Row) -> Result<(), CorruptRow> {
+    let [_, page] = row.key_parts()?;
     let (tickets, rest) = row.payload()?.as_chunks::<24>();
     let before = pages.last().map_or(PAGE_LEN, Vec::len);
     if page != pages.len() as u64 || before != PAGE_LEN || tickets.len() > PAGE_LEN || !rest.is_empty() {
@@ -69,18 +86,18 @@ fn load_page(pages: &mut Vec<Vec<Ticket>>, page: u64, row: &Row) -> Result<(), C
 pub(crate) struct TicketPages(Vec<Vec<Ticket>>);
 
 impl TicketPages {
-    pub(crate) fn write_all(&self, table: u8, showtime: u64, rows: &mut RowWriter) {
-        write_pages(&self.0, table, showtime, rows);
+    pub(crate) fn write_all(&self, showtime: u64, rows: &mut RowWriter) {
+        write_pages(&self.0, tickets_of(showtime), rows);
     }
 
-    pub(crate) fn load(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        load_page(&mut self.0, page, row)
+    pub(crate) fn load(&mut self, row: &Row) -> Result<(), CorruptRow> {
+        load_page(&mut self.0, row)
     }
 
     /// Deletes the last `count` pages and their rows. Returns whether any pages remain.
-    pub(crate) fn remove_last(&mut self, count: usize, table: u8, showtime: u64, rows: &mut RowWriter) -> bool {
+    pub(crate) fn remove_last(&mut self, count: usize, showtime: u64, rows: &mut RowWriter) -> bool {
         let left = self.0.len().saturating_sub(count);
-        (left..self.0.len()).for_each(|page| rows.remove(row_key(table, &[showtime, page as u64])));
+        (left..self.0.len()).for_each(|page| rows.remove(tickets_of(showtime).key(&[page as u64])));
         self.0.truncate(left);
         left > 0
     }
@@ -92,77 +109,26 @@ impl Queue {
         TicketPages(std::mem::take(&mut self.pages))
     }
 
-    /// Writes the pages of tickets and segments; the head is written by the showtime.
-    pub(crate) fn write_all(&self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
-        write_pages(&self.pages, tables.tickets, showtime, rows);
-        self.segments.write_all(tables.segments, &[showtime], rows);
-        self.roots.write_all(tables.roots, &[showtime], rows);
-        self.write_calls(tables, showtime, rows);
-        self.write_attendance(tables, showtime, rows);
-        self.presence.last_seen.write_all(tables.heard, &[showtime], rows);
-        self.returned.tickets.write_all(tables.returned, &[showtime], rows);
-    }
-
     /// Omits the row if all fields have their defaults, as they do below level 3.
-    fn write_attendance(&self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
+    fn attendance_row(&self) -> Option<Vec<u8>> {
         let reports = self.presence.reports.clone();
         let attendance = Attendance { reports, returned: self.returned.count, sells_openly: self.has_public_sale };
-        if attendance != Attendance::default() {
-            rows.put(row_key(tables.attendance, &[showtime]), row_value(&attendance));
-        }
+        (attendance != Attendance::default()).then(|| row_value(&attendance))
     }
 
-    fn write_calls(&self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
-        if let Some(calls) = &self.calls {
-            rows.put(row_key(tables.calls, &[showtime]), row_value(calls));
-        }
+    fn calls_row(&self) -> Option<Vec<u8>> {
+        self.calls.as_ref().map(row_value)
     }
 
-    pub(crate) fn write_dirty(&mut self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
-        for page in std::mem::take(&mut self.dirty) {
-            rows.put(row_key(tables.tickets, &[showtime, page]), page_row(&self.pages[page as usize]));
-        }
-        self.segments.write_dirty(tables.segments, &[showtime], rows);
-        self.roots.write_dirty(tables.roots, &[showtime], rows);
-        if std::mem::take(&mut self.calls_dirty) {
-            self.write_calls(tables, showtime, rows);
-        }
-        if std::mem::take(&mut self.attendance_dirty) {
-            self.write_attendance(tables, showtime, rows);
-        }
-        self.presence.last_seen.write_dirty(tables.heard, &[showtime], rows);
-        self.returned.tickets.write_dirty(tables.returned, &[showtime], rows);
-    }
-
-    pub(crate) fn load_tickets(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        load_page(&mut self.pages, page, row)
-    }
-
-    pub(crate) fn load_segments(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        self.segments.load_page(page, row)
-    }
-
-    pub(crate) fn load_roots(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        self.roots.load_page(page, row)
-    }
-
-    pub(crate) fn load_calls(&mut self, row: &Row) -> Result<(), CorruptRow> {
+    fn load_calls(&mut self, row: &Row) -> Result<(), CorruptRow> {
         self.calls = Some(row.decode()?);
         Ok(())
     }
 
-    pub(crate) fn load_attendance(&mut self, row: &Row) -> Result<(), CorruptRow> {
+    fn load_attendance(&mut self, row: &Row) -> Result<(), CorruptRow> {
         let Attendance { reports, returned, sells_openly } = row.decode()?;
         (self.presence.reports, self.returned.count, self.has_public_sale) = (reports, returned, sells_openly);
         Ok(())
-    }
-
-    pub(crate) fn load_last_seen(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        self.presence.last_seen.load_page(page, row)
-    }
-
-    pub(crate) fn load_returned_tickets(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        self.returned.tickets.load_page(page, row)
     }
 
     /// Rebuilds the derived state once the head, tickets and segments are loaded.

@@ -6,7 +6,7 @@ use super::{check_count, check_response_text, encoded_len};
 use crate::bounds::Bounds;
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::stored_map::StoredMap;
+use crate::storage::stored_map::StoredMap;
 use crate::{
     DeadLetterAction, DeliveryFailure, Event, Lane, LaneFilter, LaneProgress, LaneView, Lanes, MendLanes,
     OutboxMessage, OutboxMessageId, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries, ParkDelivery, ParkedView, Refusal,
@@ -24,10 +24,10 @@ const ANSWER_LEN: usize = 256 << 10;
 type LaneKey = [u64; 4];
 
 #[derive(Debug, Default)]
-pub(super) struct DeadLetterQueue {
-    pub(super) lanes: StoredMap<4, ParkedLane>,
+pub(in crate::shard) struct DeadLetterQueue {
+    pub(in crate::shard) lanes: StoredMap<[u64; 4], ParkedLane>,
     /// Messages by lane and id.
-    pub(super) messages: StoredMap<6, OutboxMessage>,
+    pub(in crate::shard) messages: StoredMap<[u64; 6], OutboxMessage>,
     /// The bytes charged for the messages. Derived.
     bytes: QuotaUsage,
     /// The number of lanes. Derived.
@@ -61,7 +61,7 @@ impl QuotaUsage {
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(super) struct ParkedLane {
+pub(in crate::shard) struct ParkedLane {
     /// The number of messages in the lane, at least one.
     len: u64,
     failures: u32,

@@ -2,7 +2,7 @@
 //! the last acknowledged event.
 
 use super::{check_count, check_response_text};
-use crate::group_state::check_text;
+use crate::protocol::validation::check_text;
 use crate::shard::Shard;
 use crate::{
     AcknowledgeEvents, AcknowledgeLeased, Gap, LEASE_SECS_MAX, Lease, LeaseSink, Millis, Outcome, Refusal,
@@ -16,7 +16,7 @@ const LOOK_BACK: Millis = Millis::from_secs(60 * 60);
 
 /// The lease on a sink that relays serve.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(super) struct SinkLease {
+pub(in crate::shard) struct SinkLease {
     pub(super) sink: String,
     /// The relay that holds the lease, or held it last.
     owner: u128,

@@ -6,55 +6,25 @@ mod dead_letters;
 mod leases;
 
 use super::Shard;
-use crate::group_state::check_text;
-use crate::row::{CorruptRow, Row, RowWriter};
-use crate::stored_map::StoredMap;
+use crate::protocol::validation::check_text;
+use crate::storage::stored_map::StoredMap;
 use crate::{DeliveryAttempt, RESPONSE_TEXT_LEN_MAX, Refusal};
 use dead_letters::DeadLetterQueue;
 use leases::SinkLease;
 
-const TABLE_LEASES: u8 = 0x42;
-const TABLE_LANES: u8 = 0x43;
-const TABLE_MESSAGES: u8 = 0x44;
-const TABLE_ATTEMPTS: u8 = 0x45;
-pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_LEASES..=TABLE_ATTEMPTS;
-
 /// A group's outbox delivery state. Each sink has a number, which prefixes the keys of its rows.
 #[derive(Debug, Default)]
 pub(super) struct Relays {
-    leases: StoredMap<1, SinkLease>,
-    dead_letters: DeadLetterQueue,
+    pub(super) leases: StoredMap<[u64; 1], SinkLease>,
+    pub(super) dead_letters: DeadLetterQueue,
     /// Delivery attempts by sink and receiver, oldest first.
-    attempts: StoredMap<2, Vec<DeliveryAttempt>>,
+    pub(super) attempts: StoredMap<[u64; 2], Vec<DeliveryAttempt>>,
 }
 
 impl Relays {
     /// The number of a sink that was leased at least once.
     fn number(&self, sink: &str) -> Option<u64> {
         self.leases.iter().find(|(_, leased)| leased.sink == sink).map(|([number], _)| *number)
-    }
-
-    pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.leases.write_all(TABLE_LEASES, rows);
-        self.dead_letters.lanes.write_all(TABLE_LANES, rows);
-        self.dead_letters.messages.write_all(TABLE_MESSAGES, rows);
-        self.attempts.write_all(TABLE_ATTEMPTS, rows);
-    }
-
-    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.leases.write_dirty(TABLE_LEASES, rows);
-        self.dead_letters.lanes.write_dirty(TABLE_LANES, rows);
-        self.dead_letters.messages.write_dirty(TABLE_MESSAGES, rows);
-        self.attempts.write_dirty(TABLE_ATTEMPTS, rows);
-    }
-
-    pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
-        match table {
-            TABLE_LEASES => self.leases.load(row),
-            TABLE_LANES => self.dead_letters.lanes.load(row),
-            TABLE_MESSAGES => self.dead_letters.messages.load(row),
-            _ => self.attempts.load(row),
-        }
     }
 
     pub(super) fn finish_load(&mut self) {

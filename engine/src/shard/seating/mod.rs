@@ -12,7 +12,8 @@ pub(crate) mod best_runs;
 mod free_room;
 pub(crate) mod layout;
 
-use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_key};
+use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter};
+use crate::storage::schema::{KeyPrefix, Stored};
 use crate::{SeatId, SeatMap, SeatState};
 use best_runs::BestRuns;
 use free_room::FreeSeatCache;
@@ -302,38 +303,6 @@ impl Seats {
         value
     }
 
-    pub(crate) fn write_all(&self, table: u8, showtime: u64, rows: &mut RowWriter) {
-        for page in 0..self.seats.len().div_ceil(PAGE_LEN) as u64 {
-            rows.put(row_key(table, &[showtime, page]), self.page_row(page));
-        }
-    }
-
-    pub(crate) fn write_dirty(&mut self, table: u8, showtime: u64, rows: &mut RowWriter) {
-        for page in self.dirty.take() {
-            rows.put(row_key(table, &[showtime, page]), self.page_row(page));
-        }
-    }
-
-    /// Loads one stored page.
-    pub(crate) fn load_page(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        let len = self.seats.len();
-        let from = usize::try_from(page).ok().and_then(|page| page.checked_mul(PAGE_LEN)).filter(|&from| from < len);
-        let from = from.ok_or_else(|| row.corrupt("the showtime has no such page"))?;
-        let (words, rest) = row.payload()?.as_chunks::<2>();
-        if words.len() != (len - from).min(PAGE_LEN) || !rest.is_empty() {
-            return Err(row.corrupt("the page has the wrong number of seats"));
-        }
-        for (index, word) in words.iter().enumerate() {
-            let seat = Seat(u16::from_le_bytes(*word));
-            if seat.raw() == 3 {
-                return Err(row.corrupt("a seat in no known state"));
-            }
-            self.set(from + index, seat);
-        }
-        self.dirty.remove(page as usize);
-        Ok(())
-    }
-
     /// Whether every page was loaded.
     pub(crate) fn is_complete(&self) -> bool {
         self.dirty.is_empty()
@@ -380,5 +349,39 @@ impl PageSet {
             }
         }
         pages
+    }
+}
+
+impl Stored for Seats {
+    fn write_all(&self, prefix: KeyPrefix, rows: &mut RowWriter) {
+        for page in 0..self.seats.len().div_ceil(PAGE_LEN) as u64 {
+            rows.put(prefix.key(&[page]), self.page_row(page));
+        }
+    }
+
+    fn write_dirty(&mut self, prefix: KeyPrefix, rows: &mut RowWriter) {
+        for page in self.dirty.take() {
+            rows.put(prefix.key(&[page]), self.page_row(page));
+        }
+    }
+
+    fn load(&mut self, prefix: KeyPrefix, row: &Row) -> Result<(), CorruptRow> {
+        let [page] = prefix.rest_of(row)?;
+        let len = self.seats.len();
+        let from = usize::try_from(page).ok().and_then(|page| page.checked_mul(PAGE_LEN)).filter(|&from| from < len);
+        let from = from.ok_or_else(|| row.corrupt("the showtime has no such page"))?;
+        let (words, rest) = row.payload()?.as_chunks::<2>();
+        if words.len() != (len - from).min(PAGE_LEN) || !rest.is_empty() {
+            return Err(row.corrupt("the page has the wrong number of seats"));
+        }
+        for (index, word) in words.iter().enumerate() {
+            let seat = Seat(u16::from_le_bytes(*word));
+            if seat.raw() == 3 {
+                return Err(row.corrupt("a seat in no known state"));
+            }
+            self.set(from + index, seat);
+        }
+        self.dirty.remove(page as usize);
+        Ok(())
     }
 }

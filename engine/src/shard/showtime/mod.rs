@@ -8,19 +8,20 @@ mod blocks;
 mod buyer;
 mod draw;
 mod inventory;
+mod prices;
 pub(super) mod rows;
 mod settings;
 
 pub(super) use buyer::Buyer;
 
 use super::layouts::{MapDigest, SharedLayout};
-use super::optional_field::OptionalField;
 use super::queue::Queue;
 use super::seating::{BlockId, Seats};
 use super::waitlist_index::Waitlist;
 use crate::bounds::Bounds;
 use crate::mailbox::Mailbox;
-use crate::table::Table;
+use crate::storage::optional_field::OptionalField;
+use crate::storage::table::Table;
 use crate::{
     AreaCounts, AreaSize, Cancellation, CreateShowtime, DrawTimes, EarlierPrices, Millis, Money, OrganisationId, Sale,
     SeatMap, ShowtimeId, Timestamp, TransferTerms, UserId, codec,
@@ -68,7 +69,7 @@ pub(crate) struct Showtime {
     /// The state recorded when the queue was closed, while it stays closed.
     pub(super) closing: OptionalField<Closing>,
     /// Set if the showtime is a room's run or a rehearsal.
-    pub(super) temporary: OptionalField<super::purge::Temporary>,
+    pub(super) temporary: OptionalField<Temporary>,
     /// The number of ordered places per email address. Derived.
     pub(super) addresses: Addresses,
     /// The total extension granted to each session, by ticket number.
@@ -161,7 +162,7 @@ impl Showtime {
             queue: Queue::new(bounds),
             chain: [0; 32],
             updated_at: Timestamp::default(),
-            buyers: HashMap::with_hasher(crate::lookup::hasher(0x6275_7965)),
+            buyers: HashMap::with_hasher(crate::storage::lookup::hasher(0x6275_7965)),
             orders: Vec::new(),
             live_holds: 0,
             waitlist: Waitlist::default(),
@@ -193,4 +194,11 @@ impl Showtime {
         self.updated_at = now;
         self.progress_dirty = true;
     }
+}
+
+/// The settings that make a showtime temporary.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub(super) struct Temporary {
+    pub(super) idle_timeout: Option<Millis>,
+    pub(super) purge_at: Timestamp,
 }

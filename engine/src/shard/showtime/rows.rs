@@ -2,77 +2,54 @@
 
 use super::{Settings, Showtime};
 use crate::bounds::Bounds;
-use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
-use crate::shard::commands::create_showtime::check_prices;
-use crate::shard::commands::transfers::check_terms;
+use crate::protocol::validation::{check_prices, check_transfer_terms};
+use crate::row::{CorruptRow, Row, RowWriter, row_value};
 use crate::shard::layouts::{Layouts, SharedLayout};
-use crate::shard::queue::{QueueHead, QueueTables};
+use crate::shard::queue::{self, QueueHead};
+use crate::storage::schema::{KeyPrefix, Schema, TableDef, read_by_loader, table};
 use crate::{AREA_CAPACITY_MAX, AreaCounts, AreaSize, Rules, SeatMap, SeatState, ShowtimeId, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
+/// The tables of a showtime, besides its seat map and its queue.
+pub(in crate::shard) const TABLES: Schema<Showtime> = Schema(&[
+    SETTINGS,
+    PROGRESS,
+    table!(0x13, seats),
+    table!(0x14, dirty: areas_dirty, value: Showtime::areas_row, load: Showtime::load_areas),
+    table!(0x15, dirty: blocks_dirty, value: Showtime::blocks_row, load: Showtime::load_blocks),
+    table!(0x16, offers_due),
+    table!(0x17, accessible_hours),
+    table!(0x18, draw_times),
+    table!(0x19, counts_addresses),
+    table!(0x1a, session_extensions),
+    table!(0x1b, closing),
+    table!(0x1c, sized_areas),
+    table!(0x1d, earlier_prices),
+    table!(0x1e, cancellation),
+    table!(0x27, transfer),
+    table!(0x2f, tickets_that_held),
+    table!(0x72, temporary),
+]);
+
 /// Settings, prices and the draw secret, which only an organiser's command changes.
-pub(in crate::shard) const TABLE_SETTINGS: u8 = 0x10;
-/// The seat map, split into chunks.
-pub(in crate::shard) const TABLE_SEAT_MAP: u8 = 0x11;
-/// The event hash chain and the queue head, which are small and change often.
-pub(in crate::shard) const TABLE_PROGRESS: u8 = 0x12;
-/// Pages of seats.
-const TABLE_SEATS: u8 = 0x13;
-/// Areas.
-const TABLE_AREAS: u8 = 0x14;
-/// Blocks.
-const TABLE_BLOCKS: u8 = 0x15;
-/// When the next waitlist offers are due. Present only if one step could not offer all free seats.
-const TABLE_OFFERS: u8 = 0x16;
-/// How many hours before the show wheelchair spaces and companion seats go on general sale. Present only if set.
-const TABLE_ACCESSIBLE: u8 = 0x17;
-/// When the draw closed, and whether it was moved.
-const TABLE_DRAW_TIMES: u8 = 0x18;
-/// Whether the per-buyer seat limit also applies to each email address.
-const TABLE_ADDRESSES: u8 = 0x19;
-/// Pages of session extensions.
-const TABLE_EXTENDED: u8 = 0x1a;
-/// The state recorded when the queue was closed.
-const TABLE_CLOSING: u8 = 0x1b;
-/// Area sizes that override the seat map.
-const TABLE_AREA_SIZES: u8 = 0x1c;
-/// The prices before each change.
-const TABLE_EARLIER_PRICES: u8 = 0x1d;
-/// The showtime's cancellation.
-const TABLE_CANCELLATION: u8 = 0x1e;
-/// Pages of tickets.
-pub(in crate::shard) const TABLE_TICKETS: u8 = 0x20;
-/// Pages of segments.
-const TABLE_SEGMENTS: u8 = 0x21;
+pub(in crate::shard) const SETTINGS: TableDef<Showtime> =
+    table!(0x10, dirty: settings_dirty, value: Showtime::settings_row, load: read_by_loader);
 
-/// Pages of Merkle roots, one root per page of entrants.
-const TABLE_ROOTS: u8 = 0x22;
-/// The call history, for queues that opened after the group began to record it.
-const TABLE_CALLS: u8 = 0x23;
-
-/// Gateways' presence reports, and the number of returns after a missed call.
-const TABLE_ATTENDANCE: u8 = 0x24;
-/// Pages of the last-seen times of called and admitted buyers.
-const TABLE_LAST_SEEN: u8 = 0x25;
-/// Pages of buyers who came back after a missed call.
-const TABLE_RETURNED: u8 = 0x26;
-/// How long orders wait for a bank transfer.
-const TABLE_TRANSFER: u8 = 0x27;
-/// Pages of the queue tickets that ever had a hold.
-const TABLE_TICKETS_THAT_HELD: u8 = 0x2f;
-/// The idle timeout and purge deadline of a temporary showtime.
-const TABLE_TEMPORARY: u8 = 0x72;
-
-/// The queue's tables.
-const QUEUE_TABLES: QueueTables = QueueTables {
-    tickets: TABLE_TICKETS,
-    segments: TABLE_SEGMENTS,
-    roots: TABLE_ROOTS,
-    calls: TABLE_CALLS,
-    attendance: TABLE_ATTENDANCE,
-    heard: TABLE_LAST_SEEN,
-    returned: TABLE_RETURNED,
+/// The seat map, split into chunks. It never changes.
+pub(in crate::shard) const SEAT_MAP: TableDef<Showtime> = TableDef {
+    id: 0x11,
+    write_all: |showtime, _, rows| write_seat_map(showtime.id, &showtime.seat_map, rows),
+    write_dirty: |showtime, _, rows| {
+        if std::mem::take(&mut showtime.is_new) {
+            write_seat_map(showtime.id, &showtime.seat_map, rows);
+        }
+    },
+    load: |showtime, _, row| read_by_loader(showtime, row),
 };
+
+/// The event hash chain and the queue head, which are small and change often.
+pub(in crate::shard) const PROGRESS: TableDef<Showtime> =
+    table!(0x12, dirty: progress_dirty, value: Showtime::progress_row, load: Showtime::load_progress);
 
 /// The size of one seat map chunk, in bytes.
 const SEAT_MAP_CHUNK_LEN: usize = 32 << 10;
@@ -85,70 +62,40 @@ struct Progress {
 }
 
 impl Showtime {
-    fn progress(&self) -> Vec<u8> {
+    fn settings_row(&self) -> Option<Vec<u8>> {
+        Some(row_value(&self.settings))
+    }
+
+    fn progress_row(&self) -> Option<Vec<u8>> {
         let (chain, updated_at) = (self.chain, self.updated_at);
-        row_value(&Progress { chain, updated_at, line: self.queue.head.clone() })
+        Some(row_value(&Progress { chain, updated_at, line: self.queue.head.clone() }))
+    }
+
+    fn areas_row(&self) -> Option<Vec<u8>> {
+        Some(row_value(&self.areas))
+    }
+
+    fn blocks_row(&self) -> Option<Vec<u8>> {
+        Some(row_value(&self.blocks))
     }
 
     pub(crate) fn write_all(&self, rows: &mut RowWriter) {
-        write_seat_map(self.id, &self.seat_map, rows);
+        Schema(&[SEAT_MAP]).write_all(self, Some(self.id.0), rows);
         self.write_own(rows);
     }
 
     /// Writes all rows except the seat map, which showtimes share.
     pub(in crate::shard) fn write_own(&self, rows: &mut RowWriter) {
-        let id = self.id.0;
-        rows.put(row_key(TABLE_SETTINGS, &[id]), row_value(&self.settings));
-        rows.put(row_key(TABLE_PROGRESS, &[id]), self.progress());
-        self.seats.write_all(TABLE_SEATS, id, rows);
-        rows.put(row_key(TABLE_AREAS, &[id]), row_value(&self.areas));
-        rows.put(row_key(TABLE_BLOCKS, &[id]), row_value(&self.blocks));
-        self.offers_due.write_all(TABLE_OFFERS, id, rows);
-        self.accessible_hours.write_all(TABLE_ACCESSIBLE, id, rows);
-        self.draw_times.write_all(TABLE_DRAW_TIMES, id, rows);
-        self.counts_addresses.write_all(TABLE_ADDRESSES, id, rows);
-        self.closing.write_all(TABLE_CLOSING, id, rows);
-        self.sized_areas.write_all(TABLE_AREA_SIZES, id, rows);
-        self.earlier_prices.write_all(TABLE_EARLIER_PRICES, id, rows);
-        self.cancellation.write_all(TABLE_CANCELLATION, id, rows);
-        self.transfer.write_all(TABLE_TRANSFER, id, rows);
-        self.temporary.write_all(TABLE_TEMPORARY, id, rows);
-        self.session_extensions.write_all(TABLE_EXTENDED, &[id], rows);
-        self.tickets_that_held.write_all(TABLE_TICKETS_THAT_HELD, &[id], rows);
-        self.queue.write_all(QUEUE_TABLES, id, rows);
+        TABLES.write_all(self, Some(self.id.0), rows);
+        queue::TABLES.write_all(&self.queue, Some(self.id.0), rows);
     }
 
     pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        let id = self.id.0;
-        if std::mem::take(&mut self.is_new) {
-            write_seat_map(self.id, &self.seat_map, rows);
-        }
-        if std::mem::take(&mut self.settings_dirty) {
-            rows.put(row_key(TABLE_SETTINGS, &[id]), row_value(&self.settings));
-        }
-        if std::mem::take(&mut self.progress_dirty) | std::mem::take(&mut self.queue.head_dirty) {
-            rows.put(row_key(TABLE_PROGRESS, &[id]), self.progress());
-        }
-        self.seats.write_dirty(TABLE_SEATS, id, rows);
-        if std::mem::take(&mut self.areas_dirty) {
-            rows.put(row_key(TABLE_AREAS, &[id]), row_value(&self.areas));
-        }
-        if std::mem::take(&mut self.blocks_dirty) {
-            rows.put(row_key(TABLE_BLOCKS, &[id]), row_value(&self.blocks));
-        }
-        self.offers_due.write_dirty(TABLE_OFFERS, id, rows);
-        self.accessible_hours.write_dirty(TABLE_ACCESSIBLE, id, rows);
-        self.draw_times.write_dirty(TABLE_DRAW_TIMES, id, rows);
-        self.counts_addresses.write_dirty(TABLE_ADDRESSES, id, rows);
-        self.closing.write_dirty(TABLE_CLOSING, id, rows);
-        self.sized_areas.write_dirty(TABLE_AREA_SIZES, id, rows);
-        self.earlier_prices.write_dirty(TABLE_EARLIER_PRICES, id, rows);
-        self.cancellation.write_dirty(TABLE_CANCELLATION, id, rows);
-        self.transfer.write_dirty(TABLE_TRANSFER, id, rows);
-        self.temporary.write_dirty(TABLE_TEMPORARY, id, rows);
-        self.session_extensions.write_dirty(TABLE_EXTENDED, &[id], rows);
-        self.tickets_that_held.write_dirty(TABLE_TICKETS_THAT_HELD, &[id], rows);
-        self.queue.write_dirty(QUEUE_TABLES, id, rows);
+        let id = Some(self.id.0);
+        self.progress_dirty |= std::mem::take(&mut self.queue.head_dirty);
+        Schema(&[SEAT_MAP]).write_dirty(self, id, rows);
+        TABLES.write_dirty(self, id, rows);
+        queue::TABLES.write_dirty(&mut self.queue, id, rows);
     }
 }
 
@@ -156,7 +103,7 @@ pub(in crate::shard) fn write_seat_map(id: ShowtimeId, map: &SeatMap, rows: &mut
     for (number, piece) in codec::encode(map).chunks(SEAT_MAP_CHUNK_LEN).enumerate() {
         let mut value = vec![crate::row::ROW_VERSION];
         value.extend_from_slice(piece);
-        rows.put(row_key(TABLE_SEAT_MAP, &[id.0, number as u64]), value);
+        rows.put(KeyPrefix { table: SEAT_MAP.id, showtime: Some(id.0) }.key(&[number as u64]), value);
     }
 }
 
@@ -185,8 +132,7 @@ impl ShowtimeLoader {
         let (id, Self { settings, .. }) = Self::begin(&rows[0])?;
         let mut showtime = Showtime::empty(id, settings, laid_out, bounds);
         for row in &rows[1..] {
-            let table = row.table()?;
-            showtime.load_row(table, parse_key(table, row)?.1, row)?;
+            showtime.load_row(row)?;
         }
         showtime.finish_load().map_err(|reason| rows[0].corrupt(reason))?;
         Ok(showtime)
@@ -215,81 +161,57 @@ impl ShowtimeLoader {
     }
 }
 
-/// The showtime and the page of a row. Tables with one row per showtime have page 0.
-pub(in crate::shard) fn parse_key(table: u8, row: &Row) -> Result<(ShowtimeId, u64), CorruptRow> {
-    let (id, page) = match table {
-        TABLE_PROGRESS | TABLE_AREAS | TABLE_BLOCKS | TABLE_OFFERS | TABLE_ACCESSIBLE | TABLE_DRAW_TIMES
-        | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_EARLIER_PRICES | TABLE_CANCELLATION
-        | TABLE_TRANSFER | TABLE_CALLS | TABLE_ATTENDANCE | TABLE_TEMPORARY => (row.key_parts::<1>()?[0], 0),
-        TABLE_SEATS
-        | TABLE_EXTENDED
-        | TABLE_TICKETS
-        | TABLE_SEGMENTS
-        | TABLE_ROOTS
-        | TABLE_LAST_SEEN
-        | TABLE_RETURNED
-        | TABLE_TICKETS_THAT_HELD => row.key_parts::<2>()?.into(),
-        _ => return Err(row.corrupt("an unknown table")),
-    };
-    Ok((ShowtimeId(id), page))
+/// The showtime that a row belongs to.
+pub(in crate::shard) fn showtime_of(row: &Row) -> Result<ShowtimeId, CorruptRow> {
+    let table = row.table()?;
+    if !TABLES.contains(table) && !queue::TABLES.contains(table) {
+        return Err(row.corrupt("an unknown table"));
+    }
+    let id = row.key[1..].first_chunk().ok_or_else(|| row.corrupt("the key names no showtime"))?;
+    Ok(ShowtimeId(u64::from_be_bytes(*id)))
 }
 
 impl Showtime {
-    /// Loads a row other than the settings and seat map. The caller has parsed its key.
-    pub(in crate::shard) fn load_row(&mut self, table: u8, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        match table {
-            TABLE_PROGRESS => {
-                let progress: Progress = row.decode()?;
-                self.chain = progress.chain;
-                self.updated_at = progress.updated_at;
-                self.queue.head = progress.line;
-                self.progress_dirty = false;
-            }
-            TABLE_SEATS => self.seats.load_page(page, row)?,
-            TABLE_AREAS => {
-                let areas: Vec<AreaCounts> = row.decode()?;
-                let fits = areas.len() == self.areas.len()
-                    && areas.iter().all(|area| {
-                        area.capacity <= AREA_CAPACITY_MAX
-                            && area.held.checked_add(area.sold).is_some_and(|taken| taken <= area.capacity)
-                    });
-                if !fits {
-                    return Err(row.corrupt("the areas do not match the seat map"));
-                }
-                for (area, layout) in areas.iter().zip(&self.seat_map.areas) {
-                    let counts = &mut self.seats.counts[usize::from(layout.category.0)];
-                    counts.resize(layout.capacity, area.capacity);
-                    counts.move_count(SeatState::Available, SeatState::Held, area.held);
-                    counts.move_count(SeatState::Available, SeatState::Sold, area.sold);
-                }
-                self.areas = areas;
-                self.areas_dirty = false;
-            }
-            TABLE_BLOCKS => {
-                self.blocks = row.decode()?;
-                self.blocks_dirty = false;
-            }
-            TABLE_OFFERS => self.offers_due.load(row)?,
-            TABLE_ACCESSIBLE => self.accessible_hours.load(row)?,
-            TABLE_DRAW_TIMES => self.draw_times.load(row)?,
-            TABLE_ADDRESSES => self.counts_addresses.load(row)?,
-            TABLE_CLOSING => self.closing.load(row)?,
-            TABLE_AREA_SIZES => self.sized_areas.load(row)?,
-            TABLE_EARLIER_PRICES => self.earlier_prices.load(row)?,
-            TABLE_CANCELLATION => self.cancellation.load(row)?,
-            TABLE_TRANSFER => self.transfer.load(row)?,
-            TABLE_TEMPORARY => self.temporary.load(row)?,
-            TABLE_TICKETS_THAT_HELD => self.tickets_that_held.load_page(page, row)?,
-            TABLE_EXTENDED => self.session_extensions.load_page(page, row)?,
-            TABLE_TICKETS => self.queue.load_tickets(page, row)?,
-            TABLE_SEGMENTS => self.queue.load_segments(page, row)?,
-            TABLE_ROOTS => self.queue.load_roots(page, row)?,
-            TABLE_CALLS => self.queue.load_calls(row)?,
-            TABLE_ATTENDANCE => self.queue.load_attendance(row)?,
-            TABLE_LAST_SEEN => self.queue.load_last_seen(page, row)?,
-            TABLE_RETURNED => self.queue.load_returned_tickets(page, row)?,
-            _ => return Err(row.corrupt("an unknown table")),
+    /// Loads a row other than the settings and the seat map.
+    pub(in crate::shard) fn load_row(&mut self, row: &Row) -> Result<(), CorruptRow> {
+        let id = Some(self.id.0);
+        if TABLES.contains(row.table()?) {
+            TABLES.load(self, id, row)
+        } else {
+            queue::TABLES.load(&mut self.queue, id, row)
         }
+    }
+
+    fn load_progress(&mut self, row: &Row) -> Result<(), CorruptRow> {
+        let progress: Progress = row.decode()?;
+        self.chain = progress.chain;
+        self.updated_at = progress.updated_at;
+        self.queue.head = progress.line;
+        Ok(())
+    }
+
+    fn load_areas(&mut self, row: &Row) -> Result<(), CorruptRow> {
+        let areas: Vec<AreaCounts> = row.decode()?;
+        let fits = areas.len() == self.areas.len()
+            && areas.iter().all(|area| {
+                area.capacity <= AREA_CAPACITY_MAX
+                    && area.held.checked_add(area.sold).is_some_and(|taken| taken <= area.capacity)
+            });
+        if !fits {
+            return Err(row.corrupt("the areas do not match the seat map"));
+        }
+        for (area, layout) in areas.iter().zip(&self.seat_map.areas) {
+            let counts = &mut self.seats.counts[usize::from(layout.category.0)];
+            counts.resize(layout.capacity, area.capacity);
+            counts.move_count(SeatState::Available, SeatState::Held, area.held);
+            counts.move_count(SeatState::Available, SeatState::Sold, area.sold);
+        }
+        self.areas = areas;
+        Ok(())
+    }
+
+    fn load_blocks(&mut self, row: &Row) -> Result<(), CorruptRow> {
+        self.blocks = row.decode()?;
         Ok(())
     }
 
@@ -309,7 +231,7 @@ impl Showtime {
             return Err("the blocks do not match the blocked seats".into());
         }
         self.check_earlier_prices()?;
-        check_terms(self.transfer.get()).map_err(|refusal| refusal.to_string())?;
+        check_transfer_terms(self.transfer.get()).map_err(|refusal| refusal.to_string())?;
         self.queue.finish_load()
     }
 }

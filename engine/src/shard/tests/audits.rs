@@ -1,9 +1,9 @@
 //! The invariant audit detects corruption: each test case corrupts one counter.
 
 use super::*;
-use crate::shard::commands::begin_payment::PaymentUnderWay;
+use crate::shard::payments::begin_payment::PaymentUnderWay;
 use crate::shard::showtime::Showtime;
-use crate::shard::showtime::rows::TABLE_PROGRESS;
+use crate::shard::showtime::rows::PROGRESS;
 
 /// A drawn queue with waiting, called, missed, shopping, done and expired tickets, and tickets abandoned at each stage.
 fn busy_world() -> World {
@@ -344,7 +344,7 @@ fn corrupt_queue_header_never_panics() {
     // Once all claims are over no segment is left, and only the count of segments shows the damage.
     world.run("200s org tick");
     let rows = world.shard.rows();
-    let heads: Vec<usize> = (0..rows.len()).filter(|&row| rows[row].key[0] == TABLE_PROGRESS).collect();
+    let heads: Vec<usize> = (0..rows.len()).filter(|&row| rows[row].key[0] == PROGRESS.id).collect();
     assert_eq!(heads.len(), 1);
     for byte in 1..rows[heads[0]].value.len() {
         for corrupt in [0, 1, 7, 249, rows[heads[0]].value[byte] ^ 0x40] {

@@ -1,14 +1,14 @@
 //! Checks that the transcripts cover every shard command and refusal.
 //!
-//! The exhaustive match in [`transcript`](crate::transcript) fails to compile if a refusal is missing. The precedence
+//! The exhaustive match in [`transcript`](crate::testing::transcript) fails to compile if a refusal is missing. The precedence
 //! tables define which refusals belong to a shard and which to the directory.
 
 use super::commands::ENTRIES;
 use super::*;
 use crate::directory::tests::precedence::reasons as directory_reasons;
-use crate::golden::box_office_refusals;
-use crate::precedence::name_of;
-use crate::transcript::{MARK, lines, matches_refusal, refusals};
+use crate::testing::golden::box_office_refusals;
+use crate::testing::precedence::name_of;
+use crate::testing::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
 const TRANSCRIPTS: [&str; 25] = [

@@ -2,7 +2,7 @@
 
 use super::random::{Step, random_log};
 use super::*;
-use crate::lookup::{hasher, with_other_seeds};
+use crate::storage::lookup::{hasher, with_other_seeds};
 use std::hash::BuildHasher;
 
 /// All output of applying a log.

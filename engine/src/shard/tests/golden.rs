@@ -2,7 +2,8 @@
 
 use super::commands::{create_showtime_command, samples};
 use super::*;
-use crate::golden::{self, command_line, row_line, rows_of, short_row_line};
+use crate::testing::golden;
+use crate::testing::golden::{command_line, row_line, rows_of, short_row_line};
 use std::collections::BTreeSet;
 
 /// The rows of a state with full pages.

@@ -210,6 +210,6 @@ fn bulk_identity_changes_run_in_batches() {
         2s org people forget all from=512 => 600 changed
         2s org people erase a@b.example   => 0 changed
     "#]];
-    crate::transcript::check(lines, |left| world.run(left));
+    crate::testing::transcript::check(lines, |left| world.run(left));
     world.check_storage();
 }

@@ -1,7 +1,7 @@
 //! Queries run incrementally in short steps, because commands wait during each step.
 
 use super::*;
-use crate::table::READS;
+use crate::storage::table::READS;
 
 /// The number of orders in each of two showtimes.
 const ORDERS: u64 = 1_500;

@@ -675,7 +675,7 @@ fn outcome_text(outcome: &Outcome) -> String {
 #[track_caller]
 fn check(expect: Expect) {
     let (mut world, mut small) = (World::new(), World::with_bounds(Bounds::SMALL));
-    crate::transcript::check(expect, |left| {
+    crate::testing::transcript::check(expect, |left| {
         let answer = world.run(left);
         assert_eq!(small.run(left), answer, "small bounds give another answer to {left}");
         answer
@@ -686,5 +686,5 @@ fn check(expect: Expect) {
 #[track_caller]
 fn check_bounds(expect: Expect) {
     let mut world = World::with_bounds(Bounds::SMALL);
-    crate::transcript::check(expect, |left| world.run(left));
+    crate::testing::transcript::check(expect, |left| world.run(left));
 }

@@ -47,7 +47,7 @@ fn check_with_orders(expect: Expect) {
         "0s org raise 3; 0s org sale passthrough; 0s repeat 5 u{} hold A{}; 0s repeat 5 u{} order h{}; \
          0s repeat 2 u{} pay o{} p1 ok 5000; 0s u4 pay o4 p1 ok 5000; 0s u5 pay o5 p1 ok 5000",
     );
-    crate::transcript::check(expect, |left| world.run(left));
+    crate::testing::transcript::check(expect, |left| world.run(left));
 }
 
 #[test]

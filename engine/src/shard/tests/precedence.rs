@@ -1,12 +1,12 @@
 //! Refusal precedence: tests every refusal of every command, alone and in pairs.
 
 use super::commands::{apply_request, base_state, cases};
-use crate::precedence::check as check_precedence;
+use crate::testing::precedence::check as check_precedence;
 use crate::{RemoveSink, ShardCommand};
 
 /// Every command with every reason to refuse it.
 pub(super) fn reasons() -> Vec<(String, String)> {
-    crate::precedence::reasons(&cases())
+    crate::testing::precedence::reasons(&cases())
 }
 
 #[test]

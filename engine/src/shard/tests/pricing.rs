@@ -145,7 +145,7 @@ fn each_companion_needs_a_wheelchair_space() {
         2s bob hold B1 B2                         => h2 of bob: B1 B2, 6000 until 302s
         2s bob checkout h2 3000 B2=1              => refused: each companion ticket needs a separate wheelchair space in the same order
     "#]];
-    crate::transcript::check(transcript, |left| world.run(left));
+    crate::testing::transcript::check(transcript, |left| world.run(left));
 }
 
 #[test]

@@ -2,7 +2,8 @@
 
 use super::commands::{apply_request, base_state, cases, script};
 use super::*;
-use crate::golden::{self, row_line};
+use crate::testing::golden;
+use crate::testing::golden::row_line;
 use expect_test::expect;
 
 #[test]
@@ -224,7 +225,8 @@ fn corrupt_rows_never_panic() {
 /// The golden samples of these commands are all refused, so this mutates the valid cases instead.
 #[test]
 fn mutated_commands_keep_the_invariants() {
-    let first = crate::precedence::variants::<ShardCommand>().iter().position(|name| *name == "SetTicketTypes");
+    let first =
+        crate::testing::precedence::variants::<ShardCommand>().iter().position(|name| *name == "SetTicketTypes");
     for case in cases().into_iter().filter(|it| Some(usize::from(codec::encode(&it.command)[0])) >= first).take(10) {
         let (mut world, bytes) = (base_state(), codec::encode(&case.command));
         (case.prepare)(&mut world);

@@ -2,7 +2,8 @@
 
 use super::commands::script;
 use super::*;
-use crate::golden::{self, row_line};
+use crate::testing::golden;
+use crate::testing::golden::row_line;
 use expect_test::expect;
 
 fn changes(world: &World, after: ChangePosition) -> Option<Vec<(ChangePosition, u64)>> {
@@ -85,9 +86,9 @@ fn listing_reads_only_the_changed_orders() {
         script(&mut world, &format!("1s u{number} cancel o{number}"));
     }
     script(&mut world, "2s org rename o7 Ann");
-    crate::table::READS.set(0);
+    crate::storage::table::READS.set(0);
     assert_eq!(changed_since(&world, 2_000), [7]);
-    assert!(crate::table::READS.get() < 10, "{} reads", crate::table::READS.get());
+    assert!(crate::storage::table::READS.get() < 10, "{} reads", crate::storage::table::READS.get());
 }
 
 #[test]

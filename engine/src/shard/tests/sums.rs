@@ -3,7 +3,7 @@
 
 use super::commands::pricing::tax;
 use super::*;
-use crate::test_rng::SeededRng;
+use crate::testing::rng::SeededRng;
 
 const ORDER: OrderId = OrderId::new(GROUP, 1);
 const CUSTOMER: UserId = UserId::counter_customer(1);

@@ -2,7 +2,7 @@
 
 use crate::directory::model::{Model, ModelVenue};
 use crate::directory::tests::{map, new_map};
-use crate::test_rng::SeededRng;
+use crate::testing::rng::SeededRng;
 use crate::*;
 use std::sync::Arc;
 

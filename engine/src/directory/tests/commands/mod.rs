@@ -39,8 +39,8 @@ mod staff;
 use super::script::{self, LineArgs};
 use super::*;
 use crate::directory::model::Model;
-use crate::precedence::{Case, Row, in_order, sorted_samples};
-use crate::test_rng::SeededRng;
+use crate::testing::precedence::{Case, Row, in_order, sorted_samples};
+use crate::testing::rng::SeededRng;
 use std::mem::discriminant;
 use std::sync::LazyLock;
 

@@ -1,7 +1,7 @@
 //! The command that changes teams and keys.
 
 use super::*;
-use crate::identity::tests::{api_key, key_rotation, unmatched_payment};
+use crate::identity_store::tests::{api_key, key_rotation, unmatched_payment};
 
 pub(super) fn entries() -> Vec<Entry> {
     let (erasure, begin) = (Erasure::Account(ADMIN), TeamChange::Begin("refund".into(), vec!["o1".into()]));

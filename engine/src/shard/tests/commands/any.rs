@@ -2,7 +2,7 @@
 
 use crate::shard::model::{Model, ModelTicket, ModelTicketState};
 use crate::shard::tests::{GROUP, eur, small_venue};
-use crate::test_rng::SeededRng;
+use crate::testing::rng::SeededRng;
 use crate::*;
 use std::sync::{Arc, LazyLock};
 

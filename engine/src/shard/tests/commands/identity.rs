@@ -1,7 +1,7 @@
 //! The identity command.
 
 use super::*;
-use crate::identity::tests::{account_id, registration};
+use crate::identity_store::tests::{account_id, registration};
 
 pub(super) fn entries() -> Vec<Entry> {
     let qualify =

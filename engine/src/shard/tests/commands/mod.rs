@@ -39,9 +39,9 @@ mod shop_data;
 mod transactions;
 
 use super::*;
-use crate::precedence::{Case, Row, in_order, sorted_samples};
 use crate::shard::model::{Model, ModelShowtime, ModelTicketState};
-use crate::test_rng::SeededRng;
+use crate::testing::precedence::{Case, Row, in_order, sorted_samples};
+use crate::testing::rng::SeededRng;
 use any::Targets;
 use std::sync::LazyLock;
 

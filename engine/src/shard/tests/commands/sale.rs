@@ -36,7 +36,7 @@ fn create_showtime() -> Entry {
                 draw_secret: [9; 32],
             })
         },
-        samples: vec![(1_000, create_showtime_command(crate::golden::sale()))],
+        samples: vec![(1_000, create_showtime_command(crate::testing::golden::sale()))],
         valid_cases: vec![(
             ShardCommand::CreateShowtime(CreateShowtime {
                 showtime: ShowtimeId::new(GROUP, 2),

@@ -1,8 +1,8 @@
 //! Random runs with ticket types, promo codes, the counter and receipts, and the comparison of their queries.
 
 use super::{CommandGenerator, Coverage, GROUP, MachineAndModel, command_count, precedence, require_equal, run};
-use crate::precedence::{name_of, unknown, variants};
 use crate::shard::tests::commands::{self, pricing};
+use crate::testing::precedence::{name_of, unknown, variants};
 use crate::*;
 
 /// The commands of the box office, with their weights in these runs.

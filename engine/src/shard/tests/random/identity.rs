@@ -1,8 +1,8 @@
 //! Random runs with identity commands and queries.
 
 use super::{CommandGenerator, Coverage, GROUP, MachineAndModel, run};
-use crate::identity::tests::account_id;
-use crate::precedence::name_of;
+use crate::identity_store::tests::account_id;
+use crate::testing::precedence::name_of;
 use crate::*;
 
 impl MachineAndModel {

@@ -14,9 +14,9 @@ mod shop_data;
 use super::commands::{self, ENTRIES, any};
 use super::{GROUP, load, precedence, seat_names, time};
 use crate::bounds::Bounds;
-use crate::precedence::name_of;
 use crate::shard::model::{Model, ModelTicketState};
-use crate::test_rng::SeededRng;
+use crate::testing::precedence::name_of;
+use crate::testing::rng::SeededRng;
 use crate::*;
 use kinds::{EventKind, RefusalKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -627,7 +627,7 @@ fn run_half_of_seeds(number: u64, usual: u64) {
         seed += 2;
     }
     // Every observed refusal is in the precedence table, which is tested separately.
-    let unknown = crate::precedence::unknown(&tally.reasons, &precedence::reasons());
+    let unknown = crate::testing::precedence::unknown(&tally.reasons, &precedence::reasons());
     assert!(unknown.is_empty(), "refusals that the table of precedence lacks: {unknown:?}");
     if wanted < LONG / 2 {
         // Too few commands for full coverage.

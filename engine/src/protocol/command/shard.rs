@@ -1,0 +1,362 @@
+//! The commands of a shard.
+
+use super::Sender;
+use crate::{
+    AcceptPassTransfer, AcknowledgeEvents, AcknowledgeLeased, AskErrand, AwaitOpening, AwaitTransfer,
+    AwaitTransferUntil, BeginPayment, BlockSeats, CancelOrder, CancelPassTransfer, CancelShowtime, ChangeHold,
+    ClaimAdmission, CloseQueue, CloseUnused, CountAddresses, CreateShowtime, EnterWaitlist, ExtendHold, ExtendSession,
+    GiveUpPayment, Growth, HoldSeats, JoinQueue, JoinWaitlist, KeepAccessible, LeaseSink, LeaveQueue, LeaveWaitlist,
+    MendLanes, Needs, NoteMailBounce, NoteTransaction, NoteWithdrawal, OfferTransfer, OpenPayment, OpenQueue,
+    OpenRefund, ParkDeliveries, ParkRefund, PauseQueue, PlaceNamedOrder, PlaceOrder, PutContact, PutPicture,
+    RaiseLevel, ReaddressOrder, RecordBeacon, RecordOwnRefund, RecordPayment, RecordRefund, RecordScans,
+    RecordTransfer, Redeliver, RefundOrder, RefundPart, RefundPasses, RegisterSink, ReleaseHold, RemoveSink,
+    RenameOrder, RenewLink, ReportPresence, ResendTickets, ResumeQueue, ReturnPasses, ReverseEntry, SetLanguage,
+    SetLimits, SetPrices, SetQueueMessage, SetReturnTerms, SetStart, SetTransferDeadline, SetWaitlistTerms, SizeArea,
+    SwapMemo, TakeLook, TransferPass, UnblockSeats, UpdateSale, WriteToHolders,
+};
+use serde::{Deserialize, Serialize};
+
+/// A command to a shard.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ShardCommand {
+    /// Advances log time, which triggers any work that is due.
+    Tick,
+    /// See [`CreateShowtime`].
+    CreateShowtime(CreateShowtime),
+    /// See [`UpdateSale`].
+    UpdateSale(UpdateSale),
+    /// See [`OpenQueue`].
+    OpenQueue(OpenQueue),
+    /// See [`PauseQueue`].
+    PauseQueue(PauseQueue),
+    /// See [`ResumeQueue`].
+    ResumeQueue(ResumeQueue),
+    /// See [`CloseQueue`].
+    CloseQueue(CloseQueue),
+    /// See [`SetQueueMessage`].
+    SetQueueMessage(SetQueueMessage),
+    /// See [`JoinQueue`].
+    JoinQueue(JoinQueue),
+    /// See [`LeaveQueue`].
+    LeaveQueue(LeaveQueue),
+    /// See [`ClaimAdmission`].
+    ClaimAdmission(ClaimAdmission),
+    /// See [`HoldSeats`].
+    HoldSeats(HoldSeats),
+    /// See [`ExtendHold`].
+    ExtendHold(ExtendHold),
+    /// See [`ReleaseHold`].
+    ReleaseHold(ReleaseHold),
+    /// See [`PlaceOrder`].
+    PlaceOrder(PlaceOrder),
+    /// See [`CancelOrder`].
+    CancelOrder(CancelOrder),
+    /// See [`RecordPayment`].
+    RecordPayment(RecordPayment),
+    /// See [`RefundOrder`].
+    RefundOrder(RefundOrder),
+    /// See [`RecordRefund`].
+    RecordRefund(RecordRefund),
+    /// See [`BlockSeats`].
+    BlockSeats(BlockSeats),
+    /// See [`UnblockSeats`].
+    UnblockSeats(UnblockSeats),
+    /// See [`JoinWaitlist`].
+    JoinWaitlist(JoinWaitlist),
+    /// See [`LeaveWaitlist`].
+    LeaveWaitlist(LeaveWaitlist),
+    /// See [`RecordBeacon`].
+    RecordBeacon(RecordBeacon),
+    /// See [`SetLimits`].
+    SetLimits(SetLimits),
+    /// See [`RegisterSink`].
+    RegisterSink(RegisterSink),
+    /// See [`AcknowledgeEvents`].
+    AcknowledgeEvents(AcknowledgeEvents),
+    /// See [`RemoveSink`].
+    RemoveSink(RemoveSink),
+    /// See [`RaiseLevel`].
+    RaiseLevel(RaiseLevel),
+    /// See [`ChangeHold`].
+    ChangeHold(ChangeHold),
+    /// See [`BeginPayment`].
+    BeginPayment(BeginPayment),
+    /// See [`GiveUpPayment`].
+    GiveUpPayment(GiveUpPayment),
+    /// See [`KeepAccessible`].
+    KeepAccessible(KeepAccessible),
+    /// See [`RefundPart`].
+    RefundPart(RefundPart),
+    /// See [`ReaddressOrder`].
+    ReaddressOrder(ReaddressOrder),
+    /// See [`PlaceNamedOrder`].
+    PlaceNamedOrder(PlaceNamedOrder),
+    /// See [`RenameOrder`].
+    RenameOrder(RenameOrder),
+    /// See [`AwaitOpening`].
+    AwaitOpening(AwaitOpening),
+    /// See [`ReportPresence`].
+    ReportPresence(ReportPresence),
+    /// Blocks those of the seats that nobody has taken, and returns
+    /// [`Outcome::SeatsBlocked`](crate::Outcome::SeatsBlocked). Refused only if all of them are taken.
+    BlockFreeSeats(BlockSeats),
+    /// See [`ExtendSession`].
+    ExtendSession(ExtendSession),
+    /// See [`CountAddresses`].
+    CountAddresses(CountAddresses),
+    /// See [`SizeArea`].
+    SizeArea(SizeArea),
+    /// See [`CancelShowtime`].
+    CancelShowtime(CancelShowtime),
+    /// See [`SetPrices`].
+    SetPrices(SetPrices),
+    /// See [`RenewLink`].
+    RenewLink(RenewLink),
+    /// See [`PutPicture`].
+    PutPicture(PutPicture),
+    /// See [`OpenPayment`].
+    OpenPayment(OpenPayment),
+    /// See [`OpenRefund`].
+    OpenRefund(OpenRefund),
+    /// See [`NoteTransaction`].
+    NoteTransaction(NoteTransaction),
+    /// See [`SwapMemo`].
+    SwapMemo(SwapMemo),
+    /// See [`NoteWithdrawal`].
+    NoteWithdrawal(NoteWithdrawal),
+    /// See [`TakeLook`].
+    TakeLook(TakeLook),
+    /// See [`OfferTransfer`].
+    OfferTransfer(OfferTransfer),
+    /// See [`AwaitTransfer`].
+    AwaitTransfer(AwaitTransfer),
+    /// See [`RecordTransfer`].
+    RecordTransfer(RecordTransfer),
+    /// See [`RecordOwnRefund`].
+    RecordOwnRefund(RecordOwnRefund),
+    /// See [`LeaseSink`].
+    LeaseSink(LeaseSink),
+    /// See [`AcknowledgeLeased`].
+    AcknowledgeLeased(AcknowledgeLeased),
+    /// See [`ParkDeliveries`].
+    ParkDeliveries(ParkDeliveries),
+    /// See [`MendLanes`].
+    #[doc(alias = "retry_or_drop_dead_letters")]
+    MendLanes(MendLanes),
+    /// See [`Redeliver`].
+    Redeliver(Redeliver),
+    /// See [`SetLanguage`].
+    SetLanguage(SetLanguage),
+    /// See [`PutContact`].
+    PutContact(PutContact),
+    /// See [`SetStart`].
+    SetStart(SetStart),
+    /// See [`WriteToHolders`].
+    WriteToHolders(WriteToHolders),
+    /// See [`ResendTickets`].
+    ResendTickets(ResendTickets),
+    /// See [`NoteMailBounce`].
+    NoteMailBounce(NoteMailBounce),
+    /// See [`AskErrand`].
+    #[doc(alias = "request_job")]
+    AskErrand(AskErrand),
+    /// See [`CloseUnused`].
+    CloseUnused(CloseUnused),
+    /// See [`PeopleCommand`](crate::PeopleCommand).
+    #[doc(alias = "identity")]
+    People(Box<crate::PeopleCommand>),
+    /// See [`AwaitTransferUntil`].
+    AwaitTransferUntil(AwaitTransferUntil),
+    /// See [`SetTransferDeadline`].
+    SetTransferDeadline(SetTransferDeadline),
+    /// See [`ReverseEntry`].
+    ReverseEntry(ReverseEntry),
+    /// See [`ParkRefund`].
+    ParkRefund(ParkRefund),
+    /// See [`SetWaitlistTerms`].
+    SetWaitlistTerms(SetWaitlistTerms),
+    /// See [`EnterWaitlist`].
+    EnterWaitlist(Box<EnterWaitlist>),
+    /// See [`RecordScans`].
+    RecordScans(RecordScans),
+    /// See [`TransferPass`].
+    TransferPass(TransferPass),
+    /// See [`AcceptPassTransfer`].
+    AcceptPassTransfer(AcceptPassTransfer),
+    /// See [`CancelPassTransfer`].
+    CancelPassTransfer(CancelPassTransfer),
+    /// See [`SetReturnTerms`].
+    SetReturnTerms(SetReturnTerms),
+    /// See [`ReturnPasses`].
+    ReturnPasses(ReturnPasses),
+    /// See [`RefundPasses`].
+    RefundPasses(RefundPasses),
+    /// See [`AmendSale`](crate::AmendSale).
+    AmendSale(crate::AmendSale),
+    /// See [`PutRoomRun`](crate::PutRoomRun).
+    PutRoomRun(Box<crate::PutRoomRun>),
+    /// See [`PurgeShowtime`](crate::PurgeShowtime).
+    PurgeShowtime(crate::PurgeShowtime),
+    /// See [`PlaceReferencedOrder`](crate::PlaceReferencedOrder).
+    PlaceReferencedOrder(Box<crate::PlaceReferencedOrder>),
+    /// See [`SetReturnUrl`](crate::SetReturnUrl).
+    SetReturnUrl(crate::SetReturnUrl),
+    /// See [`SetTicketTypes`](crate::SetTicketTypes).
+    SetTicketTypes(crate::SetTicketTypes),
+    /// See [`PutPromoCode`](crate::PutPromoCode).
+    PutPromoCode(crate::PutPromoCode),
+    /// See [`PlacePricedOrder`](crate::PlacePricedOrder).
+    PlacePricedOrder(Box<crate::PlacePricedOrder>),
+    /// See [`HoldAtCounter`](crate::HoldAtCounter).
+    HoldAtCounter(Box<crate::HoldAtCounter>),
+    /// See [`SellAtCounter`](crate::SellAtCounter).
+    SellAtCounter(Box<crate::SellAtCounter>),
+    /// See [`VoidSale`](crate::VoidSale).
+    VoidSale(crate::VoidSale),
+    /// See [`RefundAtCounter`](crate::RefundAtCounter).
+    RefundAtCounter(crate::RefundAtCounter),
+    /// See [`ExchangeSeats`](crate::ExchangeSeats).
+    ExchangeSeats(Box<crate::ExchangeSeats>),
+    /// See [`SetTaxTerms`](crate::SetTaxTerms).
+    SetTaxTerms(Box<crate::SetTaxTerms>),
+    /// See [`SetBillingAddress`](crate::SetBillingAddress).
+    SetBillingAddress(crate::SetBillingAddress),
+    /// See [`HoldWithLatestTicket`](crate::HoldWithLatestTicket).
+    HoldWithLatestTicket(crate::HoldWithLatestTicket),
+    /// See [`PutRehearsal`](crate::PutRehearsal).
+    PutRehearsal(Box<crate::PutRehearsal>),
+}
+
+impl ShardCommand {
+    /// Whether the command changes the group's limits or level, or starts a rehearsal. Only operators may send it.
+    pub fn is_for_operators(&self) -> bool {
+        self.requirements().0 == Sender::Operator
+    }
+
+    /// The permanent state that the command adds, unless it is a retry: a queue ticket, contact, account or picture.
+    pub fn growth(&self) -> Option<Growth> {
+        match self {
+            Self::JoinQueue(_) | Self::EnterWaitlist(_) | Self::PutContact(PutContact { contact: Some(_), .. }) => {
+                Some(Growth::Line)
+            }
+            Self::PutPicture(PutPicture { picture: Some(_), .. }) => Some(Growth::Catalogue),
+            Self::People(args) => args.growth(),
+            _ => None,
+        }
+    }
+
+    /// The minimum rules level that the command requires.
+    pub fn needs(&self) -> Needs {
+        self.requirements().1
+    }
+
+    /// Who may send the command, and from which level. There is no wildcard arm, so a new command must state both.
+    fn requirements(&self) -> (Sender, Needs) {
+        match self {
+            Self::RaiseLevel(args) => (Sender::Operator, args.needs()),
+            Self::SetLimits(_) => (Sender::Operator, Needs::level(1)),
+            Self::PutRehearsal(_) => (Sender::Operator, Needs::level(4)),
+            Self::CreateShowtime(args) => (Sender::Any, args.seat_map.needs()),
+            Self::People(args) if args.is_level_4() => (Sender::Any, Needs::level(4)),
+            Self::Tick
+            | Self::UpdateSale(_)
+            | Self::OpenQueue(_)
+            | Self::PauseQueue(_)
+            | Self::ResumeQueue(_)
+            | Self::CloseQueue(_)
+            | Self::SetQueueMessage(_)
+            | Self::JoinQueue(_)
+            | Self::LeaveQueue(_)
+            | Self::ClaimAdmission(_)
+            | Self::HoldSeats(_)
+            | Self::ExtendHold(_)
+            | Self::ReleaseHold(_)
+            | Self::PlaceOrder(_)
+            | Self::CancelOrder(_)
+            | Self::RecordPayment(_)
+            | Self::RefundOrder(_)
+            | Self::RecordRefund(_)
+            | Self::BlockSeats(_)
+            | Self::UnblockSeats(_)
+            | Self::JoinWaitlist(_)
+            | Self::LeaveWaitlist(_)
+            | Self::RecordBeacon(_)
+            | Self::RegisterSink(_)
+            | Self::AcknowledgeEvents(_)
+            | Self::RemoveSink(_) => (Sender::Any, Needs::level(1)),
+            Self::ChangeHold(_)
+            | Self::BeginPayment(_)
+            | Self::GiveUpPayment(_)
+            | Self::KeepAccessible(_)
+            | Self::RefundPart(_)
+            | Self::ReaddressOrder(_)
+            | Self::PlaceNamedOrder(_)
+            | Self::RenameOrder(_)
+            | Self::AwaitOpening(_) => (Sender::Any, Needs::level(2)),
+            Self::ReportPresence(_)
+            | Self::BlockFreeSeats(_)
+            | Self::ExtendSession(_)
+            | Self::CountAddresses(_)
+            | Self::SizeArea(_)
+            | Self::CancelShowtime(_)
+            | Self::SetPrices(_)
+            | Self::RenewLink(_)
+            | Self::PutPicture(_)
+            | Self::OpenPayment(_)
+            | Self::OpenRefund(_)
+            | Self::NoteTransaction(_)
+            | Self::SwapMemo(_)
+            | Self::NoteWithdrawal(_)
+            | Self::TakeLook(_)
+            | Self::OfferTransfer(_)
+            | Self::AwaitTransfer(_)
+            | Self::RecordTransfer(_)
+            | Self::RecordOwnRefund(_)
+            | Self::LeaseSink(_)
+            | Self::AcknowledgeLeased(_)
+            | Self::ParkDeliveries(_)
+            | Self::MendLanes(_)
+            | Self::Redeliver(_)
+            | Self::SetLanguage(_)
+            | Self::PutContact(_)
+            | Self::SetStart(_)
+            | Self::WriteToHolders(_)
+            | Self::ResendTickets(_)
+            | Self::NoteMailBounce(_)
+            | Self::AskErrand(_)
+            | Self::People(_)
+            | Self::CloseUnused(_) => (Sender::Any, Needs::level(3)),
+            Self::AwaitTransferUntil(_)
+            | Self::SetTransferDeadline(_)
+            | Self::ReverseEntry(_)
+            | Self::ParkRefund(_)
+            | Self::AmendSale(_)
+            | Self::PlaceReferencedOrder(_)
+            | Self::SetReturnUrl(_)
+            | Self::SetWaitlistTerms(_)
+            | Self::EnterWaitlist(_)
+            | Self::RecordScans(_)
+            | Self::TransferPass(_)
+            | Self::AcceptPassTransfer(_)
+            | Self::CancelPassTransfer(_)
+            | Self::SetReturnTerms(_)
+            | Self::ReturnPasses(_)
+            | Self::PutRoomRun(_)
+            | Self::PurgeShowtime(_)
+            | Self::SetTicketTypes(_)
+            | Self::PutPromoCode(_)
+            | Self::PlacePricedOrder(_)
+            | Self::HoldAtCounter(_)
+            | Self::SellAtCounter(_)
+            | Self::VoidSale(_)
+            | Self::RefundAtCounter(_)
+            | Self::ExchangeSeats(_)
+            | Self::SetTaxTerms(_)
+            | Self::SetBillingAddress(_)
+            | Self::HoldWithLatestTicket(_)
+            | Self::RefundPasses(_) => (Sender::Any, Needs::level(4)),
+        }
+    }
+}

@@ -1,0 +1,209 @@
+//! Sale eligibility (gates), and the shard commands and queries for accounts, guest merging and data erasure.
+
+use crate::{
+    Account, AccountChange, AddressKey, AddressRecord, AddressStep, ExactAddress, Fingerprint, Growth, HoldId, OrderId,
+    OrderView, OrganisationId, Registration, ShowtimeId, TicketId, Timestamp, UserId,
+};
+use serde::{Deserialize, Serialize};
+
+/// The placeholder for an erased email address on an order.
+pub const ERASED_ADDRESS: &str = "erased@invalid";
+/// The maximum number of invitation codes in one command.
+pub const CODES_AT_ONCE_MAX: usize = 10_000;
+
+/// The buyers who are eligible for a sale.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SaleAudience {
+    /// Everybody, including guests.
+    #[default]
+    Anybody,
+    /// Accounts with a confirmed address.
+    Confirmed,
+    /// Buyers with one of the sale's invitation codes.
+    Invited,
+    /// Accounts with a login at the provider of this name.
+    Provider(String),
+    /// Buyers authenticated by the organisation's own shop.
+    Shop,
+}
+
+/// The requirements for joining a sale's queue or, without a queue, for holding seats.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Gate {
+    /// The eligible buyers.
+    #[doc(alias = "audience")]
+    pub admits: SaleAudience,
+    /// Whether a proof of work is required.
+    pub needs_work: bool,
+}
+
+/// A gate, with its invitation codes.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GateView {
+    /// The requirements.
+    pub gate: Gate,
+    /// How many codes there are.
+    pub codes: u64,
+    /// How many of them were used.
+    pub codes_used: u64,
+    /// Incremented on every change of the gate. Buyers who passed an earlier version must qualify again.
+    pub version: u64,
+}
+
+/// A buyer's credentials, as established by a gateway.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Credentials {
+    /// The confirmed email address.
+    pub address: Option<AddressKey>,
+    /// The external logins.
+    pub logins: Vec<crate::Login>,
+    /// The organisation whose shop authenticated the buyer.
+    pub shop: Option<OrganisationId>,
+    /// The fingerprint of the invitation code entered.
+    pub code: Option<Fingerprint>,
+    /// Whether the buyer completed the proof of work.
+    pub has_worked: bool,
+}
+
+/// How much personal data of a past showtime is erased. Each level includes the previous ones.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum ErasureLevel {
+    /// Invitation codes, and the record of who passed the gate.
+    Entries,
+    /// Names and addresses on unpaid orders.
+    Unpaid,
+    /// Names and addresses on all orders.
+    All,
+}
+
+/// A shard command for accounts, sale eligibility or personal data.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PeopleCommand {
+    /// Creates an account.
+    Register(Registration),
+    /// Changes an account.
+    Change(UserId, AccountChange),
+    /// Changes an address record.
+    Address(AddressKey, AddressStep),
+    /// Sets the gate of a sale. Queued buyers keep their positions.
+    SetGate(ShowtimeId, Gate),
+    /// Adds the fingerprints of invitation codes. Existing codes are unchanged.
+    AddCodes(ShowtimeId, Vec<Fingerprint>),
+    /// Checks a buyer against the gate. Each code, email address and login qualifies only one person.
+    Qualify {
+        /// The sale.
+        showtime: ShowtimeId,
+        /// The user.
+        user: UserId,
+        /// The buyer's credentials.
+        credentials: Credentials,
+        /// Whether to join the queue immediately. The outcome is then that of [`JoinQueue`](crate::JoinQueue).
+        joins: bool,
+    },
+    /// Merges a guest into the account they signed in to. Queue tickets, holds and orders keep their ids, so that draws
+    /// stay verifiable and links keep working. The per-buyer limit covers both identities. If both have a ticket in the
+    /// same queue, the later ticket is dropped unless it has been called.
+    Adopt {
+        /// The guest.
+        former: UserId,
+        /// The account.
+        heir: UserId,
+        /// The showtimes in which the guest has activity: see [`PeopleQuery::Traces`].
+        showtimes: Vec<ShowtimeId>,
+    },
+    /// Erases the name and address from an organisation's orders placed with this address up to the given time. Orders
+    /// with outstanding payments or refunds are skipped. Returns [`Mended`](crate::Outcome::Mended) with the count and
+    /// whether any remain.
+    Erase(OrganisationId, ExactAddress, Timestamp),
+    /// Erases one batch of a past showtime's personal data, starting at this order index. Returns
+    /// [`Mended`](crate::Outcome::Mended) with the next index and whether to continue.
+    Forget(ShowtimeId, ErasureLevel, u64),
+    /// Removes unused invitation codes. Used and unknown codes are skipped. Requires level 4.
+    WithdrawCodes(ShowtimeId, Vec<Fingerprint>),
+    /// Has a relay email a notice, in the home group of the recipient's address. Ticket links count against the
+    /// address's three emails an hour, even if the list is empty and nothing is sent. Requires level 4.
+    Notify(AddressKey, crate::AccountNotice),
+}
+
+impl PeopleCommand {
+    /// Whether the command requires level 4.
+    pub(crate) fn is_level_4(&self) -> bool {
+        matches!(
+            self,
+            Self::WithdrawCodes(..)
+                | Self::Notify(..)
+                | Self::Change(_, AccountChange::SetCredentialId(_) | AccountChange::ResetFactors)
+        )
+    }
+
+    pub(crate) fn growth(&self) -> Option<Growth> {
+        matches!(self, Self::Register(_) | Self::AddCodes(..) | Self::Qualify { .. }).then_some(Growth::Line)
+    }
+}
+
+/// The resource that a request refers to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ResourceId {
+    /// A showtime.
+    Showtime(ShowtimeId),
+    /// A queue ticket.
+    Ticket(TicketId),
+    /// A hold.
+    Hold(HoldId),
+    /// An order.
+    Order(OrderId),
+}
+
+/// A shard query for accounts, sale eligibility or personal data.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PeopleQuery {
+    /// An account.
+    Account(UserId),
+    /// An address record.
+    Address(AddressKey),
+    /// The gate of a sale.
+    Gate(ShowtimeId),
+    /// The user id under which an account owns a resource: its own, or a merged guest's.
+    Acting(UserId, ResourceId),
+    /// The newest 200 showtimes in which a user has or had activity.
+    Traces(UserId),
+    /// The newest 200 orders placed with this email address.
+    Orders(ExactAddress),
+    /// The showtimes that have a gate or belong to one of these organisations, and are not fully erased.
+    Unforgotten(Vec<OrganisationId>),
+    /// Scans up to this many of a sale's codes, starting at this fingerprint, for unused ones. The number is capped at
+    /// [`CODES_AT_ONCE_MAX`].
+    UnusedCodes(ShowtimeId, Fingerprint, u32),
+    /// An account's credential ids and former addresses.
+    AccountDetails(UserId),
+}
+
+/// The answer to a [`PeopleQuery`].
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PeopleAnswer {
+    /// The account, unless it has expired.
+    Account(Option<Box<Account>>),
+    /// The record, which is empty for an unknown address.
+    Address(AddressRecord),
+    /// The gate. The default admits everybody.
+    Gate(GateView),
+    /// The owning user id.
+    Acting(UserId),
+    /// The showtimes, in order.
+    Traces(Vec<ShowtimeId>),
+    /// The orders, each with its link generation.
+    Orders(Vec<(OrderView, u8)>),
+    /// The showtimes, each with its organisation (if listed in the query) and its erasure level.
+    Unforgotten(Vec<(ShowtimeId, Option<OrganisationId>, Option<ErasureLevel>)>),
+    /// The unused codes in ascending order, and the fingerprint at which the next scan starts.
+    UnusedCodes(Vec<Fingerprint>, Option<Fingerprint>),
+    /// The details, which are empty for an unknown account.
+    AccountDetails(crate::AccountDetails),
+}

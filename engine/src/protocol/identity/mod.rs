@@ -1,0 +1,26 @@
+//! Identity and access. Shards store [accounts](Account), sale [gates](Gate) and [merged guests](PeopleCommand::Adopt).
+//! The directory stores [teams](Team) with their [audit logs](AuditEntry), [signing keys](KeySet) and [erasure
+//! tombstones](Erasure).
+//!
+//! Gateways verify passwords and signatures. The engine only enforces uniqueness and single use.
+//!
+//! The state is in `identity_store`.
+
+pub(crate) mod account;
+pub(crate) mod account_details;
+mod eligibility;
+mod keys;
+mod notice;
+mod restore;
+mod team;
+
+pub use account::*;
+pub use account_details::AccountDetails;
+pub use eligibility::*;
+pub use keys::*;
+pub use notice::*;
+pub use restore::{PausedActivity, RestoreStatus, UnmatchedPayment};
+pub use team::*;
+
+#[doc(hidden)]
+pub use crate::compat::identity::*;

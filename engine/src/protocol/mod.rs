@@ -1,0 +1,42 @@
+//! The types that enter and leave the state machines, with one module per feature: its commands, views and limits.
+//! [`command`], [`query`], [`event`], [`outcome`] and [`refusal`] list them. The crate root exports them all.
+
+pub(crate) mod buyers;
+pub(crate) mod catalogue;
+pub(crate) mod cluster;
+pub mod command;
+pub(crate) mod contact;
+pub mod counter;
+pub(crate) mod drafts;
+pub mod envelope;
+pub mod event;
+pub(crate) mod group;
+pub(crate) mod holds;
+pub mod identity;
+pub(crate) mod keys;
+pub(crate) mod notifications;
+pub(crate) mod orders;
+pub mod outcome;
+pub mod pass;
+pub(crate) mod payments;
+pub(crate) mod pictures;
+pub(crate) mod places;
+pub mod pricing;
+pub mod query;
+pub mod refusal;
+pub(crate) mod rehearsal;
+pub(crate) mod relays;
+pub(crate) mod reports;
+pub(crate) mod rooms;
+pub mod sale;
+pub(crate) mod sales;
+pub(crate) mod schedule;
+pub(crate) mod seats;
+pub(crate) mod settings;
+pub(crate) mod shops;
+pub mod tax;
+pub mod transaction;
+pub(crate) mod users;
+pub(crate) mod validation;
+pub(crate) mod waiting_room;
+pub mod waitlist;

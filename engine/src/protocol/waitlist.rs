@@ -1,0 +1,170 @@
+//! The waitlist's level 4 commands and views. The sale's `waitlist` setting switches the waitlist on.
+
+use crate::{CategoryId, Contact, HoldId, Millis, OfferId, PassTransfer, ShowtimeId, Timestamp, UserId};
+use serde::{Deserialize, Serialize};
+
+/// The longest time for which an offer can stand.
+pub const OFFER_TTL_MAX: Millis = Millis::from_secs(7 * 24 * 60 * 60);
+
+/// The organiser's settings of a waitlist.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WaitlistTerms {
+    /// How long an offer stands, at most [`OFFER_TTL_MAX`]. An offer ends when the sale closes, but always lasts as long
+    /// as an ordinary hold.
+    pub offer_ttl: Millis,
+    /// Whether buyers may enter before the showtime has sold out, although others wait in the queue.
+    pub is_open: bool,
+}
+
+/// Changes a waitlist's settings. Offers that stand keep their deadlines.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SetWaitlistTerms {
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// The settings.
+    pub terms: WaitlistTerms,
+}
+
+/// Joins a waitlist and stores where to send the offer. The contact is removed when the entry ends. Repeating the same
+/// request replaces the contact. An email address has one entry per showtime. Returns
+/// [`Outcome::Waitlisted`](crate::Outcome::Waitlisted).
+///
+/// While buyers wait in the queue, it is refused with [`WaitlistNotOpen`](crate::Refusal::WaitlistNotOpen) until the
+/// showtime has sold out, because offers take precedence over the queue.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EnterWaitlist {
+    /// The buyer and the seats wanted.
+    pub request: JoinWaitlist,
+    /// Where to send the offer; `None` if the buyer wants no notification. `place_code` is not used.
+    pub contact: Option<Contact>,
+}
+
+/// A waitlist entry that waits or has an offer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitlistEntry {
+    /// The request, and the position or the offered hold.
+    pub view: WaitlistView,
+    /// Where to send the offer; `None` if the buyer gave no contact.
+    pub contact: Option<Contact>,
+    /// When the offer was made.
+    pub offered_at: Option<Timestamp>,
+    /// When the offer ends.
+    pub offer_expires_at: Option<Timestamp>,
+}
+
+/// The waiting entries that have the same request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitlistDemand {
+    /// The category; `None` for any.
+    pub category: Option<CategoryId>,
+    /// The seats that each entry wants.
+    pub quantity: u32,
+    /// Whether the seats must be adjacent.
+    pub together: bool,
+    /// The number of entries.
+    pub entries: u64,
+}
+
+/// A waitlist's settings and demand.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitlistStatus {
+    /// The settings; `None` if the organiser has set none.
+    pub terms: Option<WaitlistTerms>,
+    /// Whether the waitlist takes entries now. A request that free seats satisfy is still refused.
+    pub is_accepting: bool,
+    /// Entries that wait.
+    pub waiting: u64,
+    /// Entries that have an offer.
+    pub offered: u64,
+    /// The waiting entries by request.
+    pub demand: Vec<WaitlistDemand>,
+}
+
+/// One page of a group's standing offers.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitlistOffers {
+    /// The entries that have an offer. A page may be empty although more follow.
+    pub entries: Vec<WaitlistEntry>,
+    /// The `after` of the next page.
+    pub next: Option<OfferId>,
+}
+
+/// What a group stores about an email address. Each list has at most 200 items.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct AddressRecords {
+    /// Orders, newest first, each with its link generation.
+    pub orders: Vec<(crate::OrderView, u8)>,
+    /// Waitlist entries.
+    pub entries: Vec<WaitlistEntry>,
+    /// Transfers to the address.
+    pub transfers: Vec<ReceivedTransfer>,
+    /// The organisations that store the address in an order's history or as a queue contact.
+    pub mentioned_by: Vec<crate::OrganisationId>,
+    /// The addresses of orders that differ from this one at most by a subaddress, each with the order's organisation.
+    pub subaddresses: Vec<(crate::OrganisationId, String)>,
+}
+
+/// A transfer with its order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ReceivedTransfer {
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// The order.
+    pub order: crate::OrderId,
+    /// The transfer.
+    pub transfer: PassTransfer,
+    /// Whether the recipient has the pass or can accept it. Cancelling the showtime does not change this.
+    pub is_current: bool,
+}
+
+/// Joins the waitlist for seats or standing places that become available. An offer of standing places comes from a
+/// single area. Wheelchair spaces and companion seats are never offered.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JoinWaitlist {
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// The user who waits.
+    pub user: UserId,
+    /// The number of seats or standing places, from 1 to the per-hold limit.
+    pub quantity: u32,
+    /// Restricts offers to the category with this name.
+    pub category: Option<String>,
+    /// Whether the seats must be adjacent.
+    pub together: bool,
+}
+
+/// Leaves the waitlist, declining any pending offer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LeaveWaitlist {
+    /// The entry.
+    pub entry: OfferId,
+    /// The entry's owner.
+    pub user: UserId,
+}
+
+/// An entry of a waitlist.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WaitlistView {
+    /// Its id.
+    pub entry: OfferId,
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// The buyer.
+    pub user: UserId,
+    /// How many seats.
+    pub quantity: u32,
+    /// The required category, if any.
+    pub category: Option<CategoryId>,
+    /// Whether the seats must be adjacent.
+    pub together: bool,
+    /// The number of entries ahead of this one. `None` while the entry has an offer.
+    pub ahead: Option<u64>,
+    /// The hold offered to the buyer.
+    pub hold: Option<HoldId>,
+}

@@ -1,0 +1,228 @@
+//! Holds: creation, release and expiry.
+
+pub(crate) mod change_hold;
+mod extend_hold;
+mod hold_seats;
+mod release_hold;
+
+use super::Shard;
+use super::deadlines::Due;
+use super::seating::BlockId;
+use crate::group_state::Events;
+use crate::{
+    Event, HoldId, HoldView, Holder, Millis, Money, OfferId, OrderId, Places, Refusal, SeatId, SeatList, SeatState,
+    ShowtimeId, TicketNumber, Timestamp, UserId,
+};
+use serde::{Deserialize, Serialize};
+
+/// A live hold.
+///
+/// ```text
+///   held ──order──▶ ordered ──paid──▶ (sold)
+///     └──release, expire──┴──cancel, expire──▶ (gone)
+/// ```
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Hold {
+    pub(crate) showtime: ShowtimeId,
+    pub(crate) user: UserId,
+    /// The admitted queue ticket that created the hold. `None` in a sale without a queue.
+    pub(crate) ticket: Option<TicketNumber>,
+    pub(crate) places: Places,
+    /// The channel through which the places were taken. An order paid late may rebook them through the same channel.
+    pub(crate) channel: Option<String>,
+    pub(crate) total: Money,
+    pub(crate) held_at: Timestamp,
+    /// The expiry time, which becomes the payment deadline once there is an order.
+    pub(crate) expires_at: Timestamp,
+    pub(crate) order: Option<OrderId>,
+    /// The waitlist entry to which the hold is offered. Cleared once the buyer orders.
+    pub(crate) offer: Option<OfferId>,
+}
+
+impl Hold {
+    pub(crate) fn view(&self, hold: HoldId) -> HoldView {
+        HoldView {
+            hold,
+            showtime: self.showtime,
+            user: self.user,
+            places: self.places.clone(),
+            total: self.total,
+            expires_at: self.expires_at,
+            order: self.order,
+        }
+    }
+}
+
+/// The total number of seats and standing places.
+pub(crate) fn count(places: &Places) -> u32 {
+    places.areas.iter().fold(places.seats.len() as u32, |sum, &(_, count)| sum.saturating_add(count))
+}
+
+/// The sorted union of two seat lists.
+pub(super) fn sorted_union(one: &[SeatId], other: &[SeatId]) -> SeatList {
+    let mut seats: SeatList = one.iter().chain(other).copied().collect();
+    seats.sort_unstable();
+    seats.dedup();
+    seats
+}
+
+/// Returns `places` plus `added` minus `removed`, sorted.
+pub(super) fn apply_place_changes(places: &Places, added: &Places, removed: &Places) -> Places {
+    let mut seats = sorted_union(&places.seats, &added.seats);
+    seats.retain(|seat| removed.seats.binary_search(seat).is_err());
+    let mut areas = places.areas.clone();
+    for &(area, more) in &added.areas {
+        match areas.iter_mut().find(|(other, _)| *other == area) {
+            Some((_, count)) => *count += more,
+            None => areas.push((area, more)),
+        }
+    }
+    for &(area, less) in &removed.areas {
+        areas.iter_mut().filter(|(other, _)| *other == area).for_each(|(_, count)| *count -= less);
+    }
+    areas.retain(|&(_, count)| count > 0);
+    areas.sort_unstable();
+    Places { seats, areas }
+}
+
+impl Shard {
+    /// A live hold of this buyer.
+    pub(super) fn hold_of(&self, id: HoldId, user: UserId) -> Result<&Hold, Refusal> {
+        match self.live_hold(id) {
+            Some(hold) if hold.user == user => Ok(hold),
+            Some(_) => Err(Refusal::NoSuchHold),
+            None if self.hold_ever_existed(id) => Err(Refusal::HoldGone),
+            None => Err(Refusal::NoSuchHold),
+        }
+    }
+
+    pub(super) fn live_hold(&self, id: HoldId) -> Option<&Hold> {
+        self.holds.get(id.counter()).filter(|_| id.group() == self.state.group)
+    }
+
+    /// Whether a hold with this id ever existed.
+    pub(super) fn hold_ever_existed(&self, id: HoldId) -> bool {
+        id.group() == self.state.group && (1..=self.counters.hold).contains(&id.counter())
+    }
+
+    /// Creates a hold on free places. The caller has validated the request.
+    pub(super) fn create_hold(
+        &mut self,
+        showtime_id: ShowtimeId,
+        user: UserId,
+        ticket: Option<TicketNumber>,
+        places: Places,
+        ttl: Millis,
+        events: &mut Events,
+    ) -> HoldId {
+        let now = self.state.now;
+        let expires_at = now + ttl;
+        self.counters.hold += 1;
+        self.counters_dirty = true;
+        self.past_holders.remove(self.counters.hold.saturating_sub(self.state.bounds.past_holders_max));
+        let id = self.hold_id(self.counters.hold);
+        let showtime = self.showtime_mut(showtime_id);
+        showtime.hold(&places);
+        let total = showtime.price_of(id, &places);
+        showtime.change_taken(user, |taken| taken + count(&places)).holds.push(id);
+        showtime.live_holds += 1;
+        if let Some(ticket) = ticket {
+            showtime.queue.record_hold(ticket, now);
+            self.record_choice(showtime_id, ticket);
+        }
+        self.deadlines.insert(expires_at, Due::Hold(id));
+
+        events.push(showtime_id, Event::SeatsHeld { hold: id, user, places: places.clone(), expires_at });
+        let hold = Hold {
+            showtime: showtime_id,
+            user,
+            ticket,
+            places,
+            channel: None,
+            total,
+            held_at: now,
+            expires_at,
+            order: None,
+            offer: None,
+        };
+        self.holds.insert(id.counter(), hold);
+        id
+    }
+
+    /// Whether a buyer holds something with this ticket.
+    pub(super) fn has_hold_for_ticket(&self, showtime: ShowtimeId, user: UserId, ticket: TicketNumber) -> bool {
+        let is_of_ticket = |id: HoldId| self.live_hold(id).is_some_and(|other| other.ticket == Some(ticket));
+        self.showtimes[&showtime].buyers.get(&user).is_some_and(|buyer| buyer.holds.iter().any(is_of_ticket))
+    }
+
+    /// Removes a hold, its deadline and its entry in the buyer's list. Its places stay as they are.
+    pub(super) fn close_hold(&mut self, id: HoldId) -> Hold {
+        let hold = self.holds.remove(id.counter()).expect("the caller found the hold");
+        let due = hold.order.map_or(Due::Hold(id), Due::Order);
+        self.deadlines.remove(hold.expires_at, due);
+        let showtime = self.showtime_mut(hold.showtime);
+        showtime.live_holds -= 1;
+        showtime.buyers.get_mut(&hold.user).expect("a buyer with a hold is known").holds.remove(id);
+        if let Some(ticket) = hold.ticket
+            && !self.has_hold_for_ticket(hold.showtime, hold.user, ticket)
+        {
+            self.showtime_mut(hold.showtime).queue.record_last_hold_ended(ticket);
+        }
+        let is_new = id.counter() + self.state.bounds.past_holders_max > self.counters.hold;
+        if self.state.rules().keeps_holders && is_new && !hold.showtime.is_rehearsal() {
+            self.past_holders.insert(id.counter(), Holder { showtime: hold.showtime, user: hold.user });
+        }
+        hold
+    }
+
+    /// Removes a hold and frees its places.
+    pub(super) fn free_hold(&mut self, id: HoldId) -> Hold {
+        let hold = self.close_hold(id);
+        let showtime = self.showtime_mut(hold.showtime);
+        showtime.release(&hold.places);
+        showtime.change_taken(hold.user, |taken| taken - count(&hold.places));
+        showtime.remove_buyer_if_empty(hold.user);
+        if let Some(order) = hold.order {
+            self.update_address_count(order, |taken| taken - count(&hold.places));
+        }
+        self.freed.insert(hold.showtime);
+        hold
+    }
+
+    /// Emits `SeatsBlocked` for released seats that return to their block instead of becoming available.
+    pub(super) fn emit_blocked_again(&self, showtime_id: ShowtimeId, seats: &[SeatId], events: &mut Events) {
+        let showtime = &self.showtimes[&showtime_id];
+        let mut blocked: Vec<(BlockId, Vec<SeatId>)> = Vec::new();
+        for &seat in seats.iter().filter(|&&seat| showtime.seats.state(seat) == SeatState::Blocked) {
+            let block = showtime.seats.block(seat);
+            match blocked.iter_mut().find(|(other, _)| *other == block) {
+                Some((_, seats)) => seats.push(seat),
+                None => blocked.push((block, vec![seat])),
+            }
+        }
+        for (block, seats) in blocked {
+            let reason = showtime.blocks.get(&block).map_or(String::new(), |block| block.reason.clone());
+            events.push(showtime_id, Event::SeatsBlocked { seats, reason });
+        }
+    }
+
+    /// Releases a hold without an order.
+    pub(super) fn release_unordered_hold(&mut self, id: HoldId, events: &mut Events) {
+        let hold = self.free_hold(id);
+        events.push(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
+        self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
+        self.end_offer(hold.offer, |entry, user| Event::WaitlistLeft { entry, user }, events);
+        self.end_admission_if_bought(&hold, events);
+    }
+
+    /// Expires a hold that has no order. The caller has already removed the deadline.
+    pub(super) fn expire_hold(&mut self, id: HoldId, events: &mut Events) {
+        let expires_at = self.live_hold(id).expect("a live hold has a deadline").expires_at;
+        self.deadlines.insert(expires_at, Due::Hold(id));
+        let hold = self.free_hold(id);
+        events.push(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
+        self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
+        self.end_offer(hold.offer, |entry, user| Event::WaitlistExpired { entry, user }, events);
+        self.end_admission_if_bought(&hold, events);
+    }
+}

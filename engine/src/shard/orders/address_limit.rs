@@ -1,0 +1,99 @@
+//! Applies the per-buyer seat limit to each email address too: see [`CountAddresses`](crate::CountAddresses).
+
+use crate::mailbox::mailbox;
+use crate::shard::Shard;
+use crate::shard::holds::count;
+use crate::shard::showtime::{Addresses, Showtime};
+use crate::{OrderId, OrderState, OrderView, Refusal, ShowtimeId};
+use std::collections::BTreeMap;
+
+/// The number of an order's places that are sold or awaiting payment.
+fn places_of(order: &OrderView) -> u32 {
+    match order.state {
+        OrderState::PendingPayment | OrderState::Completed => count(&order.places),
+        OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => 0,
+    }
+}
+
+impl Shard {
+    /// Counts a showtime's ordered places by normalised email address. Empty if the sale has no per-address limit.
+    pub(in crate::shard) fn count_places_by_address(&self, showtime: &Showtime) -> Addresses {
+        let mut addresses = Addresses::new();
+        if showtime.counts_addresses() {
+            // The orders are only summed, so iteration order does not matter.
+            let orders = showtime.buyers.values().flat_map(|buyer| &buyer.orders);
+            for order in orders.filter_map(|order| self.orders.get(order.counter())) {
+                let taken = addresses.entry(mailbox(&order.email)).or_default();
+                *taken = taken.saturating_add(places_of(order));
+            }
+            addresses.retain(|_, taken| *taken > 0);
+        }
+        addresses
+    }
+
+    /// Refuses more places for an address than the sale allows.
+    pub(in crate::shard) fn check_address_limit(&self, id: ShowtimeId, email: &str, more: u32) -> Result<(), Refusal> {
+        let showtime = self.showtime(id)?;
+        if !showtime.counts_addresses() {
+            return Ok(());
+        }
+        let taken = showtime.addresses.get(&mailbox(email)).copied().unwrap_or(0);
+        let max = showtime.sale().seats_per_buyer_max;
+        if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }
+    }
+
+    /// Refuses to move an unpaid order to an address that has no room for its places.
+    pub(in crate::shard) fn check_address_change(&self, order: &OrderView, email: &str) -> Result<(), Refusal> {
+        let is_limited = self.state.rules().limits_changed_addresses && order.state == OrderState::PendingPayment;
+        if !is_limited || order.user.is_counter_customer() || mailbox(&order.email) == mailbox(email) {
+            return Ok(());
+        }
+        self.check_address_limit(order.showtime, email, places_of(order))
+    }
+
+    /// Updates the place count for an order's email address. The order must exist.
+    pub(in crate::shard) fn update_address_count(&mut self, order: OrderId, change: impl FnOnce(u32) -> u32) {
+        let order = self.orders.get(order.counter()).expect("the caller found the order");
+        let (id, email) = (order.showtime, &order.email);
+        if self.showtimes[&id].counts_addresses() {
+            let mailbox = mailbox(email);
+            let addresses = &mut self.showtime_mut(id).addresses;
+            match change(addresses.get(&mailbox).copied().unwrap_or(0)) {
+                0 => addresses.remove(&mailbox),
+                taken => addresses.insert(mailbox, taken),
+            };
+        }
+    }
+
+    /// Moves the places of an order to another address.
+    pub(in crate::shard) fn move_address(&mut self, id: OrderId, email: &str) {
+        let places = places_of(self.order_mut(id));
+        self.update_address_count(id, |taken| taken - places);
+        let order = self.orders.get_mut(id.counter()).expect("the caller found the order");
+        let organisation = self.showtimes[&order.showtime].organisation();
+        self.identity.index_order(order, organisation, false);
+        email.clone_into(&mut order.email);
+        self.identity.index_order(order, organisation, true);
+        self.update_address_count(id, |taken| taken + places);
+    }
+
+    /// Rebuilds the per-mailbox counts, and the indexes of notes and contacts, after the orders are loaded.
+    pub(in crate::shard) fn load_addresses(&mut self) {
+        self.load_note_index();
+        self.notifications.load_contact_index();
+        let counted = self.showtimes.iter().filter(|(_, showtime)| showtime.counts_addresses());
+        let addresses: BTreeMap<ShowtimeId, Addresses> =
+            counted.map(|(&id, showtime)| (id, self.count_places_by_address(showtime))).collect();
+        for (id, showtime) in self.showtimes.iter_mut_for_load() {
+            showtime.addresses = addresses.get(&id).cloned().unwrap_or_default();
+        }
+    }
+
+    /// Checks the counts of a showtime.
+    pub(in crate::shard) fn audit_addresses(&self, showtime: &Showtime) -> Result<(), String> {
+        match showtime.addresses == self.count_places_by_address(showtime) {
+            true => Ok(()),
+            false => Err("the places of an address are counted wrong".into()),
+        }
+    }
+}

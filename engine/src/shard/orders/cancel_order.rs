@@ -1,0 +1,33 @@
+//! `CancelOrder`: cancels an order that is not paid.
+
+use super::closed_state;
+use crate::group_state::Events;
+use crate::shard::Shard;
+use crate::{CancelOrder, Event, OrderState, Outcome, Refusal};
+
+impl Shard {
+    pub(crate) fn cancel_order(&mut self, args: &CancelOrder, events: &mut Events) -> Result<Outcome, Refusal> {
+        let order = self.order_of(args.order, args.user)?;
+        match order.state {
+            OrderState::PendingPayment => {}
+            OrderState::Canceled => return Ok(Outcome::Ordered { order: Box::new(order.clone()) }),
+            state => return Err(Refusal::WrongOrderState { state }),
+        }
+
+        let hold_id = order.hold;
+        let hold = self.free_hold(hold_id);
+        self.count_promo_use(args.order, false);
+        if self.state.rules().ends_are_final {
+            self.transactions.change(args.order, |payment_history| payment_history.was_canceled = true);
+        }
+        let order = self.order_mut(args.order);
+        order.state = closed_state(order, OrderState::Canceled);
+        let order = order.clone();
+        let (user, places, total) = (order.user, order.places.clone(), order.total);
+        events.push(order.showtime, Event::OrderCanceled { order: args.order, user, places, total });
+        events.push(order.showtime, Event::HoldReleased { hold: hold_id, places: hold.places.clone() });
+        self.emit_blocked_again(order.showtime, &hold.places.seats, events);
+        self.end_admission_if_bought(&hold, events);
+        Ok(Outcome::Ordered { order: Box::new(order) })
+    }
+}

@@ -1,0 +1,91 @@
+//! `PlaceOrder`: turns a hold into an order. The seats stay held until the payment deadline.
+
+use crate::group_state::Events;
+use crate::protocol::validation::check_email;
+use crate::shard::Shard;
+use crate::shard::deadlines::Due;
+use crate::shard::holds::{Hold, count};
+use crate::{Event, Money, OrderId, OrderState, OrderView, Outcome, PlaceOrder, Refusal};
+
+impl Shard {
+    pub(crate) fn place_order(&mut self, args: &PlaceOrder, events: &mut Events) -> Result<Outcome, Refusal> {
+        let total = self.check_order(args)?.total;
+        let id = self.insert_order(args, total, events)?;
+        Ok(self.ordered(id))
+    }
+
+    /// Checks that a hold can be ordered, and returns it.
+    pub(crate) fn check_order(&self, args: &PlaceOrder) -> Result<&Hold, Refusal> {
+        check_email(&args.email)?;
+        let hold = self.hold_of(args.hold, args.user)?;
+        self.showtime(hold.showtime)?.require_not_cancelled()?;
+        if hold.order.is_some() {
+            return Err(Refusal::HoldHasOrder);
+        }
+        if !args.user.is_counter_customer() {
+            self.check_address_limit(hold.showtime, &args.email, count(&hold.places))?;
+        }
+        Ok(hold)
+    }
+
+    /// Places an order that has passed [`Self::check_order`], unless the buyer has too many.
+    pub(crate) fn insert_order(
+        &mut self,
+        args: &PlaceOrder,
+        total: Money,
+        events: &mut Events,
+    ) -> Result<OrderId, Refusal> {
+        let hold = self.hold_of(args.hold, args.user)?;
+        let showtime = self.showtime(hold.showtime)?;
+        let orders_len = showtime.buyers.get(&args.user).map_or(0, |buyer| buyer.orders.len());
+        if orders_len >= showtime.sale().seats_per_buyer_max as usize + self.state.bounds.spare_orders_max {
+            return Err(Refusal::AtCapacity { what: "orders of the buyer".into() });
+        }
+
+        let now = self.state.now;
+        let pay_by = now + showtime.sale().payment_ttl;
+        let before = hold.expires_at;
+        self.counters.order += 1;
+        self.counters_dirty = true;
+        let id = OrderId::new(self.state.group, self.counters.order);
+        let hold = self.holds.get_mut(args.hold.counter()).expect("validation found the hold");
+        (hold.order, hold.total) = (Some(id), total);
+        let offer = hold.offer.take();
+        hold.expires_at = pay_by;
+        let nothing = Money::zero(hold.total.currency);
+        let order = OrderView {
+            order: id,
+            hold: args.hold,
+            showtime: hold.showtime,
+            user: hold.user,
+            email: args.email.clone(),
+            places: hold.places.clone(),
+            channel: hold.channel.clone(),
+            ticket: hold.ticket,
+            total: hold.total,
+            state: OrderState::PendingPayment,
+            placed_at: now,
+            pay_by,
+            captured: nothing,
+            refund_due: nothing,
+            refunded: nothing,
+            payments: Vec::new(),
+            foreign: Vec::new(),
+        };
+        self.deadlines.remove(before, Due::Hold(args.hold));
+        self.deadlines.insert(pay_by, Due::Order(id));
+        let showtime = self.showtime_mut(order.showtime);
+        showtime.buyers.get_mut(&order.user).expect("a buyer with a hold is known").orders.push(id);
+        showtime.orders.push(id.counter());
+        self.orders.insert(id.counter(), order.clone());
+        self.mark_changed(id);
+        self.shops.index_buyer(&order);
+        self.identity.index_order(&order, self.showtimes[&order.showtime].organisation(), true);
+        self.update_address_count(id, |taken| taken + count(&order.places));
+
+        let (user, places) = (order.user, order.places);
+        events.push(order.showtime, Event::OrderPlaced { order: id, user, places, total, pay_by });
+        self.end_offer(offer, |entry, user| Event::WaitlistAccepted { entry, user }, events);
+        Ok(id)
+    }
+}

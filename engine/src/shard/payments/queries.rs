@@ -1,0 +1,135 @@
+//! Payment queries: pending payments and refunds, look-up by provider reference, and the ledger.
+
+use crate::incremental::{QueryBudget, cost};
+use crate::shard::Shard;
+use crate::{
+    LedgerFilter, LedgerLine, Money, MoneyFilter, MoneyPage, MoneyView, OrderId, OrderView, PaymentId, PaymentOutcome,
+    QueryStep, REFERENCES_MAX, ShardAnswer, ShowtimeId, Timestamp, Transaction, TransactionKind as Kind,
+};
+use std::collections::BTreeSet;
+
+/// The maximum number of orders per page of pending payments and refunds.
+const PAGE_LEN: usize = 50;
+/// The scan limit per page, applied separately to payments and refunds.
+const SCANNED_MAX: usize = 1_000;
+/// A ledger page ends after the order that brings it to this many lines.
+const LINES_MAX: usize = 2_000;
+
+/// The state of an incremental scan for one ledger page.
+struct LedgerScan {
+    filter: LedgerFilter,
+    showtimes: BTreeSet<ShowtimeId>,
+    /// Only orders before this one are still to be read.
+    before: u64,
+    looked: usize,
+    lines: Vec<LedgerLine>,
+}
+
+impl Shard {
+    pub(in crate::shard) fn money_view(&self, order: &OrderView) -> MoneyView {
+        let counter = order.order.counter();
+        MoneyView {
+            order: order.clone(),
+            dealings: self.transactions.of(order.order).cloned().unwrap_or_default(),
+            payment: self.pending_payments.get(counter).map(|begun| (begun.payment, begun.begun_at)),
+            refund: self.due_refunds.get(counter).copied(),
+        }
+    }
+
+    pub(in crate::shard) fn money_due(&self, filter: &MoneyFilter) -> MoneyPage {
+        let first = filter.after.map_or(0, |order| order.counter().saturating_add(1));
+        let begun = self.pending_payments.iter_from(first).map(|(counter, _)| counter).take(SCANNED_MAX + 1);
+        let owing = self.due_refunds.iter_from(first).map(|(counter, _)| counter).take(SCANNED_MAX + 1);
+        let counters: BTreeSet<u64> = begun.chain(owing).collect();
+        let has_come = |at: Option<Timestamp>| filter.due_at.zip(at).is_none_or(|(now, at)| at <= now);
+        let mut page = MoneyPage { owing: self.due_refunds.len(), ..MoneyPage::default() };
+        for (looked, &counter) in counters.iter().enumerate() {
+            if looked == SCANNED_MAX || page.orders.len() == PAGE_LEN {
+                page.next = Some(OrderId::new(self.state.group, counter - 1));
+                break;
+            }
+            let Some(order) = self.orders.get(counter) else { continue };
+            let is_theirs = |organisation| self.showtimes.is_of_organisation(order.showtime, organisation);
+            let has_payment = filter.owed_by.is_none()
+                && self.pending_payments.get(counter).is_some()
+                && has_come(self.transactions.next_poll(counter, Kind::Payment));
+            let has_refund = filter.owed_by.is_none_or(is_theirs)
+                && self.due_refunds.get(counter).is_some_and(|planned| has_come(Some(planned.from)))
+                && has_come(self.transactions.next_poll(counter, Kind::Refund));
+            if has_payment || has_refund {
+                let view = self.money_view(order);
+                let (payment, refund) = (view.payment.filter(|_| has_payment), view.refund.filter(|_| has_refund));
+                page.orders.push(MoneyView { payment, refund, ..view });
+            }
+        }
+        page
+    }
+
+    pub(in crate::shard) fn resolve_references(&self, references: &[String]) -> Vec<Option<(OrderId, PaymentId)>> {
+        let found = references.iter().take(REFERENCES_MAX).map(|reference| self.transactions.referenced(reference));
+        found.map(|found| found.map(|(counter, id)| (OrderId::new(self.state.group, counter), id))).collect()
+    }
+
+    pub(in crate::shard) fn ledger(&self, filter: LedgerFilter) -> QueryStep<Self> {
+        let showtimes: BTreeSet<ShowtimeId> = self.showtimes.of_organisation(filter.organisation).collect();
+        let before = if showtimes.is_empty() { 0 } else { filter.before.map_or(u64::MAX, |order| order.counter()) };
+        self.read_ledger(LedgerScan { filter, showtimes, before, looked: 0, lines: Vec::new() })
+    }
+
+    fn read_ledger(&self, mut reading: LedgerScan) -> QueryStep<Self> {
+        let (mut budget, mut next) = (QueryBudget::new(&self.state.bounds), None);
+        for (counter, order) in self.orders.iter_before(reading.before) {
+            if reading.looked == self.state.bounds.orders_scanned_max || reading.lines.len() >= LINES_MAX {
+                next = Some(OrderId::new(self.state.group, reading.before));
+                break;
+            }
+            if budget.is_spent() {
+                return QueryStep::More(Box::new(move |shard: &Self| shard.read_ledger(reading)));
+            }
+            (reading.looked, reading.before) = (reading.looked + 1, counter);
+            budget.spend(self.orders.read_cost(counter));
+            if reading.showtimes.contains(&order.showtime) {
+                let (lines, span) = (self.ledger_lines_of(order), reading.filter.from..reading.filter.until);
+                budget.spend(cost::COPY * lines.len());
+                reading.lines.extend(lines.into_iter().filter(|line| span.contains(&line.at)));
+            }
+        }
+        QueryStep::Answer(ShardAnswer::Ledger { lines: reading.lines, next })
+    }
+
+    /// The ledger lines of an order. A bounced refund has two lines, so that a past day's totals never change.
+    fn ledger_lines_of(&self, order: &OrderView) -> Vec<LedgerLine> {
+        let line = |of: &Transaction, at, sign: i64| LedgerLine {
+            at,
+            order: order.order,
+            showtime: order.showtime,
+            id: of.id,
+            kind: of.kind,
+            amount: Money { amount: sign * of.amount.amount, ..of.amount },
+            way: of.way.clone(),
+            reference: of.reference.clone(),
+            charge: of.charge.clone(),
+            memo: of.memo.clone(),
+        };
+        let sign = |kind| if kind == Kind::Payment { 1 } else { -1 };
+        let transactions =
+            self.transactions.of(order.order).map_or(&[][..], |payment_history| &payment_history.transactions);
+        let mut lines = Vec::new();
+        for payment in self.older_payments.of(order.order).chain(&order.payments) {
+            let kind = if payment.refund { Kind::Refund } else { Kind::Payment };
+            // A transaction opened later under the same id has no ledger line, so it does not represent this payment.
+            let has_transaction =
+                transactions.iter().any(|it| (it.id, it.kind) == (payment.payment, kind) && it.moved_at.is_some());
+            if payment.outcome == PaymentOutcome::Succeeded && !has_transaction {
+                let bare = Transaction::new(payment.payment, kind, "", payment.amount, payment.at);
+                lines.push(line(&bare, payment.at, sign(kind)));
+            }
+        }
+        for transaction in transactions {
+            lines.extend(transaction.moved_at.map(|at| line(transaction, at, sign(transaction.kind))));
+            lines.extend(transaction.returned_at.map(|at| line(transaction, at, -sign(transaction.kind))));
+        }
+        lines.retain(|line| line.amount.amount != 0);
+        lines
+    }
+}

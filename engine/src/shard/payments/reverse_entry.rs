@@ -1,0 +1,151 @@
+//! `ReverseEntry`: cancels a bank transfer or a manual refund with a counter-entry. The ledger keeps both.
+//!
+//! | Entry | Order | Result |
+//! |---|---|---|
+//! | A refund | Any | The amount is due again. |
+//! | A transfer | Owes at least that amount | The order owes less. |
+//! | A transfer | Paid, and nothing refunded | The order awaits its transfer again, and keeps its seats. |
+//! | A transfer | Paid, and partly refunded | The order loses its remaining seats. |
+//! | A transfer | Has paid that money back | Refused: reverse the refund first. |
+
+use super::transactions::check_memo;
+use crate::group_state::Events;
+use crate::shard::Shard;
+use crate::shard::deadlines::Due;
+use crate::shard::holds::Hold;
+use crate::shard::orders::{due_in, has_refund_due, net_captured};
+use crate::{
+    Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, Places, Refusal, ReverseEntry, Timestamp,
+    Transaction, TransactionKind, TransactionState,
+};
+
+/// The reason given for released seats.
+const REASON: &str = "the payment was reversed";
+
+impl Shard {
+    pub(crate) fn reverse_entry(&mut self, args: &ReverseEntry, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_memo(self.state.rules(), &args.memo)?;
+        let (id, entry) = (args.order, self.transaction(args.order, args.id)?.clone());
+        let order = self.order(id)?;
+        if entry.is_reversed() {
+            return Ok(Outcome::PaymentKnown { payment: args.id, order: Box::new(order.clone()) });
+        }
+        let is_refund = entry.kind == TransactionKind::Refund;
+        let recorded = self.known_payment(order, args.id).filter(|(_, it)| {
+            (it.outcome, it.refund, it.amount) == (PaymentOutcome::Succeeded, is_refund, entry.amount)
+        });
+        let Some((index, _)) = recorded.filter(|_| entry.is_manual() && entry.state == TransactionState::Done) else {
+            return Err(Refusal::out_of_bounds("id", "only a bank transfer or a manual refund can be reversed"));
+        };
+        let (amount, showtime, state_before) = (entry.amount, order.showtime, order.state);
+        let due = due_in(order, amount.currency);
+        if !is_refund {
+            if let Some(open) = self.open_refund_of(id) {
+                return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
+            }
+            let held = due + if amount.currency == order.total.currency { net_captured(order) } else { 0 };
+            if amount.amount > held {
+                return Err(Refusal::MoreThanDue { due: held });
+            }
+        }
+
+        let now = self.state.now;
+        events.push(showtime, Event::EntryReversed { order: id, id: args.id, kind: entry.kind, amount });
+        if is_refund {
+            self.undo_refund(id, index, args.id, amount);
+            self.reverse_counter_entry(id, args.id);
+        } else {
+            if amount.amount > due {
+                self.withdraw_purchase(id, args.pay_by, events)?;
+            }
+            let outcome = PaymentOutcome::Failed;
+            self.record_bounce(id, index, PaymentView { payment: args.id, outcome, amount, at: now, refund: false });
+            self.undo_capture(id, amount);
+        }
+        let (state, returned_at, memo) = (TransactionState::Ended, Some(now), self.free_text_to_store(id, &args.memo));
+        self.put_transaction(id, Transaction { state, returned_at, memo, ..entry });
+        self.plan_refund(id, None);
+        self.report_if_refunded(id, state_before, events);
+        Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })
+    }
+
+    /// Invalidates the tickets of a completed order, so that all its money is unallocated.
+    fn withdraw_purchase(&mut self, id: OrderId, pay_by: Timestamp, events: &mut Events) -> Result<(), Refusal> {
+        let order = self.order(id)?;
+        let (kept, places) = (net_captured(order), order.places.clone());
+        let is_whole = kept == order.total.amount && self.price_of_order(order) == order.total;
+        if !self.receipts.of(id).is_empty() {
+            let lines = self.line_prices(order);
+            let tickets: Vec<_> = lines.iter().filter(|it| !it.1.is_refunded).map(|it| (it.0, it.1.price)).collect();
+            self.issue_credit_note(id, kept, &tickets);
+        }
+        if is_whole {
+            self.reopen_order(id, pay_by, events);
+        } else {
+            self.take_back(id, places, None, REASON, events);
+            self.refunded_but_kept.remove(id.counter());
+            let order = self.order_mut(id);
+            order.state = OrderState::RefundDue;
+            events.push(order.showtime, Event::TicketsWithdrawn { order: id });
+        }
+        let order = self.order_mut(id);
+        order.refund_due.amount += net_captured(order);
+        Ok(())
+    }
+
+    /// Turns a completed order's places back into its hold, which lasts until `pay_by`.
+    fn reopen_order(&mut self, id: OrderId, pay_by: Timestamp, events: &mut Events) {
+        let now = self.state.now;
+        let (order, pay_by) = (self.order_mut(id), pay_by.max(now));
+        // The buyer's admission ended with the purchase.
+        (order.state, order.pay_by, order.ticket) = (OrderState::PendingPayment, pay_by, None);
+        let (hold_id, showtime_id, user, places) = (order.hold, order.showtime, order.user, order.places.clone());
+        let hold = Hold {
+            showtime: showtime_id,
+            user,
+            ticket: None,
+            places: places.clone(),
+            channel: order.channel.clone(),
+            total: order.total,
+            held_at: now,
+            expires_at: pay_by,
+            order: Some(id),
+            offer: None,
+        };
+        let showtime = self.showtime_mut(showtime_id);
+        showtime.take_back(&places);
+        showtime.hold(&places);
+        showtime.change_taken(user, |taken| taken).holds.push(hold_id);
+        showtime.live_holds += 1;
+        self.past_holders.remove(hold_id.counter());
+        self.holds.insert(hold_id.counter(), hold);
+        self.deadlines.insert(pay_by, Due::Order(id));
+        self.transactions.change(id, |history| history.awaits_transfer = true);
+        self.schedule_transfer_reminder(id, pay_by);
+        // Seat maps follow the inventory events.
+        events.push(showtime_id, Event::SeatsReleased { places: places.clone(), reason: REASON.to_owned() });
+        events.push(showtime_id, Event::SeatsHeld { hold: hold_id, user, places: places.clone(), expires_at: pay_by });
+        events.push(showtime_id, Event::OrderReopened { order: id, hold: hold_id, places, pay_by });
+    }
+
+    /// Removes a captured amount that is due for refund.
+    fn undo_capture(&mut self, id: OrderId, amount: Money) {
+        let was_canceled = self.transactions.of(id).is_some_and(|history| history.was_canceled);
+        let order = self.order_mut(id);
+        if amount.currency == order.total.currency {
+            order.captured.amount -= amount.amount;
+            order.refund_due.amount -= amount.amount;
+        }
+        for foreign in order.foreign.iter_mut().filter(|foreign| foreign.captured.currency == amount.currency) {
+            foreign.captured.amount -= amount.amount;
+        }
+        order.foreign.retain(|foreign| foreign.captured.amount > 0);
+        if order.state == OrderState::RefundDue && !has_refund_due(order) {
+            order.state = match () {
+                () if order.refunded.amount > 0 || order.places == Places::default() => OrderState::Refunded,
+                () if was_canceled => OrderState::Canceled,
+                () => OrderState::Expired,
+            };
+        }
+    }
+}

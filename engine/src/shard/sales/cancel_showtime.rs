@@ -1,0 +1,99 @@
+//! `CancelShowtime`: cancels a showtime, then refunds its orders in batches.
+//!
+//! Progress is part of the replicated state, and each step is scheduled as a deadline. The work therefore survives
+//! crashes, and each step is short regardless of the number of orders.
+//!
+//! A payment that arrives after the cancellation is owed in full.
+
+use crate::group_state::Events;
+use crate::protocol::validation::check_user_text;
+use crate::shard::Shard;
+use crate::shard::deadlines::Due;
+use crate::shard::showtime::{CancellationProgress, Showtime};
+use crate::{
+    CancelOrder, CancelShowtime, Cancellation, CloseQueue, Event, Millis, OrderPart, OrderState, Outcome, RefundPart,
+    Refusal, ShowtimeId, Timestamp,
+};
+
+/// The time between two steps.
+const STEP_PAUSE: Millis = Millis(20);
+
+impl Showtime {
+    /// When the next batch of orders is refunded.
+    pub(crate) fn refund_batch_due(&self) -> Option<Timestamp> {
+        self.cancellation.as_ref().filter(|progress| progress.left > 0).map(|progress| progress.step_at)
+    }
+
+    /// Refuses if the showtime is cancelled.
+    pub(crate) fn require_not_cancelled(&self) -> Result<(), Refusal> {
+        if self.cancellation.as_ref().is_some() { Err(Refusal::ShowtimeCanceled) } else { Ok(()) }
+    }
+}
+
+impl Shard {
+    pub(crate) fn cancel_showtime(&mut self, args: &CancelShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_user_text(self.state.rules(), "reason", &args.reason, 1, 200)?;
+        let (id, now) = (args.showtime, self.state.now);
+        // A cancellation counts on the showtime's orders to stay.
+        if id.is_rehearsal() {
+            return Err(Refusal::NoSuchShowtime);
+        }
+        if self.showtime(id)?.cancellation.as_ref().is_some() {
+            return Ok(Outcome::Done);
+        }
+
+        self.close_queue(&CloseQueue { showtime: id }, events)?;
+        let cancellation = Cancellation { at: now, reason: args.reason.clone() };
+        let left = self.showtimes[&id].orders.len() as u64;
+        self.schedule_refund_batch(id, CancellationProgress { cancellation, left, step_at: now });
+        events.push(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
+        Ok(Outcome::Done)
+    }
+
+    /// Cancels or refunds the next batch of a cancelled showtime's orders. The caller has already removed the deadline.
+    pub(crate) fn refund_next_batch(&mut self, id: ShowtimeId, events: &mut Events) {
+        let showtime = &self.showtimes[&id];
+        let progress = showtime.cancellation.as_ref().expect("only cancelled showtimes have refund steps").clone();
+        let left = progress.left.saturating_sub(self.state.bounds.refunded_per_step);
+        let counters = showtime.orders[left as usize..progress.left as usize].to_vec();
+        for counter in counters.into_iter().rev() {
+            let found = self.orders.get(counter).expect("a showtime lists orders that exist");
+            let (order, user) = (found.order, found.user);
+            let done = match found.state {
+                OrderState::PendingPayment => self.cancel_order(&CancelOrder { order, user }, events),
+                OrderState::Completed => {
+                    let reason = progress.cancellation.reason.clone();
+                    self.refund_part(&RefundPart { order, part: OrderPart::Whole, keeps_places: false, reason }, events)
+                }
+                OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => continue,
+            };
+            done.expect("an order in this state can always be cancelled or refunded");
+            events.push(id, Event::BuyerInformed { order, news: crate::News::CalledOff });
+        }
+        self.schedule_refund_batch(id, CancellationProgress { left, step_at: self.state.now + STEP_PAUSE, ..progress });
+    }
+
+    fn schedule_refund_batch(&mut self, id: ShowtimeId, progress: CancellationProgress) {
+        let showtime = self.showtime_mut(id);
+        showtime.cancellation.set(Some(progress));
+        let due = showtime.refund_batch_due();
+        self.deadlines.replace(None, due, Due::RefundBatch(id));
+    }
+
+    /// Verifies that a cancelled showtime is closed and that no processed order is still active.
+    pub(crate) fn audit_cancellation(&self, showtime: &Showtime) -> Result<(), String> {
+        let Some(progress) = showtime.cancellation.as_ref() else { return Ok(()) };
+        let done = usize::try_from(progress.left).ok().and_then(|left| showtime.orders.get(left..));
+        let mut done = done.ok_or("more orders await a refund than exist")?.iter();
+        let is_live =
+            |order: &crate::OrderView| matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
+        if done.any(|&counter| self.orders.get(counter).is_some_and(is_live)) {
+            return Err("an order has outlived the cancellation of its showtime".into());
+        }
+        if showtime.queue.head.state != crate::QueueState::Closed {
+            return Err("a cancelled showtime is on sale".into());
+        }
+        check_user_text(self.state.rules(), "reason", &progress.cancellation.reason, 1, 200)
+            .map_err(|it| it.to_string())
+    }
+}

@@ -1,0 +1,63 @@
+//! `CreateShowtime`: puts a showtime on sale.
+
+use crate::group_state::Events;
+use crate::protocol::validation::check_prices;
+use crate::shard::Shard;
+use crate::shard::deadlines::Due;
+use crate::shard::seats::block_seats::SEATS_NAMED_MAX;
+use crate::shard::showtime::{Showtime, content_hash};
+use crate::{CreateShowtime, Event, Outcome, Refusal, SEAT_BLOCKED, SeatId};
+
+impl Shard {
+    pub(crate) fn create_showtime(&mut self, args: &CreateShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
+        if args.showtime.group() != self.state.group {
+            return Err(Refusal::out_of_bounds("showtimeId", format!("it belongs to {}", args.showtime.group())));
+        }
+        let known = self.showtimes.get(&args.showtime);
+        if let Some(showtime) = known
+            && *showtime.created_by() == content_hash(args)
+        {
+            return Ok(Outcome::ShowtimeCreated { showtime: args.showtime, commitment: showtime.commitment() });
+        }
+        args.seat_map
+            .check_with_rules(self.state.rules())
+            .map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
+        check_prices(&args.seat_map, &args.prices)?;
+        args.sale.validate()?;
+        if known.is_some() || self.purges.contains(args.showtime) {
+            return Err(Refusal::AlreadyExists);
+        }
+        if self.showtimes.len() >= self.state.bounds.group_showtimes_max {
+            return Err(Refusal::AtCapacity { what: "showtimes".into() });
+        }
+
+        let rules = self.state.rules();
+        let mut showtime = Showtime::new(args, self.layouts.intern(&args.seat_map, rules), &self.state.bounds);
+        showtime.queue.set_rules(rules);
+        let commitment = showtime.commitment();
+        self.showtimes.insert(args.showtime, showtime);
+        for (at, due) in [
+            (args.sale.prequeue_at, Due::Prequeue(args.showtime)),
+            (args.sale.opens_at, Due::Opening(args.showtime)),
+            (args.sale.closes_at, Due::Closing(args.showtime)),
+        ] {
+            self.deadlines.replace(None, at, due);
+        }
+
+        events.push(args.showtime, Event::ShowtimeCreated { organisation: args.organisation, commitment });
+        self.block_plan_seats(args, events);
+        self.start_prequeue_if_unscheduled(args.showtime, events);
+        Ok(Outcome::ShowtimeCreated { showtime: args.showtime, commitment })
+    }
+
+    /// Blocks the seats that the seating plan marks as blocked, before any buyer can hold them.
+    fn block_plan_seats(&mut self, args: &CreateShowtime, events: &mut Events) {
+        let seats = args.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
+        let seats: Vec<SeatId> = seats.map(|(_, id)| SeatId(id)).collect();
+        for seats in seats.chunks(SEATS_NAMED_MAX) {
+            let reason = crate::PLAN_BLOCK_REASON.to_owned();
+            self.showtime_mut(args.showtime).block(seats, &reason, None);
+            events.push(args.showtime, Event::SeatsBlocked { seats: seats.to_vec(), reason });
+        }
+    }
+}

@@ -1,0 +1,7 @@
+//! Putting a showtime on sale, changing its settings and prices, and cancelling it.
+
+mod amend_sale;
+mod cancel_showtime;
+pub(crate) mod create_showtime;
+mod set_prices;
+mod update_sale;

@@ -1,0 +1,6 @@
+//! Blocking seats, reserving wheelchair spaces and resizing areas.
+
+pub(crate) mod block_seats;
+pub(crate) mod keep_accessible;
+mod size_area;
+mod unblock_seats;
