@@ -153,12 +153,12 @@ pub(crate) fn spawn_reloader(files: CertificateFiles, tls: Tls) {
     tokio::spawn(async move {
         loop {
             tokio::time::sleep(RELOAD_INTERVAL).await;
-            let look = {
+            let reload = {
                 let (files, tls) = (files.clone(), tls.clone());
                 move || files.reload(&tls, SystemClock.now())
             };
             // The files may be on a slow disk.
-            let Ok(renewed) = tokio::task::spawn_blocking(look).await else { return };
+            let Ok(renewed) = tokio::task::spawn_blocking(reload).await else { return };
             reminders.log_reload(renewed, &tls);
             reminders.log_expiry(&files, &tls, SystemClock.now());
         }

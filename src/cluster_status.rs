@@ -61,11 +61,15 @@ impl Status {
         }
         let (led, silent, mut problems) = (overview.led(), overview.silent(), Vec::new());
         if !silent.is_empty() {
-            let stand = match led.values().filter(|led| led.is_none()).count() {
+            let leaders = match led.values().filter(|led| led.is_none()).count() {
                 0 => "every group still has a leader".to_owned(),
                 count => format!("{count} of {} groups have no leader: requests that need one fail", led.len()),
             };
-            problems.push(format!("{} of {} nodes do not answer, and {stand}", silent.len(), overview.present().len()));
+            problems.push(format!(
+                "{} of {} nodes do not answer, and {leaders}",
+                silent.len(),
+                overview.present().len()
+            ));
         }
         let weak = overview.under_replicated();
         if !weak.is_empty() {

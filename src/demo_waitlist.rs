@@ -62,7 +62,7 @@ async fn allow_returns(cluster: &ClusterCalls, showtime: &ShowtimeId) -> anyhow:
     let until = (SystemTime::now() + Duration::from_secs((IN_DAYS - 1) * DAY)).duration_since(UNIX_EPOCH)?;
     let terms = Some(ReturnTerms { until: Timestamp(until.as_secs() * 1_000), only_with_waitlist: false });
     cluster
-        .tell_shard(showtime.group(), ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms }))
+        .shard_idempotent(showtime.group(), ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms }))
         .await?
         .outcome()?;
     Ok(())

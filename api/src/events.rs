@@ -13,8 +13,8 @@ use crate::time::Time;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    Event, EventRecord, HoldId, Money, OrderId, PaymentId, Places, ScanVerdict, SeatId, SeatIndex, SeatMap, Sequence,
-    SpotId, UserId,
+    Event, EventRecord, HoldId, LineId, Money, OrderId, PaymentId, Places, ScanVerdict, SeatId, SeatIndex, SeatMap,
+    Sequence, UserId,
 };
 
 /// The event types up to rules level 3. [`published_event_types`] lists all.
@@ -341,17 +341,21 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         Event::WaitlistOffered { entry, user, places, expires_at, .. } => {
             Data { expires_at: Some(Time(*expires_at)), ..about(waiting(entry.to_string(), user), Some(named(places))) }
         }
-        Event::PassScanned { order, spot, verdict, scan, .. } => {
+        Event::PassScanned { order, spot: line_id, verdict, scan, .. } => {
             let (door, scanned_at) = (Some(scan.door.clone()), Some(Time(scan.at)));
             let result = (*verdict != ScanVerdict::Valid).then(|| (*verdict).into());
-            about(PrivateData { door, scanned_at, result, ..PrivateData::passes(*order, &[*spot]) }, None)
+            about(PrivateData { door, scanned_at, result, ..PrivateData::passes(*order, &[*line_id]) }, None)
         }
-        Event::PassTransferChanged { order, spot, .. } => about(PrivateData::passes(*order, &[*spot]), None),
-        Event::PassesReturned { order, spots, amount } => {
+        Event::PassTransferChanged { order, spot: line_id, .. } => {
+            about(PrivateData::passes(*order, &[*line_id]), None)
+        }
+        Event::PassesReturned { order, spots: line_ids, amount } => {
             let (amount, currency) = (Some(amount.amount), Some(amount.currency.to_string()));
-            about(PrivateData { amount, currency, ..PrivateData::passes(*order, spots) }, None)
+            about(PrivateData { amount, currency, ..PrivateData::passes(*order, line_ids) }, None)
         }
-        Event::PassesVoided { order, spots, places } => about(PrivateData::passes(*order, spots), Some(named(places))),
+        Event::PassesVoided { order, spots: line_ids, places } => {
+            about(PrivateData::passes(*order, line_ids), Some(named(places)))
+        }
         Event::OrderRefunded { order, user, amount } => {
             let (amount, currency) = (Some(amount.amount), Some(amount.currency.to_string()));
             about(PrivateData { amount, currency, ..PrivateData::order(*order).with_user(*user) }, None)
@@ -374,9 +378,9 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
 }
 
 impl PrivateData {
-    fn passes(order: OrderId, spots: &[SpotId]) -> Self {
+    fn passes(order: OrderId, line_ids: &[LineId]) -> Self {
         Self {
-            pass_ids: spots.iter().map(|&spot| PassId::new(order, spot).to_string()).collect(),
+            pass_ids: line_ids.iter().map(|&line_id| PassId::new(order, line_id).to_string()).collect(),
             ..Self::order(order)
         }
     }

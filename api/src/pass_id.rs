@@ -4,7 +4,7 @@ use crate::code::Code;
 use crate::ids::PathId;
 use std::fmt;
 use std::str::FromStr;
-use vestibule_engine::{OrderId, SpotId};
+use vestibule_engine::{LineId, OrderId};
 
 /// `pass_`, the digits of the order's id, and eight hex digits for the line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -13,13 +13,13 @@ pub struct PassId {
     /// The order.
     pub order: OrderId,
     /// The line.
-    pub spot: SpotId,
+    pub spot: LineId,
 }
 
 impl PassId {
     /// The id of an order's line.
-    pub const fn new(order: OrderId, spot: SpotId) -> Self {
-        Self { order, spot }
+    pub const fn new(order: OrderId, line_id: LineId) -> Self {
+        Self { order, spot: line_id }
     }
 }
 
@@ -39,9 +39,9 @@ impl FromStr for PassId {
 
     fn from_str(text: &str) -> Result<Self, ()> {
         let digits = text.strip_prefix("pass_").ok_or(())?;
-        let (order, spot) = digits.split_at_checked(digits.len().saturating_sub(8)).ok_or(())?;
+        let (order, line_id) = digits.split_at_checked(digits.len().saturating_sub(8)).ok_or(())?;
         let order = format!("order_{order}").parse().map_err(drop)?;
-        let id = Self { order, spot: SpotId(u32::from_str_radix(spot, 16).map_err(drop)?) };
+        let id = Self { order, spot: LineId(u32::from_str_radix(line_id, 16).map_err(drop)?) };
         if id.to_string() == text { Ok(id) } else { Err(()) }
     }
 }

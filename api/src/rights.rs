@@ -1,4 +1,4 @@
-//! Authorisation: the permitted callers and required scopes of routes.
+//! Role-based access control (RBAC): the permitted callers and required scopes of routes.
 
 use vestibule_engine::MemberRole;
 

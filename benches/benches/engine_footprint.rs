@@ -262,13 +262,13 @@ fn venue_memory() {
             map,
         })
     };
-    let mut tell_directory = |command| {
+    let mut send_to_directory = |command| {
         let reply = directory.apply(Timestamp(1), &[Envelope { request: None, command }]).remove(0);
         reply.result.expect("the benchmark sends valid commands");
     };
-    tell_directory(found);
+    send_to_directory(found);
     let before = resident();
-    (0..SHOWS).for_each(|_| tell_directory(venue()));
+    (0..SHOWS).for_each(|_| send_to_directory(venue()));
     tell("a seat of a venue", SHOWS * SEATS, before);
 
     for (of, has_history) in [("an order of two seats", false), ("the same with its history", true)] {
@@ -439,8 +439,9 @@ fn accounts() {
         };
         let session =
             NewSession { id: random as u64, secret: random, device: "Firefox on Windows".into(), former: None };
-        let [link, confirm] = [link, AccountChange::Confirm(random)].map(|change| PeopleCommand::Change(user, change));
-        [PeopleCommand::Register(Registration { user, wishes, origin, session }), link, confirm]
+        let [link, confirm] =
+            [link, AccountChange::Confirm(random)].map(|change| IdentityCommand::Change(user, change));
+        [IdentityCommand::Register(Registration { user, wishes, origin, session }), link, confirm]
     };
     for count in [100_000, 1_000_000] {
         while made < count {

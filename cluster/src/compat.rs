@@ -21,6 +21,34 @@ impl crate::admin::Admin {
 
 impl crate::ClusterCalls {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `shard_idempotent`")]
+    pub async fn tell_shard(
+        &self,
+        group: vestibule_engine::GroupId,
+        command: vestibule_engine::ShardCommand,
+    ) -> Result<crate::Applied, crate::CallError> {
+        self.shard_idempotent(group, command).await
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `group_occupancy`")]
+    pub async fn company(
+        &self,
+        id: vestibule_engine::ShowtimeId,
+    ) -> Result<Option<vestibule_engine::GroupOccupancy>, crate::CallError> {
+        self.group_occupancy(id).await
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `order_payments`")]
+    pub async fn money(
+        &self,
+        order: vestibule_engine::OrderId,
+    ) -> Result<Option<Box<vestibule_engine::MoneyView>>, crate::CallError> {
+        self.order_payments(order).await
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `showtime_schedule`")]
     pub async fn billing(
         &self,
@@ -48,5 +76,13 @@ impl crate::ClusterCalls {
         user: vestibule_engine::UserId,
     ) -> Result<Box<vestibule_engine::BuyerHoldings>, crate::CallError> {
         self.holdings(group, user).await
+    }
+}
+
+impl crate::GrpcCluster {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `log_reachability`")]
+    pub fn tell_of_isolation(&self) {
+        self.log_reachability()
     }
 }

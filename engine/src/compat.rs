@@ -1,4 +1,4 @@
-//! Names from earlier releases, kept so that existing programs still compile.
+//! Names and paths from earlier releases, kept so that existing programs still compile.
 
 #[deprecated(note = "bugs are planted in a copy of the code: see sim/planted")]
 pub mod planted;
@@ -9,11 +9,11 @@ pub(crate) mod root {
 
 pub(crate) mod command {
     pub use crate::{
-        AcknowledgeEvents, AcknowledgeLeased, ActivateShowtime, AmendSale, AmendVenue, ArchiveShowtime, AskErrand,
-        AwaitOpening, AwaitTransfer, AwaitTransferUntil, BUYER_LEN_MAX, BeginPayment, BestSeats, BlockSeats,
-        CancelOrder, CancelShowtime, ChangeHold, ChangeProfile, ChangeRoom, ClaimAdmission, CloseQueue, CloseUnused,
-        Contact, CountAddresses, CreateEvent, CreateOrganisation, CreateShowtime, CreateUser, CreateVenue,
-        DeadLetterAction, DeleteEvent, DeliveryAttempt, DeliveryFailure, DescribeVenue, DropDraft,
+        AcknowledgeEvents, AcknowledgeLeased, AcquirePollLease as TakeLook, ActivateShowtime, AmendSale, AmendVenue,
+        ArchiveShowtime, AskErrand, AwaitOpening, AwaitTransfer, AwaitTransferUntil, BUYER_LEN_MAX, BeginPayment,
+        BestSeats, BlockSeats, CancelOrder, CancelShowtime, ChangeHold, ChangeProfile, ChangeRoom, ClaimAdmission,
+        CloseQueue, CloseUnused, Contact, CountAddresses, CreateEvent, CreateOrganisation, CreateShowtime, CreateUser,
+        CreateVenue, DeadLetterAction, DeleteEvent, DeliveryAttempt, DeliveryFailure, DescribeVenue, DropDraft,
         EXTERNAL_REFERENCE_LEN_MAX, EventDetails, ExtendHold, ExtendSession, GiveUpPayment, GrantRole, HEARD_MAX,
         HoldSeats, HoldWithLatestTicket, JoinQueue, JoinWaitlist, KeepAccessible, KeepGroup, KeyAlgorithm,
         LEASE_SECS_MAX, LINK_RENEWALS_MAX, Lane, LaneProgress, Lanes, LanguageCode, LeaseSink, LeaveQueue,
@@ -31,8 +31,8 @@ pub(crate) mod command {
         RotateTokenKey, SETTING_LEN_MAX, SETTINGS_MAX, SUBJECT_LEN_MAX, SaleAmendment, ScheduleAccessible,
         ScheduleOverlapping, ScheduleShowtime, SeatChoice, Secret, SetGroups, SetLanguage, SetLimits, SetNodeState,
         SetPlacement, SetPrices, SetQueueMessage, SetReturnUrl, SetStart, SetTransferDeadline, SizeArea, SwapMemo,
-        TakeLook, TakeSignIn, TokenKey, UnblockSeats, UpdateEvent, UpdateOrganisation, UpdateSale, UpdateUser,
-        UpdateVenue, VISITORS_MAX, WriteToHolders, check_node_name, sale_digest, venue_digest,
+        TakeSignIn, TokenKey, UnblockSeats, UpdateEvent, UpdateOrganisation, UpdateSale, UpdateUser, UpdateVenue,
+        VISITORS_MAX, WriteToHolders, check_node_name, sale_digest, venue_digest,
     };
     pub use crate::{
         DeadLetterAction as Remedy, DeliveryAttempt as Try, DeliveryFailure as Setback,
@@ -45,7 +45,8 @@ pub(crate) mod identity {
     pub use crate::protocol::identity::{
         ACCOUNT_SESSION_TTL as SESSION_LIFE, ADDRESS_CLAIM_TTL as CLAIM_LIFE, API_KEY_TTL_MAX as API_KEY_LIFE_MAX,
         AccountPreferences as Wishes, AttemptThrottle as Tries, AuditEntry as Deed, AuthLevel as Strength,
-        ErasureLevel as Forgotten, INVITATION_TTL as INVITATION_LIFE, MemberRole as Rank, ResourceId as Thing,
+        ErasureLevel as Forgotten, INVITATION_TTL as INVITATION_LIFE, IdentityAnswer as PeopleAnswer,
+        IdentityCommand as PeopleCommand, IdentityQuery as PeopleQuery, MemberRole as Rank, ResourceId as Thing,
         SaleAudience as Admits,
     };
     pub use crate::{Denial, Fingerprint, fingerprint};
@@ -82,7 +83,7 @@ pub(crate) mod seat_map {
 }
 
 pub(crate) mod transaction {
-    pub use crate::protocol::transaction::PaymentHistory as Dealings;
+    pub use crate::protocol::transaction::{PAYMENT_METHOD_LEN_MAX as WAY_LEN_MAX, PaymentHistory as Dealings};
 }
 
 pub(crate) mod row {
@@ -98,7 +99,7 @@ pub(crate) mod envelope {
 }
 
 pub(crate) mod pass {
-    pub use crate::{PassRefusal, SpotId};
+    pub use crate::{LineId as SpotId, PassRefusal};
 }
 
 pub(crate) mod machine {
@@ -111,4 +112,20 @@ pub(crate) mod counter {
 
 pub(crate) mod pricing {
     pub use crate::{PricingRefusal, TicketTypeId};
+}
+
+impl crate::Places {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `line_ids`")]
+    pub fn spots(&self) -> Vec<crate::LineId> {
+        self.line_ids()
+    }
+}
+
+impl crate::Tender {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `payment_method`")]
+    pub const fn way(self) -> &'static str {
+        self.payment_method()
+    }
 }

@@ -38,8 +38,8 @@ impl Point {
     }
 
     fn distance(self, other: Self) -> u64 {
-        let way = self.from(other);
-        way.dot(way).unsigned_abs().isqrt()
+        let offset = self.from(other);
+        offset.dot(offset).unsigned_abs().isqrt()
     }
 }
 
@@ -119,8 +119,8 @@ fn sort_if_shorter(points: &[Point], key: impl Fn(usize) -> i64) -> Vec<usize> {
     }
     let mut sorted = listed.clone();
     sorted.sort_by_key(|&index| key(index));
-    let way = |order: &[usize]| neighbour_distances(points, order).into_iter().map(u128::from).sum::<u128>();
-    if way(&sorted) < way(&listed) { sorted } else { listed }
+    let path = |order: &[usize]| neighbour_distances(points, order).into_iter().map(u128::from).sum::<u128>();
+    if path(&sorted) < path(&listed) { sorted } else { listed }
 }
 
 /// The distance from each point to the next.

@@ -84,7 +84,10 @@ impl StartTimeSync {
     async fn sync_one(&mut self, start: &SetStart) -> Result<(), CallError> {
         if self.synced.get(&start.showtime) < Some(&start.version) {
             // A refusal can be ignored: it only means that the showtime never reached its shard.
-            self.context.cluster.tell_shard(start.showtime.group(), ShardCommand::SetStart(start.clone())).await?;
+            self.context
+                .cluster
+                .shard_idempotent(start.showtime.group(), ShardCommand::SetStart(start.clone()))
+                .await?;
             self.synced.insert(start.showtime, start.version);
         }
         Ok(())

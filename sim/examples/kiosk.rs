@@ -6,7 +6,7 @@ use std::{cell::RefCell, process::ExitCode, rc::Rc, time::Duration};
 use tokio::time::sleep;
 use vestibule_client::{BestSeats, Error, HoldRequest, IdempotencyKey, ShowtimeId, Token};
 use vestibule_engine::Event;
-use vestibule_sim::{HostResult, Look, Site};
+use vestibule_sim::{HostResult, Observation, Site};
 
 /// State that survives a kiosk crash: the current customer, and the customer of each order.
 #[derive(Clone, Default)]
@@ -50,8 +50,8 @@ async fn people(site: Site, Stall(counter, _): Stall) -> HostResult {
 }
 
 /// Checks against the cluster's log that no customer gets two seats.
-fn one_each(look: &Look, Stall(_, book): &Stall, seated: &mut BTreeSet<u64>) -> Result<(), String> {
-    for record in look.played.iter().flat_map(|entry| entry.events()) {
+fn one_each(observation: &Observation, Stall(_, book): &Stall, seated: &mut BTreeSet<u64>) -> Result<(), String> {
+    for record in observation.played.iter().flat_map(|entry| entry.events()) {
         let Event::OrderCompleted { order, .. } = record.event else { continue };
         if let Some(person) = book.borrow().get(&order.to_string()).filter(|person| !seated.insert(**person)) {
             return Err(format!("person {person} gets a second seat, by {order}"));
@@ -67,6 +67,6 @@ fn main() -> ExitCode {
         .settings("line = none\ntuning = usual")
         .service("kiosk", move |site| kiosk(site, stall.clone()))
         .workload("people", move |site| people(site, street.clone()))
-        .check_each_step("one each", move |look| one_each(look, &watched, &mut seated))
+        .check_each_step("one each", move |observation| one_each(observation, &watched, &mut seated))
         .main()
 }

@@ -1,5 +1,21 @@
 //! Names from earlier releases, kept so that existing programs still compile.
 
+pub(crate) mod root {
+    pub use crate::Observation as Look;
+}
+
+pub(crate) mod checkers {
+    pub use crate::checkers::{NodeObservation as NodeLook, Observation as Look};
+}
+
+pub(crate) mod player {
+    pub use crate::player::CommandResult as Told;
+}
+
+pub(crate) mod scan {
+    pub use crate::scan::{verify_after_power_cut as look_after_cut, verify_storage as look_through};
+}
+
 pub(crate) mod visits {
     pub use crate::visits::HttpAction as Deed;
 }
@@ -53,5 +69,13 @@ impl crate::workload::Shop {
     #[deprecated(note = "renamed to `catalogue`")]
     pub fn house(&self) -> Option<std::sync::Arc<crate::workload::SaleCatalogue>> {
         self.catalogue()
+    }
+}
+
+impl crate::host::Machine {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `judge_verification`")]
+    pub fn judge_look(&self, found: Result<(), String>) -> Result<(), String> {
+        self.judge_verification(found)
     }
 }

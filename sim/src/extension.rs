@@ -1,6 +1,6 @@
 //! Extension API: custom hosts and checkers that run against a simulated Vestibule.
 
-use crate::checkers::{Checker, Look};
+use crate::checkers::{Checker, Observation};
 use crate::dice::Dice;
 use crate::names::{address, gateway_name};
 use crate::net::SimConnector;
@@ -89,13 +89,13 @@ impl Site {
 /// A checker that is only a function, and has no final checks.
 pub(crate) struct EachStep<F>(pub(crate) &'static str, pub(crate) F);
 
-impl<F: FnMut(&Look) -> Result<(), String>> Checker for EachStep<F> {
+impl<F: FnMut(&Observation) -> Result<(), String>> Checker for EachStep<F> {
     fn name(&self) -> &'static str {
         self.0
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        self.1(look)
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        self.1(observation)
     }
 }
 

@@ -245,7 +245,7 @@ impl Machine {
     }
 
     /// Evaluates the disk verification after a power cut. Returns `Err` for corruption that no injected fault explains.
-    pub fn judge_look(&self, found: Result<(), String>) -> Result<(), String> {
+    pub fn judge_verification(&self, found: Result<(), String>) -> Result<(), String> {
         let may_lack = self.is_marred.get() || self.may_lack_data.get();
         if found.is_ok() {
             self.may_lack_data.set(false);
@@ -472,15 +472,15 @@ mod tests {
     fn missing_data_is_tolerated_until_a_clean_check() {
         let machine = Machine::new(1, &Options::of(3), &Trace::default(), &Tally::default());
         let missing = || Err("something is missing".to_owned());
-        machine.judge_look(missing()).expect_err("missing data without a fault must fail");
+        machine.judge_verification(missing()).expect_err("missing data without a fault must fail");
         machine.is_marred.set(true);
-        machine.judge_look(missing()).expect("a flipped bit explains missing data");
+        machine.judge_verification(missing()).expect("a flipped bit explains missing data");
         machine.record_started();
         assert!(!machine.is_marred.get(), "a start must clear the damage flag");
-        machine.judge_look(missing()).expect("a peer's checkpoint may be on its way");
-        machine.judge_look(Ok(())).expect("complete data is valid");
-        machine.judge_look(missing()).expect_err("recovered data must not go missing again");
+        machine.judge_verification(missing()).expect("a peer's checkpoint may be on its way");
+        machine.judge_verification(Ok(())).expect("complete data is valid");
+        machine.judge_verification(missing()).expect_err("recovered data must not go missing again");
         machine.record_started();
-        machine.judge_look(missing()).expect_err("missing data without a fault must fail");
+        machine.judge_verification(missing()).expect_err("missing data without a fault must fail");
     }
 }

@@ -27,7 +27,7 @@
 //! ```no_run,standalone_crate
 //! use std::{collections::BTreeSet, process::ExitCode, time::Duration};
 //! use vestibule_engine::{Event, OrderId};
-//! use vestibule_sim::{HostResult, Look, Site};
+//! use vestibule_sim::{HostResult, Observation, Site};
 //!
 //! async fn guests(site: Site) -> HostResult {
 //!     let client = site.client();
@@ -41,8 +41,8 @@
 //!     Ok(())
 //! }
 //!
-//! fn completes_once(look: &Look, completed: &mut BTreeSet<OrderId>) -> Result<(), String> {
-//!     for record in look.played.iter().flat_map(|entry| entry.events()) {
+//! fn completes_once(observation: &Observation, completed: &mut BTreeSet<OrderId>) -> Result<(), String> {
+//!     for record in observation.played.iter().flat_map(|entry| entry.events()) {
 //!         let Event::OrderCompleted { order, .. } = record.event else { continue };
 //!         if !completed.insert(order) {
 //!             return Err(format!("{order} was completed twice"));
@@ -55,7 +55,7 @@
 //!     let mut completed = BTreeSet::new();
 //!     vestibule_sim::simulation!()
 //!         .workload("guests", guests)
-//!         .check_each_step("completes once", move |look| completes_once(look, &mut completed))
+//!         .check_each_step("completes once", move |observation| completes_once(observation, &mut completed))
 //!         .main()
 //! }
 //! ```
@@ -111,10 +111,13 @@ mod web_state;
 pub mod workload;
 pub mod world;
 
-pub use checkers::{Checker, Look};
+pub use checkers::{Checker, Observation};
 pub use cli::Simulation;
 pub use extension::{HostResult, Site};
 pub use turmoil;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;
 
 /// Creates a [`Simulation`]. The calling crate must depend on `mad-turmoil` 0.2, which replaces the clock and
 /// randomness of the whole process. Outside a run, `std::time` does not advance.

@@ -504,7 +504,7 @@ impl Plant {
         self.kill(node);
         machine.disk.settle();
         machine.power.restore();
-        self.losses.extend(scan::look_after_cut(&machine).err());
+        self.losses.extend(scan::verify_after_power_cut(&machine).err());
         for other in &others {
             self.sim.repair(name.as_str(), other.as_str());
             self.apply_link(&name, other);

@@ -14,6 +14,9 @@ use vestibule_engine::{
 use vestibule_raft::types::{Batch, NodeId};
 use vestibule_raft::wal::{EntryBody, LogPosition};
 
+#[doc(hidden)]
+pub use crate::compat::player::*;
+
 /// An entry that a node has newly applied.
 #[derive(Debug, Clone)]
 pub struct AppliedEntry {
@@ -35,7 +38,7 @@ pub fn is_examined(index: u64) -> bool {
 
 /// The result of replaying one command.
 #[derive(Debug, Clone)]
-pub struct Told {
+pub struct CommandResult {
     /// The request id. Ticks have none.
     pub request: Option<RequestId>,
     /// The command.
@@ -60,7 +63,7 @@ pub struct Played {
     /// Events from deadlines that fell due before the first command.
     pub due: Vec<EventRecord>,
     /// The entry's commands, in order.
-    pub commands: Vec<Told>,
+    pub commands: Vec<CommandResult>,
     /// The state's digest after the entry, or zeroes if none was computed: see [`is_examined`].
     pub digest: [u8; 32],
     /// The result of the state machine's audit after the entry, if one ran: see [`is_examined`].
@@ -75,7 +78,7 @@ impl Played {
 }
 
 trait Machine {
-    fn apply(&mut self, batch: &Batch) -> Result<(Timestamp, Vec<EventRecord>, Vec<Told>), String>;
+    fn apply(&mut self, batch: &Batch) -> Result<(Timestamp, Vec<EventRecord>, Vec<CommandResult>), String>;
     fn digest(&self) -> [u8; 32];
     fn audit(&self) -> Result<(), String>;
     fn reloaded(&self) -> Result<[u8; 32], String>;
@@ -134,7 +137,7 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Typed<M, N> {
 }
 
 impl<M: StateMachine, N: Model<Command = M::Command>> Machine for Typed<M, N> {
-    fn apply(&mut self, batch: &Batch) -> Result<(Timestamp, Vec<EventRecord>, Vec<Told>), String> {
+    fn apply(&mut self, batch: &Batch) -> Result<(Timestamp, Vec<EventRecord>, Vec<CommandResult>), String> {
         let (at, commands) = batch.unpack().map_err(|error| error.to_string())?;
         let since = self.machine.last_sequence();
         self.machine.apply(at, &[]);
@@ -159,7 +162,7 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Machine for Typed<M, N> {
             self.compare_events(since, &events)?;
             let is_done = !reply.replayed && reply.result != Err(Refusal::RequestIdReused);
             let is_anew = is_done && envelope.request.is_some_and(|request| !self.done.insert(request));
-            reported.push(Told {
+            reported.push(CommandResult {
                 request: envelope.request,
                 ask: (self.ask)(envelope.command),
                 reply,

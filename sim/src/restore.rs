@@ -3,7 +3,7 @@
 
 mod box_office;
 
-use crate::checkers::{Look, receipts};
+use crate::checkers::{Observation, receipts};
 use crate::clock::{SimClock, SimIds};
 use crate::dice::Dice;
 use crate::disk::SimDisk;
@@ -84,8 +84,8 @@ impl Restore {
         restore
     }
 
-    pub(crate) fn observe(&self, look: &Look) {
-        for record in look.played.iter().flat_map(|played| played.events()).filter(|_| !self.has_begun.get()) {
+    pub(crate) fn observe(&self, observation: &Observation) {
+        for record in observation.played.iter().flat_map(|played| played.events()).filter(|_| !self.has_begun.get()) {
             if let Event::OrderCompleted { order, user, .. } = record.event {
                 self.orders.borrow_mut().insert(order, user);
             }
@@ -93,7 +93,7 @@ impl Restore {
     }
 
     /// Records the receipts of the cluster that is about to be lost.
-    pub(crate) fn record_receipts(&self, last: &Look) -> Result<(), String> {
+    pub(crate) fn record_receipts(&self, last: &Observation) -> Result<(), String> {
         let shards = last.replicas.iter().filter(|((_, group), _)| *group != GroupId::DIRECTORY);
         let mut all = Vec::new();
         for (group, replica) in shards.map(|((_, group), replica)| (*group, replica)).collect::<BTreeMap<_, _>>() {

@@ -8,8 +8,11 @@ use std::io;
 use vestibule_raft::data::verify::{Report, verify_parts};
 use vestibule_raft::wal::Owner;
 
+#[doc(hidden)]
+pub use crate::compat::scan::*;
+
 /// Verifies the log and checkpoints. `Err` describes the first corruption found.
-pub fn look_through(machine: &Machine) -> Result<(), String> {
+pub fn verify_storage(machine: &Machine) -> Result<(), String> {
     let found = match verify(&machine.disk, &machine.store, machine.owner()) {
         Ok(report) => {
             report.findings.into_iter().find(|finding| finding.is_damage).map(|finding| format!("{finding:?}"))
@@ -20,8 +23,8 @@ pub fn look_through(machine: &Machine) -> Result<(), String> {
 }
 
 /// Verifies a machine after a power cut. Returns `Err` for corruption that no injected fault explains.
-pub fn look_after_cut(machine: &Machine) -> Result<(), String> {
-    if machine.has_data() { machine.judge_look(look_through(machine)) } else { Ok(()) }
+pub fn verify_after_power_cut(machine: &Machine) -> Result<(), String> {
+    if machine.has_data() { machine.judge_verification(verify_storage(machine)) } else { Ok(()) }
 }
 
 fn verify(disk: &SimDisk, store: &SimStore, owner: Owner) -> io::Result<Report> {

@@ -2,13 +2,13 @@
 //! roll back while other nodes still run the older version. Once all nodes are upgraded, the groups are raised to the
 //! new level and rollback is no longer possible.
 
-use crate::checkers::Look;
+use crate::checkers::Observation;
 use crate::dice::Dice;
 use crate::history::Ask;
 use crate::names::host_name;
 use crate::options::Upgrade;
 use crate::plant::Plant;
-use crate::player::Told;
+use crate::player::CommandResult;
 use crate::trace::Trace;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -106,12 +106,14 @@ impl Upgrades {
     }
 
     /// Updates the upgrade counters.
-    pub fn observe(&mut self, look: &Look, plant: &Plant) {
+    pub fn observe(&mut self, observation: &Observation, plant: &Plant) {
         let Some(options) = self.options.clone() else { return };
         let runs_old = |node: &NodeId| plant.machines[node].running.get() < LEVEL_MAX;
-        let is_mixed = look.nodes.keys().any(runs_old) && !look.nodes.keys().all(runs_old);
-        for (node, group, view) in
-            look.nodes.iter().flat_map(|(node, seen)| seen.groups.iter().map(move |(group, view)| (node, group, view)))
+        let is_mixed = observation.nodes.keys().any(runs_old) && !observation.nodes.keys().all(runs_old);
+        for (node, group, view) in observation
+            .nodes
+            .iter()
+            .flat_map(|(node, seen)| seen.groups.iter().map(move |(group, view)| (node, group, view)))
         {
             if view.is_leader && self.leader_terms.get(group).is_none_or(|term| *term < view.term) {
                 self.leader_terms.insert(*group, view.term);
@@ -121,13 +123,13 @@ impl Upgrades {
             }
         }
         for reported in
-            look.played.iter().flat_map(|played| &played.commands).filter(|reported| !reported.reply.replayed)
+            observation.played.iter().flat_map(|played| &played.commands).filter(|reported| !reported.reply.replayed)
         {
             self.count_command(reported, &options);
         }
     }
 
-    fn count_command(&mut self, reported: &Told, options: &Upgrade) {
+    fn count_command(&mut self, reported: &CommandResult, options: &Upgrade) {
         let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return };
         match (&**command, outcome) {
             (ShardCommand::RaiseLevel(request), _) if request.to > options.from && !self.is_last_call => {

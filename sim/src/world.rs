@@ -17,14 +17,14 @@
 
 mod box_office;
 mod health;
-mod looking;
+mod observe;
 mod summary;
 
 pub use summary::Summary;
 
 use crate::checkers::replica::Running;
 use crate::checkers::timely::{Timely, time_of};
-use crate::checkers::{self, Look, Panel, Violation};
+use crate::checkers::{self, Observation, Panel, Violation};
 use crate::dice::Dice;
 use crate::director::{Director, Halt};
 use crate::extension::{Extensions, FirstHostError};
@@ -342,39 +342,40 @@ impl World {
         if let Some((checker, what)) = self.complaint.take() {
             return Err(Violation { checker, what }.into());
         }
-        let mut look = self.observe_nodes();
+        let mut observation = self.observe_nodes();
         if let Some(what) = self.log_read_error.take() {
             return Err(Violation { checker: "disks", what }.into());
         }
-        look.happenings.iter().for_each(|happening| self.count(happening));
-        look.visits.iter().for_each(|event| self.count_visit(event));
-        self.weather.observe(&look, &self.plant, self.groups as usize + 1, &self.trace);
-        let observed = checkers::observe(&mut self.checkers, &mut look);
+        observation.happenings.iter().for_each(|happening| self.count(happening));
+        observation.visits.iter().for_each(|event| self.count_visit(event));
+        self.weather.observe(&observation, &self.plant, self.groups as usize + 1, &self.trace);
+        let observed = checkers::observe(&mut self.checkers, &mut observation);
         // The events that caused a violation must be in the trace.
-        self.trace_events(&look);
+        self.trace_events(&observation);
         observed?;
-        self.groups = checkers::formed::planned(&look).fold(self.groups, u32::max);
+        self.groups = checkers::formed::planned(&observation).fold(self.groups, u32::max);
         self.shop.groups_planned.store(self.groups, std::sync::atomic::Ordering::SeqCst);
-        self.timely.observe(&look, &self.weather.health, &self.checkers.due())?;
-        self.director.observe(&look);
-        self.restore.iter().for_each(|restore| restore.observe(&look));
+        self.timely.observe(&observation, &self.weather.health, &self.checkers.due())?;
+        self.director.observe(&observation);
+        self.restore.iter().for_each(|restore| restore.observe(&observation));
         let anew =
-            look.played.iter().flat_map(|played| &played.commands).filter(|reported| reported.is_anew).count() as u64;
+            observation.played.iter().flat_map(|played| &played.commands).filter(|reported| reported.is_anew).count()
+                as u64;
         if anew > 0 {
             *self.summary.forgotten.entry("requests-asked-again").or_default() += anew;
         }
         self.checkers.take_moments().for_each(|moment| *self.summary.moments.entry(moment).or_default() += 1);
-        self.webhooks.observe(&look);
-        for case in self.box_office.observe(&look) {
+        self.webhooks.observe(&observation);
+        for case in self.box_office.observe(&observation) {
             *self.summary.operations.entry(format!("box-office/{case}")).or_default() += 1;
         }
-        self.relays.observe(&look);
-        self.upgrades.observe(&look, &self.plant);
+        self.relays.observe(&observation);
+        self.upgrades.observe(&observation, &self.plant);
         Ok(())
     }
 
-    fn trace_events(&self, look: &Look) {
-        for played in &look.played {
+    fn trace_events(&self, observation: &Observation) {
+        for played in &observation.played {
             for record in played.events() {
                 let showtime = record.showtime.map(|showtime| format!(" of {showtime}")).unwrap_or_default();
                 let what = format!("event {}{showtime}: {:?}", record.sequence, record.event);
@@ -392,7 +393,7 @@ impl World {
         let nodes = self.plant.members();
         nodes.iter().for_each(|node| self.plant.cut_power(*node));
         for node in &nodes {
-            scan::look_through(&self.plant.machines[node]).map_err(|what| Violation { checker: "disks", what })?;
+            scan::verify_storage(&self.plant.machines[node]).map_err(|what| Violation { checker: "disks", what })?;
         }
         nodes.iter().for_each(|node| self.plant.boot(*node));
         self.run_until("all replicas are equal after a power cut", self.timeout(), Self::has_converged)?;
@@ -431,7 +432,7 @@ impl World {
     }
 
     /// Kills all nodes for good, and restores the run's backup, if it has one.
-    fn restore_backup(&mut self, last: &Look) -> Result<(), Failure> {
+    fn restore_backup(&mut self, last: &Observation) -> Result<(), Failure> {
         let Some(restore) = self.restore.clone() else { return Ok(()) };
         if self.plan.clerks > 0 {
             restore.record_receipts(last).map_err(|what| Violation { checker: "restore", what })?;

@@ -6,7 +6,7 @@ use crate::support::{Cluster, eventually, run_serially};
 use crate::{DESKTOP, HOLD_TIMER, PHONE, axe, sale_url, sign_in, wait_for_tickets};
 
 /// Takes two seats, and fills in the checkout.
-fn check_out(window: &Window<'_>, page: &str, way: &str) {
+fn check_out(window: &Window<'_>, page: &str, payment_method: &str) {
     window.open(page);
     window.click("#best .row button.button");
     window.wait_for(HOLD_TIMER);
@@ -15,11 +15,11 @@ fn check_out(window: &Window<'_>, page: &str, way: &str) {
     let checkout = window.url();
     eventually("this way to pay is offered", || {
         window.open(&checkout);
-        window.text(&format!("input[value={way}] + span"))
+        window.text(&format!("input[value={payment_method}] + span"))
     });
     window.fill_in("#name", "Ann Byrne");
     window.fill_in("#email", "ann@example.org");
-    window.click(&format!("input[value={way}]"));
+    window.click(&format!("input[value={payment_method}]"));
     window.click("[data-order]");
 }
 

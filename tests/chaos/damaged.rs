@@ -57,13 +57,13 @@ fn corruption_offsets(expected: Expected, bytes: &[u8], count: usize) -> Vec<(us
 fn segment_corruption_offsets(bytes: &[u8], is_newest: bool) -> Vec<(usize, Expected)> {
     let frames = frames(bytes);
     // The rest of the header's page is unused.
-    let mut spots = vec![(20, Expected::Refused), (2_048, Expected::Repaired)];
+    let mut offsets = vec![(20, Expected::Refused), (2_048, Expected::Repaired)];
     if let (Some(first), Some(last)) = (frames.first(), frames.last()) {
         // Damage to the very last frame looks like a write that a power cut interrupted.
         let of_last = if is_newest { Expected::Either } else { Expected::Refused };
-        spots.extend([(*first, Expected::Refused), (frames[frames.len() / 2], Expected::Refused), (*last, of_last)]);
+        offsets.extend([(*first, Expected::Refused), (frames[frames.len() / 2], Expected::Refused), (*last, of_last)]);
     }
-    spots
+    offsets
 }
 
 /// The offsets of a segment's frame bodies. In a recycled segment, stale frames after the last one carry another
@@ -158,11 +158,11 @@ fn corrupt_file_is_reported_or_repaired() {
         for nth in 0.. {
             // Starting the node may have changed or removed the file, for example by using a spare segment.
             let Ok(bytes) = std::fs::read(&file) else { break };
-            let spots = match kind {
+            let offsets = match kind {
                 "segment" => segment_corruption_offsets(&bytes, file == newest_segment(&data)),
                 _ => corruption_offsets(expected, &bytes, repetitions(1, 4)),
             };
-            let Some(&(at, expected)) = spots.get(nth) else { break };
+            let Some(&(at, expected)) = offsets.get(nth) else { break };
             flip_byte(&file, at);
             let is_clean = is_clean(&cluster);
             let (_, refused, made_good) = seen.get_mut(kind).expect("the file kind has an entry");

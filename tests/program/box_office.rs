@@ -119,7 +119,9 @@ impl Staff {
         (ledger.from, receipts.from) = (Some("2020-01-01".to_owned()), Some("2020-01-01".to_owned()));
         let mut lines = client.ledger(token, &ledger).await?.items;
         lines.retain(|line| line.showtime_id == *showtime);
-        let booked = |way: &str| lines.iter().filter(|it| it.way == way).map(|it| it.amount.amount).sum::<i64>();
+        let booked = |payment_method: &str| {
+            lines.iter().filter(|it| it.way == payment_method).map(|it| it.amount.amount).sum::<i64>()
+        };
         assert_eq!([booked("cash"), booked("card terminal")], [tally.cash, tally.terminal]);
         assert_eq!(lines.iter().map(|line| line.amount.amount).sum::<i64>(), net);
 

@@ -183,13 +183,13 @@ fn gateway_needs_an_operator_certificate_to_change_the_cluster() {
     cluster.applied_indexes();
     let token = String::from_utf8(cluster.ctl(&["token", "--admin"]).output().expect("the binary runs").stdout);
     let token = token.expect("text").trim().to_owned();
-    let looks = cluster.http_address();
+    let gateway_address = cluster.http_address();
     eventually("the cluster is healthy", || {
-        let (status, body) = call(looks, &token, "GET /api/v1/admin/cluster");
+        let (status, body) = call(gateway_address, &token, "GET /api/v1/admin/cluster");
         assert_eq!(status, "HTTP/1.1 200 OK", "{body}");
         (body["troubles"] == serde_json::json!([])).then_some(())
     });
-    let (status, refused) = call(looks, &token, "POST /api/v1/admin/nodes/4/drain");
+    let (status, refused) = call(gateway_address, &token, "POST /api/v1/admin/nodes/4/drain");
     assert_eq!((status.as_str(), &refused["code"]), ("HTTP/1.1 403 Forbidden", &"only_operators".into()), "{refused}");
 
     // A second gateway has an operator certificate in addition to its own.
@@ -208,7 +208,7 @@ fn gateway_needs_an_operator_certificate_to_change_the_cluster() {
 
     cluster.kill_node(2);
     eventually("the dead node is named", || {
-        let (_, body) = call(looks, &token, "GET /api/v1/admin/cluster");
+        let (_, body) = call(gateway_address, &token, "GET /api/v1/admin/cluster");
         let troubles = body["troubles"].as_array()?;
         let is_named = |trouble: &Value| trouble.as_str().is_some_and(|trouble| trouble.starts_with("node 2 at "));
         troubles.iter().any(is_named).then_some(())

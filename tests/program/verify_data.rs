@@ -41,13 +41,13 @@ fn checkpoint_corruption_is_detected_or_repaired() {
 
     let (succeeded, whole) = run_verify_data(&data);
     assert!(succeeded && whole["rows"].as_u64() > Some(20), "{whole}");
-    let mut spots = Vec::new();
+    let mut offsets = Vec::new();
     for file in files(&data.join("checkpoint")) {
         let bytes = std::fs::read(&file).expect("the file is readable");
-        spots.extend((0..bytes.len()).filter(|at| bytes[*at] != 0).map(|at| (file.clone(), at)));
+        offsets.extend((0..bytes.len()).filter(|at| bytes[*at] != 0).map(|at| (file.clone(), at)));
     }
     let (mut named, mut outlived) = (0, 0);
-    for (file, at) in spots.iter().step_by((spots.len() / FLIPS).max(1)) {
+    for (file, at) in offsets.iter().step_by((offsets.len() / FLIPS).max(1)) {
         let bytes = std::fs::read(file).expect("the file is readable");
         let mut bad = bytes.clone();
         bad[*at] ^= 0x20;

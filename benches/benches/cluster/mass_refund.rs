@@ -155,8 +155,8 @@ impl Shop {
         let Outcome::Ordered { order } = self.send(ShardCommand::PlaceOrder(place)).await else { panic!("no order") };
         let (order, amount) = (order.order, order.total);
         self.send(ShardCommand::OpenPayment(OpenPayment { order, user, payment, way: account.to_owned() })).await;
-        let (reference, look_at) = (reference(order, amount), Some(Timestamp(if is_due { 0 } else { 1 << 60 })));
-        let note = NoteTransaction { order, id: payment, reference, look_at, ..NoteTransaction::default() };
+        let (reference, poll_at) = (reference(order, amount), Some(Timestamp(if is_due { 0 } else { 1 << 60 })));
+        let note = NoteTransaction { order, id: payment, reference, look_at: poll_at, ..NoteTransaction::default() };
         self.send(ShardCommand::NoteTransaction(note)).await;
         (order, amount)
     }

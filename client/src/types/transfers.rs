@@ -95,8 +95,8 @@ pub struct OwnRefund {
 
 impl OwnRefund {
     /// Creates a request with only the required fields.
-    pub fn new(amount: Money, way: OwnWay) -> Self {
-        Self { amount, way, day: None, reference: None }
+    pub fn new(amount: Money, payment_method: OwnWay) -> Self {
+        Self { amount, way: payment_method, day: None, reference: None }
     }
 }
 

@@ -64,7 +64,7 @@ impl ClusterCalls {
 
     /// How many other showtimes share this showtime's group. `None` if there is no such showtime, or the node is too
     /// old for the query.
-    pub async fn company(&self, id: ShowtimeId) -> Result<Option<vestibule_engine::GroupOccupancy>, CallError> {
+    pub async fn group_occupancy(&self, id: ShowtimeId) -> Result<Option<vestibule_engine::GroupOccupancy>, CallError> {
         let query = DirectoryQuery::Company(id);
         let answer =
             self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;

@@ -7,8 +7,8 @@ use crate::Consistency;
 use std::sync::atomic::Ordering;
 use vestibule_engine::{
     Account, AddressKey, AddressRecord, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId,
-    OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, RequestId, Shard, ShardAnswer, ShardCommand,
-    ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, UserId, canonical_email, email_spellings,
+    IdentityAnswer, IdentityCommand, IdentityQuery, OrganisationId, Outcome, RequestId, Shard, ShardAnswer,
+    ShardCommand, ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, UserId, canonical_email, email_spellings,
 };
 
 impl ClusterCalls {
@@ -17,7 +17,7 @@ impl ClusterCalls {
         &self,
         group: GroupId,
         request: RequestId,
-        command: PeopleCommand,
+        command: IdentityCommand,
     ) -> Result<Outcome, CallError> {
         self.shard(group, request, ShardCommand::People(Box::new(command))).await?.outcome()
     }
@@ -31,9 +31,9 @@ impl ClusterCalls {
     pub async fn ask_people(
         &self,
         group: GroupId,
-        query: PeopleQuery,
+        query: IdentityQuery,
         consistency: Consistency,
-    ) -> Result<PeopleAnswer, CallError> {
+    ) -> Result<IdentityAnswer, CallError> {
         match self.query_if_supported::<Shard>(group, &ShardQuery::People(query), consistency).await? {
             Some(ShardAnswer::People(answer)) => Ok(answer),
             _ => Err(CallError::Upgrading),
@@ -65,8 +65,8 @@ impl ClusterCalls {
     /// Reads an account. The caller must have checked that the account's home group exists.
     pub async fn account(&self, user: UserId, consistency: Consistency) -> Result<Option<Box<Account>>, CallError> {
         let Some(home) = user.home() else { return Ok(None) };
-        match self.ask_people(home, PeopleQuery::Account(user), consistency).await? {
-            PeopleAnswer::Account(account) => Ok(account),
+        match self.ask_people(home, IdentityQuery::Account(user), consistency).await? {
+            IdentityAnswer::Account(account) => Ok(account),
             _ => Ok(None),
         }
     }
@@ -74,8 +74,8 @@ impl ClusterCalls {
     /// The record of an email address (linearizable read).
     pub async fn address(&self, key: AddressKey) -> Result<AddressRecord, CallError> {
         let groups @ 1.. = self.account_groups().await? else { return Ok(AddressRecord::default()) };
-        match self.ask_people(key.home(groups), PeopleQuery::Address(key), Consistency::Linearizable).await? {
-            PeopleAnswer::Address(record) => Ok(record),
+        match self.ask_people(key.home(groups), IdentityQuery::Address(key), Consistency::Linearizable).await? {
+            IdentityAnswer::Address(record) => Ok(record),
             _ => Ok(AddressRecord::default()),
         }
     }

@@ -13,7 +13,7 @@ const LEGACY_PAGE_LEN: u32 = 50;
 
 impl ClusterCalls {
     /// An order with its transactions (linearizable read). Fails with [`CallError::Upgrading`] if the node is too old.
-    pub async fn money(&self, order: OrderId) -> Result<Option<Box<MoneyView>>, CallError> {
+    pub async fn order_payments(&self, order: OrderId) -> Result<Option<Box<MoneyView>>, CallError> {
         match self
             .query_if_supported::<Shard>(order.group(), &ShardQuery::Money(order), Consistency::Linearizable)
             .await?

@@ -121,7 +121,7 @@ impl ClusterCalls {
     }
 
     /// Like [`Self::shard`], for an idempotent command: the group need not store its reply.
-    pub async fn tell_shard(&self, group: GroupId, command: ShardCommand) -> Result<Applied, CallError> {
+    pub async fn shard_idempotent(&self, group: GroupId, command: ShardCommand) -> Result<Applied, CallError> {
         self.propose::<Shard>(group, None, command).await
     }
 

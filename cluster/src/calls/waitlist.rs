@@ -4,7 +4,7 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::{Consistency, QueryError};
 use vestibule_engine::{
-    AddressRecords, ExactAddress, GroupId, OfferId, PeopleAnswer, PeopleQuery, Shard, ShardAnswer, ShardQuery,
+    AddressRecords, ExactAddress, GroupId, IdentityAnswer, IdentityQuery, OfferId, Shard, ShardAnswer, ShardQuery,
     ShowtimeId, UserId, WaitlistEntry, WaitlistOffers, WaitlistStatus,
 };
 
@@ -72,8 +72,8 @@ impl ClusterCalls {
             return Ok(records);
         }
         let mut records = AddressRecords::default();
-        match self.ask_people(group, PeopleQuery::Orders(address), consistency).await {
-            Ok(PeopleAnswer::Orders(orders)) => records.orders = orders,
+        match self.ask_people(group, IdentityQuery::Orders(address), consistency).await {
+            Ok(IdentityAnswer::Orders(orders)) => records.orders = orders,
             Ok(_) | Err(CallError::Upgrading) => {}
             Err(error) => return Err(error),
         }

@@ -47,7 +47,7 @@ pub(crate) struct IsolationLog {
 
 impl GrpcCluster {
     /// Enables logging when nodes become unreachable or reachable again.
-    pub fn tell_of_isolation(&self) {
+    pub fn log_reachability(&self) {
         self.logs_reachability.store(true, Ordering::Relaxed);
     }
 

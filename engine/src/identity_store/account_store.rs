@@ -137,15 +137,15 @@ impl AccountStore {
     /// Executes a command, if it is about accounts.
     pub(crate) fn execute(
         &mut self,
-        command: &PeopleCommand,
+        command: &IdentityCommand,
         now: Timestamp,
         rules: Rules,
     ) -> Option<Result<(Outcome, Mail), Refusal>> {
         let result = match command {
-            PeopleCommand::Register(args) => self.register(args, now).map(|mail| (Outcome::Done, mail)),
-            PeopleCommand::Change(user, change) => self.change(*user, change, now, rules),
-            PeopleCommand::Notify(key, notice) => self.notify(*key, notice, now).map(|mail| (Outcome::Done, mail)),
-            PeopleCommand::Address(key, step) => self.apply_address_step(*key, step, now),
+            IdentityCommand::Register(args) => self.register(args, now).map(|mail| (Outcome::Done, mail)),
+            IdentityCommand::Change(user, change) => self.change(*user, change, now, rules),
+            IdentityCommand::Notify(key, notice) => self.notify(*key, notice, now).map(|mail| (Outcome::Done, mail)),
+            IdentityCommand::Address(key, step) => self.apply_address_step(*key, step, now),
             _ => return None,
         };
         if result.is_ok() {

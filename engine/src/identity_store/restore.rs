@@ -6,7 +6,8 @@
 use crate::protocol::validation::{check_capacity, check_text};
 use crate::storage::stored_map::StoredMap;
 use crate::{
-    OrganisationId, Outcome, PausedActivity, REFERENCE_LEN_MAX, Refusal, RestoreStatus, UnmatchedPayment, WAY_LEN_MAX,
+    OrganisationId, Outcome, PAYMENT_METHOD_LEN_MAX, PausedActivity, REFERENCE_LEN_MAX, Refusal, RestoreStatus,
+    UnmatchedPayment,
 };
 
 /// The maximum number of unmatched payments, including resolved ones.
@@ -64,7 +65,7 @@ impl RestoreRecords {
         organisation: OrganisationId,
         payment: &UnmatchedPayment,
     ) -> Result<Outcome, Refusal> {
-        check_text("account", &payment.account, 1, WAY_LEN_MAX)?;
+        check_text("account", &payment.account, 1, PAYMENT_METHOD_LEN_MAX)?;
         check_text("reference", &payment.reference, 1, REFERENCE_LEN_MAX)?;
         let key = |state| [organisation.0, state, payment.id()];
         for (state, version) in [(OPEN, UnmatchedPayment::STILL_OPEN), (RESOLVED, UnmatchedPayment::RESOLVED)] {

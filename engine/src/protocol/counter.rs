@@ -1,7 +1,7 @@
 //! Counter sales, seat exchanges and the cash-up. All commands need level 4. `docs/engine/pricing.md` has the rules.
 
 use crate::{
-    HoldId, Millis, Money, OrderId, OrganisationId, PaymentId, Quote, SeatChoice, ShowtimeId, SpotId, TicketSelection,
+    HoldId, LineId, Millis, Money, OrderId, OrganisationId, PaymentId, Quote, SeatChoice, ShowtimeId, TicketSelection,
     TicketTypeId, Timestamp, UserId,
 };
 use serde::{Deserialize, Serialize};
@@ -53,7 +53,7 @@ pub enum Tender {
 
 impl Tender {
     /// The payment method name in transactions and the ledger.
-    pub const fn way(self) -> &'static str {
+    pub const fn payment_method(self) -> &'static str {
         match self {
             Self::Cash => BY_CASH,
             Self::Terminal => BY_TERMINAL,
@@ -249,13 +249,13 @@ pub struct Exchange {
     /// The order.
     pub order: OrderId,
     /// The 1 to 100 lines to void. The buyer must have them, unused.
-    pub spots: Vec<SpotId>,
+    pub spots: Vec<LineId>,
     /// A counter hold in the same showtime.
     pub hold: HoldId,
     /// Its owner.
     pub customer: UserId,
     /// The types of the new places, as in [`TicketSelection::types`].
-    pub types: Vec<(SpotId, TicketTypeId)>,
+    pub types: Vec<(LineId, TicketTypeId)>,
 }
 
 /// The price of an exchange.

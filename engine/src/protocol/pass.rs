@@ -1,7 +1,7 @@
 //! Order lines and what happens to their passes after the sale: check-in, transfer and return. All commands need
 //! level 4. `docs/engine/passes.md` has the rules.
 
-use crate::{AreaId, CategoryId, LanguageCode, Money, OrderId, ShowtimeId, Timestamp, UserId};
+use crate::{AreaId, CategoryId, LanguageCode, LineId, Money, OrderId, ShowtimeId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
 #[doc(hidden)]
@@ -65,7 +65,7 @@ pub struct PassTransfer {
     /// Its index among the order's transfers.
     pub number: u32,
     /// The line.
-    pub spot: SpotId,
+    pub spot: LineId,
     /// The sender.
     pub from: PassHolder,
     /// The recipient's address, or [`ERASED_ADDRESS`](crate::ERASED_ADDRESS).
@@ -96,7 +96,7 @@ pub struct CheckIn {
 #[non_exhaustive]
 pub struct OrderLine {
     /// The id within the order.
-    pub spot: SpotId,
+    pub spot: LineId,
     /// The price category.
     pub category: CategoryId,
     /// The price at which it was sold, after any discount.
@@ -172,7 +172,7 @@ pub struct Scan {
     /// The order in the code.
     pub order: OrderId,
     /// The line in the code.
-    pub spot: SpotId,
+    pub spot: LineId,
     /// The generation in the code; `None` if staff found the pass by name.
     pub generation: Option<u16>,
     /// What to record.
@@ -227,7 +227,7 @@ pub struct ScanConflict {
     /// The order.
     pub order: OrderId,
     /// The line.
-    pub spot: SpotId,
+    pub spot: LineId,
     /// The offline check-in.
     pub scan: CheckIn,
     /// Why it would have been refused.
@@ -275,7 +275,7 @@ pub struct ListedPass {
     /// The order.
     pub order: OrderId,
     /// The line.
-    pub spot: SpotId,
+    pub spot: LineId,
     /// The current generation.
     pub generation: u16,
     /// The state.
@@ -325,7 +325,7 @@ pub struct TransferPass {
     /// The order.
     pub order: OrderId,
     /// The line.
-    pub spot: SpotId,
+    pub spot: LineId,
     /// The sender, who must have the pass.
     pub from: PassHolder,
     /// The recipient's address.
@@ -374,7 +374,7 @@ pub struct ReturnPasses {
     /// The order's buyer.
     pub user: UserId,
     /// 1 to 1,000 lines.
-    pub spots: Vec<SpotId>,
+    pub spots: Vec<LineId>,
 }
 
 /// Refunds particular passes on the organiser's behalf, even used or transferred ones, and puts their places on sale
@@ -384,20 +384,20 @@ pub struct RefundPasses {
     /// The order.
     pub order: OrderId,
     /// 1 to 1,000 lines.
-    pub spots: Vec<SpotId>,
+    pub spots: Vec<LineId>,
     /// At most 200 characters.
     pub reason: String,
 }
 
 /// The places of these lines.
-impl FromIterator<SpotId> for crate::Places {
-    fn from_iter<I: IntoIterator<Item = SpotId>>(spots: I) -> Self {
+impl FromIterator<LineId> for crate::Places {
+    fn from_iter<I: IntoIterator<Item = LineId>>(line_ids: I) -> Self {
         let mut places = Self::default();
-        for spot in spots.into_iter().collect::<std::collections::BTreeSet<_>>() {
-            match (spot.as_standing(), places.areas.last_mut()) {
+        for line_id in line_ids.into_iter().collect::<std::collections::BTreeSet<_>>() {
+            match (line_id.as_standing(), places.areas.last_mut()) {
                 (Some((area, _)), Some((last, count))) if area == *last => *count += 1,
                 (Some((area, _)), _) => places.areas.push((area, 1)),
-                (None, _) => places.seats.extend(spot.as_seat()),
+                (None, _) => places.seats.extend(line_id.as_seat()),
             }
         }
         places
@@ -406,9 +406,9 @@ impl FromIterator<SpotId> for crate::Places {
 
 impl crate::Places {
     /// The lines that a new order of these places has, ordered by id.
-    pub fn spots(&self) -> Vec<SpotId> {
+    pub fn line_ids(&self) -> Vec<LineId> {
         let standing =
-            |&(area, count): &(AreaId, u32)| (0..count).map(move |index| SpotId::standing(area, index as u16));
-        self.seats.iter().map(|&seat| SpotId::seat(seat)).chain(self.areas.iter().flat_map(standing)).collect()
+            |&(area, count): &(AreaId, u32)| (0..count).map(move |index| LineId::standing(area, index as u16));
+        self.seats.iter().map(|&seat| LineId::seat(seat)).chain(self.areas.iter().flat_map(standing)).collect()
     }
 }

@@ -116,7 +116,7 @@ pub struct OpenPayment {
     pub user: UserId,
     /// The id under which the payment will be recorded.
     pub payment: PaymentId,
-    /// The payment account: 1 to [`WAY_LEN_MAX`](crate::WAY_LEN_MAX) bytes.
+    /// The payment account: 1 to [`PAYMENT_METHOD_LEN_MAX`](crate::PAYMENT_METHOD_LEN_MAX) bytes.
     pub way: String,
 }
 
@@ -196,7 +196,7 @@ pub struct NoteWithdrawal {
 /// polls. Refused with [`InUse`](crate::Refusal::InUse) until the previous lease expires, and when there is nothing
 /// left to poll.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TakeLook {
+pub struct AcquirePollLease {
     /// The order.
     pub order: OrderId,
     /// The payment or refund.

@@ -45,9 +45,9 @@ impl Clone for Places {
 /// Identifies a line within its order. It is the number in the entry code: a seat's id, or for a standing place the top
 /// bit, 15 bits for the area and 16 for the place's index in the order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct SpotId(pub u32);
+pub struct LineId(pub u32);
 
-impl SpotId {
+impl LineId {
     const STANDING: u32 = 1 << 31;
 
     /// The line of a seat.

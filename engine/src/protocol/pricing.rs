@@ -2,7 +2,7 @@
 //! `docs/engine/pricing.md` has the rules.
 
 use crate::{
-    CategoryId, HoldId, Money, PlaceOrder, ShowtimeId, SpotId, TaxRate, TaxTerms, TaxTotal, Timestamp, UserId,
+    CategoryId, HoldId, LineId, Money, PlaceOrder, ShowtimeId, TaxRate, TaxTerms, TaxTotal, Timestamp, UserId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -116,7 +116,7 @@ pub struct PricingOptions {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TicketSelection {
     /// The type of each place; the others have the full price. An area's standing places count from 0 within the hold.
-    pub types: Vec<(SpotId, TicketTypeId)>,
+    pub types: Vec<(LineId, TicketTypeId)>,
     /// The promo code, as it was typed.
     pub promo_code: Option<String>,
 }
@@ -138,7 +138,7 @@ pub struct QuoteRequest {
 #[non_exhaustive]
 pub struct QuotedLine {
     /// The place.
-    pub spot: SpotId,
+    pub spot: LineId,
     /// Its category.
     pub category: CategoryId,
     /// Its type.

@@ -1,6 +1,6 @@
 //! Tax, numbered receipts and credit notes. All commands need level 4. `docs/engine/pricing.md` has the rules.
 
-use crate::{Currency, Millis, OrderId, OrganisationId, ShowtimeId, SpotId, Timestamp};
+use crate::{Currency, LineId, Millis, OrderId, OrganisationId, ShowtimeId, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of versions of a showtime's tax terms.
@@ -56,7 +56,7 @@ pub enum ReceiptKind {
 #[non_exhaustive]
 pub struct ReceiptLine {
     /// The ticket. `None` for a refund that names no ticket.
-    pub spot: Option<SpotId>,
+    pub spot: Option<LineId>,
     /// The name of the ticket type at that time. Empty for the full price.
     pub type_name: String,
     /// The amount including tax, in minor units.

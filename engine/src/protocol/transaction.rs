@@ -18,7 +18,7 @@ pub use crate::compat::transaction::*;
 /// The payment method name for bank transfers between buyers and the organisation.
 pub const BY_TRANSFER: &str = "transfer";
 /// The maximum length of a payment method or account name, in bytes.
-pub const WAY_LEN_MAX: usize = 40;
+pub const PAYMENT_METHOD_LEN_MAX: usize = 40;
 /// The maximum length of a reference, in bytes.
 pub const REFERENCE_LEN_MAX: usize = 255;
 /// The maximum length of a payment page URL, in bytes.
@@ -65,10 +65,24 @@ pub struct Transaction {
 
 impl Transaction {
     /// Creates an open transaction with all optional fields empty.
-    pub fn new(id: PaymentId, kind: TransactionKind, way: &str, amount: Money, begun_at: Timestamp) -> Self {
-        let (state, way) = (TransactionState::Open, way.to_owned());
+    pub fn new(id: PaymentId, kind: TransactionKind, payment_method: &str, amount: Money, begun_at: Timestamp) -> Self {
+        let (state, payment_method) = (TransactionState::Open, payment_method.to_owned());
         let (of, moved_at, returned_at, reference, charge, url, memo) = Default::default();
-        Self { id, kind, state, way, amount, of, begun_at, moved_at, returned_at, reference, charge, url, memo }
+        Self {
+            id,
+            kind,
+            state,
+            way: payment_method,
+            amount,
+            of,
+            begun_at,
+            moved_at,
+            returned_at,
+            reference,
+            charge,
+            url,
+            memo,
+        }
     }
 
     /// Whether the transaction is still awaiting its outcome.

@@ -1,9 +1,9 @@
 //! Best-available seat search.
 //!
-//! The search uses the terms of the [layout](super::seating::layout). A *spot* is a seat's index in physical order, a
+//! The search uses the terms of the [layout](super::seating::layout). A *position* is a seat's index in physical order, a
 //! *stretch* is the part of a row between aisles, and the *focus* is the point with the best view.
 //!
-//! The best seats have the lowest total distance from the focus. Ties go to the lowest spot, so that replicas and
+//! The best seats have the lowest total distance from the focus. Ties go to the lowest position, so that replicas and
 //! auditors agree. The search tries these steps in order and returns the first match:
 //!
 //! 1. adjacent seats that leave no orphan (isolated free) seat;
@@ -80,8 +80,8 @@ struct SplitCandidates {
     small_accessible: Option<Run>,
 }
 
-/// Two runs in neighbouring rows, ordered best first. Ties in distance are broken by comparing spots lexicographically.
-/// With equal first spots, the split with more seats in the front row therefore wins.
+/// Two runs in neighbouring rows, ordered best first. Ties in distance are broken by comparing positions lexicographically.
+/// With equal first positions, the split with more seats in the front row therefore wins.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Split {
     distance: u64,
@@ -105,8 +105,8 @@ impl<'a> SeatSearch<'a> {
         }
     }
 
-    fn is_free(&self, spot: u32) -> bool {
-        let (seats, seat) = (&self.showtime.seats, self.layout.seat(spot));
+    fn is_free(&self, position: u32) -> bool {
+        let (seats, seat) = (&self.showtime.seats, self.layout.seat(position));
         match seats.state(seat) {
             SeatState::Available => true,
             SeatState::Blocked => self.channel_blocks.as_ref().is_some_and(|opened| opened.contains(seats.block(seat))),
@@ -114,10 +114,10 @@ impl<'a> SeatSearch<'a> {
         }
     }
 
-    /// Whether the seat at `spot` is eligible.
-    fn fits(&self, spot: u32) -> bool {
-        let index = spot as usize;
-        self.is_free(spot)
+    /// Whether the seat at `position` is eligible.
+    fn fits(&self, position: u32) -> bool {
+        let index = position as usize;
+        self.is_free(position)
             && self.category.is_none_or(|category| self.layout.categories[index] == category)
             && (self.need != AccessibleNeed::Nothing || self.layout.flags[index] & RESERVED == 0)
     }
@@ -129,7 +129,7 @@ impl<'a> SeatSearch<'a> {
             return fitting[word];
         }
         let is_seat_by_seat = self.channel_blocks.is_some()
-            || self.given_back.iter().any(|&seat| stretch.spots().contains(&self.layout.spot(seat)))
+            || self.given_back.iter().any(|&seat| stretch.line_ids().contains(&self.layout.position(seat)))
             || self.category.is_some_and(|category| stretch.category.is_none_or(|all| all != category));
         if !is_seat_by_seat {
             let free = self.showtime.seats.free_word(word);
@@ -140,10 +140,10 @@ impl<'a> SeatSearch<'a> {
         }
         let from = stretch.first + 64 * number;
         let to = (from + 64).min(stretch.first + stretch.len);
-        (from..to).filter(|&spot| self.fits(spot)).fold(0, |bits, spot| bits | 1 << (spot - from))
+        (from..to).filter(|&position| self.fits(position)).fold(0, |bits, position| bits | 1 << (position - from))
     }
 
-    /// Whether these adjacent spots include the required accessible seats.
+    /// Whether these adjacent positions include the required accessible seats.
     fn includes_accessible(&self, from: u32, to: u32) -> bool {
         let flags = &self.layout.flags[from as usize..to as usize];
         match self.need {
@@ -231,7 +231,7 @@ impl<'a> SeatSearch<'a> {
         starts
     }
 
-    /// Calls `found` with the first spot of every run of `quantity` fitting seats of a stretch.
+    /// Calls `found` with the first position of every run of `quantity` fitting seats of a stretch.
     fn runs(&self, stretch: &Stretch, quantity: u32, mut found: impl FnMut(u32)) {
         if stretch.len < quantity {
             return;
@@ -262,9 +262,9 @@ impl<'a> SeatSearch<'a> {
 
     /// Whether taking `from..to` creates an orphan seat.
     fn leaves_orphan(&self, stretch: &Stretch, from: u32, to: u32) -> bool {
-        let spots = stretch.spots();
-        let is_free = |spot: u32| spots.contains(&spot) && self.is_free(spot);
-        let before = from > spots.start && is_free(from - 1) && !(from > spots.start + 1 && is_free(from - 2));
+        let positions = stretch.line_ids();
+        let is_free = |position: u32| positions.contains(&position) && self.is_free(position);
+        let before = from > positions.start && is_free(from - 1) && !(from > positions.start + 1 && is_free(from - 2));
         before || is_free(to) && !is_free(to + 1)
     }
 
@@ -420,7 +420,7 @@ impl<'a> SeatSearch<'a> {
                 has_need[row.expect("every run of seats belongs to a row")] = true;
             }
         }
-        let is_looked_at = |index: usize| {
+        let is_examined = |index: usize| {
             has_need[index] || index > 0 && has_need[index - 1] || has_need.get(index + 1) == Some(&true)
         };
         // Neither part can exceed the longest free run.
@@ -434,7 +434,7 @@ impl<'a> SeatSearch<'a> {
                 .iter()
                 .enumerate()
                 .map(|(index, row)| {
-                    if !is_looked_at(index) {
+                    if !is_examined(index) {
                         return SplitCandidates::default();
                     }
                     let (large, small) = (best_in(row, larger, false), best_in(row, smaller, false));
@@ -490,22 +490,26 @@ impl<'a> SeatSearch<'a> {
             0
         };
         let first = first..first + needs_accessible;
-        let mut spots: Vec<(bool, u64, u32)> = Vec::new();
+        let mut positions: Vec<(bool, u64, u32)> = Vec::new();
         for stretch in self.stretches() {
             for number in 0..stretch.len.div_ceil(64) {
                 let mut word = self.fitting_word(stretch, number);
                 while word != 0 {
-                    let spot = stretch.first + 64 * number + word.trailing_zeros();
-                    spots.push((!first.contains(&spot), self.layout.distance(spot, spot + 1), spot));
+                    let position = stretch.first + 64 * number + word.trailing_zeros();
+                    positions.push((
+                        !first.contains(&position),
+                        self.layout.distance(position, position + 1),
+                        position,
+                    ));
                     word &= word - 1;
                 }
             }
         }
         let quantity = self.quantity as usize;
-        if spots.len() > quantity {
-            spots.select_nth_unstable(quantity);
+        if positions.len() > quantity {
+            positions.select_nth_unstable(quantity);
         }
-        (spots.len() >= quantity).then(|| spots[..quantity].iter().map(|spot| spot.2).collect())
+        (positions.len() >= quantity).then(|| positions[..quantity].iter().map(|position| position.2).collect())
     }
 }
 
@@ -605,7 +609,7 @@ impl Showtime {
             }
         });
         let mut seats: Vec<SeatId> =
-            found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|spot| search.layout.seat(spot)).collect();
+            found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|position| search.layout.seat(position)).collect();
         seats.sort_unstable();
         Ok(seats)
     }

@@ -65,7 +65,7 @@ impl Shard {
             ShardCommand::NoteTransaction(args) => self.note_transaction(args),
             ShardCommand::SwapMemo(args) => self.swap_memo(args),
             ShardCommand::NoteWithdrawal(args) => self.note_withdrawal(args, events),
-            ShardCommand::TakeLook(args) => self.take_look(args),
+            ShardCommand::TakeLook(args) => self.acquire_poll_lease(args),
             ShardCommand::OfferTransfer(args) => self.offer_transfer(args, events),
             ShardCommand::AwaitTransfer(args) => self.await_transfer(args, events),
             ShardCommand::RecordTransfer(args) => self.record_transfer(args, events),

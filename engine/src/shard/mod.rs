@@ -445,7 +445,7 @@ impl StateMachine for Shard {
         let has_ticket = match &args.command {
             ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.queue.ticket_of(join.user).is_some(),
             ShardCommand::People(args) => match **args {
-                crate::PeopleCommand::Qualify { showtime, user, .. } => {
+                crate::IdentityCommand::Qualify { showtime, user, .. } => {
                     self.showtime(showtime).ok()?.queue.ticket_of(user).is_some()
                 }
                 _ => false,

@@ -4,9 +4,9 @@ use super::showtime::Showtime;
 use crate::SeatId;
 
 impl Showtime {
-    /// Whether the seat at `spot` is available through `channel`. Seats in `given_back` (sorted) count as free.
-    fn is_open(&self, spot: u32, channel: Option<&str>, given_back: &[SeatId]) -> bool {
-        let seat = self.seats.layout().seat(spot);
+    /// Whether the seat at `position` is available through `channel`. Seats in `given_back` (sorted) count as free.
+    fn is_open(&self, position: u32, channel: Option<&str>, given_back: &[SeatId]) -> bool {
+        let seat = self.seats.layout().seat(position);
         self.is_free(seat, channel) || given_back.binary_search(&seat).is_ok()
     }
 
@@ -14,11 +14,12 @@ impl Showtime {
     /// because of `pick`. Both slices must be sorted. Seats in `given_back` count as free.
     pub(crate) fn orphaned_by(&self, pick: &[SeatId], channel: Option<&str>, given_back: &[SeatId]) -> Vec<SeatId> {
         let layout = self.seats.layout();
-        let stays_open =
-            |&spot: &u32| self.is_open(spot, channel, given_back) && pick.binary_search(&layout.seat(spot)).is_err();
-        let beside_pick = pick.iter().flat_map(|&seat| layout.beside(layout.spot(seat))).filter(stays_open);
-        let is_alone = |&spot: &u32| !layout.beside(spot).any(|other| stays_open(&other));
-        let mut alone: Vec<SeatId> = beside_pick.filter(is_alone).map(|spot| layout.seat(spot)).collect();
+        let stays_open = |&position: &u32| {
+            self.is_open(position, channel, given_back) && pick.binary_search(&layout.seat(position)).is_err()
+        };
+        let beside_pick = pick.iter().flat_map(|&seat| layout.beside(layout.position(seat))).filter(stays_open);
+        let is_alone = |&position: &u32| !layout.beside(position).any(|other| stays_open(&other));
+        let mut alone: Vec<SeatId> = beside_pick.filter(is_alone).map(|position| layout.seat(position)).collect();
         alone.sort_unstable();
         alone.dedup();
         alone
@@ -27,7 +28,8 @@ impl Showtime {
     /// Whether a seat is available through `channel` but none of its neighbours is.
     pub(crate) fn is_orphan(&self, seat: SeatId, channel: Option<&str>) -> bool {
         let layout = self.seats.layout();
-        self.is_free(seat, channel) && !layout.beside(layout.spot(seat)).any(|spot| self.is_open(spot, channel, &[]))
+        self.is_free(seat, channel)
+            && !layout.beside(layout.position(seat)).any(|position| self.is_open(position, channel, &[]))
     }
 
     /// Whether `quantity` seats can be picked through `channel` without creating an orphan. Seats in `given_back`
@@ -39,8 +41,8 @@ impl Showtime {
         let mut possible: u128 = 1;
         for stretch in &self.seats.layout().stretches {
             let mut run = 0;
-            for spot in stretch.first..=stretch.first + stretch.len {
-                if stretch.spots().contains(&spot) && self.is_open(spot, channel, given_back) {
+            for position in stretch.first..=stretch.first + stretch.len {
+                if stretch.line_ids().contains(&position) && self.is_open(position, channel, given_back) {
                     run += 1;
                 } else if run > 0 {
                     let mut with_run = possible;

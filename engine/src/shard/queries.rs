@@ -193,8 +193,8 @@ impl Shard {
             && showtime.queue.head.state == QueueState::Closed
             && matches!(standing, TicketStanding::Waiting | TicketStanding::Called { .. });
         let ahead = place.filter(|_| !is_closed).map(|place| showtime.queue.ahead(place));
-        let stands_still = showtime.free_seats_for_admission() == 0;
-        let eta = |ahead| match stands_still {
+        let is_stalled = showtime.free_seats_for_admission() == 0;
+        let eta = |ahead| match is_stalled {
             true => None,
             false => showtime.queue.eta_secs(ahead, self.state.now, showtime.sale()),
         };

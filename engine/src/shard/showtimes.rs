@@ -190,10 +190,10 @@ impl Showtimes {
     /// Runs one step of a pass that compresses showtimes unchanged since `before`. Returns whether the pass has more
     /// steps.
     pub(crate) fn compress_idle(&mut self, before: Timestamp, rules: Rules) -> bool {
-        for (looked, (&id, slot)) in self.map.range_mut(self.compress_from..).enumerate() {
+        for (scanned, (&id, slot)) in self.map.range_mut(self.compress_from..).enumerate() {
             self.compress_from = id;
             let has_worked = match slot {
-                _ if looked == SCANNED_PER_STEP_MAX => true,
+                _ if scanned == SCANNED_PER_STEP_MAX => true,
                 Slot::Active(showtime) if showtime.can_compress(before) && !self.dirty.contains(&id) => {
                     *slot = Slot::Compressed(Box::new(CompressedShowtime::of(showtime, rules)));
                     true

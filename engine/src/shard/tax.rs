@@ -15,9 +15,9 @@ use crate::protocol::validation::check_user_text;
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
-    Event, GroupId, INVOICE_CORRECTIONS_MAX, INVOICE_RETENTION, Invoice, OrderId, OrderReceipts, OrderState, Outcome,
-    ReceiptFilter, ReceiptKind, ReceiptLine, ReceiptPage, Refusal, Rules, Sequence, SetBillingAddress, SetTaxTerms,
-    ShowtimeId, SpotId, TAX_VERSIONS_MAX, TaxRate, TaxReceipt, TaxTerms, TaxTotal, Timestamp, allocate,
+    Event, GroupId, INVOICE_CORRECTIONS_MAX, INVOICE_RETENTION, Invoice, LineId, OrderId, OrderReceipts, OrderState,
+    Outcome, ReceiptFilter, ReceiptKind, ReceiptLine, ReceiptPage, Refusal, Rules, Sequence, SetBillingAddress,
+    SetTaxTerms, ShowtimeId, TAX_VERSIONS_MAX, TaxRate, TaxReceipt, TaxTerms, TaxTotal, Timestamp, allocate,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -148,20 +148,20 @@ impl Shard {
 
     /// Issues a receipt for `amount`, spread by price over the order's lines or over `only` of them. It does nothing
     /// without an amount or tax terms, or if the order keeps other money for which it has no receipt.
-    pub(super) fn issue_receipt(&mut self, id: OrderId, amount: i64, only: Option<&[SpotId]>) {
+    pub(super) fn issue_receipt(&mut self, id: OrderId, amount: i64, only: Option<&[LineId]>) {
         let order = self.order(id).expect("the caller found the order");
         let Some(terms) = self.receipts.terms_of(order.showtime) else { return };
         if amount == 0 || self.receipts.gross_of(id) + amount != net_captured(order) {
             return;
         }
         let mut prices = self.line_prices(order);
-        prices.retain(|(spot, _)| only.is_none_or(|only| only.contains(spot)));
+        prices.retain(|(line_id, _)| only.is_none_or(|only| only.contains(line_id)));
         let shares = allocate(amount, &prices.iter().map(|(_, it)| it.price).collect::<Vec<_>>());
-        let lines = prices.iter().zip(shares).map(|(&(spot, price), gross)| {
+        let lines = prices.iter().zip(shares).map(|(&(line_id, price), gross)| {
             let ticket_type = price.ticket_type.find_in(self.pricing.types_of(order.showtime));
             let type_name = ticket_type.map(|it| it.name.clone()).unwrap_or_default();
             let rate = ticket_type.and_then(|it| it.tax_rate).unwrap_or(terms.rate);
-            ReceiptLine { spot: Some(spot), type_name, gross, rate }
+            ReceiptLine { spot: Some(line_id), type_name, gross, rate }
         });
         let lines = lines.collect();
         self.store_line_prices(id);
@@ -170,7 +170,7 @@ impl Shard {
 
     /// Issues a credit note for `amount`, if the order has receipts. It credits `tickets` up to their prices, at the
     /// rates of their receipts, and spreads the rest over the rates in proportion to what the order keeps.
-    pub(super) fn issue_credit_note(&mut self, id: OrderId, amount: i64, tickets: &[(SpotId, i64)]) {
+    pub(super) fn issue_credit_note(&mut self, id: OrderId, amount: i64, tickets: &[(LineId, i64)]) {
         let issued = self.receipts.of(id);
         if amount == 0 || issued.is_empty() {
             return;
@@ -179,9 +179,9 @@ impl Shard {
         let mut left: BTreeMap<TaxRate, i64> =
             self.receipts.balance_of(id).iter().map(|it| (it.rate, it.gross)).collect();
         let (mut lines, mut corrects, mut rest) = (Vec::new(), BTreeSet::new(), amount);
-        for &(spot, price) in tickets {
+        for &(line_id, price) in tickets {
             let mut all = sales().rev().flat_map(|receipt| receipt.lines.iter().map(move |line| (receipt, line)));
-            let Some((receipt, line)) = all.find(|(_, line)| line.spot == Some(spot)) else { continue };
+            let Some((receipt, line)) = all.find(|(_, line)| line.spot == Some(line_id)) else { continue };
             let left = left.entry(line.rate).or_default();
             let gross = price.min(*left).min(rest);
             (*left, rest) = (*left - gross, rest - gross);

@@ -269,8 +269,8 @@ impl CatalogueCache {
         let from = search.after.map_or(Bound::Unbounded, Bound::Excluded);
         let text_len = search.filter.text.as_ref().map_or(0, String::len);
         let events_max = (SCAN_BATCH_LEN * USUAL_TEXT_LEN / text_len.max(USUAL_TEXT_LEN)).max(1);
-        for (looked, (&id, listed)) in copy.events.range((from, Bound::Unbounded)).enumerate() {
-            if looked == events_max {
+        for (scanned, (&id, listed)) in copy.events.range((from, Bound::Unbounded)).enumerate() {
+            if scanned == events_max {
                 return Some(false);
             }
             search.after = Some(id);

@@ -9,7 +9,7 @@ use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{
-    AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, parse_pass_ids, ticket_types_by_spot,
+    AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, parse_pass_ids, ticket_types_by_line,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -76,7 +76,7 @@ pub(super) async fn quote(
     Body(input): Body<CounterQuoteInput>,
 ) -> Result<Response, Problem> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
-    let types = ticket_types_by_spot(&input.tickets, &showtime.layout)?;
+    let types = ticket_types_by_line(&input.tickets, &showtime.layout)?;
     let selection = TicketSelection { types, promo_code: input.promo_code };
     let quote = app.counter.quote(caller, id, parse_hold_id(&input.hold_id)?, selection).await?;
     json(StatusCode::OK, &QuoteBody::new(&quote, showtime.seating(&[])))
@@ -98,7 +98,7 @@ pub(super) async fn sell(
         (None, Some(pay_by)) => CounterPayment::Invoice { pay_by: pay_by.0 },
         (None, None) => CounterPayment::Invoice { pay_by: app.counter.invoice_deadline(&showtime).await? },
     };
-    let types = ticket_types_by_spot(&input.tickets, &showtime.layout)?;
+    let types = ticket_types_by_line(&input.tickets, &showtime.layout)?;
     let sale = CounterSale {
         hold: parse_hold_id(&input.hold_id)?,
         selection: TicketSelection { types, promo_code: input.promo_code },
@@ -124,7 +124,7 @@ pub(super) async fn give_complimentary(
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let sale = CounterSale {
         hold: parse_hold_id(&input.hold_id)?,
-        selection: TicketSelection { types: ticket_types_by_spot(&input.tickets, &showtime.layout)?, promo_code: None },
+        selection: TicketSelection { types: ticket_types_by_line(&input.tickets, &showtime.layout)?, promo_code: None },
         expected_total: input.expected_total.into(),
         payment: CounterPayment::Complimentary { reason: input.reason },
         email: input.email,
@@ -197,6 +197,6 @@ fn parse_exchange(
     Ok(ExchangeRequest {
         spots: parse_pass_ids(order.order.order, pass_ids)?,
         hold: parse_hold_id(hold)?,
-        types: ticket_types_by_spot(tickets, &order.showtime.layout)?,
+        types: ticket_types_by_line(tickets, &order.showtime.layout)?,
     })
 }

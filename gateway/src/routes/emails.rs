@@ -79,10 +79,12 @@ pub(super) async fn set_contact(
     ReaderLanguage(language): ReaderLanguage,
     Body(input): Body<ContactInput>,
 ) -> HandlerResult {
-    let ways =
+    let contact_details =
         ContactMethods { email: input.email.as_deref(), phone: input.phone.as_deref(), push: input.push.as_deref() };
-    let written =
-        app.queue.set_queue_contact(caller, require_ticket_in(showtime, ticket)?, &key, ways, language).await?;
+    let written = app
+        .queue
+        .set_queue_contact(caller, require_ticket_in(showtime, ticket)?, &key, contact_details, language)
+        .await?;
     Ok(replayed(contact_response(written.value)?, written.replayed))
 }
 

@@ -35,11 +35,11 @@ pub(super) async fn show(
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let ([zone, way], kind) =
+    let ([zone, payment_method], kind) =
         (["timeZone", "way"].map(|name| query.text(name).map(str::to_owned)), parse_format(&query)?);
-    let span = LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: way };
+    let span = LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: payment_method };
     let ledger = app.back_office.get_ledger(caller, &span).await?;
-    let is_way_unknown = query.text("way").is_some() && ledger.lines.is_empty();
+    let is_method_unknown = query.text("way").is_some() && ledger.lines.is_empty();
     let mut response = if let Some(kind) = kind {
         let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
         export_response(&app, move || ledger.table(language), kind, &name).await?
@@ -52,7 +52,7 @@ pub(super) async fn show(
         };
         app.ctx.file_pool.run(render).await??
     };
-    if is_way_unknown {
+    if is_method_unknown {
         warn(&mut response, "no entry of these days has this way; the sums of the unfiltered ledger list the ways");
     }
     Ok(response)
@@ -103,9 +103,9 @@ pub(super) async fn resolve_unmatched(
 }
 
 fn body(ledger: &Ledger) -> LedgerBody {
-    let sums = ledger.sums().into_iter().map(|((_, way), sums)| {
+    let sums = ledger.sums().into_iter().map(|((_, payment_method), sums)| {
         let [paid, refunded, withdrawn, net] = sums.map(MoneyBody::from);
-        LedgerSums { way: way.map(str::to_owned), paid, refunded, withdrawn, net }
+        LedgerSums { way: payment_method.map(str::to_owned), paid, refunded, withdrawn, net }
     });
     LedgerBody {
         from: ledger.from.to_string(),

@@ -26,7 +26,7 @@ use vestibule_api::bodies::seating::{PlacesBody, SeatBody};
 use vestibule_api::bodies::shop_orders::{NewOrderInput, ShopOrderBody};
 use vestibule_api::time::Time;
 use vestibule_engine::{CategoryId, HoldId, OrderId, OrderLines, PassTransfer, ShopData};
-use vestibule_notifications::passes::{OrderPass, Spot};
+use vestibule_notifications::passes::{OrderPass, PassPlace};
 
 /// The header `Vestibule-Warning` of a refund without an idempotency key.
 const REFUND_WARNING: &str = "send an Idempotency-Key: without one, repeating this request can refund twice";
@@ -173,11 +173,11 @@ pub(super) fn pass_body(
         SeatBody { price, ..listed }
     };
     let (seat, area) = match pass.spot {
-        Spot::Seat(id) => {
+        PassPlace::Seat(id) => {
             let seat = layout.index.label(id).zip(layout.index.category(id));
             (seat.map(|(label, category)| named(label, category)), None)
         }
-        Spot::InArea(id, _) => (None, layout.map.area(id).map(|area| named(&area.name, area.category))),
+        PassPlace::InArea(id, _) => (None, layout.map.area(id).map(|area| named(&area.name, area.category))),
     };
     let body = PassBody {
         pass_id: pass.id,

@@ -185,11 +185,11 @@ pub(super) async fn record_manual_refund(
     key.required()?;
     let day = input.day.map(|text| day("day", &text)).transpose()?;
     let moved = ManualTransaction { amount: input.amount.into(), day, note: input.reference.unwrap_or_default() };
-    let way = match input.way {
+    let payment_method = match input.way {
         OwnWay::Transfer => BY_TRANSFER,
         OwnWay::Cash => BY_CASH,
     };
-    let written = app.bank_transfers.record_manual_refund(caller, id, (moved, way), &key).await?;
+    let written = app.bank_transfers.record_manual_refund(caller, id, (moved, payment_method), &key).await?;
     order_response(&app, &written.value, written.replayed).await
 }
 
@@ -202,9 +202,9 @@ pub(super) async fn refund_at_counter(
     Body(input): Body<CounterRefundInput>,
 ) -> Result<Response, Problem> {
     key.required()?;
-    let way = Tender::from(input.method).way();
+    let payment_method = Tender::from(input.method).payment_method();
     let moved = ManualTransaction { amount: input.amount.into(), day: None, note: input.reference.unwrap_or_default() };
-    let written = app.bank_transfers.record_manual_refund(caller, id, (moved, way), &key).await?;
+    let written = app.bank_transfers.record_manual_refund(caller, id, (moved, payment_method), &key).await?;
     order_response(&app, &written.value, written.replayed).await
 }
 

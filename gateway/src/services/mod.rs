@@ -87,7 +87,7 @@ pub(crate) use inventory::blocked_seats::BlocksChanged;
 pub(crate) use inventory::channels::{Channel, IssuedChannelCode};
 pub(crate) use inventory::seat_notation::{find as find_seats, format_places, format_seats, parse_seats};
 pub(crate) use inventory::seat_request::{SeatRequest, seat_ids};
-pub(crate) use inventory::ticket_choices::ticket_types_by_spot;
+pub(crate) use inventory::ticket_choices::ticket_types_by_line;
 pub(crate) use notifications::dead_letters::{DeadLetterLane, DeadLetterLaneId, DeadLetters};
 pub(crate) use notifications::emails::{Bounce, validate_email_template};
 pub(crate) use notifications::webhooks::{EndpointChange, WebhookLogEntry};

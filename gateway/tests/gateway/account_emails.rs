@@ -7,16 +7,17 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_engine::{
-    AccountChange, AccountPreferences, Actor, AddressKey, AddressStep, AskErrand, ExactAddress, GroupId, LanguageCode,
-    MemberRole, NewSession, OrganisationId, Origin, Outcome, PasswordHash, PeopleCommand, Proof, Purpose, Registration,
-    RelayJob, RequestId, ShardCommand, ShowtimeId, StaffCommand, TeamChange, UserId, fingerprint,
+    AccountChange, AccountPreferences, Actor, AddressKey, AddressStep, AskErrand, ExactAddress, GroupId,
+    IdentityCommand, LanguageCode, MemberRole, NewSession, OrganisationId, Origin, Outcome, PasswordHash, Proof,
+    Purpose, Registration, RelayJob, RequestId, ShardCommand, ShowtimeId, StaffCommand, TeamChange, UserId,
+    fingerprint,
 };
 use vestibule_notifications::Email;
 
 const ANN: &str = "ann@example.org";
 const PASSWORD: PasswordHash = PasswordHash { memory: 8, passes: 1, salt: [1; 16], hash: [2; 32] };
 
-async fn identity_command(fixture: &RelayFixture, group: GroupId, command: PeopleCommand) -> Outcome {
+async fn identity_command(fixture: &RelayFixture, group: GroupId, command: IdentityCommand) -> Outcome {
     fixture.world.calls().people(group, RequestId(fixture.world.ids.draw()), command).await.unwrap()
 }
 
@@ -25,12 +26,12 @@ async fn staff_command(fixture: &RelayFixture, command: StaffCommand) {
 }
 
 async fn change(fixture: &RelayFixture, user: UserId, change: AccountChange) {
-    identity_command(fixture, user.home().unwrap(), PeopleCommand::Change(user, change)).await;
+    identity_command(fixture, user.home().unwrap(), IdentityCommand::Change(user, change)).await;
 }
 
 async fn step(fixture: &RelayFixture, email: &str, step: AddressStep) -> Outcome {
     let key = AddressKey::of_mail(email);
-    identity_command(fixture, key.home(2), PeopleCommand::Address(key, step)).await
+    identity_command(fixture, key.home(2), IdentityCommand::Address(key, step)).await
 }
 
 fn wishes(language: &str, is_wanted: bool) -> AccountPreferences {
@@ -47,7 +48,7 @@ async fn register(fixture: &RelayFixture, language: &str) -> UserId {
     let home = AddressKey::of_mail(ANN).home(2);
     let (user, origin) = (UserId::of_account(home, fixture.world.ids.draw()), Origin::Typed(ANN.to_owned(), PASSWORD));
     let registration = Registration { user, wishes: wishes(language, true), origin, session: session(1) };
-    identity_command(fixture, home, PeopleCommand::Register(registration)).await;
+    identity_command(fixture, home, IdentityCommand::Register(registration)).await;
     user
 }
 
@@ -129,7 +130,7 @@ async fn obsolete_emails_are_not_sent() {
     invite(&fixture, 1, "bo@example.org", "en").await;
     staff_command(&fixture, StaffCommand::Team(organisation, Actor::Operator, TeamChange::Withdraw(1))).await;
     fixture.sold("A-1").await;
-    let erase = PeopleCommand::Erase(organisation, ExactAddress::of(ANN), fixture.world.clock.now());
+    let erase = IdentityCommand::Erase(organisation, ExactAddress::of(ANN), fixture.world.clock.now());
     identity_command(&fixture, fixture.showtime.parse::<ShowtimeId>().unwrap().group(), erase).await;
     fixture.start_relay("").await;
     let [] = fixture.expect_emails().await;

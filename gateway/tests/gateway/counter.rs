@@ -27,7 +27,7 @@ async fn add_pricing(fixture: &RelayFixture) {
         ShardCommand::SetTicketTypes(SetTicketTypes { showtime, version: 0, types: vec![child] }),
         ShardCommand::PutPromoCode(PutPromoCode { showtime, promo }),
     ] {
-        fixture.world.calls().tell_shard(showtime.group(), command).await.unwrap();
+        fixture.world.calls().shard_idempotent(showtime.group(), command).await.unwrap();
     }
 }
 

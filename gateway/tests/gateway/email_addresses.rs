@@ -8,7 +8,7 @@ use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AddressKey, ERASED_ADDRESS, NewSession, OrderId, Origin, PeopleCommand, ReaddressOrder, Registration, RequestId,
+    AddressKey, ERASED_ADDRESS, IdentityCommand, NewSession, OrderId, Origin, ReaddressOrder, Registration, RequestId,
     ShardCommand, UserId,
 };
 
@@ -20,7 +20,7 @@ const PUNYCODE: &str = "ann@xn--mller-kva.example";
 async fn store_as_typed(shop: &Shop, order: &Order, email: &str) {
     let order: OrderId = order.id.parse().unwrap();
     let command = ShardCommand::ReaddressOrder(ReaddressOrder { order, email: email.to_owned() });
-    shop.world.calls().tell_shard(order.group(), command).await.unwrap().outcome().unwrap();
+    shop.world.calls().shard_idempotent(order.group(), command).await.unwrap().outcome().unwrap();
 }
 
 /// Creates a confirmed account without canonicalising its address. Returns its id.
@@ -32,7 +32,7 @@ pub(crate) async fn register_as_typed(fixture: &RelayFixture, email: &str) -> St
     let origin = Origin::Invited(email.to_owned(), template.password.unwrap());
     let session = NewSession { id: 1, secret: 1, device: String::new(), former: None };
     let registration = Registration { user, wishes: template.wishes, origin, session };
-    calls.people(home, RequestId(1), PeopleCommand::Register(registration)).await.unwrap();
+    calls.people(home, RequestId(1), IdentityCommand::Register(registration)).await.unwrap();
     user.to_string()
 }
 

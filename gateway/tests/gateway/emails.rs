@@ -352,7 +352,7 @@ async fn the_box_office_sees_a_bounce_until_it_sends_the_tickets_again() {
     fixture
         .world
         .calls()
-        .tell_shard(order.group(), ShardCommand::NoteMailBounce(note))
+        .shard_idempotent(order.group(), ShardCommand::NoteMailBounce(note))
         .await
         .unwrap()
         .outcome()
@@ -399,13 +399,13 @@ async fn turn_alert_is_sent_by_email_sms_and_push() {
     ann.submit(&form, &[("email", "ann@example.org"), ("phone", "+44 7700 900123")]).await;
     assert_contains_all(&ann.page.html, &["ann@example.org", "+447700900123", "You won’t lose your place"]);
 
-    let leave = async |(token, path): &(String, String), key: &str, ways: Value| {
-        world.post(path).token(token).key(key).header("accept-language", "de").json(ways).send().await
+    let leave = async |(token, path): &(String, String), key: &str, contact_details: Value| {
+        world.post(path).token(token).key(key).header("accept-language", "de").json(contact_details).send().await
     };
     let (abroad, undecided) = (joined(world, &showtime).await, joined(world, &showtime).await);
-    let ways = json!({"email": null, "phone": "+4915112345678", "push": "device\"1"});
-    assert_eq!(leave(&abroad, "1", ways.clone()).await.expect(StatusCode::OK), ways);
-    assert_eq!(world.get(&abroad.1).token(&abroad.0).send().await.expect(StatusCode::OK), ways);
+    let contact_details = json!({"email": null, "phone": "+4915112345678", "push": "device\"1"});
+    assert_eq!(leave(&abroad, "1", contact_details.clone()).await.expect(StatusCode::OK), contact_details);
+    assert_eq!(world.get(&abroad.1).token(&abroad.0).send().await.expect(StatusCode::OK), contact_details);
     world.get(&abroad.1).token(&undecided.0).send().await.expect_problem(404, "no_such_ticket");
     leave(&(undecided.0.clone(), abroad.1.clone()), "0", json!({})).await.expect_problem(404, "no_such_ticket");
     leave(&undecided, "1", json!({"email": "bob@example.org"})).await.expect(StatusCode::OK);
@@ -454,8 +454,9 @@ async fn notifications_are_not_offered_without_relay() {
             fixture.read("/mails").await["sent"] == true,
         ]
     };
-    let leave =
-        async |fixture: &RelayFixture, ways: Value| fixture.world.post(&contact).token(&token).json(ways).send().await;
+    let leave = async |fixture: &RelayFixture, contact_details: Value| {
+        fixture.world.post(&contact).token(&token).json(contact_details).send().await
+    };
     assert_eq!(promises(&fixture, "Stalls-A-1").await, [false; 4]);
     let (email, message) = (json!({"email": "ann@example.org"}), json!({"subject": "Coats", "text": "Bring one."}));
     for refused in [
@@ -515,7 +516,7 @@ async fn tickets_are_mailed_though_their_events_were_dropped() {
     let (cluster, group) = (fixture.world.calls(), fixture.showtime.parse::<ShowtimeId>().unwrap().group());
     for round in 0..1_100 {
         let limits = SetLimits { events_max: Some(1_000 + round % 2), ..SetLimits::default() };
-        cluster.tell_shard(group, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
+        cluster.shard_idempotent(group, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
     }
     fixture.world.advance(SECOND).await;
     fixture.start_relay("").await;

@@ -183,7 +183,7 @@ async fn emit(fixture: &RelayFixture, deliverer: &Scripted, failure: Option<Fail
     let sequence = cluster.sinks(GROUP, None, Consistency::Linearizable).await.unwrap().sequence + 1;
     deliverer.failures.lock().extend(failure.map(|failure| (sequence, failure)));
     let limits = SetLimits { events_max: Some(100_000 + sequence), ..SetLimits::default() };
-    cluster.tell_shard(GROUP, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
+    cluster.shard_idempotent(GROUP, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
     sequence
 }
 
@@ -206,7 +206,7 @@ async fn abandoned_message_stays_a_dead_letter_without_blocking_its_lane() {
 
         deliverer.failures.lock().clear();
         let retry = MendLanes { sink: SINK.to_owned(), lanes: Lanes::All, remedy: DeadLetterAction::Retry };
-        fixture.world.calls().tell_shard(GROUP, ShardCommand::MendLanes(retry)).await.unwrap();
+        fixture.world.calls().shard_idempotent(GROUP, ShardCommand::MendLanes(retry)).await.unwrap();
         fixture.until("nothing is parked", async || sink(&fixture).await.parked == 0).await;
         assert_eq!(deliverer.delivered_to(0), [(next, 0), (failed, 0)]);
     }

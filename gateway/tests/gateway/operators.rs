@@ -36,7 +36,7 @@ async fn cluster_routes_require_operator() {
     let admin = world.gateway.admin_token().await.unwrap();
     for sink in ["mail", "sms"] {
         let command = ShardCommand::LeaseSink(LeaseSink { sink: sink.to_owned(), owner: 1, seconds: 0 });
-        world.calls().tell_shard(GroupId(1), command).await.unwrap().outcome().unwrap();
+        world.calls().shard_idempotent(GroupId(1), command).await.unwrap().outcome().unwrap();
     }
     let organisation = world.gateway.organizer_token("Theatre Royal").await.unwrap().organisation.to_string();
     let mut seen = 0;
@@ -109,14 +109,14 @@ async fn unreachable_node_is_reported_first_without_blocking() {
 
     world.cluster.unreachable_nodes.lock().insert(2);
     let says = "Node 2 cannot be reached; every group still has a majority";
-    for look in 0.. {
+    for attempt in 0.. {
         let begun = Instant::now();
         admin.open("/cluster").await.expect(200, "cluster");
         assert!(begun.elapsed() < Duration::from_millis(400), "{:?}", begun.elapsed());
         if admin.page.contains(says) {
             break;
         }
-        assert!(look < 3, "{}", admin.page.html);
+        assert!(attempt < 3, "{}", admin.page.html);
         tokio::time::sleep(Duration::from_secs(2)).await;
     }
     assert!(admin.page.contains("If one more node fails, some groups may stop."));

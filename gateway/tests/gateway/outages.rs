@@ -103,12 +103,12 @@ async fn a_dead_group_stops_only_its_own_shows() {
 async fn pages_show_age_of_stale_status() {
     let (world, dead, _) = two_shows(400, "fifo").await;
     let page = format!("/showtimes/{dead}");
-    let look = || world.plain("GET", &page).header("accept", "text/html").send();
+    let load_page = || world.plain("GET", &page).header("accept", "text/html").send();
     let says = |answer: &TestResponse, text: &str| String::from_utf8_lossy(&answer.body).contains(text);
-    assert!(!says(&look().await, "Last updated"));
+    assert!(!says(&load_page().await, "Last updated"));
     world.cluster.unreachable_groups.lock().insert(group_of(&dead));
     world.advance(Duration::from_secs(60)).await;
-    let answer = look().await;
+    let answer = load_page().await;
     assert_eq!(answer.status, StatusCode::OK);
     assert!(says(&answer, "Last updated at 08:59"), "{}", String::from_utf8_lossy(&answer.body));
 }

@@ -107,7 +107,7 @@ async fn reversed_payment_voids_the_tickets_and_leaves_the_sums() {
     let id = text(&fixture.read("/ledger").await["items"][0]["paymentId"]).parse().unwrap();
     let pay_by = Timestamp(crate::support::START + 3 * DAY.as_millis() as u64);
     let entry = ReverseEntry { order: order.id.parse().unwrap(), id, memo: "Recalled".to_owned(), pay_by };
-    fixture.world.calls().tell_shard(entry.order.group(), ShardCommand::ReverseEntry(entry)).await.unwrap();
+    fixture.world.calls().shard_idempotent(entry.order.group(), ShardCommand::ReverseEntry(entry)).await.unwrap();
 
     let [reversed] = fixture.expect_emails().await;
     assert_contains_all(&reversed.text, &["won’t be valid until it’s paid", "Please transfer €100"]);

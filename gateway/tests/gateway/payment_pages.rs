@@ -8,13 +8,13 @@ use serde_json::json;
 use vestibule_fakes::{Fake, RefundFate, Service, Trouble};
 
 /// Orders a seat in the stalls with this payment method. Returns the browser and the order's id.
-pub(crate) async fn ordered<'a>(shop: &'a Shop, seat: &str, way: &str) -> (Browser<'a>, String) {
+pub(crate) async fn ordered<'a>(shop: &'a Shop, seat: &str, payment_method: &str) -> (Browser<'a>, String) {
     let (mut browser, path) = (Browser::new(&shop.world), format!("/showtimes/{}", shop.showtime));
     browser.open(&path).await;
     browser.submit(&format!("{path}/hold"), &[("seats", &format!("Stalls-{seat}"))]).await.expect(200, "seats");
     let hold = browser.open(&format!("{path}?pay=1")).await.expect(200, "checkout").hold();
-    assert!(browser.page.contains(&format!("name=\"card\" value=\"{way}\"")), "{}", browser.page.html);
-    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", way)];
+    assert!(browser.page.contains(&format!("name=\"card\" value=\"{payment_method}\"")), "{}", browser.page.html);
+    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", payment_method)];
     browser.submit(&format!("/holds/{hold}/order"), &typed).await;
     let order = browser.path.trim_start_matches("/orders/").split('?').next().unwrap().to_owned();
     (browser, order)
@@ -170,9 +170,9 @@ async fn with_transfers() -> (Shop, Fake) {
 
 #[tokio::test(start_paused = true)]
 async fn unpaid_order_is_linked_from_other_pages_until_it_ends() {
-    for way in ["page", "transfer"] {
+    for payment_method in ["page", "transfer"] {
         let (shop, _fake) = with_transfers().await;
-        let (mut ann, order) = ordered(&shop, "A-1", way).await;
+        let (mut ann, order) = ordered(&shop, "A-1", payment_method).await;
         let path = format!("/orders/{order}");
         assert!(!ann.page.contains("data-turn="), "{}", ann.page.html);
         let event = ann.open("/").await.link("/events/event_");
@@ -181,7 +181,7 @@ async fn unpaid_order_is_linked_from_other_pages_until_it_ends() {
             assert_eq!(ann.page.link("/orders/"), path);
         }
         assert!(!Browser::new(&shop.world).open("/").await.contains("data-turn="));
-        if way == "transfer" {
+        if payment_method == "transfer" {
             assert_text(ann.open(&format!("/showtimes/{}", shop.showtime)).await.expect(200, "seats"), "data-unpaid");
             assert_eq!(ann.page.link("/orders/"), path);
         }

@@ -129,7 +129,7 @@ async fn order_as_planted(fixture: &RelayFixture, seats: &[&str], input: &str) -
 async fn bounce(fixture: &RelayFixture, order: &Order) {
     let order: OrderId = order.id.parse().unwrap();
     let bounce = NoteMailBounce { order, address: Some(planted_address("email")), why: plant("bounce") };
-    let reply = fixture.world.calls().tell_shard(order.group(), ShardCommand::NoteMailBounce(bounce)).await;
+    let reply = fixture.world.calls().shard_idempotent(order.group(), ShardCommand::NoteMailBounce(bounce)).await;
     reply.unwrap().outcome().unwrap();
 }
 
@@ -193,7 +193,7 @@ async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
     let (order, url): (OrderId, _) =
         (by_shop.id.parse().unwrap(), format!("https://shop.example/?{}", plant("return")));
     let command = ShardCommand::SetReturnUrl(SetReturnUrl { order, payment: PaymentId(1), url });
-    world.calls().tell_shard(order.group(), command).await.unwrap().outcome().unwrap();
+    world.calls().shard_idempotent(order.group(), command).await.unwrap().outcome().unwrap();
 
     // A waitlist entry and a queue contact, both without an order.
     fixture.staff("PATCH", &format!("{show}/sale"), json!({"waitlist": true})).await.expect(StatusCode::OK);

@@ -153,8 +153,8 @@ async fn run(service: Service, seed: u64, seen: &mut BTreeSet<&'static str>) {
         shop.run(10 * SECOND, SECOND).await;
     }
     let sums = shop.read("/ledger").await["sums"].clone();
-    let net = |way: &str| {
-        let found = sums.as_array().unwrap().iter().find(|sum| text(&sum["way"]) == way);
+    let net = |payment_method: &str| {
+        let found = sums.as_array().unwrap().iter().find(|sum| text(&sum["way"]) == payment_method);
         found.map_or(0, |sum| sum["net"]["amount"].as_i64().unwrap())
     };
     let sum = |of: fn(&Books) -> i64| all.iter().map(of).sum::<i64>();

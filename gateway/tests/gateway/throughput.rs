@@ -81,15 +81,15 @@ async fn nightly_throughput() {
         started.elapsed()
     };
     let count = 1_000;
-    let (mut held, mut looked) = (Duration::ZERO, Duration::ZERO);
+    let (mut held, mut read_time) = (Duration::ZERO, Duration::ZERO);
     for n in 0..count {
         held += hold(n).await;
         let started = Instant::now();
         assert_eq!(world.get(&seats).send().await.status, StatusCode::OK);
-        looked += started.elapsed();
+        read_time += started.elapsed();
     }
     print_result("hold a seat", count, held);
-    print_result("all seats, just changed", count, looked);
+    print_result("all seats, just changed", count, read_time);
     let started = Instant::now();
     for n in 0..count {
         let path = format!("{seats}?since={n}");

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    AccountChange, AccountMail, Actor, AddressKey, Invitation, OrganisationId, Outcome, PeopleCommand, Profile,
+    AccountChange, AccountMail, Actor, AddressKey, IdentityCommand, Invitation, OrganisationId, Outcome, Profile,
     Purpose, StaffCommand, TeamChange, UserId, fingerprint,
 };
 use vestibule_web::views::{EmailView, Moment};
@@ -66,7 +66,8 @@ impl Composer {
         let mut path = format!("/account/{path}");
         if let &AccountMail::Link(purpose) = mail {
             let (token, secret) = self.generate_token(&user.0.to_be_bytes());
-            let change = PeopleCommand::Change(user, AccountChange::PutLink(purpose, secret, AddressKey::of_mail(to)));
+            let change =
+                IdentityCommand::Change(user, AccountChange::PutLink(purpose, secret, AddressKey::of_mail(to)));
             if !is_stored(self.cluster().people(home, self.request(), change).await)? {
                 return Ok(None);
             }

@@ -1,7 +1,7 @@
 //! The localised data that an email or a ticket shows. Rendering it needs no further cluster calls.
 
 use crate::organisation::OrganisationSettings;
-use crate::passes::{OrderPass, Pass, Spot};
+use crate::passes::{OrderPass, Pass, PassPlace};
 use crate::reader::{ShowtimeInfo, ShowtimeSeats};
 use crate::seats;
 use std::sync::Arc;
@@ -119,15 +119,15 @@ pub(crate) fn order_price(order: &OrderView, lines: Option<&OrderLines>) -> Mone
 }
 
 /// The name and category of a seat or standing place.
-pub(crate) fn place_of(spot: Spot, seating: &ShowtimeSeats, words: Words) -> Option<(String, CategoryId)> {
+pub(crate) fn place_of(pass_place: PassPlace, seating: &ShowtimeSeats, words: Words) -> Option<(String, CategoryId)> {
     let ShowtimeSeats { map, index, .. } = seating;
-    match spot {
-        Spot::Seat(seat) => {
+    match pass_place {
+        PassPlace::Seat(seat) => {
             let views::SeatName { section, row, seat: number } = seats::name_of(map, index, seat)?;
             let name = views::SeatName { section: isolate(section), row: isolate(row), seat: isolate(number) };
             Some((words.seat(&name), index.category(seat)?))
         }
-        Spot::InArea(area, _) => map.area(area).map(|area| (isolate(area.name.clone()), area.category)),
+        PassPlace::InArea(area, _) => map.area(area).map(|area| (isolate(area.name.clone()), area.category)),
     }
 }
 
@@ -150,7 +150,7 @@ pub(crate) fn tickets(
     language: Language,
 ) -> Vec<Ticket> {
     let (ShowtimeSeats { map, index, .. }, words) = (seating, Words::of(language));
-    let seat_of = |pass: &Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };
+    let seat_of = |pass: &Pass| if let PassPlace::Seat(seat) = pass.spot { Some(seat) } else { None };
     passes.sort_by_cached_key(|it| seat_of(&it.pass).map(|seat| seats::listed_at(map, index, seat)));
     let ticket = |OrderPass { pass, number, line, .. }| {
         let (place, category) = place_of(pass.spot, seating, words)?;
@@ -271,7 +271,9 @@ impl BookingDetails {
 
     /// The organisation's contact details, as a sentence.
     pub(crate) fn contact_sentence(&self) -> Option<String> {
-        let ways: Vec<_> = ["email", "phone"].into_iter().filter_map(|way| self.organisation.text(way)).collect();
-        (!ways.is_empty()).then(|| self.words().say("email-questions", &[("ways", &ways.join(", "))]))
+        let contact_details: Vec<_> =
+            ["email", "phone"].into_iter().filter_map(|medium| self.organisation.text(medium)).collect();
+        (!contact_details.is_empty())
+            .then(|| self.words().say("email-questions", &[("ways", &contact_details.join(", "))]))
     }
 }

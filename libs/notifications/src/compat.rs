@@ -1,5 +1,9 @@
 //! Names from earlier releases, kept so that existing programs still compile.
 
+pub(crate) mod passes {
+    pub use crate::passes::PassPlace as Spot;
+}
+
 pub(crate) mod root {
     pub use crate::{
         BookingDetails as Facts, CachedReader as Reader, ComposeError as LetterError, Composer as Writer,

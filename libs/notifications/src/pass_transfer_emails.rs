@@ -34,8 +34,8 @@ impl TransferFacts {
 
     /// Whether the pass is valid, and the recipient has it or can accept it.
     fn is_live(&self) -> bool {
-        let PassTransfer { number, spot, .. } = self.transfer;
-        self.lines.lines.iter().find(|line| line.spot == spot).is_some_and(|line| {
+        let PassTransfer { number, spot: line_id, .. } = self.transfer;
+        self.lines.lines.iter().find(|line| line.spot == line_id).is_some_and(|line| {
             line.state.is_valid()
                 && (line.holder == PassHolder::Recipient(number) || line.pending_transfer == Some(number))
         })

@@ -2,7 +2,7 @@
 
 use crate::error::ComposeError;
 use aws_lc_rs::signature::{ED25519, Ed25519KeyPair, KeyPair, UnparsedPublicKey};
-use vestibule_engine::{OrderId, PassKey, ShowtimeId, SpotId};
+use vestibule_engine::{LineId, OrderId, PassKey, ShowtimeId};
 
 const VERSION: u8 = 1;
 /// The length of a code in characters: 24 signed bytes and a signature of 64 bytes, in Base45.
@@ -21,7 +21,7 @@ pub struct VerifiedCode {
     /// The order.
     pub order: OrderId,
     /// The order's line.
-    pub spot: SpotId,
+    pub spot: LineId,
     /// The pass's generation when the code was signed.
     pub generation: u16,
 }
@@ -53,11 +53,11 @@ impl PassVerifier {
         UnparsedPublicKey::new(&ED25519, key).verify(signed, signature).ok()?;
         let (showtime, rest) = rest.split_first_chunk()?;
         let (order, rest) = rest.split_first_chunk()?;
-        let (spot, generation) = rest.split_first_chunk()?;
+        let (line_id, generation) = rest.split_first_chunk()?;
         Some(VerifiedCode {
             showtime: ShowtimeId(u64::from_be_bytes(*showtime)),
             order: OrderId(u64::from_be_bytes(*order)),
-            spot: SpotId(u32::from_be_bytes(*spot)),
+            spot: LineId(u32::from_be_bytes(*line_id)),
             generation: u16::from_be_bytes(generation.try_into().ok()?),
         })
     }

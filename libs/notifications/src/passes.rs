@@ -11,9 +11,12 @@ use vestibule_api::pass_id::PassId;
 use vestibule_cluster::seams::IdSource;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
-    AreaId, BoughtView, DirectoryCommand, OrderId, OrderLine, OrderLines, OrderState, Outcome, PassHolder, PassKey,
-    PassTransfer, PassTransferState, Places, PutPassKeys, RequestId, SeatId, ShowtimeId, SpotId, Timestamp,
+    AreaId, BoughtView, DirectoryCommand, LineId, OrderId, OrderLine, OrderLines, OrderState, Outcome, PassHolder,
+    PassKey, PassTransfer, PassTransferState, Places, PutPassKeys, RequestId, SeatId, ShowtimeId, Timestamp,
 };
+
+#[doc(hidden)]
+pub use crate::compat::passes::*;
 
 /// The engine's reason for the refund of a return. Pages and emails replace it with a translation.
 pub const RETURN_REASON: &str = "returned by the buyer";
@@ -25,19 +28,19 @@ const FIRST_GENERATION: u16 = 1;
 
 /// The seat or standing place that a pass admits to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Spot {
+pub enum PassPlace {
     /// A reserved seat.
     Seat(SeatId),
     /// One of an order's standing places in an area, counted from 0.
     InArea(AreaId, u16),
 }
 
-impl Spot {
+impl PassPlace {
     /// The id of the order line.
-    pub const fn id(self) -> SpotId {
+    pub const fn id(self) -> LineId {
         match self {
-            Self::Seat(seat) => SpotId::seat(seat),
-            Self::InArea(area, index) => SpotId::standing(area, index),
+            Self::Seat(seat) => LineId::seat(seat),
+            Self::InArea(area, index) => LineId::standing(area, index),
         }
     }
 
@@ -47,8 +50,8 @@ impl Spot {
     }
 }
 
-impl From<SpotId> for Spot {
-    fn from(id: SpotId) -> Self {
+impl From<LineId> for PassPlace {
+    fn from(id: LineId) -> Self {
         id.as_standing().map_or(Self::Seat(SeatId(id.0)), |(area, index)| Self::InArea(area, index))
     }
 }
@@ -56,10 +59,10 @@ impl From<SpotId> for Spot {
 /// An entry pass for one person.
 #[derive(Debug, Clone)]
 pub struct Pass {
-    /// `pass_` followed by the order and the spot.
+    /// `pass_` followed by the order and the place.
     pub id: String,
     /// The seat or standing place.
-    pub spot: Spot,
+    pub spot: PassPlace,
     /// The pass's generation, which is 1 if the pass was never transferred.
     pub generation: u16,
     /// The entry code scanned at the door; `None` if the pass is void or the viewer has sent it to somebody else.
@@ -118,13 +121,19 @@ impl PassKeys {
         json!({"keys": self.0.iter().map(key).collect::<Vec<_>>()})
     }
 
-    /// Returns a spot's entry code, signed with the newest key.
-    fn code(&self, showtime: ShowtimeId, order: OrderId, spot: Spot, generation: u16) -> Result<String, ComposeError> {
+    /// Returns a place's entry code, signed with the newest key.
+    fn code(
+        &self,
+        showtime: ShowtimeId,
+        order: OrderId,
+        pass_place: PassPlace,
+        generation: u16,
+    ) -> Result<String, ComposeError> {
         let (number, pair) = self.0.last().ok_or_else(|| ComposeError::internal("there is no pass key"))?;
         let mut bytes = vec![VERSION, *number];
         bytes.extend(showtime.0.to_be_bytes());
         bytes.extend(order.0.to_be_bytes());
-        bytes.extend(spot.number().to_be_bytes());
+        bytes.extend(pass_place.number().to_be_bytes());
         bytes.extend(generation.to_be_bytes());
         let signature = pair.try_sign(&bytes).map_err(ComposeError::internal)?;
         bytes.extend(signature.as_ref());
@@ -138,9 +147,10 @@ impl PassKeys {
             PassHolder::Recipient(number) => all.transfers.get(number as usize).is_some_and(|it| it.spot == line.spot),
         };
         let pass = |(line, position): (&OrderLine, usize)| {
-            let (spot, generation) = (Spot::from(line.spot), line.generation);
-            let code = line.shows_code_to(viewer).then(|| self.code(all.showtime, all.order, spot, generation));
-            let pass = Pass { id: pass_id(all.order, spot), spot, generation, code: code.transpose()? };
+            let (pass_place, generation) = (PassPlace::from(line.spot), line.generation);
+            let code = line.shows_code_to(viewer).then(|| self.code(all.showtime, all.order, pass_place, generation));
+            let pass =
+                Pass { id: pass_id(all.order, pass_place), spot: pass_place, generation, code: code.transpose()? };
             let sent = all.transfers.iter().rfind(|it| it.spot == line.spot && it.from == viewer);
             let sent = sent.filter(|it| it.state != PassTransferState::Cancelled).cloned();
             Ok(OrderPass { pass, number: ticket_number(all.order, position), line: Some(line.clone()), sent })
@@ -167,23 +177,23 @@ impl PassKeys {
         }
     }
 
-    /// Derives an order's passes from its places: the valid ones if it is paid, then void ones for refunded spots. This
+    /// Derives an order's passes from its places: the valid ones if it is paid, then void ones for refunded places. This
     /// ignores transfers and refunds of particular passes, so prefer [`of_lines`](Self::of_lines).
     pub fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, ComposeError> {
         let BoughtView { order, refunded, .. } = bought;
-        let pass = |spot: Spot, is_valid: bool| {
+        let pass = |pass_place: PassPlace, is_valid: bool| {
             let generation = FIRST_GENERATION;
-            let code = is_valid.then(|| self.code(order.showtime, order.order, spot, generation)).transpose()?;
-            Ok(Pass { id: pass_id(order.order, spot), spot, generation, code })
+            let code = is_valid.then(|| self.code(order.showtime, order.order, pass_place, generation)).transpose()?;
+            Ok(Pass { id: pass_id(order.order, pass_place), spot: pass_place, generation, code })
         };
         let valid = (order.state == OrderState::Completed).then_some(&order.places);
         let kept = |area| valid.iter().flat_map(|it| &it.areas).find(|it| it.0 == area).map_or(0, |it| it.1 as u16);
-        let void = spots(refunded).map(|spot| match spot {
-            Spot::InArea(area, index) => Spot::InArea(area, index.saturating_add(kept(area))),
-            Spot::Seat(_) => spot,
+        let void = pass_places(refunded).map(|pass_place| match pass_place {
+            PassPlace::InArea(area, index) => PassPlace::InArea(area, index.saturating_add(kept(area))),
+            PassPlace::Seat(_) => pass_place,
         });
-        let valid = valid.into_iter().flat_map(spots).map(|spot| pass(spot, true));
-        valid.chain(void.map(|spot| pass(spot, false))).collect()
+        let valid = valid.into_iter().flat_map(pass_places).map(|pass_place| pass(pass_place, true));
+        valid.chain(void.map(|pass_place| pass(pass_place, false))).collect()
     }
 }
 
@@ -211,17 +221,18 @@ pub async fn stored_pass_keys(
 }
 
 /// Iterates over the individual seats and standing places.
-fn spots(places: &Places) -> impl Iterator<Item = Spot> {
-    let in_area = |&(area, count): &(AreaId, u32)| (0..count).map(move |spot| Spot::InArea(area, spot as u16));
-    places.seats.iter().copied().map(Spot::Seat).chain(places.areas.iter().flat_map(in_area))
+fn line_ids(places: &Places) -> impl Iterator<Item = PassPlace> {
+    let in_area =
+        |&(area, count): &(AreaId, u32)| (0..count).map(move |pass_place| PassPlace::InArea(area, pass_place as u16));
+    places.seats.iter().copied().map(PassPlace::Seat).chain(places.areas.iter().flat_map(in_area))
 }
 
 fn ticket_number(order: OrderId, position: usize) -> String {
     format!("{}-{position}", order_number(order))
 }
 
-pub(crate) fn pass_id(order: OrderId, spot: Spot) -> String {
-    PassId::new(order, spot.id()).to_string()
+pub(crate) fn pass_id(order: OrderId, pass_place: PassPlace) -> String {
+    PassId::new(order, pass_place.id()).to_string()
 }
 
 /// Base45 (RFC 9285): each pair of bytes becomes three characters, and a trailing byte two. QR codes store these
@@ -251,12 +262,12 @@ mod tests {
     }
 
     #[test]
-    fn spot_numbers_are_distinct() {
+    fn line_ids_are_distinct() {
         let places = [
-            (Spot::Seat(SeatId(7)), 7),
-            (Spot::InArea(AreaId(0), 0), 0x8000_0000),
-            (Spot::InArea(AreaId(999), 99), 0x83e7_0063),
+            (PassPlace::Seat(SeatId(7)), 7),
+            (PassPlace::InArea(AreaId(0), 0), 0x8000_0000),
+            (PassPlace::InArea(AreaId(999), 99), 0x83e7_0063),
         ];
-        places.iter().for_each(|(spot, number)| assert_eq!(spot.number(), *number, "{spot:?}"));
+        places.iter().for_each(|(pass_place, number)| assert_eq!(pass_place.number(), *number, "{pass_place:?}"));
     }
 }

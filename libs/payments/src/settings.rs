@@ -17,7 +17,7 @@ use crate::{Accounts, Provider, Transport};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use vestibule_engine::{BY_TRANSFER, OrganisationId, WAY_LEN_MAX};
+use vestibule_engine::{BY_TRANSFER, OrganisationId, PAYMENT_METHOD_LEN_MAX};
 use vestibule_outbound::Address;
 
 /// Built-in payment method names, which no account may use.
@@ -107,8 +107,8 @@ fn redact_parse_error(text: &str, error: &toml::de::Error) -> BadSettings {
 
 fn check_name(name: &str) -> Result<(), String> {
     let is_plain = name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
-    if !is_plain || !(1..=WAY_LEN_MAX).contains(&name.len()) {
-        return Err(format!("the name must be 1 to {WAY_LEN_MAX} lower-case letters, digits and hyphens"));
+    if !is_plain || !(1..=PAYMENT_METHOD_LEN_MAX).contains(&name.len()) {
+        return Err(format!("the name must be 1 to {PAYMENT_METHOD_LEN_MAX} lower-case letters, digits and hyphens"));
     }
     if RESERVED.contains(&name) { Err("this name is reserved: choose another".to_owned()) } else { Ok(()) }
 }

@@ -456,12 +456,12 @@ impl SeatListParser {
         if self.spellings.insert(exactly, (name.to_owned(), line.number)).is_some() {
             return;
         }
-        let [looks, ..] = normalised_seat_key(&normalise(name), "", "");
-        if looks.is_empty() {
+        let [normalised, ..] = normalised_seat_key(&normalise(name), "", "");
+        if normalised.is_empty() {
             return;
         }
         let first =
-            self.spellings.entry((field, format!("{within}\n{looks}"))).or_insert((name.to_owned(), line.number));
+            self.spellings.entry((field, format!("{within}\n{normalised}"))).or_insert((name.to_owned(), line.number));
         if first.0 != name {
             let message = format!("“{name}” is treated as a different name from “{}” in line {}", first.0, first.1);
             self.warn(line, field, message);

@@ -1,4 +1,4 @@
-//! The gRPC service for other nodes: Raft RPCs and controller steps.
+//! The gRPC service for other nodes: Raft RPCs for leader election and replication, and controller steps.
 
 use crate::expulsion::Expulsion;
 use crate::group::contradiction;
@@ -243,7 +243,7 @@ impl Consensus for ConsensusService {
         self.check_caller_and_target(&request)?;
         let request = request.into_inner();
         let group = self.replicas.groups.get(GroupId(request.group))?;
-        if !self.replicas.vote_recovery.may_stand(&group) {
+        if !self.replicas.vote_recovery.may_campaign(&group) {
             let refusal = "this node's log tail was truncated, and it has not caught up yet".to_owned();
             return Ok(Response::new(v1::TransferLeaderResponse { refusal }));
         }

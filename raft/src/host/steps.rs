@@ -48,7 +48,7 @@ async fn form_group(
         let id = group.id;
         return Err(format!("cannot form {id} for placement {placement}: this node's metadata has placement {placed}"));
     }
-    if !replicas.vote_recovery.may_stand(group) {
+    if !replicas.vote_recovery.may_campaign(group) {
         return Err(format!("this node's log tail was truncated: {} may have been formed in the lost part", group.id));
     }
     group.raft.initialize(voters).await.map_err(|error| error.to_string())

@@ -83,7 +83,7 @@ impl VoteRecovery {
     }
 
     /// Whether this node may stand for election in a group.
-    pub(crate) fn may_stand(&self, group: &Group) -> bool {
+    pub(crate) fn may_campaign(&self, group: &Group) -> bool {
         self.may_vote(group.id, group.log.last().map(to_log_id))
     }
 
@@ -197,7 +197,7 @@ async fn poll_group(context: &RecoveryContext, group: &Group) -> BTreeSet<NodeId
         case.is_caught_up |= leads || case.target_log_id.is_some() && applied >= case.target_log_id;
         (case.is_caught_up, case.longest_log_end)
     };
-    group.raft.runtime_config().elect(context.vote_recovery.may_stand(group));
+    group.raft.runtime_config().elect(context.vote_recovery.may_campaign(group));
     if is_caught_up || farthest.is_some() {
         return BTreeSet::new();
     }

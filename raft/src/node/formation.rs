@@ -22,7 +22,7 @@ pub(super) async fn form_directory(config: NodeConfig, groups: Arc<Groups>, unse
     // A directory that waits for a checkpoint was formed long ago.
     let Ok(directory) = groups.get(GroupId::DIRECTORY) else { return };
     // If the end of the log was truncated, the directory may have been formed in that part.
-    while !unsettled.may_stand(&directory) {
+    while !unsettled.may_campaign(&directory) {
         tokio::time::sleep(config.timing.heartbeat).await;
     }
     if !matches!(directory.raft.is_initialized().await, Ok(false)) {

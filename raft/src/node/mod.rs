@@ -407,22 +407,14 @@ fn spawn_tasks(
         run_log_retention(config.segments_max, wal.clone(), groups.clone(), checkpoints, peers.clone(), stop.clone());
     run("log retention", retention.boxed());
     run("heartbeats", stop.clone().run_until_stopped(async move { heartbeats.run().await }).boxed());
-    let way_in = match (config.peers.is_empty(), config.join.is_empty()) {
+    let join_mode = match (config.peers.is_empty(), config.join.is_empty()) {
         (false, _) => JoinMode::Founds,
         (true, false) => JoinMode::Joins(config.join.join(", ")),
         (true, true) => JoinMode::Waits,
     };
     let silence_max = timing.leader_timeout();
-    let reporter_context = ReporterContext {
-        node,
-        join_mode: way_in,
-        leader_timeout: silence_max,
-        groups,
-        peers,
-        instruments,
-        memory,
-        wal,
-    };
+    let reporter_context =
+        ReporterContext { node, join_mode, leader_timeout: silence_max, groups, peers, instruments, memory, wal };
     run("reporter", stop.run_until_stopped(reporter::run(reporter_context)).boxed());
     server
 }

@@ -17,9 +17,9 @@ pub(crate) trait Machine: Send + Sync {
     fn growth(&self, command: &[u8]) -> Result<Option<Growth>, DecodeError>;
     /// Runs the first step of a query: see [`StateMachine::look`]. Given a time, the answer is
     /// [adjusted](StateMachine::as_of) to it.
-    fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError>;
+    fn begin_query(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError>;
     /// Runs the next step of a query.
-    fn look_on(&self, at: Option<Timestamp>, rest: PendingQuery) -> QueryProgress;
+    fn continue_query(&self, at: Option<Timestamp>, rest: PendingQuery) -> QueryProgress;
     fn now(&self) -> Timestamp;
     fn next_due(&self) -> Option<Timestamp>;
     fn has_expired(&self, at: Timestamp) -> bool;
@@ -84,11 +84,11 @@ impl<M: StateMachine> Machine for TypedMachine<M> {
         Ok(self.machine.apply(at, &batch))
     }
 
-    fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError> {
+    fn begin_query(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError> {
         Ok(self.to_query_progress(at, self.machine.look(&codec::decode(query)?)))
     }
 
-    fn look_on(&self, at: Option<Timestamp>, rest: PendingQuery) -> QueryProgress {
+    fn continue_query(&self, at: Option<Timestamp>, rest: PendingQuery) -> QueryProgress {
         let rest: Box<QueryContinuation<M>> =
             rest.0.downcast().expect("the machine of a group is always of the same kind");
         self.to_query_progress(at, rest(&self.machine))
@@ -162,11 +162,11 @@ impl<M: StateMachine> Machine for TypedMachine<M> {
 impl dyn Machine + '_ {
     /// Runs all steps of a query without interleaved writes.
     pub(crate) fn query(&self, query: &[u8]) -> Result<Vec<u8>, DecodeError> {
-        let mut looked = self.look(None, query)?;
+        let mut progress = self.begin_query(None, query)?;
         loop {
-            match looked {
+            match progress {
                 QueryProgress::Answer(answer) => return Ok(answer.encode()),
-                QueryProgress::More(rest) => looked = self.look_on(None, rest),
+                QueryProgress::More(rest) => progress = self.continue_query(None, rest),
             }
         }
     }

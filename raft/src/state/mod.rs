@@ -271,11 +271,11 @@ impl GroupState {
 
     fn start_query(&self, at: Option<Timestamp>, query: &[u8]) -> Result<(QueryProgress, Progress), String> {
         let applied = self.read();
-        Ok((applied.machine.look(at, query).map_err(|error| error.to_string())?, applied.progress()))
+        Ok((applied.machine.begin_query(at, query).map_err(|error| error.to_string())?, applied.progress()))
     }
 
     fn continue_query(&self, at: Option<Timestamp>, rest: PendingQuery) -> QueryProgress {
-        self.read().machine.look_on(at, rest)
+        self.read().machine.continue_query(at, rest)
     }
 
     /// The kind of permanent state that an encoded command would add, if any.

@@ -44,7 +44,7 @@ impl<T> HandOff<T> {
 
     /// Changes the queued work without waking the worker. `None` if the queue is finishing or closed.
     pub fn amend<R>(&self, amend: impl FnOnce(&mut VecDeque<T>) -> R) -> Option<R> {
-        self.state.look(|state| (!state.is_finishing).then(|| amend(&mut state.items)))
+        self.state.access(|state| (!state.is_finishing).then(|| amend(&mut state.items)))
     }
 
     /// For the worker: waits until `pick` takes something from the queue, and returns it. `pick`'s second argument is

@@ -15,6 +15,7 @@
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
+mod compat;
 pub mod distribution;
 pub mod hand_off;
 pub mod monitor;

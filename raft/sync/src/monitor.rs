@@ -27,9 +27,9 @@ impl<S> Monitor<S> {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// Accesses the value without waking the waiter. `look` runs under the lock.
-    pub fn look<R>(&self, look: impl FnOnce(&mut S) -> R) -> R {
-        look(&mut self.lock().value)
+    /// Accesses the value without waking the waiter. `access` runs under the lock.
+    pub fn access<R>(&self, access: impl FnOnce(&mut S) -> R) -> R {
+        access(&mut self.lock().value)
     }
 
     /// Changes the value and wakes the waiter. `change` runs under the lock.

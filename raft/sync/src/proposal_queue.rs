@@ -74,7 +74,7 @@ impl<T: Waiting> ProposalQueue<T> {
 
     /// The number of queued commands.
     pub fn len(&self) -> usize {
-        self.lanes.look(|lanes| lanes.len)
+        self.lanes.access(|lanes| lanes.len)
     }
 
     /// Whether the queue is empty.
@@ -84,7 +84,7 @@ impl<T: Waiting> ProposalQueue<T> {
 
     /// Whether a full batch is queued.
     pub fn has_full_batch(&self) -> bool {
-        self.lanes.look(|lanes| lanes.len >= self.bounds.batch_len_max || lanes.bytes >= self.bounds.batch_bytes_max)
+        self.lanes.access(|lanes| lanes.len >= self.bounds.batch_len_max || lanes.bytes >= self.bounds.batch_bytes_max)
     }
 
     /// Queues `item`. Returns the items rejected for lack of room: `item` itself, or items of a longer lane.
@@ -285,7 +285,7 @@ mod tests {
         }
         assert_eq!(served.iter().filter(|(asker, _)| *asker == 1).count(), 50);
         assert!(served.is_sorted_by_key(|(_, number)| *number));
-        let left = queue.lanes.look(|lanes| (lanes.len, lanes.bytes, lanes.turns.len(), lanes.lanes.len()));
+        let left = queue.lanes.access(|lanes| (lanes.len, lanes.bytes, lanes.turns.len(), lanes.lanes.len()));
         assert_eq!(left, (0, 0, 0, 0));
     }
 

@@ -72,7 +72,7 @@ fn verify_with_retry(path: &Path) -> Result<Report, VerifyError> {
             // Another test's sled may have just forked `sync`, and the child holds the inherited lock until it
             // executes.
             Err(VerifyError::InUse(_)) if Instant::now() < deadline => std::thread::yield_now(),
-            looked => return looked,
+            result => return result,
         }
     }
 }

@@ -127,12 +127,13 @@ impl<'a> MissedEvents<'a> {
 fn synthesise_transfer_events(
     view: &OrderView,
     lines: &OrderLines,
-    &PassTransfer { number: transfer, spot, state, changed_at, .. }: &PassTransfer,
+    &PassTransfer { number: transfer, spot: line_id, state, changed_at, .. }: &PassTransfer,
     cancellation: Option<&Cancellation>,
 ) -> [Option<(Timestamp, Event)>; 2] {
     let order = view.order;
     let line = lines.lines.iter().find(|line| {
-        line.spot == spot && (line.holder == PassHolder::Recipient(transfer) || line.pending_transfer == Some(transfer))
+        line.spot == line_id
+            && (line.holder == PassHolder::Recipient(transfer) || line.pending_transfer == Some(transfer))
     });
     let lost = line.and_then(|line| match cancellation {
         Some(it) => Some((it.at, Event::RecipientInformed { order, transfer, news: News::CalledOff })),
@@ -141,7 +142,7 @@ fn synthesise_transfer_events(
             Some((refund.at, Event::TransferredPassVoided { order, transfer }))
         }
     });
-    [Some((changed_at, Event::PassTransferChanged { order, spot, transfer, state })), lost]
+    [Some((changed_at, Event::PassTransferChanged { order, spot: line_id, transfer, state })), lost]
 }
 
 /// Synthesises an order's events: final state, refund due, refund paid and showtime cancelled. Timestamps are

@@ -93,13 +93,21 @@ async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
 async fn lease(target: &GroupSink, length: Duration) -> Result<Option<SinkWorker>, CallError> {
     let (owner, asked_at) = (target.context.ids.draw(), Instant::now());
     let request = LeaseSink { sink: target.sink(), owner, seconds: length.as_secs() as u32 };
-    Ok(match target.context.cluster.tell_shard(target.group, ShardCommand::LeaseSink(request)).await?.outcome()? {
-        // A restored group has no history id until its level is raised again, and delivery ids need that id.
-        Outcome::Leased { lease }
-            if !length.is_zero() && lease.histories.last().is_some_and(|(_, name)| *name != 0) =>
+    Ok(
+        match target
+            .context
+            .cluster
+            .shard_idempotent(target.group, ShardCommand::LeaseSink(request))
+            .await?
+            .outcome()?
         {
-            Some(SinkWorker::new(target.clone(), owner, *lease, asked_at))
-        }
-        _ => None,
-    })
+            // A restored group has no history id until its level is raised again, and delivery ids need that id.
+            Outcome::Leased { lease }
+                if !length.is_zero() && lease.histories.last().is_some_and(|(_, name)| *name != 0) =>
+            {
+                Some(SinkWorker::new(target.clone(), owner, *lease, asked_at))
+            }
+            _ => None,
+        },
+    )
 }

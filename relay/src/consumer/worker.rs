@@ -509,7 +509,7 @@ impl SinkWorker {
     }
 
     async fn submit(&self, command: ShardCommand) -> Result<Outcome, CallError> {
-        self.target.context.cluster.tell_shard(self.target.group, command).await?.outcome()
+        self.target.context.cluster.shard_idempotent(self.target.group, command).await?.outcome()
     }
 }
 

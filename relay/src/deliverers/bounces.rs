@@ -42,7 +42,7 @@ impl Bounces {
         }
         if let Some(order) = self.composer.order_of_tag(&tag).await? {
             let note = ShardCommand::NoteMailBounce(NoteMailBounce { order, address, why: truncate_response(&why) });
-            self.composer.cluster().tell_shard(order.group(), note).await?;
+            self.composer.cluster().shard_idempotent(order.group(), note).await?;
         }
         Ok(())
     }

@@ -208,7 +208,7 @@ impl MailDeliverer {
                 }
                 if let Some(order) = order {
                     let note = NoteMailBounce { order, address: Some(to), why: truncate_response(&why) };
-                    self.composer.cluster().tell_shard(group, ShardCommand::NoteMailBounce(note)).await?;
+                    self.composer.cluster().shard_idempotent(group, ShardCommand::NoteMailBounce(note)).await?;
                 }
                 Ok(Sent::Lost(why))
             }
@@ -336,7 +336,9 @@ impl Deliverer for MailDeliverer {
             let Some(order) = order_of(event).filter(|_| lane.receiver == 0 && !is_for_staff) else { return };
             let note = NoteMailBounce { order, address: None, why: truncate_response(why) };
             // The dead letter remains if this fails.
-            if let Err(error) = self.composer.cluster().tell_shard(group, ShardCommand::NoteMailBounce(note)).await {
+            if let Err(error) =
+                self.composer.cluster().shard_idempotent(group, ShardCommand::NoteMailBounce(note)).await
+            {
                 tracing::debug!(%order, %error, "cannot note an abandoned email");
             }
         })

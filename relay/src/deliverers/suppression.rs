@@ -39,7 +39,7 @@ pub(super) async fn skips(composer: &Composer, event: &Event, email: &Email) -> 
     if let Some((order, _)) = email.order {
         let why = "not sent, because an earlier email found that this address does not exist".to_owned();
         let note = NoteMailBounce { order, address: Some(email.to.clone()), why };
-        composer.cluster().tell_shard(order.group(), ShardCommand::NoteMailBounce(note)).await?;
+        composer.cluster().shard_idempotent(order.group(), ShardCommand::NoteMailBounce(note)).await?;
     }
     Ok(true)
 }

@@ -1,7 +1,7 @@
 //! A node's log contains every entry that the node acknowledged to its leader, even after a power cut. This holds until
 //! the leader changes, since only a later leader may truncate the log.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 
 /// Checks that a node's log keeps every entry that the node acknowledged to its leader.
 pub struct Acknowledged;
@@ -11,11 +11,11 @@ impl Checker for Acknowledged {
         "acknowledged"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for (&leader, now) in &look.nodes {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for (&leader, now) in &observation.nodes {
             for (&group, view) in now.groups.iter().filter(|(_, view)| view.is_leader) {
                 for (&node, matched) in view.matched.iter().filter(|(node, _)| **node != leader) {
-                    let Some(there) = look.nodes.get(&node) else { continue };
+                    let Some(there) = observation.nodes.get(&node) else { continue };
                     let Some(follower) = there.groups.get(&group) else { continue };
                     let follows = follower.term == view.term
                         && follower
@@ -38,7 +38,7 @@ impl Checker for Acknowledged {
 
 #[cfg(test)]
 mod tests {
-    use super::super::NodeLook;
+    use super::super::NodeObservation;
     use super::*;
     use std::collections::BTreeMap;
     use vestibule_engine::GroupId;
@@ -47,7 +47,7 @@ mod tests {
 
     const GROUP: GroupId = GroupId(1);
 
-    fn node(term: u64, is_leader: bool, last: u64) -> NodeLook {
+    fn node(term: u64, is_leader: bool, last: u64) -> NodeObservation {
         let position = |index| LogPosition { term: 1, node: 1, index };
         let view = GroupView {
             term,
@@ -59,16 +59,16 @@ mod tests {
             promised: Some(Ballot { term, node: 1, committed: true }),
             matched: if is_leader { [(1, position(last)), (2, position(7))].into() } else { BTreeMap::new() },
         };
-        NodeLook {
+        NodeObservation {
             life: 1,
             groups: [(GROUP, view)].into(),
             last: [(GROUP, position(last))].into(),
-            ..NodeLook::default()
+            ..NodeObservation::default()
         }
     }
 
-    fn check(leader: NodeLook, follower: NodeLook) -> Result<(), String> {
-        Acknowledged.observe(&Look { nodes: [(1, leader), (2, follower)].into(), ..Look::default() })
+    fn check(leader: NodeObservation, follower: NodeObservation) -> Result<(), String> {
+        Acknowledged.observe(&Observation { nodes: [(1, leader), (2, follower)].into(), ..Observation::default() })
     }
 
     #[test]

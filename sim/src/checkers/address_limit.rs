@@ -1,6 +1,6 @@
 //! An order is refused with `address_limit` only while the organiser applies the seat limit per email address.
 
-use super::{Checker, Look, accepted_command, ordered_hold};
+use super::{Checker, Observation, accepted_command, ordered_hold};
 use crate::history::Ask;
 use crate::visits::{Event, HttpAction, Said};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,8 +20,8 @@ impl Checker for AddressLimit {
         "contract"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for reported in look.played.iter().flat_map(|played| &played.commands) {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for reported in observation.played.iter().flat_map(|played| &played.commands) {
             for record in &reported.events {
                 if let (Fact::SeatsHeld { hold, .. }, Some(showtime)) = (&record.event, record.showtime) {
                     self.showtimes.insert(*hold, showtime);
@@ -41,7 +41,7 @@ impl Checker for AddressLimit {
                 self.refused.insert(hold);
             }
         }
-        for event in &look.visits {
+        for event in &observation.visits {
             if let Event::Ended { visit, said: Said::Refused(_, code), .. } = event
                 && let HttpAction::Order(hold) = visit.deed
                 && code == "address_limit"
@@ -65,16 +65,17 @@ mod tests {
         let sale =
             Sale { method: Method::Passthrough, seats_per_hold_max: 1, seats_per_buyer_max: 1, ..Sale::default() };
         let mut stage = Stage::new(sale);
-        let mut looks =
+        let mut observations =
             vec![stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })), stage.open()];
-        looks.push(stage.run(ShardCommand::CountAddresses(CountAddresses { showtime: stage.showtime(), counts })));
+        observations
+            .push(stage.run(ShardCommand::CountAddresses(CountAddresses { showtime: stage.showtime(), counts })));
         for number in [1, 2] {
             let user = UserId(number.into());
-            looks.extend([stage.hold(user, &[SeatId(number)]), stage.place(user, number.into())]);
+            observations.extend([stage.hold(user, &[SeatId(number)]), stage.place(user, number.into())]);
         }
         let (order, refusal) = (HttpAction::Order(HoldId::new(stage.group(), 2)), "address_limit".to_owned());
-        looks.push(visited(&[(None, order, Said::Refused(422, refusal))]));
-        AddressLimit::default().observe(&joined(looks))
+        observations.push(visited(&[(None, order, Said::Refused(422, refusal))]));
+        AddressLimit::default().observe(&joined(observations))
     }
 
     #[test]

@@ -2,7 +2,7 @@
 //! checked against buyers' HTTP responses.
 
 use super::outages::DeadlineShift;
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::history::{Ask, Happening};
 use crate::visits::{Event, HttpAction, Said};
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,8 +48,8 @@ impl Checker for Admitted {
         "admitted"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for happening in &look.happenings {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for happening in &observation.happenings {
             let Happening::Called(call) = happening else { continue };
             let Ask::Shard(command) = &call.ask else { continue };
             let (showtime, ttl) = match &**command {
@@ -65,9 +65,9 @@ impl Checker for Admitted {
             let longest = self.hold_ttl.entry(showtime).or_default();
             *longest = ttl.unwrap_or_default().max(*longest);
         }
-        for played in &look.played {
+        for played in &observation.played {
             let moves = played.events().filter_map(|record| DeadlineShift::of(played.group, record));
-            self.moves.extend(moves.map(|moved| (look.at, moved)));
+            self.moves.extend(moves.map(|moved| (observation.at, moved)));
             for record in played.events() {
                 if let (Some(showtime), vestibule_engine::Event::AdmissionExtended { ticket, expires_at }) =
                     (record.showtime, &record.event)
@@ -76,7 +76,7 @@ impl Checker for Admitted {
                 }
             }
         }
-        for event in &look.visits {
+        for event in &observation.visits {
             let Event::Ended { visit, said, at, .. } = event else { continue };
             let Some(user) = visit.user else { continue };
             match (&visit.deed, said) {

@@ -1,7 +1,7 @@
 //! Log matching and state-machine safety: all nodes apply the same entry at an index, and are in the same state after
 //! it.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
@@ -19,8 +19,8 @@ impl Checker for Agreement {
         "agreement"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for entry in &look.applied {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for entry in &observation.applied {
             let key = (entry.group, entry.position.index);
             let seen = (entry.node, entry.position, entry.body.clone());
             let (node, position, body) = self.entries.entry(key).or_insert(seen);
@@ -31,7 +31,7 @@ impl Checker for Agreement {
                 ));
             }
         }
-        for state in &look.digests {
+        for state in &observation.digests {
             let key = (state.group, state.applied.index);
             let (node, digest) = self.states.entry(key).or_insert((state.node, state.digest));
             if *digest != state.digest {
@@ -56,9 +56,9 @@ mod tests {
         LogPosition { term, node: 1, index }
     }
 
-    fn applied(node: NodeId, position: LogPosition, body: &'static [u8]) -> Look {
+    fn applied(node: NodeId, position: LogPosition, body: &'static [u8]) -> Observation {
         let body = EntryBody::Batch(bytes::Bytes::from_static(body));
-        Look { applied: vec![AppliedEntry { node, group: GROUP, position, body }], ..Look::default() }
+        Observation { applied: vec![AppliedEntry { node, group: GROUP, position, body }], ..Observation::default() }
     }
 
     #[test]
@@ -74,7 +74,7 @@ mod tests {
     fn different_states_at_one_index_are_noticed() {
         let state = |node, digest| {
             let digests = vec![StateDigest { node, group: GROUP, applied: position(1, 5), digest: [digest; 32] }];
-            Look { digests, ..Look::default() }
+            Observation { digests, ..Observation::default() }
         };
         let mut checker = Agreement::default();
         checker.observe(&state(1, 7)).expect("the first state at an index is valid");

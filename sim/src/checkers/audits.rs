@@ -3,7 +3,7 @@
 //! Replicas are compared by their stored rows only. Data derived from those rows can still be wrong on a single node
 //! after it loads its state or installs a snapshot.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
@@ -22,17 +22,17 @@ impl Checker for Audits {
         "audits"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for entry in &look.applied {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for entry in &observation.applied {
             let key = (entry.node, entry.group);
-            let life = look.nodes.get(&entry.node).map_or(0, |node| node.life);
+            let life = observation.nodes.get(&entry.node).map_or(0, |node| node.life);
             let (seen, count) = self.since.entry(key).or_insert((life, EVERY));
             if *seen != life {
                 (*seen, *count) = (life, EVERY);
             }
             *count += 1;
             if *count >= EVERY
-                && let Some(replica) = look.replicas.get(&key)
+                && let Some(replica) = observation.replicas.get(&key)
             {
                 *count = 0;
                 replica.audit().map_err(|what| format!("{} on node {}: {what}", entry.group, entry.node))?;
@@ -41,7 +41,7 @@ impl Checker for Audits {
         Ok(())
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for ((node, group), replica) in &last.replicas {
             replica.audit().map_err(|what| format!("{group} on node {node}: {what}"))?;
         }
@@ -58,7 +58,7 @@ mod tests {
     fn detects_failed_audit() {
         let mut stage = Stage::without_queue();
         let wrong = StubReplica { audit: Err("one seat too many".to_owned()), ..StubReplica::default() };
-        let good = Look { replicas: stage.replicas(&[1, 2]), ..stage.tick(1) };
+        let good = Observation { replicas: stage.replicas(&[1, 2]), ..stage.tick(1) };
         let mut checker = Audits::default();
         checker.observe(&good).expect("a consistent replica passes its audit");
         checker.finish(&good).expect("a consistent replica passes its audit");

@@ -1,6 +1,6 @@
 //! For each clerk and payment method, the cash-up equals the payments and payouts that the clerk's commands caused.
 
-use super::{Checker, Look, accepted_command};
+use super::{Checker, Observation, accepted_command};
 use std::collections::BTreeMap;
 use vestibule_engine::{
     CounterFilter, CounterMethod, CounterPayment, Event, GroupId, HoldId, OrganisationId, Outcome, Settlement,
@@ -46,8 +46,8 @@ impl Checker for CashUp {
         "cash-up"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for played in &look.played {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for played in &observation.played {
             for reported in &played.commands {
                 let (Some(command), Ok(outcome)) = (accepted_command(reported), &reported.reply.result) else {
                     continue;
@@ -67,7 +67,7 @@ impl Checker for CashUp {
         Ok(())
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for ((node, group), replica) in &last.replicas {
             let Some(mut missing) = self.drawers.get(group).cloned() else { continue };
             let (organisation, until) = (self.organisation, Timestamp(u64::MAX));
@@ -96,14 +96,14 @@ mod tests {
 
     #[test]
     fn detects_entry_without_payment() {
-        let (stage, mut look) = Stage::box_office();
-        let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        let finish = |look: &Look| {
+        let (stage, mut observation) = Stage::box_office();
+        let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
+        let finish = |observation: &Observation| {
             let mut checker = CashUp::default();
-            checker.observe(look).and_then(|()| checker.finish(&last))
+            checker.observe(observation).and_then(|()| checker.finish(&last))
         };
-        finish(&look).expect("the replica matches the log");
-        look.played.pop();
-        finish(&look).expect_err("the surcharge of the exchange is missing from the log");
+        finish(&observation).expect("the replica matches the log");
+        observation.played.pop();
+        finish(&observation).expect_err("the surcharge of the exchange is missing from the log");
     }
 }

@@ -1,7 +1,7 @@
 //! Events are numbered without gaps and chained by showtime. Each number stands for the same event on all replicas and
 //! for all sinks.
 
-use super::{Checker, Look, Sent};
+use super::{Checker, Observation, Sent};
 use std::collections::BTreeMap;
 use vestibule_engine::{EventRecord, GroupId, Sequence, ShowtimeId};
 use vestibule_raft::types::NodeId;
@@ -63,14 +63,14 @@ impl Checker for Chains {
         "chains"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for played in &look.played {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for played in &observation.played {
             played.events().try_for_each(|record| self.add(played.group, record))?;
         }
-        let sent = self.sent.drain(..).chain(look.sent.iter().cloned()).collect();
+        let sent = self.sent.drain(..).chain(observation.sent.iter().cloned()).collect();
         self.sent = self.check_sent(sent)?;
-        for (&(node, group), replica) in &look.replicas {
-            let life = look.nodes.get(&node).map_or(0, |node| node.life);
+        for (&(node, group), replica) in &observation.replicas {
+            let life = observation.nodes.get(&node).map_or(0, |node| node.life);
             let (seen, read) = self.read.entry((node, group)).or_insert((life, 0));
             if *seen != life {
                 (*seen, *read) = (life, 0);
@@ -107,7 +107,7 @@ impl Checker for Chains {
         Ok(())
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         if let Some(Sent { group, record, .. }) = self.sent.first() {
             return Err(format!("{group}: a sink received event {}, which no log entry produced", record.sequence));
         }
@@ -132,38 +132,38 @@ mod tests {
     use std::rc::Rc;
     use vestibule_engine::Event;
 
-    fn played() -> (Stage, Look) {
+    fn played() -> (Stage, Observation) {
         let mut stage = Stage::without_queue();
-        let look = stage.open();
-        (stage, look)
+        let observation = stage.open();
+        (stage, observation)
     }
 
     #[test]
     fn gaps_and_broken_links_are_noticed() {
-        let (_, look) = played();
-        Chains::default().observe(&look).expect("the unmodified history is valid");
-        let mut gap = look.clone();
+        let (_, observation) = played();
+        Chains::default().observe(&observation).expect("the unmodified history is valid");
+        let mut gap = observation.clone();
         gap.played[0].commands[0].events.remove(0);
         Chains::default().observe(&gap).expect_err("a missing event must fail");
-        let mut broken = look;
+        let mut broken = observation;
         broken.played[0].commands[0].events[0].event = Event::QueueClosed;
         Chains::default().observe(&broken).expect_err("a link to the wrong event must fail");
     }
 
     #[test]
     fn detects_wrong_event_sent_to_sink() {
-        let (stage, look) = played();
-        let events: Vec<_> = look.played.iter().flat_map(|played| played.events().cloned()).collect();
+        let (stage, observation) = played();
+        let events: Vec<_> = observation.played.iter().flat_map(|played| played.events().cloned()).collect();
         let sent = |record: &EventRecord| {
             let (group, next, record) = (stage.group(), record.sequence, record.clone());
-            Look { sent: vec![Sent { group, next, record }], ..Look::default() }
+            Observation { sent: vec![Sent { group, next, record }], ..Observation::default() }
         };
         let mut early = Chains::default();
         early.observe(&sent(&events[1])).expect("a delivery may precede the observed log");
-        early.clone().finish(&Look::default()).expect_err("a delivered event must be in the log");
-        early.observe(&look).expect("the log confirms the delivered event");
+        early.clone().finish(&Observation::default()).expect_err("a delivered event must be in the log");
+        early.observe(&observation).expect("the log confirms the delivered event");
         early.observe(&sent(&events[1])).expect("a duplicate delivery is allowed");
-        early.finish(&Look::default()).expect("every delivered event is in the log");
+        early.finish(&Observation::default()).expect("every delivered event is in the log");
         let mut other = events[1].clone();
         other.event = Event::QueueClosed;
         early.observe(&sent(&other)).expect_err("two events must not share a number");
@@ -174,22 +174,22 @@ mod tests {
 
     #[test]
     fn detects_divergent_replica_event() {
-        let (stage, mut look) = played();
-        look.replicas = stage.replicas(&[1]);
+        let (stage, mut observation) = played();
+        observation.replicas = stage.replicas(&[1]);
         let mut checker = Chains::default();
-        checker.observe(&look).expect("the unmodified history is valid");
-        checker.finish(&look).expect("the unmodified history is valid");
-        let mut events: Vec<_> = look.played.iter().flat_map(|played| played.events().cloned()).collect();
+        checker.observe(&observation).expect("the unmodified history is valid");
+        checker.finish(&observation).expect("the unmodified history is valid");
+        let mut events: Vec<_> = observation.played.iter().flat_map(|played| played.events().cloned()).collect();
         events[1].at.0 += 1;
         let puppet = |events| -> Rc<dyn super::super::replica::Replica> {
             Rc::new(StubReplica { events, ..StubReplica::default() })
         };
-        look.replicas.insert((2, stage.group()), puppet(events.clone()));
-        Chains::default().observe(&look).expect_err("a changed event time must fail");
+        observation.replicas.insert((2, stage.group()), puppet(events.clone()));
+        Chains::default().observe(&observation).expect_err("a changed event time must fail");
         events.truncate(1);
-        look.replicas.insert((2, stage.group()), puppet(events));
+        observation.replicas.insert((2, stage.group()), puppet(events));
         let mut checker = Chains::default();
-        checker.observe(&look).expect("a replica may lag during the run");
-        checker.finish(&look).expect_err("a replica must catch up by the end");
+        checker.observe(&observation).expect("a replica may lag during the run");
+        checker.finish(&observation).expect_err("a replica must catch up by the end");
     }
 }

@@ -1,9 +1,9 @@
 //! The `Checker` trait and shared helpers.
 
-use super::look::Look;
+use super::observation::Observation;
 use crate::history::Ask;
 use crate::moment::Moment;
-use crate::player::Told;
+use crate::player::CommandResult;
 use vestibule_engine::{
     Event, HoldId, HoldSeats, HoldWithLatestTicket, JoinWaitlist, MoneyView, OrderId, OrderPart, PlaceNamedOrder,
     RefundPasses, ReturnPasses, SeatChoice, SeatId, ShardCommand, ShowtimeId, TransactionKind, TransactionState,
@@ -16,7 +16,7 @@ pub trait Checker {
     fn name(&self) -> &'static str;
 
     /// Checks the world after a step. `Err` is the violation.
-    fn observe(&mut self, look: &Look) -> Result<(), String>;
+    fn observe(&mut self, observation: &Observation) -> Result<(), String>;
 
     /// Takes the coverage probes hit since the last call.
     fn take_moments(&mut self) -> Vec<Moment> {
@@ -25,14 +25,14 @@ pub trait Checker {
 
     /// Runs the final checks. All nodes are up and all replicas are equal by now, so anything still unresolved is an
     /// error.
-    fn finish(&mut self, _last: &Look) -> Result<(), String> {
+    fn finish(&mut self, _last: &Observation) -> Result<(), String> {
         Ok(())
     }
 }
 
 /// The holds that ended in this step because the organiser undid an early opening. Buyers are not notified.
-pub(super) fn undone(look: &Look) -> impl Iterator<Item = HoldId> {
-    let commands = look.played.iter().flat_map(|played| &played.commands);
+pub(super) fn undone(observation: &Observation) -> impl Iterator<Item = HoldId> {
+    let commands = observation.played.iter().flat_map(|played| &played.commands);
     let undoing = commands.filter(
         |reported| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::AwaitOpening(_))),
     );
@@ -52,13 +52,13 @@ pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<Vec<
             OrderPart::Area { .. } => Some((request.order, Some(Vec::new()))),
             OrderPart::Amount(_) => None,
         },
-        ShardCommand::ReturnPasses(ReturnPasses { order, spots, .. })
-        | ShardCommand::RefundPasses(RefundPasses { order, spots, .. }) => {
-            Some((*order, Some(spots.iter().filter_map(|spot| spot.as_seat()).collect())))
+        ShardCommand::ReturnPasses(ReturnPasses { order, spots: line_ids, .. })
+        | ShardCommand::RefundPasses(RefundPasses { order, spots: line_ids, .. }) => {
+            Some((*order, Some(line_ids.iter().filter_map(|line_id| line_id.as_seat()).collect())))
         }
         ShardCommand::VoidSale(request) => Some((request.order, None)),
         ShardCommand::ExchangeSeats(request) => {
-            let seats = request.exchange.spots.iter().filter_map(|spot| spot.as_seat());
+            let seats = request.exchange.spots.iter().filter_map(|line_id| line_id.as_seat());
             Some((request.exchange.order, Some(seats.collect())))
         }
         _ => None,
@@ -96,7 +96,7 @@ pub(super) fn ordered_hold(command: &ShardCommand) -> Option<(HoldId, UserId)> {
 }
 
 /// The shard command, if it succeeded and is not a retry.
-pub(super) fn accepted_command(reported: &Told) -> Option<&ShardCommand> {
+pub(super) fn accepted_command(reported: &CommandResult) -> Option<&ShardCommand> {
     match &reported.ask {
         Ask::Shard(command) if reported.reply.result.is_ok() && !reported.reply.replayed => Some(command),
         _ => None,

@@ -1,7 +1,7 @@
 //! Whatever happens to the cluster, gateways keep the HTTP contract: no internal error (500), no malformed body, no
 //! unknown id or seat, and no refusal of a legitimate request.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::visits::{Event, HttpAction, Said};
 
 /// Checks that gateways keep the HTTP contract whatever happens to the cluster.
@@ -39,8 +39,8 @@ impl Checker for Contract {
         "contract"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for event in &look.visits {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for event in &observation.visits {
             let Event::Ended { visit, said, .. } = event else { continue };
             let asked = || format!("visit @{} ({:?})", visit.number, visit.deed);
             match said {

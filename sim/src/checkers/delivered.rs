@@ -5,9 +5,9 @@
 //! messages instead, marked by a `part` number. Substitutes are built from the current orders, so they are unordered
 //! and not in the log.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::history::Ask;
-use crate::player::Told;
+use crate::player::CommandResult;
 use crate::post::{Arrival, SINK, lanes_of};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -37,7 +37,7 @@ struct Group {
 }
 
 impl Group {
-    fn follow(&mut self, reported: &Told) {
+    fn follow(&mut self, reported: &CommandResult) {
         let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return };
         match (&**command, outcome) {
             (ShardCommand::LeaseSink(request), Outcome::Leased { lease }) if request.sink == SINK => {
@@ -108,13 +108,13 @@ impl Checker for Delivered {
         "delivered"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for played in &look.played {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for played in &observation.played {
             let group = self.groups.entry(played.group).or_default();
             group.log.extend(played.events().map(|record| (record.sequence, record.clone())));
             played.commands.iter().for_each(|reported| group.follow(reported));
         }
-        for arrival in &look.arrivals {
+        for arrival in &observation.arrivals {
             let (group, meant) = (arrival.group, (arrival.group, arrival.parcel.id()));
             if let Some(other) = self.ids.insert(arrival.id.clone(), meant).filter(|other| *other != meant) {
                 return Err(format!("two events have the id {}: {other:?} and {meant:?}", arrival.id));
@@ -124,7 +124,7 @@ impl Checker for Delivered {
         Ok(())
     }
 
-    fn finish(&mut self, _last: &Look) -> Result<(), String> {
+    fn finish(&mut self, _last: &Observation) -> Result<(), String> {
         self.groups.iter().try_for_each(|(id, group)| group.finish().map_err(|what| format!("{id}: {what}")))
     }
 }
@@ -138,13 +138,14 @@ mod tests {
     /// Applies `change` to a complete, ordered list of deliveries, and runs the checker.
     fn check_deliveries(change: impl Fn(&mut Vec<Arrival>)) -> Result<(), String> {
         let mut stage = Stage::without_queue();
-        let looks = [
+        let observations = [
             stage.open(),
             stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })),
             stage.run(ShardCommand::LeaseSink(LeaseSink { sink: SINK.to_owned(), owner: 1, seconds: 15 })),
         ];
         let mut arrivals = Vec::new();
-        for record in looks.iter().flat_map(|look| &look.played).flat_map(|played| played.events()) {
+        for record in observations.iter().flat_map(|observation| &observation.played).flat_map(|played| played.events())
+        {
             let (group, id, message) =
                 (stage.group(), record.sequence.to_string(), OutboxMessage { record: record.clone(), part: 0 });
             arrivals.extend(lanes_of(record).map(|lane| Arrival {
@@ -157,8 +158,11 @@ mod tests {
         arrivals.sort_by_key(|arrival| arrival.lane);
         change(&mut arrivals);
         let mut checker = Delivered::default();
-        looks.iter().chain([&Look { arrivals, ..Look::default() }]).try_for_each(|look| checker.observe(look))?;
-        checker.finish(&Look::default())
+        observations
+            .iter()
+            .chain([&Observation { arrivals, ..Observation::default() }])
+            .try_for_each(|observation| checker.observe(observation))?;
+        checker.finish(&Observation::default())
     }
 
     #[test]

@@ -5,7 +5,7 @@
 //! From level 2, a draw that uses public randomness publishes its entrants and root before the randomness is known.
 //! Values published by the log or a gateway never change.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::history::Ask;
 use crate::player::Played;
 use crate::visits::{Event as Step, HttpAction, Said};
@@ -277,16 +277,16 @@ impl Checker for Draw {
         "draw"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        look.played.iter().try_for_each(|played| self.entry(played))?;
-        look.visits.iter().try_for_each(|step| match step {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        observation.played.iter().try_for_each(|played| self.entry(played))?;
+        observation.visits.iter().try_for_each(|step| match step {
             Step::Ended { visit, said, .. } => check_visit(&mut self.lines, &visit.deed, visit.user, said)
                 .map_err(|what| format!("visit @{}: {what}", visit.number)),
             Step::Began(_) | Step::Charged(_) | Step::Refunded(_) => Ok(()),
         })
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for (&showtime, line) in &self.lines {
             let Some(bundle) = &line.bundle else { continue };
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == showtime.group()) {
@@ -321,28 +321,28 @@ mod tests {
         BeaconPlan, JoinQueue, OpenQueue, RaiseLevel, RecordBeacon, Sale, SalePatch, TicketId, Timestamp, UpdateSale,
     };
 
-    fn drawn() -> (Stage, Look) {
+    fn drawn() -> (Stage, Observation) {
         let mut stage = Stage::new(Sale { method: Method::Draw, prequeue_at: Some(Timestamp(1)), ..Sale::default() });
         let showtime = stage.showtime();
-        let mut looks = vec![stage.create(), stage.tick(1)];
+        let mut observations = vec![stage.create(), stage.tick(1)];
         for user in (1..=11).map(UserId) {
-            looks.push(stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user })));
+            observations.push(stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user })));
         }
-        looks.push(stage.run(ShardCommand::OpenQueue(OpenQueue { showtime })));
-        let look = joined(looks);
-        (stage, look)
+        observations.push(stage.run(ShardCommand::OpenQueue(OpenQueue { showtime })));
+        let observation = joined(observations);
+        (stage, observation)
     }
 
     fn check(change: impl FnOnce(&mut DrawBundle)) -> Result<(), String> {
-        let (_, mut look) = drawn();
-        let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
+        let (_, mut observation) = drawn();
+        let commands = observation.played.iter_mut().flat_map(|played| &mut played.commands);
         let mut events = commands.flat_map(|reported| &mut reported.events);
         let found = events.find_map(|record| match &mut record.event {
             Event::DrawPublished(bundle) => Some(bundle),
             _ => None,
         });
         change(found.expect("the fixture has a draw"));
-        Draw::default().observe(&look)
+        Draw::default().observe(&observation)
     }
 
     #[test]
@@ -356,44 +356,47 @@ mod tests {
     }
 
     /// Eleven users enter a draw, and two more join while it waits for public randomness.
-    fn awaited() -> Look {
+    fn awaited() -> Observation {
         let beacon = Some(BeaconPlan { source: "a public beacon".to_owned(), round: 7 });
         let (prequeue_at, opens_at) = (Some(Timestamp(1)), Some(Timestamp(1_000_000)));
         let mut stage = Stage::new(Sale { method: Method::Draw, prequeue_at, opens_at, beacon, ..Sale::default() });
         let showtime = stage.showtime();
         let raise = ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 });
-        let mut looks = vec![stage.run(raise), stage.create(), stage.tick(1)];
+        let mut observations = vec![stage.run(raise), stage.create(), stage.tick(1)];
         let join = |user| ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user) });
-        looks.extend((1..=11).map(|user| stage.run(join(user))));
-        looks.push(stage.run(ShardCommand::OpenQueue(OpenQueue { showtime })));
-        looks.extend((12..=13).map(|user| stage.run(join(user))));
+        observations.extend((1..=11).map(|user| stage.run(join(user))));
+        observations.push(stage.run(ShardCommand::OpenQueue(OpenQueue { showtime })));
+        observations.extend((12..=13).map(|user| stage.run(join(user))));
         let beacon = RecordBeacon { showtime, round: 7, randomness: vec![1, 2, 3] };
-        looks.push(stage.run(ShardCommand::RecordBeacon(beacon)));
-        joined(looks)
+        observations.push(stage.run(ShardCommand::RecordBeacon(beacon)));
+        joined(observations)
     }
 
     #[test]
     fn entrants_that_change_once_they_are_public_are_noticed() {
         let check = |change: fn(&mut Entrants)| {
-            let mut look = awaited();
-            for record in
-                look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|reported| &mut reported.events)
+            let mut observation = awaited();
+            for record in observation
+                .played
+                .iter_mut()
+                .flat_map(|played| &mut played.commands)
+                .flat_map(|reported| &mut reported.events)
             {
                 if let Event::EntrantsFixed(entrants) = &mut record.event {
                     change(entrants);
                 }
             }
-            Draw::default().observe(&look)
+            Draw::default().observe(&observation)
         };
         check(|_| {}).expect("the unmodified history is valid");
         check(|entrants| entrants.count -= 1).expect_err("a wrong entrant count must fail");
         check(|entrants| entrants.merkle_root[0] ^= 1).expect_err("a wrong root must fail");
 
-        let mut look = awaited();
-        for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
+        let mut observation = awaited();
+        for reported in observation.played.iter_mut().flat_map(|played| &mut played.commands) {
             reported.events.retain(|record| !matches!(record.event, Event::EntrantsFixed(_)));
         }
-        Draw::default().observe(&look).expect_err("entrants must be published before the randomness");
+        Draw::default().observe(&observation).expect_err("entrants must be published before the randomness");
     }
 
     #[test]
@@ -401,18 +404,18 @@ mod tests {
         let opened = |method: Method, patched: Option<Method>| {
             let mut stage = Stage::new(Sale { method, prequeue_at: Some(Timestamp(1)), ..Sale::default() });
             let showtime = stage.showtime();
-            let mut looks = vec![stage.create()];
+            let mut observations = vec![stage.create()];
             if let Some(method) = patched {
                 let patch = SalePatch { method: Some(method), ..SalePatch::default() };
-                looks.push(stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch })));
+                observations.push(stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch })));
             }
-            looks.push(stage.run(ShardCommand::OpenQueue(OpenQueue { showtime })));
-            let mut look = joined(looks);
-            Draw::default().observe(&look).expect("the unmodified history is valid");
-            for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
+            observations.push(stage.run(ShardCommand::OpenQueue(OpenQueue { showtime })));
+            let mut observation = joined(observations);
+            Draw::default().observe(&observation).expect("the unmodified history is valid");
+            for reported in observation.played.iter_mut().flat_map(|played| &mut played.commands) {
                 reported.events.retain(|record| !matches!(record.event, Event::DrawPublished(_)));
             }
-            Draw::default().observe(&look)
+            Draw::default().observe(&observation)
         };
         opened(Method::Fifo, None).expect("a FIFO queue needs no draw");
         opened(Method::Draw, None).expect_err("a draw queue must not open undrawn");
@@ -422,10 +425,10 @@ mod tests {
 
     #[test]
     fn a_receipt_that_does_not_verify_is_noticed() {
-        let (stage, look) = drawn();
+        let (stage, observation) = drawn();
         let mut checker = Draw::default();
-        checker.observe(&look).expect("the unmodified history is valid");
-        let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        checker.observe(&observation).expect("the unmodified history is valid");
+        let mut last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect("every receipt verifies");
         let line = &checker.lines[&stage.showtime()];
         let query = ShardQuery::Receipt { showtime: stage.showtime(), number: TicketNumber(5) };
@@ -447,7 +450,7 @@ mod tests {
     }
     #[test]
     fn detects_wrong_draw_from_gateway() {
-        let (stage, look) = drawn();
+        let (stage, observation) = drawn();
         let (showtime, replica) = (stage.showtime(), stage.replicas(&[1]).remove(&(1, stage.group())).expect("node 1"));
         let query = ShardQuery::Receipt { showtime, number: TicketNumber(5) };
         let Ok(ShardAnswer::Receipt(Some(receipt))) = replica.ask(&query) else { unreachable!("it has one") };
@@ -456,7 +459,7 @@ mod tests {
         };
         let bundle = draw.bundle.expect("the line is open");
         let shown = |user, action, said| {
-            Draw::default().observe(&joined([look.clone(), visited(&[(Some(UserId(user)), action, said)])]))
+            Draw::default().observe(&joined([observation.clone(), visited(&[(Some(UserId(user)), action, said)])]))
         };
         let draw = |bundle: &DrawBundle| {
             let entrants = Entrants { count: bundle.entrants, merkle_root: bundle.merkle_root };

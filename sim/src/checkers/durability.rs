@@ -3,7 +3,7 @@
 //! and directory records. A call with an unknown outcome guarantees nothing, and data that it may have overwritten is
 //! not checked.
 
-use super::{Checker, Look, joined_waitlist, taken_back};
+use super::{Checker, Observation, joined_waitlist, taken_back};
 use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
@@ -205,8 +205,8 @@ impl Checker for Durability {
         "durability"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for happening in &look.happenings {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for happening in &observation.happenings {
             match happening {
                 Happening::Called(call) => self.record_call(call),
                 Happening::Answered { call, answer: Answer::Reply(reply, _), .. } => {
@@ -217,7 +217,7 @@ impl Checker for Durability {
                 Happening::Answered { .. } => {}
             }
         }
-        for reported in look.played.iter().flat_map(|played| &played.commands) {
+        for reported in observation.played.iter().flat_map(|played| &played.commands) {
             let command = match &reported.ask {
                 Ask::Shard(command) => command,
                 Ask::Directory(command) => {
@@ -253,7 +253,7 @@ impl Checker for Durability {
                 self.ended.insert(order.hold);
             }
         }
-        for record in look.played.iter().flat_map(|played| played.events()) {
+        for record in observation.played.iter().flat_map(|played| played.events()) {
             if let Event::HoldReleased { hold, .. } | Event::HoldExpired { hold, .. } = &record.event {
                 self.ended.insert(*hold);
             }
@@ -265,7 +265,8 @@ impl Checker for Durability {
                     self.taken_at_counter.extend(places.seats.iter().map(|&seat| (showtime, seat)));
                 }
                 Event::SeatsExchanged { added, .. } => {
-                    self.taken_at_counter.extend(added.iter().filter_map(|spot| Some((showtime, spot.as_seat()?))));
+                    self.taken_at_counter
+                        .extend(added.iter().filter_map(|line_id| Some((showtime, line_id.as_seat()?))));
                 }
                 Event::SeatsBlocked { seats, .. } => {
                     seats.iter().for_each(|&seat| _ = self.taken_at_counter.remove(&(showtime, seat)));
@@ -282,7 +283,7 @@ impl Checker for Durability {
         Ok(())
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for ((node, group), replica) in &last.replicas {
             let said = |what: String| format!("node {node}: {what}");
             for (&id, &user) in self.holds.iter().filter(|(id, _)| id.group() == *group) {
@@ -369,7 +370,7 @@ mod tests {
     fn ends_with(stage: &Stage, checker: &mut Durability, answer: ShardAnswer) -> Result<(), String> {
         let puppet: Rc<dyn super::super::replica::Replica> =
             Rc::new(StubReplica { answer: Some(answer), ..StubReplica::default() });
-        checker.finish(&Look { replicas: [((1, stage.group()), puppet)].into(), ..Look::default() })
+        checker.finish(&Observation { replicas: [((1, stage.group()), puppet)].into(), ..Observation::default() })
     }
 
     #[test]
@@ -377,7 +378,9 @@ mod tests {
         let mut stage = Stage::without_queue();
         let mut checker = Durability::default();
         checker.observe(&joined([stage.open(), stage.hold(ANN, &[SeatId(4)])])).expect("the history is valid");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the hold is active");
+        checker
+            .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
+            .expect("the hold is active");
         ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Gone)).expect_err("the hold must be active");
         checker.observe(&stage.tick(400_000)).expect("a hold may expire");
         ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Gone)).expect("an expired hold may be gone");
@@ -388,12 +391,14 @@ mod tests {
     fn a_lost_order_or_payment_is_noticed() {
         let mut stage = Stage::without_queue();
         let mut checker = Durability::default();
-        let looks = [stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
-        checker.observe(&joined(looks)).expect("the unmodified history is valid");
+        let observations = [stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
+        checker.observe(&joined(observations)).expect("the unmodified history is valid");
         let id = OrderId::new(stage.group(), 1);
         let placed = stage.replicas(&[1])[&(1, stage.group())].ask(&ShardQuery::Order(id)).expect("the query succeeds");
         checker.observe(&stage.pay(1, 5, 2_500)).expect("the unmodified history is valid");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the order is intact");
+        checker
+            .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
+            .expect("the order is intact");
         let ShardAnswer::Order(Some(mut order)) = placed else { unreachable!("it was placed") };
         checker.check_order(id, ANN, &ShardAnswer::Order(None)).expect_err("a lost order must fail");
         checker.check_order(id, ANN, &ShardAnswer::Order(Some(order.clone()))).expect_err("the order must complete");
@@ -406,9 +411,11 @@ mod tests {
         let mut stage = Stage::new(Sale::default());
         let mut checker = Durability::default();
         let showtime = stage.showtime();
-        let looks = [stage.open(), stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user: ANN }))];
-        checker.observe(&joined(looks)).expect("the unmodified history is valid");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the ticket exists");
+        let observations = [stage.open(), stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user: ANN }))];
+        checker.observe(&joined(observations)).expect("the unmodified history is valid");
+        checker
+            .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
+            .expect("the ticket exists");
         ends_with(&stage, &mut checker, ShardAnswer::Ticket(None)).expect_err("a lost ticket must fail");
     }
 
@@ -419,11 +426,11 @@ mod tests {
         let showtime = stage.showtime();
         let request = JoinWaitlist { showtime, user: ANN, quantity: 1, category: None, together: false };
         let join = ShardCommand::JoinWaitlist(request);
-        let mut looks = vec![stage.open(), stage.fill_areas()];
-        looks.extend((0..60).map(|seat| stage.hold(UserId(u128::from(seat) + 100), &[SeatId(seat)])));
-        looks.push(stage.run(join));
-        checker.observe(&joined(looks)).expect("the unmodified history is valid");
-        let blank = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        let mut observations = vec![stage.open(), stage.fill_areas()];
+        observations.extend((0..60).map(|seat| stage.hold(UserId(u128::from(seat) + 100), &[SeatId(seat)])));
+        observations.push(stage.run(join));
+        checker.observe(&joined(observations)).expect("the unmodified history is valid");
+        let blank = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&blank).expect("the waitlist entry exists");
         checker.holds.clear();
         ends_with(&stage, &mut checker, ShardAnswer::Waitlist(None)).expect_err("a lost waitlist entry must fail");
@@ -446,7 +453,9 @@ mod tests {
         let free = request(&stage, &ShardQuery::Seats(showtime));
         let block = BlockSeats { showtime, seats: seats.clone(), reason, channel: None };
         checker.observe(&stage.run(ShardCommand::BlockSeats(block))).expect("the unmodified history is valid");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the seat is blocked");
+        checker
+            .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
+            .expect("the seat is blocked");
         ends_with(&stage, &mut checker, free.clone()).expect_err("the seat must stay blocked");
         let mut unblocked = stage.run(ShardCommand::UnblockSeats(UnblockSeats { showtime, seats }));
         unblocked.happenings.truncate(1);
@@ -458,7 +467,9 @@ mod tests {
         checker
             .observe(&stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch })))
             .expect("the history is valid");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the update is stored");
+        checker
+            .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
+            .expect("the update is stored");
         ends_with(&stage, &mut checker, before).expect_err("a lost sale update must fail");
     }
 
@@ -470,7 +481,8 @@ mod tests {
         let mut end = |knows| {
             let puppet: Rc<dyn super::super::replica::Replica> =
                 Rc::new(StubReplica { has_record: knows, ..StubReplica::default() });
-            checker.finish(&Look { replicas: [((1, GroupId::DIRECTORY), puppet)].into(), ..Look::default() })
+            checker
+                .finish(&Observation { replicas: [((1, GroupId::DIRECTORY), puppet)].into(), ..Observation::default() })
         };
         end(true).expect("the directory has the record");
         end(false).expect_err("a lost directory record must fail");

@@ -4,7 +4,7 @@
 //! one with a lower number. So a term may have two leaders, one after the other. But once an entry of the later one was
 //! applied, no entry of the earlier one is accepted after it.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 use vestibule_raft::wal::LogPosition;
@@ -21,8 +21,8 @@ impl Checker for Elections {
         "elections"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for (&node, now) in &look.nodes {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for (&node, now) in &observation.nodes {
             for (&group, view) in now.groups.iter().filter(|(_, view)| view.is_leader) {
                 let Some(applied) = self.applied.get(&group) else { continue };
                 let led_before = (applied.term, applied.node) < (view.term, node);
@@ -35,7 +35,7 @@ impl Checker for Elections {
                 }
             }
         }
-        for entry in &look.applied {
+        for entry in &observation.applied {
             let applied = self.applied.entry(entry.group).or_insert(entry.position);
             if entry.position.index > applied.index {
                 if (entry.position.term, entry.position.node) < (applied.term, applied.node) {
@@ -53,7 +53,7 @@ impl Checker for Elections {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{AppliedEntry, NodeLook};
+    use super::super::{AppliedEntry, NodeObservation};
     use super::*;
     use vestibule_raft::node::inspect::GroupView;
     use vestibule_raft::types::NodeId;
@@ -61,7 +61,7 @@ mod tests {
 
     const GROUP: GroupId = GroupId(1);
 
-    fn leading(node: NodeId, term: u64, last: u64) -> Look {
+    fn leading(node: NodeId, term: u64, last: u64) -> Observation {
         let view = GroupView {
             term,
             is_leader: true,
@@ -73,8 +73,8 @@ mod tests {
             matched: std::collections::BTreeMap::new(),
         };
         let last = [(GROUP, LogPosition { term: 1, node: 1, index: last })].into();
-        let now = NodeLook { life: 1, groups: [(GROUP, view)].into(), last, ..NodeLook::default() };
-        Look { nodes: [(node, now)].into(), ..Look::default() }
+        let now = NodeObservation { life: 1, groups: [(GROUP, view)].into(), last, ..NodeObservation::default() };
+        Observation { nodes: [(node, now)].into(), ..Observation::default() }
     }
 
     #[test]
@@ -82,12 +82,13 @@ mod tests {
         let accepted = |term, node, index| {
             let position = LogPosition { term, node, index };
             let applied = vec![AppliedEntry { node: 1, group: GROUP, position, body: EntryBody::Blank }];
-            Look { applied, ..Look::default() }
+            Observation { applied, ..Observation::default() }
         };
         let mut checker = Elections::default();
-        for look in [accepted(3, 1, 10), accepted(3, 2, 11), accepted(3, 1, 10), accepted(3, 2, 12), accepted(4, 1, 13)]
+        for observation in
+            [accepted(3, 1, 10), accepted(3, 2, 11), accepted(3, 1, 10), accepted(3, 2, 12), accepted(4, 1, 13)]
         {
-            checker.observe(&look).expect("a term may have successive leaders");
+            checker.observe(&observation).expect("a term may have successive leaders");
         }
         checker.observe(&accepted(3, 2, 14)).expect_err("a superseded leader must not commit entries");
     }
@@ -97,7 +98,7 @@ mod tests {
         let mut checker = Elections::default();
         let position = LogPosition { term: 3, node: 1, index: 10 };
         let applied = vec![AppliedEntry { node: 1, group: GROUP, position, body: EntryBody::Blank }];
-        checker.observe(&Look { applied, ..Look::default() }).expect("an entry is applied");
+        checker.observe(&Observation { applied, ..Observation::default() }).expect("an entry is applied");
         checker.observe(&leading(1, 4, 10)).expect("the leader has the applied entry");
         checker.observe(&leading(2, 5, 9)).expect_err("a leader must have every applied entry");
         checker.observe(&leading(2, 3, 9)).expect_err("a later leader of the same term needs the entry too");

@@ -4,12 +4,14 @@
 //! In the simulator, such a sale has no orders and its limit never changes.
 
 use super::sessions::identity_command;
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::history::Ask;
 use crate::moment::Moment;
-use crate::player::Told;
+use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_engine::{Denial, Event, EventRecord, HoldId, PeopleCommand, Refusal, ShardCommand, ShowtimeId, UserId};
+use vestibule_engine::{
+    Denial, Event, EventRecord, HoldId, IdentityCommand, Refusal, ShardCommand, ShowtimeId, UserId,
+};
 
 /// Checks that an account and its merged guests share one queue position and seat limit in a sale by invitation.
 #[derive(Default)]
@@ -91,7 +93,7 @@ impl Families {
         sale.event(&record.event, self.limits[&id]).map_err(|what| format!("{id}: {what}"))
     }
 
-    fn command(&mut self, reported: &Told) -> Result<(), String> {
+    fn command(&mut self, reported: &CommandResult) -> Result<(), String> {
         if let Ask::Shard(command) = &reported.ask
             && let ShardCommand::CreateShowtime(request) = &**command
         {
@@ -113,8 +115,8 @@ impl Families {
         let done =
             identity_command(&reported.ask).filter(|_| reported.reply.result.is_ok() && !reported.reply.replayed);
         match done {
-            Some(PeopleCommand::SetGate(id, _)) => _ = self.sales.entry(*id).or_default(),
-            Some(PeopleCommand::Qualify { showtime, user, credentials, .. }) => {
+            Some(IdentityCommand::SetGate(id, _)) => _ = self.sales.entry(*id).or_default(),
+            Some(IdentityCommand::Qualify { showtime, user, credentials, .. }) => {
                 if let Some(sale) = self.sales.get_mut(showtime).filter(|sale| !sale.has_passed(*user))
                     && let Some(other) = credentials.code.and_then(|code| sale.codes.insert(code, *user))
                 {
@@ -124,7 +126,7 @@ impl Families {
             _ => {}
         }
         reported.events.iter().try_for_each(|record| self.event(record))?;
-        let Some(PeopleCommand::Adopt { former, heir, showtimes }) = done else { return Ok(()) };
+        let Some(IdentityCommand::Adopt { former, heir, showtimes }) = done else { return Ok(()) };
         for (id, sale) in self.sales.iter_mut().filter(|(id, _)| showtimes.contains(id)) {
             sale.merged_into.entry(*former).or_insert(*heir);
             let places = sale.places(*heir);
@@ -141,8 +143,8 @@ impl Checker for Families {
         "families"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        look.played.iter().try_for_each(|played| {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        observation.played.iter().try_for_each(|played| {
             played.due.iter().try_for_each(|record| self.event(record))?;
             played.commands.iter().try_for_each(|reported| self.command(reported))
         })
@@ -159,22 +161,29 @@ mod tests {
     use super::*;
     use vestibule_engine::{Credentials, Gate, SeatId};
 
-    fn people(stage: &mut Stage, command: PeopleCommand) -> Look {
+    fn people(stage: &mut Stage, command: IdentityCommand) -> Observation {
         stage.run(ShardCommand::People(Box::new(command)))
     }
 
     /// Imitates a faulty engine: the gate requires nothing, and the merge is not applied.
-    fn check(mut stage: Stage, is_adopted: bool, code: u128, act: fn(&mut Stage, u128) -> Look) -> Result<(), String> {
+    fn check(
+        mut stage: Stage,
+        is_adopted: bool,
+        code: u128,
+        act: fn(&mut Stage, u128) -> Observation,
+    ) -> Result<(), String> {
         let showtime = stage.showtime();
-        let mut looks = vec![stage.open(), people(&mut stage, PeopleCommand::SetGate(showtime, Gate::default()))];
+        let mut observations =
+            vec![stage.open(), people(&mut stage, IdentityCommand::SetGate(showtime, Gate::default()))];
         for (user, code) in [(UserId(1), 1), (UserId(2), code)] {
             let credentials = Credentials { code: Some(code), ..Credentials::default() };
-            looks.push(people(&mut stage, PeopleCommand::Qualify { showtime, user, credentials, joins: false }));
+            observations
+                .push(people(&mut stage, IdentityCommand::Qualify { showtime, user, credentials, joins: false }));
         }
-        let adopt = PeopleCommand::Adopt { former: UserId(1), heir: UserId(2), showtimes: vec![showtime] };
-        looks.extend(is_adopted.then(|| people(&mut Stage::without_queue(), adopt)));
-        looks.extend([act(&mut stage, 1), act(&mut stage, 2)]);
-        Families::default().observe(&joined(looks))
+        let adopt = IdentityCommand::Adopt { former: UserId(1), heir: UserId(2), showtimes: vec![showtime] };
+        observations.extend(is_adopted.then(|| people(&mut Stage::without_queue(), adopt)));
+        observations.extend([act(&mut stage, 1), act(&mut stage, 2)]);
+        Families::default().observe(&joined(observations))
     }
 
     #[test]

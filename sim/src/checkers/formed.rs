@@ -1,9 +1,9 @@
 //! A new group is assigned showtimes only once it is formed, meaning that it has a leader and an agreed level.
 //! Otherwise, as the emptiest group, it would get the next showtime, whose organiser and buyers might wait forever.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::history::Ask;
-use crate::player::Told;
+use crate::player::CommandResult;
 use std::collections::BTreeSet;
 use vestibule_engine::{DirectoryCommand, GroupId, Outcome, ShardCommand};
 
@@ -16,19 +16,19 @@ pub struct Formed {
     formed: BTreeSet<GroupId>,
 }
 
-fn granted(look: &Look) -> impl Iterator<Item = (GroupId, &Told)> {
+fn granted(observation: &Observation) -> impl Iterator<Item = (GroupId, &CommandResult)> {
     let commands =
-        look.played.iter().flat_map(|played| played.commands.iter().map(|reported| (played.group, reported)));
+        observation.played.iter().flat_map(|played| played.commands.iter().map(|reported| (played.group, reported)));
     commands.filter(|(_, reported)| reported.reply.result.is_ok())
 }
 
-fn of_directory(reported: &Told) -> Option<&DirectoryCommand> {
+fn of_directory(reported: &CommandResult) -> Option<&DirectoryCommand> {
     if let Ask::Directory(command) = &reported.ask { Some(command) } else { None }
 }
 
 /// The target group counts set in this step.
-pub(crate) fn planned(look: &Look) -> impl Iterator<Item = u32> {
-    granted(look).filter_map(|(_, reported)| match of_directory(reported)? {
+pub(crate) fn planned(observation: &Observation) -> impl Iterator<Item = u32> {
+    granted(observation).filter_map(|(_, reported)| match of_directory(reported)? {
         DirectoryCommand::PlanGroups(request) => Some(request.count),
         _ => None,
     })
@@ -45,10 +45,10 @@ impl Checker for Formed {
         "formed"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        let is_raise = |reported: &Told| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::RaiseLevel(_)));
-        self.formed.extend(granted(look).filter(|(_, reported)| is_raise(reported)).map(|(group, _)| group));
-        for (_, reported) in granted(look) {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        let is_raise = |reported: &CommandResult| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::RaiseLevel(_)));
+        self.formed.extend(granted(observation).filter(|(_, reported)| is_raise(reported)).map(|(group, _)| group));
+        for (_, reported) in granted(observation) {
             match (of_directory(reported), &reported.reply.result) {
                 (Some(DirectoryCommand::SetGroups(request)), _) if self.founded == 0 => self.founded = request.count,
                 (Some(DirectoryCommand::SetGroups(request)), _) => {
@@ -73,11 +73,11 @@ mod tests {
     use vestibule_engine::{LEVEL_MAX, RaiseLevel, SetGroups};
 
     /// A snapshot in which the directory has activated `count` groups.
-    fn counted(stage: &mut Stage, count: u32) -> Look {
-        let mut look = stage.run(ShardCommand::Tick);
+    fn counted(stage: &mut Stage, count: u32) -> Observation {
+        let mut observation = stage.run(ShardCommand::Tick);
         let command = DirectoryCommand::SetGroups(SetGroups { expected_version: None, count });
-        look.played[0].commands[0].ask = Ask::Directory(Box::new(command));
-        look
+        observation.played[0].commands[0].ask = Ask::Directory(Box::new(command));
+        observation
     }
 
     #[test]

@@ -4,9 +4,9 @@
 //! the places of its hold.
 
 use super::outages::{DeadlineShift, check_end};
-use super::{Checker, Look, ordered_hold, taken_back};
+use super::{Checker, Observation, ordered_hold, taken_back};
 use crate::history::Ask;
-use crate::player::{Played, Told};
+use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     AreaId, CounterPayment, Event, EventRecord, GroupId, HoldId, Level, OrderId, Places, SeatId, ShardAnswer,
@@ -89,7 +89,7 @@ pub struct Inventory {
 }
 
 /// The user who sent a command, if the command names one.
-fn requesting_user(reported: Option<&Told>) -> Option<UserId> {
+fn requesting_user(reported: Option<&CommandResult>) -> Option<UserId> {
     let Ask::Shard(command) = &reported?.ask else { return None };
     match &**command {
         ShardCommand::HoldSeats(request) => Some(request.user),
@@ -121,7 +121,7 @@ fn exchanged(places: &Places, added: &Places, removed: &Places) -> Places {
 }
 
 /// The shard command that caused an event, if one did.
-fn command_of(reported: Option<&Told>) -> Option<&ShardCommand> {
+fn command_of(reported: Option<&CommandResult>) -> Option<&ShardCommand> {
     match &reported?.ask {
         Ask::Shard(command) => Some(command),
         _ => None,
@@ -148,7 +148,7 @@ impl Inventory {
     }
 
     /// Records the changes that a command makes before its events.
-    pub(super) fn begin(&mut self, group: GroupId, reported: &Told) {
+    pub(super) fn begin(&mut self, group: GroupId, reported: &CommandResult) {
         let Ask::Shard(command) = &reported.ask else { return };
         match &**command {
             ShardCommand::CreateShowtime(request)
@@ -231,7 +231,7 @@ impl Inventory {
         &mut self,
         group: GroupId,
         record: &EventRecord,
-        reported: Option<&Told>,
+        reported: Option<&CommandResult>,
     ) -> Result<(), String> {
         if let Some(moved) = DeadlineShift::of(group, record) {
             for hold in self.holds.values_mut().filter(|hold| moved.concerns(hold.showtime)) {
@@ -243,7 +243,12 @@ impl Inventory {
         self.book(record, showtime, reported).map_err(said)
     }
 
-    fn book(&mut self, record: &EventRecord, showtime: ShowtimeId, reported: Option<&Told>) -> Result<(), String> {
+    fn book(
+        &mut self,
+        record: &EventRecord,
+        showtime: ShowtimeId,
+        reported: Option<&CommandResult>,
+    ) -> Result<(), String> {
         let is_called_off = self.venues.get(&showtime).is_some_and(|venue| venue.is_cancelled);
         let owned = |user: UserId| match requesting_user(reported).filter(|_| !is_called_off) {
             Some(asker) if asker != user => Err(format!("{asker} changed a hold or order that belongs to {user}")),
@@ -424,11 +429,11 @@ impl Checker for Inventory {
         "inventory"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        look.played.iter().try_for_each(|played| self.entry(played))
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        observation.played.iter().try_for_each(|played| self.entry(played))
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for (&showtime, venue) in &self.venues {
             let replicas = last.replicas.iter().filter(|((_, group), _)| *group == showtime.group());
             for ((node, _), replica) in replicas {
@@ -480,27 +485,28 @@ mod tests {
     const BOB: UserId = UserId(8);
 
     /// A purchase of seat 4 and its refund, and a hold on seat 5 that is released.
-    fn sale() -> (Stage, Look) {
+    fn sale() -> (Stage, Observation) {
         let mut stage = Stage::without_queue();
         let group = stage.group();
-        let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.hold(BOB, &[SeatId(5)])];
-        looks.push(stage.place(ANN, 1));
-        looks.push(stage.pay(1, 1, 2_500));
+        let mut observations = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.hold(BOB, &[SeatId(5)])];
+        observations.push(stage.place(ANN, 1));
+        observations.push(stage.pay(1, 1, 2_500));
         let (order, reason) = (OrderId::new(group, 1), String::new());
-        looks.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
+        observations.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
         let hold = HoldId::new(group, 2);
-        looks.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: BOB })));
-        looks.push(stage.hold(BOB, &[SeatId(6)]));
-        looks.push(stage.place(BOB, 3));
-        looks.push(stage.run(ShardCommand::CancelOrder(CancelOrder { order: OrderId::new(group, 2), user: BOB })));
-        let look = joined(looks);
-        (stage, look)
+        observations.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: BOB })));
+        observations.push(stage.hold(BOB, &[SeatId(6)]));
+        observations.push(stage.place(BOB, 3));
+        observations
+            .push(stage.run(ShardCommand::CancelOrder(CancelOrder { order: OrderId::new(group, 2), user: BOB })));
+        let observation = joined(observations);
+        (stage, observation)
     }
 
     fn check(change: impl FnOnce(&mut Vec<Played>)) -> Result<(), String> {
-        let (_, mut look) = sale();
-        change(&mut look.played);
-        Inventory::default().observe(&look)
+        let (_, mut observation) = sale();
+        change(&mut observation.played);
+        Inventory::default().observe(&observation)
     }
 
     /// The first event of this kind.
@@ -543,17 +549,17 @@ mod tests {
         let gallery = AreaId(1);
         let mut stage = Stage::without_queue();
         let group = stage.group();
-        let mut looks = vec![stage.open(), stage.hold_area(ANN, gallery, 3), stage.hold_area(BOB, gallery, 2)];
-        looks.push(stage.place(ANN, 1));
-        looks.push(stage.pay(1, 1, 3 * 2_700));
+        let mut observations = vec![stage.open(), stage.hold_area(ANN, gallery, 3), stage.hold_area(BOB, gallery, 2)];
+        observations.push(stage.place(ANN, 1));
+        observations.push(stage.pay(1, 1, 3 * 2_700));
         let (order, reason) = (OrderId::new(group, 1), String::new());
-        looks.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
-        looks.push(stage.hold_area(ANN, gallery, 1));
-        let look = joined(looks);
-        let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        observations.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
+        observations.push(stage.hold_area(ANN, gallery, 1));
+        let observation = joined(observations);
+        let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         let check = |kind: &str, quantity: u32| {
-            let mut look = look.clone();
-            let counted = match &mut event(&mut look.played, kind).event {
+            let mut observation = observation.clone();
+            let counted = match &mut event(&mut observation.played, kind).event {
                 Event::SeatsHeld { places, .. }
                 | Event::SeatsPurchased { places, .. }
                 | Event::SeatsReleased { places, .. } => places,
@@ -561,7 +567,7 @@ mod tests {
             };
             counted.areas = vec![(gallery, quantity)];
             let mut checker = Inventory::default();
-            checker.observe(&look)?;
+            checker.observe(&observation)?;
             checker.finish(&last)
         };
         let (held, released) = ("inventory.hold.created", "inventory.seats.released");
@@ -576,10 +582,10 @@ mod tests {
 
     #[test]
     fn detects_replica_seats_differing_from_log() {
-        let (mut stage, look) = sale();
+        let (mut stage, observation) = sale();
         let mut checker = Inventory::default();
-        checker.observe(&look).expect("the unmodified history is valid");
-        let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        checker.observe(&observation).expect("the unmodified history is valid");
+        let mut last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect("the replica matches the log");
         // Change the replica without passing the events to the checker.
         stage.hold(ANN, &[SeatId(9)]);

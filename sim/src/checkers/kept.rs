@@ -1,7 +1,7 @@
 //! Durability as seen over HTTP: every acknowledged hold, order and payment is unchanged on all replicas at the end, or
 //! the log records how it ended. Gateway internals are not checked.
 
-use super::{Checker, Look, taken_back};
+use super::{Checker, Observation, taken_back};
 use crate::history::Ask;
 use crate::visits::{Event, HoldSeen, HttpAction, OrderSeen, Said};
 use std::collections::{BTreeMap, BTreeSet};
@@ -116,14 +116,14 @@ impl Checker for Kept {
         "kept"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for event in &look.visits {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for event in &observation.visits {
             if let Event::Ended { visit, said, .. } = event {
                 let noted = self.record_response(&visit.deed, visit.user, said);
                 noted.map_err(|what| format!("visit @{}: {what}", visit.number))?;
             }
         }
-        for reported in look.played.iter().flat_map(|played| &played.commands) {
+        for reported in observation.played.iter().flat_map(|played| &played.commands) {
             if let Ask::Shard(command) = &reported.ask
                 && let Some((order, _)) = taken_back(command)
                 && reported.reply.result.is_ok()
@@ -136,7 +136,7 @@ impl Checker for Kept {
                 self.ended.insert(order.hold);
             }
         }
-        for record in look.played.iter().flat_map(|played| played.events()) {
+        for record in observation.played.iter().flat_map(|played| played.events()) {
             if let Fact::ShowtimeCanceled { .. } = record.event {
                 self.cancelled.extend(record.showtime);
             }
@@ -155,7 +155,7 @@ impl Checker for Kept {
         Ok(())
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         if let Some(hold) = self.released.difference(&self.given_up).next() {
             return Err(format!("the release of {hold} was acknowledged, but is not in the log"));
         }
@@ -200,39 +200,44 @@ mod tests {
         HoldSeen { hold, showtime, seats: vec![SeatId(4)], total: 2_500, expires_at: Timestamp(9) }
     }
 
-    fn check(stage: &Stage, looks: Vec<Look>, visits: &[(Option<UserId>, HttpAction, Said)]) -> Result<(), String> {
+    fn check(
+        stage: &Stage,
+        observations: Vec<Observation>,
+        visits: &[(Option<UserId>, HttpAction, Said)],
+    ) -> Result<(), String> {
         let mut checker = Kept::default();
-        checker.observe(&joined(looks.into_iter().chain([visited(visits)])))?;
-        checker.finish(&Look { replicas: stage.replicas(&[1, 2, 3]), ..Look::default() })
+        checker.observe(&joined(observations.into_iter().chain([visited(visits)])))?;
+        checker.finish(&Observation { replicas: stage.replicas(&[1, 2, 3]), ..Observation::default() })
     }
 
     #[test]
     fn detects_hold_differing_from_response() {
         let mut stage = Stage::without_queue();
-        let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)])];
+        let mut observations = vec![stage.open(), stage.hold(ANN, &[SeatId(4)])];
         let hold = seen(&stage, 1);
         let action = HttpAction::Hold(stage.showtime(), String::new());
         let reported = |user, hold: &HoldSeen| (Some(user), action.clone(), Said::Hold(hold.clone()));
         let mine = reported(ANN, &hold);
-        check(&stage, looks.clone(), std::slice::from_ref(&mine)).expect("the hold matches the replica");
-        check(&stage, looks.clone(), &[reported(BOB, &hold)]).expect_err("the hold's owner must match");
-        check(&stage, looks.clone(), &[reported(ANN, &seen(&stage, 2))]).expect_err("the hold must exist");
+        check(&stage, observations.clone(), std::slice::from_ref(&mine)).expect("the hold matches the replica");
+        check(&stage, observations.clone(), &[reported(BOB, &hold)]).expect_err("the hold's owner must match");
+        check(&stage, observations.clone(), &[reported(ANN, &seen(&stage, 2))]).expect_err("the hold must exist");
         let more = HoldSeen { seats: vec![SeatId(4), SeatId(5)], ..hold.clone() };
-        check(&stage, looks.clone(), &[reported(ANN, &more)]).expect_err("the hold's seats must match");
-        check(&stage, looks.clone(), &[mine.clone(), reported(ANN, &more)]).expect_err("a hold must not change");
+        check(&stage, observations.clone(), &[reported(ANN, &more)]).expect_err("the hold's seats must match");
+        check(&stage, observations.clone(), &[mine.clone(), reported(ANN, &more)]).expect_err("a hold must not change");
         let released = (Some(ANN), HttpAction::Release(hold.hold), Said::Done);
-        check(&stage, looks.clone(), &[mine.clone(), released.clone()]).expect_err("a released hold must be gone");
-        looks.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold: hold.hold, user: ANN })));
-        check(&stage, looks.clone(), &[mine.clone(), released]).expect("the log records the release");
-        looks.pop();
-        check(&stage, looks, &[mine]).expect_err("the log must record how a hold ended");
+        check(&stage, observations.clone(), &[mine.clone(), released.clone()])
+            .expect_err("a released hold must be gone");
+        observations.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold: hold.hold, user: ANN })));
+        check(&stage, observations.clone(), &[mine.clone(), released]).expect("the log records the release");
+        observations.pop();
+        check(&stage, observations, &[mine]).expect_err("the log must record how a hold ended");
     }
 
     #[test]
     fn detects_order_differing_from_response() {
         let mut stage = Stage::without_queue();
-        let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
-        looks.push(stage.pay(1, 44, 2_500));
+        let mut observations = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
+        observations.push(stage.pay(1, 44, 2_500));
         let (order, hold) = (OrderId::new(stage.group(), 1), HoldId::new(stage.group(), 1));
         let (showtime, seats) = (stage.showtime(), vec![SeatId(4)]);
         let paid = OrderSeen { order, hold, showtime, state: Seen::Completed, seats, total: 2_500 };
@@ -241,18 +246,21 @@ mod tests {
             (Some(ANN), action, Said::Payment(PaymentId(payment), status, order.clone()))
         };
         let ok = reported(44, PaymentStatus::Succeeded, &paid);
-        check(&stage, looks.clone(), std::slice::from_ref(&ok)).expect("the payment matches the replica");
-        check(&stage, looks.clone(), &[reported(45, PaymentStatus::Succeeded, &paid)]).expect_err("payment ids differ");
-        check(&stage, looks.clone(), &[reported(44, PaymentStatus::Failed, &paid)]).expect_err("statuses differ");
+        check(&stage, observations.clone(), std::slice::from_ref(&ok)).expect("the payment matches the replica");
+        check(&stage, observations.clone(), &[reported(45, PaymentStatus::Succeeded, &paid)])
+            .expect_err("payment ids differ");
+        check(&stage, observations.clone(), &[reported(44, PaymentStatus::Failed, &paid)])
+            .expect_err("statuses differ");
         let other = OrderSeen { order: OrderId::new(stage.group(), 2), ..paid.clone() };
-        check(&stage, looks.clone(), &[reported(44, PaymentStatus::Succeeded, &other)]).expect_err("the order is lost");
+        check(&stage, observations.clone(), &[reported(44, PaymentStatus::Succeeded, &other)])
+            .expect_err("the order is lost");
         let canceled = OrderSeen { state: Seen::Canceled, ..paid };
         let cancel = (Some(ANN), HttpAction::Cancel(order), Said::Order(canceled));
-        check(&stage, looks.clone(), &[cancel]).expect("a late payment may complete a cancelled order");
+        check(&stage, observations.clone(), &[cancel]).expect("a late payment may complete a cancelled order");
         let refund = RefundOrder { order, seats: None, reason: "ill".to_owned() };
         let refunded = stage.run(ShardCommand::RefundOrder(refund));
-        check(&stage, looks.clone(), std::slice::from_ref(&ok)).expect_err("the log must record the refund");
-        looks.push(refunded);
-        check(&stage, looks, &[ok]).expect("the log records the refund");
+        check(&stage, observations.clone(), std::slice::from_ref(&ok)).expect_err("the log must record the refund");
+        observations.push(refunded);
+        check(&stage, observations, &[ok]).expect("the log records the refund");
     }
 }

@@ -14,10 +14,10 @@ pub(super) mod tests;
 use super::draw::shuffled_index;
 use super::inventory::Inventory;
 use super::outages::{DeadlineShift, check_end};
-use super::{Checker, HoldRequest, Look, hold_request};
+use super::{Checker, HoldRequest, Observation, hold_request};
 use crate::history::Ask;
 pub use crate::moment::Moment;
-use crate::player::{Played, Told};
+use crate::player::{CommandResult, Played};
 use room::{BuyerActivity, Reports};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
@@ -383,7 +383,7 @@ impl Lines {
     }
 
     /// Applies a gateway's presence report, before the admissions that it causes.
-    fn report(&mut self, now: Timestamp, reported: &Told) {
+    fn report(&mut self, now: Timestamp, reported: &CommandResult) {
         if let (Ask::Shard(command), Ok(_), false) = (&reported.ask, &reported.reply.result, reported.reply.replayed)
             && let ShardCommand::ReportPresence(request) = &**command
         {
@@ -395,7 +395,7 @@ impl Lines {
     }
 
     /// Checks results that appear in a reply but not in any event.
-    fn answer(&mut self, played: &Played, reported: &Told) -> Result<(), String> {
+    fn answer(&mut self, played: &Played, reported: &CommandResult) -> Result<(), String> {
         let (Ask::Shard(command), false) = (&reported.ask, reported.reply.replayed) else { return Ok(()) };
         match (&**command, &reported.reply.result) {
             (ShardCommand::JoinQueue(request), Ok(Outcome::Queued { ticket, joined: false }))
@@ -418,7 +418,7 @@ impl Lines {
         Ok(())
     }
 
-    fn event(&mut self, group: GroupId, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
+    fn event(&mut self, group: GroupId, record: &EventRecord, reported: Option<&CommandResult>) -> Result<(), String> {
         self.stock.event(group, record, reported)?;
         if let Some(moved) = DeadlineShift::of(group, record) {
             self.moments.extend(record.showtime.is_none().then_some(Moment::OutageBridged));
@@ -442,7 +442,7 @@ impl Lines {
         checked.map_err(|what| format!("event {}: {what}", record.sequence))
     }
 
-    fn command(&mut self, group: GroupId, reported: &Told) -> Result<(), String> {
+    fn command(&mut self, group: GroupId, reported: &CommandResult) -> Result<(), String> {
         self.stock.begin(group, reported);
         let Ask::Shard(command) = &reported.ask else { return Ok(()) };
         for record in &reported.events {
@@ -519,15 +519,15 @@ impl Checker for Lines {
         "line"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        look.played.iter().try_for_each(|played| self.entry(played))
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        observation.played.iter().try_for_each(|played| self.entry(played))
     }
 
     fn take_moments(&mut self) -> Vec<Moment> {
         std::mem::take(&mut self.moments)
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for (&showtime, line) in &self.lines {
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == showtime.group()) {
                 let said = |what: String| format!("{showtime} on node {node}: {what}");

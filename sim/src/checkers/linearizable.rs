@@ -20,7 +20,7 @@ mod register;
 #[cfg(test)]
 mod tests;
 
-use super::{Checker, Look, hold_request, joined_waitlist, ordered_hold, taken_back};
+use super::{Checker, Observation, hold_request, joined_waitlist, ordered_hold, taken_back};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::history::{Answer, Ask, Call, Happening};
 use register::{Effect, Register};
@@ -83,8 +83,8 @@ fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> R
                 with[other / 64] |= 1 << (other % 64);
                 forfeits = true;
             }
-            let only_looks = matches!(operation.effect, Effect::See(_) | Effect::SeeTaken) && after == register;
-            if only_looks && !operation.is_optional && !forfeits {
+            let only_reads = matches!(operation.effect, Effect::See(_) | Effect::SeeTaken) && after == register;
+            if only_reads && !operation.is_optional && !forfeits {
                 // A read-only operation that rules nothing out can safely be linearized now, without trying
                 // alternatives. A repeated block does not qualify: it has no effect now, but could have one later.
                 next = vec![(false, 0, (with, after, used))];
@@ -486,8 +486,8 @@ impl Checker for Linearizable {
         "linearizable"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for happening in &look.happenings {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for happening in &observation.happenings {
             let now = self.times.len();
             match happening {
                 Happening::Called(call) => {
@@ -519,14 +519,14 @@ impl Checker for Linearizable {
             }
         }
         for (played, reported) in
-            look.played.iter().flat_map(|played| played.commands.iter().map(move |reported| (played, reported)))
+            observation.played.iter().flat_map(|played| played.commands.iter().map(move |reported| (played, reported)))
         {
             self.reapplied.extend(reported.request.filter(|_| reported.is_anew).map(|request| (played.group, request)));
         }
         Ok(())
     }
 
-    fn finish(&mut self, _last: &Look) -> Result<(), String> {
+    fn finish(&mut self, _last: &Observation) -> Result<(), String> {
         self.split_reapplied_calls();
         self.seat_histories().iter().try_for_each(|((showtime, seat), doings)| {
             let searched = search(&doings.operations, &doings.strangers, STATES_MAX);

@@ -1,7 +1,7 @@
 //! Log time is never far ahead of true time. Otherwise holds would expire early, and then nothing would expire until
 //! true time caught up. At most one clock is badly skewed at a time, so that the other nodes can detect the skew.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use std::time::Duration;
 
@@ -13,13 +13,14 @@ impl Checker for LogTime {
         "log time"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        let latest = EPOCH + look.at + LOG_TIME_AHEAD_MAX;
-        let ahead = look.played.iter().find(|played| played.at.is_some_and(|at| Duration::from_millis(at.0) > latest));
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        let latest = EPOCH + observation.at + LOG_TIME_AHEAD_MAX;
+        let ahead =
+            observation.played.iter().find(|played| played.at.is_some_and(|at| Duration::from_millis(at.0) > latest));
         match ahead {
             Some(played) => {
                 let at = played.at.unwrap_or_default();
-                let ahead = Duration::from_millis(at.0).saturating_sub(EPOCH + look.at);
+                let ahead = Duration::from_millis(at.0).saturating_sub(EPOCH + observation.at);
                 Err(format!(
                     "{}: the timestamp of entry {} is {ahead:?} ahead of true time",
                     played.group, played.position.index
@@ -40,12 +41,12 @@ mod tests {
         let mut stage = Stage::without_queue();
         let latest = (EPOCH + LOG_TIME_AHEAD_MAX).as_millis() as u64;
         stage.set_time(latest);
-        let mut look = stage.create();
-        look.at = Duration::ZERO;
-        LogTime.observe(&look).expect("log time may lead by the allowed clock skew");
+        let mut observation = stage.create();
+        observation.at = Duration::ZERO;
+        LogTime.observe(&observation).expect("log time may lead by the allowed clock skew");
         stage.set_time(latest + 1);
-        let mut look = stage.tick(latest + 1);
-        look.at = Duration::ZERO;
-        LogTime.observe(&look).expect_err("log time must stay within the allowed clock skew");
+        let mut observation = stage.tick(latest + 1);
+        observation.at = Duration::ZERO;
+        LogTime.observe(&observation).expect_err("log time must stay within the allowed clock skew");
     }
 }

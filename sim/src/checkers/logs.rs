@@ -1,7 +1,7 @@
 //! Log matching and leader completeness. Entries with the same index and leader (term and node) are identical in every
 //! log, as are their predecessors. A new leader has every applied entry.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
@@ -57,11 +57,12 @@ impl Checker for Logs {
         "logs"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for (&node, now) in &look.nodes {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for (&node, now) in &observation.nodes {
             for (&group, &last) in &now.last {
                 let seen = self.last.insert((node, group), (now.life, last));
-                let Some(replica) = look.replicas.get(&(node, group)).filter(|_| seen != Some((now.life, last))) else {
+                let Some(replica) = observation.replicas.get(&(node, group)).filter(|_| seen != Some((now.life, last)))
+                else {
                     continue;
                 };
                 // Committed entries do not change, and are compared when they are applied. Only the rest, which is
@@ -75,7 +76,7 @@ impl Checker for Logs {
                 }
                 let led_before = |applied: &&LogPosition| (applied.term, applied.node) < (view.term, node);
                 let Some(&applied) = self.applied.get(&group).filter(led_before) else { continue };
-                let Some(replica) = look.replicas.get(&(node, group)) else { continue };
+                let Some(replica) = observation.replicas.get(&(node, group)) else { continue };
                 let here = replica.log(applied.index, applied.index + 1)?;
                 let is_purged = now.last.get(&group).is_none_or(|last| last.index >= applied.index)
                     && view.applied.is_some_and(|at| at.index >= applied.index);
@@ -91,7 +92,7 @@ impl Checker for Logs {
                 }
             }
         }
-        for entry in &look.applied {
+        for entry in &observation.applied {
             let applied = self.applied.entry(entry.group).or_insert(entry.position);
             if entry.position.index > applied.index {
                 *applied = entry.position;
@@ -104,7 +105,7 @@ impl Checker for Logs {
 #[cfg(test)]
 mod tests {
     use super::super::stage::StubReplica;
-    use super::super::{AppliedEntry, NodeLook};
+    use super::super::{AppliedEntry, NodeObservation};
     use super::*;
     use std::rc::Rc;
     use vestibule_raft::node::inspect::GroupView;
@@ -119,7 +120,7 @@ mod tests {
         (position(term, index), EntryBody::Batch(bytes::Bytes::from_static(body)))
     }
 
-    fn with_log(node: NodeId, leads: Option<u64>, log: Vec<(LogPosition, EntryBody)>) -> Look {
+    fn with_log(node: NodeId, leads: Option<u64>, log: Vec<(LogPosition, EntryBody)>) -> Observation {
         let last = log.last().map(|(position, _)| (GROUP, *position)).into_iter().collect();
         let term = leads.unwrap_or(0);
         let view = GroupView {
@@ -132,9 +133,13 @@ mod tests {
             promised: None,
             matched: std::collections::BTreeMap::new(),
         };
-        let now = NodeLook { life: 1, groups: [(GROUP, view)].into(), last, ..NodeLook::default() };
+        let now = NodeObservation { life: 1, groups: [(GROUP, view)].into(), last, ..NodeObservation::default() };
         let puppet: Rc<dyn super::super::replica::Replica> = Rc::new(StubReplica { log, ..StubReplica::default() });
-        Look { nodes: [(node, now)].into(), replicas: [((node, GROUP), puppet)].into(), ..Look::default() }
+        Observation {
+            nodes: [(node, now)].into(),
+            replicas: [((node, GROUP), puppet)].into(),
+            ..Observation::default()
+        }
     }
 
     #[test]
@@ -154,7 +159,7 @@ mod tests {
         let (position, body) = entry(1, 1, b"b");
         let applied = vec![AppliedEntry { node: 1, group: GROUP, position, body }];
         let mut checker = Logs::default();
-        checker.observe(&Look { applied, ..Look::default() }).expect("an entry is applied");
+        checker.observe(&Observation { applied, ..Observation::default() }).expect("an entry is applied");
         let whole = vec![entry(1, 0, b"a"), entry(1, 1, b"b"), entry(2, 2, b"")];
         checker.observe(&with_log(2, Some(2), whole)).expect("the leader has the applied entry");
         let replaced = vec![entry(1, 0, b"a"), entry(2, 1, b"x"), entry(3, 2, b"")];

@@ -1,6 +1,6 @@
 //! Invariant checkers: one per file, each with a test that it detects a violation.
 //!
-//! A checker receives a [`Look`] after every step, and runs its final checks once all replicas are equal. To add one,
+//! A checker receives a [`Observation`] after every step, and runs its final checks once all replicas are equal. To add one,
 //! implement [`Checker`] in a new file, register it in [`all`], and test it with snapshots from `stage`.
 //!
 //! The liveness checkers in `timely` also receive how long the cluster has been healthy.
@@ -29,9 +29,9 @@ pub mod line;
 pub mod linearizable;
 pub mod log_time;
 pub mod logs;
-mod look;
 pub mod money;
 pub mod monotony;
+mod observation;
 pub mod one_answer;
 pub mod one_holder;
 mod outages;
@@ -64,5 +64,8 @@ pub use crate::player::AppliedEntry;
 pub use checker::Checker;
 pub(crate) use checker::is_left_to_staff;
 use checker::{HoldRequest, accepted_command, hold_request, joined_waitlist, ordered_hold, taken_back, undone};
-pub use look::{Look, NodeLook, StateDigest};
+pub use observation::{NodeObservation, Observation, StateDigest};
 pub use panel::{Panel, Violation, all, finish, observe};
+
+#[doc(hidden)]
+pub use crate::compat::checkers::*;

@@ -7,13 +7,13 @@
 
 use super::price_list::{Line, Lines, PriceList, spread, total_of};
 use super::replica::Replica;
-use super::{Checker, Look, ordered_hold, taken_back};
+use super::{Checker, Observation, ordered_hold, taken_back};
 use crate::history::Ask;
-use crate::player::{Played, Told};
+use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Currency, Event, ExchangeSeats, LineState, Money, OrderId, PaymentId, Places, Settlement, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeId, SpotId, TicketSelection,
+    Currency, Event, ExchangeSeats, LineId, LineState, Money, OrderId, PaymentId, Places, Settlement, ShardAnswer,
+    ShardCommand, ShardQuery, ShowtimeId, TicketSelection,
 };
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -56,18 +56,18 @@ impl MoneyAtRest {
         self.orders.get(&id).ok_or_else(|| format!("{id} was never placed"))
     }
 
-    fn lines(&self, id: OrderId, spots: &[SpotId]) -> Result<Lines, String> {
+    fn lines(&self, id: OrderId, line_ids: &[LineId]) -> Result<Lines, String> {
         let order = self.order(id)?;
-        let line = |spot: SpotId| match order.lines.get(&spot) {
-            Some(line) => Ok((spot, *line)),
-            None => self.prices.full_price(order.showtime, &order.prices, spot).map(|line| (spot, line)),
+        let line = |line_id: LineId| match order.lines.get(&line_id) {
+            Some(line) => Ok((line_id, *line)),
+            None => self.prices.full_price(order.showtime, &order.prices, line_id).map(|line| (line_id, line)),
         };
-        spots.iter().copied().map(line).collect()
+        line_ids.iter().copied().map(line).collect()
     }
 
     /// The price of places. If the order has its own line prices, they must be all of its original places.
     fn price(&self, id: OrderId, places: &Places) -> Result<i64, String> {
-        self.lines(id, &places.spots()).map(|lines| total_of(&lines))
+        self.lines(id, &places.line_ids()).map(|lines| total_of(&lines))
     }
 
     fn take_back(&mut self, id: OrderId, price: i64) -> Result<(), String> {
@@ -78,7 +78,7 @@ impl MoneyAtRest {
     }
 
     /// Prices an exchange. The balance then shows whether exactly the difference was paid or became due.
-    fn exchange(&mut self, request: &ExchangeSeats, added: &[SpotId], difference: Money) -> Result<(), String> {
+    fn exchange(&mut self, request: &ExchangeSeats, added: &[LineId], difference: Money) -> Result<(), String> {
         let (id, places) = (request.exchange.order, added.iter().copied().collect());
         let old = self.lines(id, &request.exchange.spots)?;
         let selection = TicketSelection { types: request.exchange.types.clone(), promo_code: None };
@@ -127,7 +127,7 @@ impl MoneyAtRest {
 
     /// Finds the order whose seats were taken back. For a cancelled showtime, this is the newest order that still has
     /// those seats.
-    fn refunded(&self, showtime: ShowtimeId, places: &Places, reported: Option<&Told>) -> Option<OrderId> {
+    fn refunded(&self, showtime: ShowtimeId, places: &Places, reported: Option<&CommandResult>) -> Option<OrderId> {
         if !self.called_off.contains(&showtime) {
             let Ask::Shard(command) = &reported?.ask else { return None };
             return taken_back(command).map(|(order, _)| order);
@@ -144,7 +144,7 @@ impl MoneyAtRest {
         Ok(order.accounts.entry(currency).or_default())
     }
 
-    fn command(&mut self, reported: &Told) -> Result<(), String> {
+    fn command(&mut self, reported: &CommandResult) -> Result<(), String> {
         self.prices.begin(reported);
         for record in &reported.events {
             let showtime = record.showtime.unwrap_or_default();
@@ -154,7 +154,7 @@ impl MoneyAtRest {
         Ok(())
     }
 
-    fn event(&mut self, showtime: ShowtimeId, event: &Event, reported: Option<&Told>) -> Result<(), String> {
+    fn event(&mut self, showtime: ShowtimeId, event: &Event, reported: Option<&CommandResult>) -> Result<(), String> {
         self.prices.event(showtime, event);
         let command = match reported.map(|reported| &reported.ask) {
             Some(Ask::Shard(command)) => Some(&**command),
@@ -168,8 +168,8 @@ impl MoneyAtRest {
             }
             Event::PassesVoided { .. } | Event::SeatsReleased { .. } if exchange.is_some() => {}
             // Standing places of one area can differ in price, and only this event says which ones are taken back.
-            Event::PassesVoided { order, spots, .. } if !self.order(*order)?.lines.is_empty() => {
-                self.take_back(*order, total_of(&self.lines(*order, spots)?))?;
+            Event::PassesVoided { order, spots: line_ids, .. } if !self.order(*order)?.lines.is_empty() => {
+                self.take_back(*order, total_of(&self.lines(*order, line_ids)?))?;
             }
             Event::OrderPlaced { order, places, total, .. } => {
                 let hold = command.and_then(ordered_hold).map(|(hold, _)| hold);
@@ -275,11 +275,11 @@ impl Checker for MoneyAtRest {
         "money"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        look.played.iter().try_for_each(|played| self.entry(played))
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        observation.played.iter().try_for_each(|played| self.entry(played))
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for (id, order) in &self.orders {
             for (currency, account) in &order.accounts {
                 if account.sold > 0 && self.called_off.contains(&order.showtime) {
@@ -337,40 +337,45 @@ mod tests {
 
     /// An order is paid twice, receives a third, incorrect payment, and is refunded. Everything except `left` is paid
     /// back.
-    fn sale(left: i64) -> (Stage, Look) {
+    fn sale(left: i64) -> (Stage, Observation) {
         let mut stage = Stage::without_queue();
-        let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
-        looks.extend([stage.pay(1, 1, 7), stage.pay(1, 2, 2_500), stage.pay(1, 2, 2_500), stage.pay(1, 3, 2_500)]);
+        let mut observations = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
+        observations.extend([
+            stage.pay(1, 1, 7),
+            stage.pay(1, 2, 2_500),
+            stage.pay(1, 2, 2_500),
+            stage.pay(1, 3, 2_500),
+        ]);
         let (order, reason) = (OrderId::new(stage.group(), 1), String::new());
-        looks.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
+        observations.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
         let (refund, outcome) = (PaymentId(4), PaymentOutcome::Succeeded);
         let amount = Money { amount: 5_007 - left, ..super::super::stage::PRICE };
-        looks.push(stage.run(ShardCommand::RecordRefund(RecordRefund { order, refund, outcome, amount })));
-        let look = joined(looks);
-        (stage, look)
+        observations.push(stage.run(ShardCommand::RecordRefund(RecordRefund { order, refund, outcome, amount })));
+        let observation = joined(observations);
+        (stage, observation)
     }
 
     #[test]
     fn detects_unbalanced_accounts() {
-        let (_, look) = sale(0);
-        MoneyAtRest::default().observe(&look).expect("the unmodified history is valid");
+        let (_, observation) = sale(0);
+        MoneyAtRest::default().observe(&observation).expect("the unmodified history is valid");
         let kinds = ["payments.succeeded", "payments.refund.due", "orders.completed"];
         for kind in kinds {
-            let (_, mut look) = sale(0);
-            let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
+            let (_, mut observation) = sale(0);
+            let commands = observation.played.iter_mut().flat_map(|played| &mut played.commands);
             let reported =
                 { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
             reported.expect("the fixture emits this event").events.retain(|record| record.event.kind() != kind);
-            MoneyAtRest::default().observe(&look).expect_err(kind);
+            MoneyAtRest::default().observe(&observation).expect_err(kind);
         }
         for kind in ["payments.succeeded", "orders.completed"] {
-            let (_, mut look) = sale(0);
-            let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
+            let (_, mut observation) = sale(0);
+            let commands = observation.played.iter_mut().flat_map(|played| &mut played.commands);
             let reported =
                 { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
             let reported = reported.expect("the fixture emits this event");
             reported.events.extend(reported.events.clone());
-            MoneyAtRest::default().observe(&look).expect_err(kind);
+            MoneyAtRest::default().observe(&observation).expect_err(kind);
         }
     }
 
@@ -378,23 +383,23 @@ mod tests {
     fn a_price_of_another_category_is_noticed() {
         let mut stage = Stage::without_queue();
         let gallery = AreaId(1);
-        let looks = [
+        let observations = [
             stage.open(),
             stage.hold(ANN, &[SeatId(4)]),
             stage.hold_area(ANN, gallery, 2),
             stage.place(ANN, 1),
             stage.place(ANN, 2),
         ];
-        let look = joined(looks);
+        let observation = joined(observations);
         let check = |entry: usize, price: i64| {
-            let mut look = look.clone();
-            let mut events = look.played[entry].commands[0].events.iter_mut();
+            let mut observation = observation.clone();
+            let mut events = observation.played[entry].commands[0].events.iter_mut();
             let placed = events.find_map(|record| match &mut record.event {
                 Event::OrderPlaced { total, .. } => Some(total),
                 _ => None,
             });
             placed.expect("an order was placed").amount = price;
-            MoneyAtRest::default().observe(&look)
+            MoneyAtRest::default().observe(&observation)
         };
         let (seat, places) = (4, 5);
         check(seat, 2_500).expect("a floor seat costs the floor price");
@@ -406,65 +411,68 @@ mod tests {
 
     #[test]
     fn detects_wrong_discount_and_wrong_difference() {
-        let (stage, look) = Stage::box_office();
+        let (stage, observation) = Stage::box_office();
         let mut checker = MoneyAtRest::default();
-        checker.observe(&look).expect("the unmodified history is valid");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the replica matches");
+        checker.observe(&observation).expect("the unmodified history is valid");
+        checker
+            .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
+            .expect("the replica matches");
         for is_placed in [true, false] {
-            let mut look = look.clone();
-            let mut events = look.played.iter_mut().flat_map(|it| &mut it.commands).flat_map(|it| &mut it.events);
+            let mut observation = observation.clone();
+            let mut events =
+                observation.played.iter_mut().flat_map(|it| &mut it.commands).flat_map(|it| &mut it.events);
             let amount = events.find_map(|record| match &mut record.event {
                 Event::OrderPlaced { total, .. } if is_placed => Some(total),
                 Event::SeatsExchanged { difference, .. } => Some(difference),
                 _ => None,
             });
             amount.expect("the fixture emits this event").amount += 1;
-            MoneyAtRest::default().observe(&look).expect_err("an amount that is off by one must fail");
+            MoneyAtRest::default().observe(&observation).expect_err("an amount that is off by one must fail");
         }
     }
 
     #[test]
     fn a_refund_that_bounces_is_due_again() {
-        let (mut stage, look) = sale(0);
+        let (mut stage, observation) = sale(0);
         let mut checker = MoneyAtRest::default();
-        checker.observe(&look).expect("the unmodified history is valid");
+        checker.observe(&observation).expect("the unmodified history is valid");
         let (order, refund, outcome) = (OrderId::new(stage.group(), 1), PaymentId(4), PaymentOutcome::Failed);
         let amount = Money { amount: 5_007, ..super::super::stage::PRICE };
         let request = RecordRefund { order, refund, outcome, amount };
         checker.observe(&stage.run(ShardCommand::RecordRefund(request.clone()))).expect("a refund may be due again");
-        let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect_err("no refund may be due at the end");
         let request = RecordRefund { refund: PaymentId(5), outcome: PaymentOutcome::Succeeded, ..request };
         checker.observe(&stage.run(ShardCommand::RecordRefund(request))).expect("the retried refund succeeds");
-        let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect("no refund is due");
     }
 
     #[test]
     fn detects_refund_still_due_at_end() {
-        let (stage, look) = sale(7);
+        let (stage, observation) = sale(7);
         let mut checker = MoneyAtRest::default();
-        checker.observe(&look).expect("a refund may be due during the run");
-        let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        checker.observe(&observation).expect("a refund may be due during the run");
+        let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect_err("no refund may be due at the end");
     }
 
     #[test]
     fn detects_replica_accounts_differing_from_log() {
-        let (mut stage, look) = sale(0);
+        let (mut stage, observation) = sale(0);
         let mut checker = MoneyAtRest::default();
-        checker.observe(&look).expect("the unmodified history is valid");
-        let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        checker.observe(&observation).expect("the unmodified history is valid");
+        let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect("the replica matches the log");
         stage.pay(1, 9, 5);
         checker.finish(&last).expect_err("a replica with an extra payment must fail");
-        let (stage, mut look) = sale(0);
-        for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
+        let (stage, mut observation) = sale(0);
+        for reported in observation.played.iter_mut().flat_map(|played| &mut played.commands) {
             reported.events.retain(|record| record.event.kind() != "payments.refunded");
         }
         let mut checker = MoneyAtRest::default();
-        checker.observe(&look).expect("a refund may be due during the run");
-        let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        checker.observe(&observation).expect("a refund may be due during the run");
+        let mut last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect_err("a replica with an extra refund must fail");
         let lost = StubReplica { answer: Some(ShardAnswer::Order(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(lost));

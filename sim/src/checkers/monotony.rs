@@ -1,7 +1,7 @@
 //! Monotonicity: a running node's terms, commit points and applied indexes never decrease. Its votes never regress,
 //! even across a restart.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
@@ -29,8 +29,8 @@ impl Checker for Monotony {
         "monotony"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for (&node, now) in &look.nodes {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for (&node, now) in &observation.nodes {
             if self.forgot.insert(node, now.forgot).is_some_and(|forgot| forgot != now.forgot) {
                 self.promised.retain(|(of, _), _| *of != node);
             }
@@ -67,32 +67,32 @@ impl Checker for Monotony {
 
 #[cfg(test)]
 mod tests {
-    use super::super::NodeLook;
+    use super::super::NodeObservation;
     use super::*;
     use vestibule_raft::node::inspect::GroupView;
     use vestibule_raft::wal::{Ballot, LogPosition};
 
-    fn look(life: u64, term: u64, index: u64) -> Look {
+    fn observation(life: u64, term: u64, index: u64) -> Observation {
         seen(life, term, index, index, None)
     }
 
-    fn seen(life: u64, term: u64, committed: u64, applied: u64, promised: Option<Ballot>) -> Look {
+    fn seen(life: u64, term: u64, committed: u64, applied: u64, promised: Option<Ballot>) -> Observation {
         let position = |index| Some(LogPosition { term, node: 1, index });
         let (committed, applied) = (position(committed), position(applied));
         let (voters, quorums, matched) = ([1].into(), Vec::new(), BTreeMap::new());
         let view = GroupView { term, is_leader: false, committed, applied, voters, quorums, promised, matched };
-        let now = NodeLook { life, groups: [(GroupId(1), view)].into(), ..NodeLook::default() };
-        Look { nodes: [(1, now)].into(), ..Look::default() }
+        let now = NodeObservation { life, groups: [(GroupId(1), view)].into(), ..NodeObservation::default() };
+        Observation { nodes: [(1, now)].into(), ..Observation::default() }
     }
 
     #[test]
     fn a_step_back_is_noticed_unless_the_node_was_restarted() {
         let mut checker = Monotony::default();
-        for step in [look(1, 1, 1), look(1, 2, 5), look(2, 2, 3)] {
+        for step in [observation(1, 1, 1), observation(1, 2, 5), observation(2, 2, 3)] {
             checker.observe(&step).expect("advancing or restarting is allowed");
         }
-        checker.observe(&look(2, 1, 3)).expect_err("the term must not decrease");
-        checker.observe(&look(2, 2, 4)).expect("advancing is allowed");
+        checker.observe(&observation(2, 1, 3)).expect_err("the term must not decrease");
+        checker.observe(&observation(2, 2, 4)).expect("advancing is allowed");
         checker.observe(&seen(2, 2, 4, 3, None)).expect_err("the applied index must not decrease");
         let mut checker = Monotony::default();
         checker.observe(&seen(1, 1, 5, 5, None)).expect("the first observation is valid");
@@ -102,15 +102,15 @@ mod tests {
     #[test]
     fn vote_may_regress_after_detected_frame_loss() {
         let vote = |term, forgot| {
-            let mut look = seen(1, term, 0, 0, Some(Ballot { term, node: 1, committed: false }));
-            look.nodes.get_mut(&1).expect("node 1 exists").forgot = forgot;
-            look
+            let mut observation = seen(1, term, 0, 0, Some(Ballot { term, node: 1, committed: false }));
+            observation.nodes.get_mut(&1).expect("node 1 exists").forgot = forgot;
+            observation
         };
         let mut checker = Monotony::default();
         checker.observe(&vote(3, 0)).expect("the first vote is valid");
-        let later = |mut look: Look| {
-            look.nodes.get_mut(&1).expect("node 1 exists").life = 2;
-            look
+        let later = |mut observation: Observation| {
+            observation.nodes.get_mut(&1).expect("node 1 exists").life = 2;
+            observation
         };
         checker.observe(&later(vote(2, 1))).expect("the vote survives a restart");
         checker.observe(&later(vote(1, 1))).expect_err("a vote must not regress after a restart");

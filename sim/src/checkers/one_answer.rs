@@ -1,7 +1,7 @@
 //! Each idempotency key has one outcome. A retry with the same key returns the first response through any gateway, and
 //! a key is valid for only one request. A key counts as unused once its request may have been evicted.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::visits::{Event, HttpAction, Said};
 use std::collections::BTreeMap;
@@ -87,17 +87,17 @@ impl Checker for OneAnswer {
         "one answer"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for record in look.played.iter().flat_map(|played| played.events()) {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for record in observation.played.iter().flat_map(|played| played.events()) {
             if let Fact::LimitsChanged { request_age_max, .. } = record.event {
                 let age = Duration::from_millis(request_age_max.0);
                 self.age_max = Some(self.age_max.map_or(age, |least| least.min(age)));
             }
         }
-        for at in look.played.iter().filter_map(|played| played.at) {
-            self.lag_max = self.lag_max.max((EPOCH + look.at).saturating_sub(Duration::from_millis(at.0)));
+        for at in observation.played.iter().filter_map(|played| played.at) {
+            self.lag_max = self.lag_max.max((EPOCH + observation.at).saturating_sub(Duration::from_millis(at.0)));
         }
-        for event in &look.visits {
+        for event in &observation.visits {
             let Event::Ended { visit, said, at, .. } = event else { continue };
             if let (Some(user), Some(key)) = (visit.user, &visit.key) {
                 self.record_response(user, key, &visit.deed, said, (visit.at, *at))
@@ -127,13 +127,15 @@ mod tests {
     }
 
     fn check(asked: &[(u128, &str, &str, Said)]) -> Result<(), String> {
-        let mut look = Look::default();
+        let mut observation = Observation::default();
         for (number, (user, key, wish, said)) in asked.iter().enumerate() {
             let (user, key) = (Some(UserId(*user)), Some((*key).to_owned()));
             let action = HttpAction::Hold(SHOWTIME, (*wish).to_owned());
-            look.visits.extend(visit_of(Visit { number, user, key, deed: action, ..blank_visit() }, said.clone()));
+            observation
+                .visits
+                .extend(visit_of(Visit { number, user, key, deed: action, ..blank_visit() }, said.clone()));
         }
-        OneAnswer::default().observe(&look)
+        OneAnswer::default().observe(&observation)
     }
 
     #[test]

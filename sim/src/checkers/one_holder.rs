@@ -4,7 +4,7 @@
 //! second hold's deadline gives its latest possible creation time. If that time precedes the first hold's deadline, the
 //! holds overlapped. A paid seat counts permanently, unless a refund was requested.
 
-use super::{Checker, Look, undone};
+use super::{Checker, Observation, undone};
 use crate::history::{Ask, Happening};
 use crate::visits::{Event, HoldSeen, HttpAction, Said};
 use std::collections::{BTreeMap, BTreeSet};
@@ -108,9 +108,9 @@ impl Checker for OneHolder {
         "one holder"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        self.undone.extend(undone(look));
-        for happening in &look.happenings {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        self.undone.extend(undone(observation));
+        for happening in &observation.happenings {
             let Happening::Called(call) = happening else { continue };
             let Ask::Shard(command) = &call.ask else { continue };
             let (showtime, ttl) = match &**command {
@@ -123,7 +123,7 @@ impl Checker for OneHolder {
                 *shortest = ttl.min(*shortest);
             }
         }
-        for event in &look.visits {
+        for event in &observation.visits {
             match event {
                 Event::Began(visit) => {
                     if let Some(key) = &visit.key {
@@ -142,7 +142,7 @@ impl Checker for OneHolder {
         Ok(())
     }
 
-    fn finish(&mut self, _last: &Look) -> Result<(), String> {
+    fn finish(&mut self, _last: &Observation) -> Result<(), String> {
         let mut by_seat: BTreeMap<(ShowtimeId, SeatId), Vec<&Claim>> = BTreeMap::new();
         for claim in self.claims.values() {
             for &seat in &claim.hold.seats {
@@ -198,7 +198,7 @@ mod tests {
         let mut checker = OneHolder::default();
         checker.hold_ttl.insert(SHOWTIME, Millis(TTL));
         checker.observe(&visited(visits))?;
-        checker.finish(&Look::default())
+        checker.finish(&Observation::default())
     }
 
     #[test]

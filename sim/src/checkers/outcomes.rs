@@ -2,9 +2,9 @@
 //! twice. A request reported as not applied is never applied, earlier or later. A request may be applied again only
 //! once its group's retention limits allow its id to be evicted.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::history::{Answer, Ask, Call, Happening};
-use crate::player::Told;
+use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use vestibule_engine::{Event, GroupId, Millis, Outcome, Refusal, RequestId, Timestamp};
@@ -77,7 +77,7 @@ fn falls_due(event: &Event) -> bool {
 }
 
 impl Outcomes {
-    fn check(&mut self, group: GroupId, reported: &Told) -> Result<(), String> {
+    fn check(&mut self, group: GroupId, reported: &CommandResult) -> Result<(), String> {
         let Some(request) = reported.request else { return Ok(()) };
         let memory = self.memories.entry(group).or_default();
         memory.count += 1;
@@ -152,16 +152,16 @@ impl Checker for Outcomes {
         "outcomes"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
         // A command may be applied in the step in which its call began, so process calls first.
-        for happening in &look.happenings {
+        for happening in &observation.happenings {
             if let Happening::Called(call) = happening
                 && matches!(call.ask, Ask::Shard(_) | Ask::Directory(_))
             {
                 self.calls.entry((call.group, call.request)).or_default().push(call.clone());
             }
         }
-        for played in &look.played {
+        for played in &observation.played {
             let memory = self.memories.entry(played.group).or_default();
             memory.now = memory.now.max(played.at.unwrap_or_default());
             for record in played.events() {
@@ -175,7 +175,7 @@ impl Checker for Outcomes {
                 reported.request.map_or(Ok(()), |request| self.check_done((played.group, request)))?;
             }
         }
-        for happening in &look.happenings {
+        for happening in &observation.happenings {
             if let Happening::Answered { call, answer, .. } = happening {
                 self.record_answer(call, answer)?;
             }
@@ -225,9 +225,9 @@ mod tests {
         stage.set_time(1 + span.0);
         let anew = stage.repeat();
         assert!(anew.played[0].commands[0].is_anew);
-        let check = |looks: &[&Look]| {
+        let check = |observations: &[&Observation]| {
             let mut checker = Outcomes::default();
-            looks.iter().try_for_each(|look| checker.observe(look))
+            observations.iter().try_for_each(|observation| checker.observe(observation))
         };
         check(&[&limits, &first, &anew]).expect("an evicted request may be applied again");
         check(&[&first, &anew]).expect_err("eviction requires retention limits");
@@ -240,9 +240,9 @@ mod tests {
     fn detects_conflicting_replies() {
         let mut stage = Stage::without_queue();
         stage.open();
-        let look = stage.hold(UserId(7), &[SeatId(4)]);
+        let observation = stage.hold(UserId(7), &[SeatId(4)]);
         let mut checker = Outcomes::default();
-        let mut received = Look { happenings: look.happenings.clone(), ..Look::default() };
+        let mut received = Observation { happenings: observation.happenings.clone(), ..Observation::default() };
         checker.observe(&received).expect("the first outcome is valid");
         checker.observe(&received).expect("a retry may repeat the outcome");
         for happening in &mut received.happenings {
@@ -256,22 +256,22 @@ mod tests {
     fn detects_applied_request_reported_as_not_done() {
         let mut stage = Stage::without_queue();
         stage.open();
-        let look = stage.hold(UserId(7), &[SeatId(4)]);
-        let Happening::Called(call) = look.happenings[0].clone() else { unreachable!("a call begins first") };
+        let observation = stage.hold(UserId(7), &[SeatId(4)]);
+        let Happening::Called(call) = observation.happenings[0].clone() else { unreachable!("a call begins first") };
         let called = |number| Happening::Called(Arc::new(Call { number, ..(*call).clone() }));
         let refused = |number| {
             let (call, answer) =
                 (Arc::new(Call { number, ..(*call).clone() }), Answer::NotDone("no leader".to_owned()));
-            Happening::Answered { call, answer, at: look.at }
+            Happening::Answered { call, answer, at: observation.at }
         };
-        let done = Look { happenings: Vec::new(), ..look.clone() };
-        let check = |looks: [Option<Vec<Happening>>; 3]| {
+        let done = Observation { happenings: Vec::new(), ..observation.clone() };
+        let check = |observations: [Option<Vec<Happening>>; 3]| {
             let mut checker = Outcomes::default();
-            let mut looks = looks.into_iter().map(|happenings| match happenings {
-                Some(happenings) => Look { happenings, ..Look::default() },
+            let mut observations = observations.into_iter().map(|happenings| match happenings {
+                Some(happenings) => Observation { happenings, ..Observation::default() },
                 None => done.clone(),
             });
-            looks.try_for_each(|look| checker.observe(&look))
+            observations.try_for_each(|observation| checker.observe(&observation))
         };
         check([Some(vec![called(1)]), None, Some(vec![])]).expect("an unanswered request may be applied");
         check([Some(vec![called(1), refused(1)]), None, None]).expect_err("a rejected call must not apply later");

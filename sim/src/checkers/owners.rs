@@ -1,6 +1,6 @@
 //! A buyer can change only their own holds and orders.
 
-use super::{Checker, Look, ordered_hold};
+use super::{Checker, Observation, ordered_hold};
 use crate::history::{Answer, Ask, Happening};
 use std::collections::BTreeMap;
 use vestibule_engine::{HoldId, OrderId, Outcome, ShardCommand, UserId};
@@ -54,8 +54,8 @@ impl Checker for Owners {
         "owners"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for happening in &look.happenings {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for happening in &observation.happenings {
             let Happening::Answered { call, answer: Answer::Reply(reply, _), .. } = happening else { continue };
             let (Ask::Shard(command), Ok(outcome)) = (&call.ask, &reply.result) else { continue };
             if let Some(what) = self.ownership_violation(command) {
@@ -90,7 +90,7 @@ mod tests {
             let answer = Answer::Reply(reply, Position { term: 1, index: 1 });
             let happenings = vec![Happening::Answered { call, answer, at }];
             let mut owners = Owners { holds: [(hold, UserId(1))].into(), ..Owners::default() };
-            owners.observe(&Look { happenings, ..Look::default() })
+            owners.observe(&Observation { happenings, ..Observation::default() })
         };
         release(1).expect("a buyer may release their own hold");
         release(2).expect_err("releasing another buyer's hold must fail");

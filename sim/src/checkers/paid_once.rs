@@ -1,7 +1,7 @@
 //! No buyer is charged twice for one order, despite repeated clicks and faults. Orders placed at level 1 are exempt,
 //! because its rules allowed double charges. A charge of the wrong amount is refunded, so the buyer may pay again.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::history::Ask;
 use crate::visits::{self, Charged};
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,8 +42,8 @@ impl Checker for PaidOnce {
         "paid once"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for played in &look.played {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for played in &observation.played {
             for reported in &played.commands {
                 if let Ask::Shard(command) = &reported.ask
                     && let ShardCommand::RaiseLevel(request) = &**command
@@ -61,7 +61,7 @@ impl Checker for PaidOnce {
                 }
             }
         }
-        for event in &look.visits {
+        for event in &observation.visits {
             if let visits::Event::Charged(charged) = event {
                 self.record_charge(charged)?;
             }
@@ -78,22 +78,22 @@ mod tests {
 
     const ANN: UserId = UserId(7);
 
-    fn charged(stage: &Stage, payments: &[(u64, PaymentOutcome)]) -> Look {
+    fn charged(stage: &Stage, payments: &[(u64, PaymentOutcome)]) -> Observation {
         let order = OrderId::new(stage.group(), 1);
         let charge = |&(payment, outcome): &(u64, _)| {
             visits::Event::Charged(Charged { payment: PaymentId(payment), order, amount: PRICE, outcome })
         };
-        Look { visits: payments.iter().map(charge).collect(), ..Look::default() }
+        Observation { visits: payments.iter().map(charge).collect(), ..Observation::default() }
     }
 
     fn check(is_raised: bool, payments: &[(u64, PaymentOutcome)]) -> Result<(), String> {
         let mut stage = Stage::without_queue();
-        let mut looks = vec![stage.open()];
+        let mut observations = vec![stage.open()];
         if is_raised {
-            looks.push(stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 })));
+            observations.push(stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 })));
         }
-        looks.extend([stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1), charged(&stage, payments)]);
-        PaidOnce::default().observe(&joined(looks))
+        observations.extend([stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1), charged(&stage, payments)]);
+        PaidOnce::default().observe(&joined(observations))
     }
 
     #[test]

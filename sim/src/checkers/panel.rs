@@ -1,7 +1,7 @@
 //! Registers and runs all checkers.
 
 use super::checker::Checker;
-use super::look::Look;
+use super::observation::Observation;
 use super::{
     acknowledged, address_limit, admitted, agreement, audits, cash_up, chains, contract, delivered, draw, durability,
     elections, families, formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer,
@@ -95,16 +95,16 @@ pub fn all() -> Panel {
 }
 
 /// Passes a snapshot to all checkers. Returns the first violation.
-pub fn observe(panel: &mut Panel, look: &mut Look) -> Result<(), Violation> {
-    look.played = panel.player.play(&look.applied).map_err(|what| Violation { checker: "player", what })?;
-    panel
-        .checkers
-        .iter_mut()
-        .try_for_each(|checker| checker.observe(look).map_err(|what| Violation { checker: checker.name(), what }))
+pub fn observe(panel: &mut Panel, observation: &mut Observation) -> Result<(), Violation> {
+    observation.played =
+        panel.player.play(&observation.applied).map_err(|what| Violation { checker: "player", what })?;
+    panel.checkers.iter_mut().try_for_each(|checker| {
+        checker.observe(observation).map_err(|what| Violation { checker: checker.name(), what })
+    })
 }
 
 /// Runs every checker's final checks. Returns the first violation.
-pub fn finish(panel: &mut Panel, last: &Look) -> Result<(), Violation> {
+pub fn finish(panel: &mut Panel, last: &Observation) -> Result<(), Violation> {
     panel.player.finish().map_err(|what| Violation { checker: "player", what })?;
     panel
         .checkers

@@ -2,13 +2,13 @@
 //! refunded pass admits nobody. A pass that has admitted somebody is neither returned nor transferred, and its buyer
 //! cannot return a pass that was given away. The same holds for exchanges and voided sales.
 
-use super::{Checker, Look, taken_back};
+use super::{Checker, Observation, taken_back};
 use crate::history::Ask;
-use crate::player::Told;
+use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, OrderId, Outcome, PassTransferState, RefundPasses, ReturnPasses, Scan, ScanAction, ScanVerdict, ShardAnswer,
-    ShardCommand, ShardQuery, SpotId,
+    Event, LineId, OrderId, Outcome, PassTransferState, RefundPasses, ReturnPasses, Scan, ScanAction, ScanVerdict,
+    ShardAnswer, ShardCommand, ShardQuery,
 };
 
 #[derive(Debug, Default)]
@@ -59,11 +59,11 @@ impl Pass {
 /// Checks that a pass admits one person, by its newest code, and is not both used and returned.
 #[derive(Default)]
 pub struct Passes {
-    passes: BTreeMap<(OrderId, SpotId), Pass>,
+    passes: BTreeMap<(OrderId, LineId), Pass>,
 }
 
 impl Passes {
-    fn command(&mut self, reported: &Told) -> Result<(), String> {
+    fn command(&mut self, reported: &CommandResult) -> Result<(), String> {
         let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return Ok(()) };
         if reported.reply.replayed {
             return Ok(());
@@ -77,39 +77,41 @@ impl Passes {
                 for (scan, result) in scans.iter().zip(results) {
                     let pass = self.passes.entry((scan.order, scan.spot)).or_default();
                     pass.conflicts.retain(|nonce| scan.action != ScanAction::Undo(Some(*nonce)));
-                    let stands = pass.nonces.contains(&scan.nonce) && !pass.undone.contains(&scan.nonce);
-                    if scan.action == ScanAction::In && (result.verdict == ScanVerdict::Valid) != stands {
+                    let is_in_effect = pass.nonces.contains(&scan.nonce) && !pass.undone.contains(&scan.nonce);
+                    if scan.action == ScanAction::In && (result.verdict == ScanVerdict::Valid) != is_in_effect {
                         return Err(format!("the verdict {:?} on {scan:?} contradicts the log", result.verdict));
                     }
                 }
             }
-            (ShardCommand::ReturnPasses(ReturnPasses { order, spots, .. }), _)
-            | (ShardCommand::RefundPasses(RefundPasses { order, spots, .. }), _) => self.void(*order, spots.clone()),
+            (ShardCommand::ReturnPasses(ReturnPasses { order, spots: line_ids, .. }), _)
+            | (ShardCommand::RefundPasses(RefundPasses { order, spots: line_ids, .. }), _) => {
+                self.void(*order, line_ids.clone())
+            }
             (command, _) => {
                 if let Some((order, Some(seats))) = taken_back(command) {
-                    self.void(order, seats.into_iter().map(SpotId::seat).collect());
+                    self.void(order, seats.into_iter().map(LineId::seat).collect());
                 }
             }
         }
         Ok(())
     }
 
-    fn void(&mut self, order: OrderId, spots: Vec<SpotId>) {
-        spots.into_iter().for_each(|spot| self.passes.entry((order, spot)).or_default().is_void = true);
+    fn void(&mut self, order: OrderId, line_ids: Vec<LineId>) {
+        line_ids.into_iter().for_each(|line_id| self.passes.entry((order, line_id)).or_default().is_void = true);
     }
 
     fn event(&mut self, event: &Event, scans: &[Scan]) -> Result<(), &'static str> {
         match event {
-            Event::PassScanned { order, spot, verdict: ScanVerdict::Valid, scan, .. } => {
+            Event::PassScanned { order, spot: line_id, verdict: ScanVerdict::Valid, scan, .. } => {
                 let scan = scans.iter().find(|it| it.nonce == scan.nonce).ok_or("no door sent this scan")?;
-                self.passes.entry((*order, *spot)).or_default().record(scan)?;
+                self.passes.entry((*order, *line_id)).or_default().record(scan)?;
             }
-            Event::PassScanned { order, spot, scan, .. } => {
-                self.passes.entry((*order, *spot)).or_default().conflicts.insert(scan.nonce);
+            Event::PassScanned { order, spot: line_id, scan, .. } => {
+                self.passes.entry((*order, *line_id)).or_default().conflicts.insert(scan.nonce);
             }
-            &Event::PassTransferChanged { order, spot, state, .. } => {
+            &Event::PassTransferChanged { order, spot: line_id, state, .. } => {
                 let (pass, is_sent) =
-                    (self.passes.entry((order, spot)).or_default(), state == PassTransferState::Pending);
+                    (self.passes.entry((order, line_id)).or_default(), state == PassTransferState::Pending);
                 if is_sent == pass.is_pending {
                     return Err("a pass was sent twice at once, or its transfer ended twice");
                 }
@@ -119,20 +121,24 @@ impl Passes {
                 (pass.is_pending, pass.renewals) = (is_sent, pass.renewals + u16::from(is_sent));
                 pass.is_given_away |= state == PassTransferState::Accepted;
             }
-            Event::PassesReturned { order, spots, .. } | Event::SeatsExchanged { order, voided: spots, .. }
-                if !spots.iter().filter_map(|spot| self.passes.get(&(*order, *spot))).all(Pass::is_returnable) =>
+            Event::PassesReturned { order, spots: line_ids, .. }
+            | Event::SeatsExchanged { order, voided: line_ids, .. }
+                if !line_ids
+                    .iter()
+                    .filter_map(|line_id| self.passes.get(&(*order, *line_id)))
+                    .all(Pass::is_returnable) =>
             {
                 return Err("a used, transferred or refunded pass was returned or exchanged");
             }
             Event::SeatsExchanged { order, voided, added, .. } => {
                 self.void(*order, voided.clone());
-                for &spot in added {
-                    let pass = self.passes.entry((*order, spot)).or_default();
+                for &line_id in added {
+                    let pass = self.passes.entry((*order, line_id)).or_default();
                     pass.renewals += u16::from(std::mem::take(&mut pass.is_void));
                 }
             }
             &Event::SaleVoided { order } => {
-                let all = self.passes.range((order, SpotId(0))..=(order, SpotId(u32::MAX)));
+                let all = self.passes.range((order, LineId(0))..=(order, LineId(u32::MAX)));
                 if !all.map(|(_, pass)| pass).all(Pass::is_returnable) {
                     return Err("a sale with a used, transferred or refunded pass was voided");
                 }
@@ -148,17 +154,17 @@ impl Checker for Passes {
         "passes"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        look.played.iter().flat_map(|played| &played.commands).try_for_each(|reported| self.command(reported))
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        observation.played.iter().flat_map(|played| &played.commands).try_for_each(|reported| self.command(reported))
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for ((node, group), replica) in &last.replicas {
-            for (&(order, spot), pass) in self.passes.iter().filter(|((order, _), _)| order.group() == *group) {
+            for (&(order, line_id), pass) in self.passes.iter().filter(|((order, _), _)| order.group() == *group) {
                 let ShardAnswer::OrderLines(Some(all)) = replica.ask(&ShardQuery::OrderLines(order))? else {
                     return Err(format!("node {node}: {order} has no lines"));
                 };
-                let stored = all.lines.iter().find(|line| line.spot == spot);
+                let stored = all.lines.iter().find(|line| line.spot == line_id);
                 if stored.is_some_and(|it| (it.generation, it.inside.is_some()) != (pass.renewals + 1, pass.is_inside))
                 {
                     return Err(format!("node {node}: {stored:?} of {order} differs from the log: {pass:?}"));
@@ -178,10 +184,10 @@ mod tests {
         SetReturnTerms, Timestamp, TransferPass, UserId,
     };
 
-    const SPOT: SpotId = SpotId::seat(SeatId(0));
+    const LINE_ID: LineId = LineId::seat(SeatId(0));
 
     /// What the checker sees when these commands follow the sale of one seat.
-    fn after_sale(commands: impl Fn(&Stage, OrderId) -> Vec<ShardCommand>) -> Look {
+    fn after_sale(commands: impl Fn(&Stage, OrderId) -> Vec<ShardCommand>) -> Observation {
         let mut stage = Stage::without_queue();
         stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         stage.open();
@@ -195,7 +201,7 @@ mod tests {
     }
 
     fn scan(stage: &Stage, order: OrderId, nonce: u64) -> ShardCommand {
-        let scan = Scan { order, spot: SPOT, generation: Some(1), action: ScanAction::In, nonce, offline_at: None };
+        let scan = Scan { order, spot: LINE_ID, generation: Some(1), action: ScanAction::In, nonce, offline_at: None };
         ShardCommand::RecordScans(RecordScans { showtime: stage.showtime(), door: "North".into(), scans: vec![scan] })
     }
 
@@ -207,7 +213,7 @@ mod tests {
             vec![
                 ShardCommand::TransferPass(TransferPass {
                     order,
-                    spot: SPOT,
+                    spot: LINE_ID,
                     from: PassHolder::Buyer,
                     email,
                     language,
@@ -217,7 +223,7 @@ mod tests {
         });
         let scanned = |nonce| after_sale(|stage, order| vec![scan(stage, order, nonce), scan(stage, order, nonce)]);
         let returned = after_sale(|_, order| {
-            vec![ShardCommand::ReturnPasses(ReturnPasses { order, user: UserId(7), spots: vec![SPOT] })]
+            vec![ShardCommand::ReturnPasses(ReturnPasses { order, user: UserId(7), spots: vec![LINE_ID] })]
         });
         for (first, second, wanted) in [
             (&transferred, &scanned(1), "not the newest"),

@@ -2,11 +2,11 @@
 
 use super::{accepted_command, ordered_hold};
 use crate::history::Ask;
-use crate::player::Told;
+use crate::player::CommandResult;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    CounterPayment, Event, HoldId, Money, Places, PromoCode, PromoEffect, ShardCommand, ShowtimeId, SpotId,
+    CounterPayment, Event, HoldId, LineId, Money, Places, PromoCode, PromoEffect, ShardCommand, ShowtimeId,
     TicketAudience, TicketSelection, TicketType, TicketTypeId,
 };
 
@@ -19,7 +19,7 @@ pub(super) struct Line {
     pub(super) discount: i64,
 }
 
-pub(super) type Lines = BTreeMap<SpotId, Line>;
+pub(super) type Lines = BTreeMap<LineId, Line>;
 
 pub(super) fn total_of(lines: &Lines) -> i64 {
     lines.values().map(|line| line.price).sum()
@@ -65,8 +65,10 @@ struct Offer {
 }
 
 impl Offer {
-    fn category(&self, spot: SpotId) -> usize {
-        spot.as_standing().map_or_else(|| self.seats[spot.0 as usize], |(area, _)| self.areas[usize::from(area.0)])
+    fn category(&self, line_id: LineId) -> usize {
+        line_id
+            .as_standing()
+            .map_or_else(|| self.seats[line_id.0 as usize], |(area, _)| self.areas[usize::from(area.0)])
     }
 }
 
@@ -80,7 +82,7 @@ pub(super) struct PriceList {
 
 impl PriceList {
     /// Records the changes that a command makes before its events.
-    pub(super) fn begin(&mut self, reported: &Told) {
+    pub(super) fn begin(&mut self, reported: &CommandResult) {
         if let Ask::Shard(command) = &reported.ask
             && let ShardCommand::CreateShowtime(request) = &**command
         {
@@ -141,8 +143,8 @@ impl PriceList {
         self.offers.get(&showtime).ok_or_else(|| format!("{showtime} is unknown"))
     }
 
-    pub(super) fn full_price(&self, showtime: ShowtimeId, prices: &[Money], spot: SpotId) -> Result<Line, String> {
-        let price = prices[self.offer(showtime)?.category(spot)].amount;
+    pub(super) fn full_price(&self, showtime: ShowtimeId, prices: &[Money], line_id: LineId) -> Result<Line, String> {
+        let price = prices[self.offer(showtime)?.category(line_id)].amount;
         Ok(Line { ticket_type: TicketTypeId::FULL_PRICE, price, discount: 0 })
     }
 
@@ -173,10 +175,10 @@ impl PriceList {
         let promo = selection.promo_code.as_deref().map(|code| self.code(*showtime, code).ok_or("the code is unknown"));
         let promo = promo.transpose()?;
         let effect = promo.map(|promo| promo.effect);
-        for spot in places.spots() {
-            lines.insert(spot, self.full_price(*showtime, prices, spot)?);
+        for line_id in places.line_ids() {
+            lines.insert(line_id, self.full_price(*showtime, prices, line_id)?);
         }
-        for &(spot, id) in selection.types.iter().filter(|it| it.1 != TicketTypeId::FULL_PRICE) {
+        for &(line_id, id) in selection.types.iter().filter(|it| it.1 != TicketTypeId::FULL_PRICE) {
             let count = selection.types.iter().filter(|it| it.1 == id).count() as u32;
             let is_online = |it: &TicketType| {
                 let is_unlocked = it.audience == TicketAudience::PromoCode && effect == Some(PromoEffect::Unlock(id));
@@ -184,9 +186,9 @@ impl PriceList {
                     && it.per_order_max.is_none_or(|max| count <= max)
             };
             let allowed = id.find_in(&offer.types).filter(|it| !it.is_retired && (is_counter || is_online(it)));
-            let price = allowed.and_then(|it| it.prices[offer.category(spot)]);
+            let price = allowed.and_then(|it| it.prices[offer.category(line_id)]);
             let (line, price) =
-                lines.get_mut(&spot).zip(price).ok_or_else(|| format!("{id:?} is not allowed for {spot:?}"))?;
+                lines.get_mut(&line_id).zip(price).ok_or_else(|| format!("{id:?} is not allowed for {line_id:?}"))?;
             (line.ticket_type, line.price) = (id, price);
         }
         let discount = match effect {

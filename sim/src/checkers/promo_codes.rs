@@ -2,9 +2,9 @@
 //! use back, and a late payment takes it again. Uses are counted from the log, and separately from clients' replies.
 
 use super::price_list::{PriceList, selection_of};
-use super::{Checker, Look, ordered_hold};
+use super::{Checker, Observation, ordered_hold};
 use crate::history::{Answer, Ask, Happening};
-use crate::player::Told;
+use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     Event, EventRecord, HoldId, OrderId, OrderState, Outcome, PricingRefusal, PromoEffect, Refusal, ShardAnswer,
@@ -91,7 +91,7 @@ impl PromoCodes {
         self.check_limit(code)
     }
 
-    fn command(&mut self, reported: &Told) -> Result<(), String> {
+    fn command(&mut self, reported: &CommandResult) -> Result<(), String> {
         self.prices.begin(reported);
         let Ask::Shard(command) = &reported.ask else { return Ok(()) };
         if let ShardCommand::PutPromoCode(request) = &**command {
@@ -138,15 +138,15 @@ impl Checker for PromoCodes {
         "promo codes"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for played in &look.played {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for played in &observation.played {
             played.due.iter().try_for_each(|record| self.event(record, None))?;
             played.commands.iter().try_for_each(|reported| self.command(reported))?;
         }
-        look.happenings.iter().try_for_each(|happening| self.replies.record(happening))
+        observation.happenings.iter().try_for_each(|happening| self.replies.record(happening))
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for (showtime, promo) in self.prices.codes() {
             let (uses, _) = self.usage(&(showtime, promo.code.clone()));
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == showtime.group()) {
@@ -180,32 +180,32 @@ mod tests {
 
     #[test]
     fn detects_use_beyond_limit_in_log_and_in_replies() {
-        let (_, mut look) = Stage::box_office();
-        PromoCodes::default().observe(&look).expect("the unmodified history is valid");
-        let mut logged = look.clone();
+        let (_, mut observation) = Stage::box_office();
+        PromoCodes::default().observe(&observation).expect("the unmodified history is valid");
+        let mut logged = observation.clone();
         logged.played.iter_mut().flat_map(|it| &mut it.commands).for_each(|it| lower_limit(&mut it.ask));
         let error = PromoCodes::default().observe(&logged).expect_err("the log exceeds the limit");
         assert!(error.contains("is used 1 times"), "{error}");
-        for happening in &mut look.happenings {
+        for happening in &mut observation.happenings {
             let (Happening::Called(call) | Happening::Answered { call, .. }) = happening;
             lower_limit(&mut Arc::<Call>::make_mut(call).ask);
         }
-        let error = PromoCodes::default().observe(&look).expect_err("the replies exceed the limit");
+        let error = PromoCodes::default().observe(&observation).expect_err("the replies exceed the limit");
         assert!(error.contains("were acknowledged"), "{error}");
     }
 
     #[test]
     fn detects_replica_with_another_count() {
-        let (stage, mut look) = Stage::box_office();
-        let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        let finish = |look: &Look| {
+        let (stage, mut observation) = Stage::box_office();
+        let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
+        let finish = |observation: &Observation| {
             let mut checker = PromoCodes::default();
-            checker.observe(look).and_then(|()| checker.finish(&last))
+            checker.observe(observation).and_then(|()| checker.finish(&last))
         };
-        finish(&look).expect("the replica matches the log");
-        for reported in look.played.iter_mut().flat_map(|it| &mut it.commands) {
+        finish(&observation).expect("the replica matches the log");
+        for reported in observation.played.iter_mut().flat_map(|it| &mut it.commands) {
             reported.events.retain(|record| !matches!(record.event, Event::OrderPlaced { .. }));
         }
-        finish(&look).expect_err("a use without an order must fail");
+        finish(&observation).expect_err("a use without an order must fail");
     }
 }

@@ -3,7 +3,7 @@
 //! through a provider webhook. Refunds never exceed charges. At the end, no order's net payment exceeds its price, and
 //! the ledger matches the provider's balance.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::history::{Ask, Happening};
 use crate::names::PROVIDER;
 use crate::visits::{self, Charged, Refunded, Said};
@@ -166,8 +166,8 @@ impl Checker for Provider {
         "provider"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for event in &look.visits {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for event in &observation.visits {
             match event {
                 visits::Event::Charged(charged) => self.record_charge(*charged)?,
                 visits::Event::Refunded(refunded) => self.record_provider_refund(*refunded)?,
@@ -185,12 +185,12 @@ impl Checker for Provider {
                 _ => {}
             }
         }
-        for happening in &look.happenings {
+        for happening in &observation.happenings {
             if let Happening::Called(call) = happening {
                 self.record_call(&call.by, call.request, &call.ask);
             }
         }
-        for reported in look.played.iter().flat_map(|played| &played.commands) {
+        for reported in observation.played.iter().flat_map(|played| &played.commands) {
             if let Ask::Shard(command) = &reported.ask
                 && let ShardCommand::RecordPayment(ask) = &**command
                 && reported.reply.result.is_ok()
@@ -199,7 +199,7 @@ impl Checker for Provider {
                 self.by_gateways.insert(ask.payment);
             }
         }
-        for record in look.played.iter().flat_map(|played| played.events()) {
+        for record in observation.played.iter().flat_map(|played| played.events()) {
             if let Fact::PaymentSucceeded { order, payment, amount } = &record.event {
                 self.record_capture(*order, *payment, *amount)?;
             }
@@ -213,7 +213,7 @@ impl Checker for Provider {
         Ok(())
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         let mut taken: BTreeMap<(OrderId, Currency), i64> = BTreeMap::new();
         for charge in self.successful_charges() {
             if !self.captured.contains_key(&charge.payment) {
@@ -295,12 +295,12 @@ mod tests {
     }
 
     /// A snapshot with these provider charges.
-    fn charges(all: &[Charged]) -> Look {
-        Look { visits: all.iter().copied().map(visits::Event::Charged).collect(), ..Look::default() }
+    fn charges(all: &[Charged]) -> Observation {
+        Observation { visits: all.iter().copied().map(visits::Event::Charged).collect(), ..Observation::default() }
     }
 
     /// A snapshot in which an HTTP client receives this payment status.
-    fn told(stage: &Stage, payment: u64, status: PaymentStatus) -> Look {
+    fn told(stage: &Stage, payment: u64, status: PaymentStatus) -> Observation {
         let (order, hold) = (OrderId::new(stage.group(), 1), HoldId::new(stage.group(), 1));
         let (showtime, seats, state, total) = (stage.showtime(), vec![SeatId(4)], Seen::Completed, 2_500);
         let seen = OrderSeen { order, hold, showtime, state, seats, total };
@@ -308,44 +308,44 @@ mod tests {
         visited(&[(Some(ANN), HttpAction::Pay(order, "tok_ok".to_owned()), said)])
     }
 
-    /// Sets the caller of every call in `look`.
-    fn by(name: &str, mut look: Look) -> Look {
-        for happening in &mut look.happenings {
+    /// Sets the caller of every call in `observation`.
+    fn by(name: &str, mut observation: Observation) -> Observation {
+        for happening in &mut observation.happenings {
             let (Happening::Called(call) | Happening::Answered { call, .. }) = happening;
             Arc::make_mut(call).by = name.to_owned();
         }
-        look
+        observation
     }
 
     /// An order that waits for its payment.
-    fn ordered() -> (Stage, Look) {
+    fn ordered() -> (Stage, Observation) {
         let mut stage = Stage::without_queue();
-        let looks = [stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
-        (stage, joined(looks))
+        let observations = [stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
+        (stage, joined(observations))
     }
 
-    fn returned(stage: &Stage, refund: u64, amount: i64) -> Look {
+    fn returned(stage: &Stage, refund: u64, amount: i64) -> Observation {
         let (order, amount) = (OrderId::new(stage.group(), 1), Money { amount, ..PRICE });
         let (refund, outcome) = (PaymentId(refund), PaymentOutcome::Succeeded);
         let returned = visits::Event::Refunded(Refunded { refund, order, of: None, amount, outcome });
-        Look { visits: vec![returned], ..Look::default() }
+        Observation { visits: vec![returned], ..Observation::default() }
     }
 
     /// Pays a refund and records it in the log.
-    fn refund(stage: &mut Stage, amount: i64) -> Look {
+    fn refund(stage: &mut Stage, amount: i64) -> Observation {
         joined([returned(stage, 99, amount), record_refund(stage, amount)])
     }
 
-    fn record_refund(stage: &mut Stage, amount: i64) -> Look {
+    fn record_refund(stage: &mut Stage, amount: i64) -> Observation {
         let (order, refund, amount) = (OrderId::new(stage.group(), 1), PaymentId(99), Money { amount, ..PRICE });
         let outcome = PaymentOutcome::Succeeded;
         stage.run(ShardCommand::RecordRefund(RecordRefund { order, refund, outcome, amount }))
     }
 
-    fn check(stage: &Stage, looks: &[Look]) -> Result<(), String> {
+    fn check(stage: &Stage, observations: &[Observation]) -> Result<(), String> {
         let mut checker = Provider::default();
-        looks.iter().try_for_each(|look| checker.observe(look))?;
-        checker.finish(&Look { replicas: stage.replicas(&[1, 2]), ..Look::default() })
+        observations.iter().try_for_each(|observation| checker.observe(observation))?;
+        checker.finish(&Observation { replicas: stage.replicas(&[1, 2]), ..Observation::default() })
     }
 
     #[test]
@@ -365,9 +365,9 @@ mod tests {
         let (mut stage, begun) = ordered();
         let taken = charged(&stage, 44);
         let paid = by("gateway-1", stage.pay(1, 44, 2_500));
-        let check = |charges: Look| check(&stage, &[begun.clone(), charges, paid.clone()]);
+        let check = |charges: Observation| check(&stage, &[begun.clone(), charges, paid.clone()]);
         check(charges(&[taken])).expect("the charge matches the log");
-        check(Look::default()).expect_err("a recorded payment requires a charge");
+        check(Observation::default()).expect_err("a recorded payment requires a charge");
         check(charges(&[Charged { outcome: PaymentOutcome::Failed, ..taken }])).expect_err("the charge was declined");
         check(charges(&[Charged { order: OrderId::new(stage.group(), 2), ..taken }])).expect_err("the orders differ");
         check(charges(&[Charged { amount: Money { amount: 7, ..PRICE }, ..taken }])).expect_err("the amounts differ");
@@ -395,7 +395,7 @@ mod tests {
         let noticed = by(PROVIDER, stage.pay(1, 44, 2_500));
         let all = [begun, taken, noticed];
         check(&stage, &all).expect("an unreported payment is valid");
-        let told_too = |more: &[Look]| check(&stage, &[&all[..], more].concat());
+        let told_too = |more: &[Observation]| check(&stage, &[&all[..], more].concat());
         let error = told_too(std::slice::from_ref(&received)).expect_err("a webhook alone must not confirm a payment");
         assert!(error.contains("no gateway has recorded"), "{error}");
         told_too(&[told(&stage, 44, PaymentStatus::Failed)]).expect_err("the charge succeeded");
@@ -407,23 +407,23 @@ mod tests {
     #[test]
     fn an_order_that_keeps_more_than_its_price_is_noticed() {
         let (mut stage, begun) = ordered();
-        let mut looks = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
-        looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
-        let error = check(&stage, &looks).expect_err("an unrefunded double payment must fail");
+        let mut observations = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
+        observations.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
+        let error = check(&stage, &observations).expect_err("an unrefunded double payment must fail");
         assert!(error.contains("more than its price"), "{error}");
-        looks.push(refund(&mut stage, 2_500));
-        check(&stage, &looks).expect("the duplicate payment is refunded");
-        looks.remove(3);
-        check(&stage, &looks).expect_err("the second charge must be in the log");
+        observations.push(refund(&mut stage, 2_500));
+        check(&stage, &observations).expect("the duplicate payment is refunded");
+        observations.remove(3);
+        check(&stage, &observations).expect_err("the second charge must be in the log");
     }
 
     #[test]
     fn detects_refund_missing_from_log() {
         let (mut stage, begun) = ordered();
-        let mut looks = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
-        looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
+        let mut observations = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
+        observations.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
         let recorded = record_refund(&mut stage, 2_500);
-        let with = |more: &[Look]| check(&stage, &[&looks[..], more].concat());
+        let with = |more: &[Observation]| check(&stage, &[&observations[..], more].concat());
         with(std::slice::from_ref(&recorded)).expect_err("a recorded refund must exist at the provider");
         let gone = returned(&stage, 99, 2_500);
         with(&[gone.clone(), recorded.clone()]).expect("the refund matches the log");
@@ -436,10 +436,12 @@ mod tests {
     #[test]
     fn detects_excess_refund_and_unrecorded_bounce() {
         let (mut stage, begun) = ordered();
-        let mut looks = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
-        looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
-        looks.push(refund(&mut stage, 2_500));
-        let with = |more: Look| check(&stage, &[&looks[..], &[more]].concat()).expect_err("a mismatch must fail");
+        let mut observations = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
+        observations.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
+        observations.push(refund(&mut stage, 2_500));
+        let with = |more: Observation| {
+            check(&stage, &[&observations[..], &[more]].concat()).expect_err("a mismatch must fail")
+        };
         assert!(with(returned(&stage, 99, 2_500)).contains("conflicts with the provider's earlier result"));
         assert!(with(returned(&stage, 98, 2_501)).contains("refunds exceed"));
         let mut bounce = returned(&stage, 99, 2_500);
@@ -451,10 +453,13 @@ mod tests {
     #[test]
     fn a_ledger_that_differs_is_noticed() {
         let (mut stage, begun) = ordered();
-        let looks = [begun, charges(&[charged(&stage, 44)]), by("gateway-1", stage.pay(1, 44, 2_500))];
+        let observations = [begun, charges(&[charged(&stage, 44)]), by("gateway-1", stage.pay(1, 44, 2_500))];
         let shows = |sum| {
             let sums = [((charged(&stage, 44).order, PRICE.currency), sum)].into();
-            check(&stage, &[&looks[..], &[visited(&[(None, HttpAction::SeeLedger, Said::Ledger(sums))])]].concat())
+            check(
+                &stage,
+                &[&observations[..], &[visited(&[(None, HttpAction::SeeLedger, Said::Ledger(sums))])]].concat(),
+            )
         };
         shows(2_500).expect("the ledger matches the provider");
         shows(5_000).expect_err("a double ledger entry must fail");
@@ -463,11 +468,14 @@ mod tests {
     #[test]
     fn detects_order_differing_from_payment() {
         let (mut stage, begun) = ordered();
-        let mut looks = vec![begun, charges(&[charged(&stage, 44)])];
-        looks.push(by("gateway-1", stage.pay(1, 44, 2_500)));
-        let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        let mut observations = vec![begun, charges(&[charged(&stage, 44)])];
+        observations.push(by("gateway-1", stage.pay(1, 44, 2_500)));
+        let mut last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         let mut checker = Provider::default();
-        looks.iter().try_for_each(|look| checker.observe(look)).expect("the unmodified history is valid");
+        observations
+            .iter()
+            .try_for_each(|observation| checker.observe(observation))
+            .expect("the unmodified history is valid");
         checker.finish(&last).expect("the unmodified order is valid");
         let query = ShardQuery::Order(OrderId::new(stage.group(), 1));
         let known = last.replicas[&(1, stage.group())].ask(&query).expect("the order exists");
@@ -487,9 +495,9 @@ mod tests {
         last.replicas.insert((1, stage.group()), Rc::new(lost));
         checker.finish(&last).expect_err("a lost order must fail");
         let (order, reason) = (OrderId::new(stage.group(), 1), String::new());
-        looks.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
-        check(&stage, &looks).expect_err("the charge must be refunded");
-        looks.push(refund(&mut stage, 2_500));
-        check(&stage, &looks).expect("the charge is refunded");
+        observations.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
+        check(&stage, &observations).expect_err("the charge must be refunded");
+        observations.push(refund(&mut stage, 2_500));
+        check(&stage, &observations).expect("the charge is refunded");
     }
 }

@@ -5,7 +5,7 @@
 //! Every read of a shard or the directory matches a log replay at the position that it reports. A deadline long overdue
 //! at that position implies an outage, so the read shows the item as still active.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::BTreeMap;
@@ -136,12 +136,12 @@ impl Checker for Reads {
         "reads"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for entry in &look.applied {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for entry in &observation.applied {
             let log = self.log.entry(entry.group).or_default();
             log.entry(entry.position.index).or_insert_with(|| (entry.position, entry.body.clone()));
         }
-        for happening in &look.happenings {
+        for happening in &observation.happenings {
             match happening {
                 Happening::Called(call) => {
                     let (Ask::Read(_, consistency) | Ask::LookUp(_, consistency)) = call.ask else { continue };
@@ -178,7 +178,7 @@ impl Checker for Reads {
         Ok(())
     }
 
-    fn finish(&mut self, _last: &Look) -> Result<(), String> {
+    fn finish(&mut self, _last: &Observation) -> Result<(), String> {
         self.answers.iter().try_for_each(|(&group, answers)| match group {
             GroupId::DIRECTORY => self.replay_queries(group, answers, of_directory),
             _ => self.replay_queries(group, answers, of_shard),
@@ -204,7 +204,7 @@ mod tests {
             let call = Arc::new(call);
             let answer = Answer::Read(Box::new(ShardAnswer::Showtimes(Vec::new())), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
-            Look { happenings, ..Look::default() }
+            Observation { happenings, ..Observation::default() }
         };
         let mut checker = Reads::default();
         checker.observe(&stage.open()).expect("entry 2 is acknowledged");
@@ -226,7 +226,9 @@ mod tests {
             position: LogPosition { term: 1, node: 1, index: 0 },
             body: EntryBody::Blank,
         };
-        checker.observe(&Look { applied: vec![blank], ..Look::default() }).expect("a leader's blank entry is valid");
+        checker
+            .observe(&Observation { applied: vec![blank], ..Observation::default() })
+            .expect("a leader's blank entry is valid");
         let opened = stage.open();
         let index = opened.applied.last().expect("opening a sale applies entries").position.index;
         let before = stage.replicas(&[1])[&(1, stage.group())].ask(&query).expect("the query succeeds");
@@ -238,8 +240,8 @@ mod tests {
             let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::Read(Box::new(before.clone()), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
-            checker.observe(&Look { happenings, ..Look::default() }).expect("reads are compared later");
-            checker.finish(&Look::default())
+            checker.observe(&Observation { happenings, ..Observation::default() }).expect("reads are compared later");
+            checker.finish(&Observation::default())
         };
         read(index).expect("the read matches the log at its position");
         read(index + 1).expect_err("a read that misses the hold must fail");
@@ -269,8 +271,8 @@ mod tests {
             let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::LookUp(Box::new(answer.clone()), Position { term: 1, index: 1 });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
-            checker.observe(&Look { applied: applied.clone(), happenings, ..Look::default() })?;
-            checker.finish(&Look::default())
+            checker.observe(&Observation { applied: applied.clone(), happenings, ..Observation::default() })?;
+            checker.finish(&Observation::default())
         };
         read(&after).expect("the read matches the log at its position");
         read(&before).expect_err("a read that misses the organisation must fail");

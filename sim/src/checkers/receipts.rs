@@ -2,7 +2,7 @@
 //! the tax on that sum. A document that a client has read never changes or disappears.
 
 use super::replica::Replica;
-use super::{Checker, Look, accepted_command};
+use super::{Checker, Observation, accepted_command};
 use crate::history::{Answer, Happening};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
@@ -105,8 +105,8 @@ impl Checker for Receipts {
         "receipts"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for reported in look.played.iter().flat_map(|played| &played.commands) {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for reported in observation.played.iter().flat_map(|played| &played.commands) {
             match accepted_command(reported) {
                 Some(ShardCommand::SetTaxTerms(request)) => _ = self.taxed.insert(request.showtime),
                 Some(ShardCommand::SetBillingAddress(request)) => _ = self.invoiced.insert(request.order),
@@ -118,7 +118,7 @@ impl Checker for Receipts {
                 }
             }
         }
-        for happening in &look.happenings {
+        for happening in &observation.happenings {
             let Happening::Answered { answer: Answer::Read(answer, _), .. } = happening else { continue };
             let ShardAnswer::OrderReceipts(Some(documents)) = &**answer else { continue };
             for (receipt, _) in &documents.receipts {
@@ -131,7 +131,7 @@ impl Checker for Receipts {
         Ok(())
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for ((node, group), replica) in &last.replicas {
             if self.taxed.iter().any(|showtime| showtime.group() == *group) {
                 self.check_replica(&**replica, *group).map_err(|what| format!("node {node}: {what}"))?;
@@ -148,9 +148,10 @@ mod tests {
 
     /// An order with a receipt, and the credit note and the receipt of its exchange.
     fn order() -> (OrderView, OrderReceipts) {
-        let (stage, look) = Stage::box_office();
-        let (mut checker, last) = (Receipts::default(), Look { replicas: stage.replicas(&[1]), ..Look::default() });
-        checker.observe(&look).and_then(|()| checker.finish(&last)).expect("the unmodified history is valid");
+        let (stage, observation) = Stage::box_office();
+        let (mut checker, last) =
+            (Receipts::default(), Observation { replicas: stage.replicas(&[1]), ..Observation::default() });
+        checker.observe(&observation).and_then(|()| checker.finish(&last)).expect("the unmodified history is valid");
         stored(&*last.replicas[&(1, stage.group())], stage.group()).expect("the replica answers").remove(0)
     }
 

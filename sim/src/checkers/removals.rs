@@ -1,7 +1,7 @@
 //! A node that removes a replica does not forget the membership changes that it has acknowledged: its log still ends at
 //! or after them. Otherwise it could return under the old voters, and elect a node that lacks committed entries.
 
-use super::{Checker, Look, NodeLook};
+use super::{Checker, NodeObservation, Observation};
 use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
@@ -22,20 +22,20 @@ impl Checker for Removals {
         "removals"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for entry in look.applied.iter().filter(|entry| matches!(entry.body, EntryBody::Membership(_))) {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for entry in observation.applied.iter().filter(|entry| matches!(entry.body, EntryBody::Membership(_))) {
             let known = self.memberships.entry(entry.group).or_default();
             if !known.contains(&entry.position) {
                 known.push(entry.position);
             }
         }
-        for (&node, now) in &look.nodes {
+        for (&node, now) in &observation.nodes {
             let running = now.last.iter().filter(|(group, _)| now.groups.contains_key(group));
             self.last.extend(running.map(|(group, last)| ((node, *group), (now.life, *last))));
         }
         for (&(node, group), (life, last)) in &self.last {
-            let is_removed = |now: &&NodeLook| now.life == *life && !now.groups.contains_key(&group);
-            let Some(now) = look.nodes.get(&node).filter(is_removed) else { continue };
+            let is_removed = |now: &&NodeObservation| now.life == *life && !now.groups.contains_key(&group);
+            let Some(now) = observation.nodes.get(&node).filter(is_removed) else { continue };
             let end = now.last.get(&group).map(|end| end.index);
             // A log has all earlier entries of the leader that wrote its last entry.
             let had = |at: &&LogPosition| (at.term, at.node) == (last.term, last.node) && at.index <= last.index;
@@ -75,12 +75,14 @@ mod tests {
             matched: BTreeMap::new(),
         };
         let (groups, last) = ([(GROUP, view)].into(), [(GROUP, at(last.0, last.1))].into());
-        let running = NodeLook { groups, last, ..NodeLook::default() };
-        let removed =
-            NodeLook { last: end.map(|end| (GROUP, at(2, end))).into_iter().collect(), ..NodeLook::default() };
+        let running = NodeObservation { groups, last, ..NodeObservation::default() };
+        let removed = NodeObservation {
+            last: end.map(|end| (GROUP, at(2, end))).into_iter().collect(),
+            ..NodeObservation::default()
+        };
         let mut checker = Removals::default();
-        checker.observe(&Look { nodes: [(3, running)].into(), applied, ..Look::default() })?;
-        checker.observe(&Look { nodes: [(3, removed)].into(), ..Look::default() })
+        checker.observe(&Observation { nodes: [(3, running)].into(), applied, ..Observation::default() })?;
+        checker.observe(&Observation { nodes: [(3, removed)].into(), ..Observation::default() })
     }
 
     #[test]

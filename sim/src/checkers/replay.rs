@@ -4,7 +4,7 @@
 //! position must be later than every position that any client had observed when the call began. Node states must equal
 //! the replayed state at the same index, and the replayed state must pass its audit.
 
-use super::{Checker, Look, StateDigest};
+use super::{Checker, Observation, StateDigest};
 use crate::history::{Answer, Call, Happening};
 use crate::player::Played;
 use std::collections::BTreeMap;
@@ -84,14 +84,14 @@ impl Checker for Replay {
         "replay"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for played in &look.played {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for played in &observation.played {
             self.groups.entry(played.group).or_default().take(played)?;
         }
-        for state in &look.digests {
+        for state in &observation.digests {
             self.groups.entry(state.group).or_default().open_states.push(state.clone());
         }
-        for happening in &look.happenings {
+        for happening in &observation.happenings {
             match happening {
                 Happening::Called(call) => {
                     let received = self.latest_indexes.get(&call.group).copied().unwrap_or(0);
@@ -116,7 +116,7 @@ impl Checker for Replay {
         self.groups.values_mut().try_for_each(Replayed::check_pending)
     }
 
-    fn finish(&mut self, _last: &Look) -> Result<(), String> {
+    fn finish(&mut self, _last: &Observation) -> Result<(), String> {
         for (id, group) in &self.groups {
             if let Some((call, _, at)) = group.open_replies.first() {
                 return Err(format!(
@@ -146,7 +146,7 @@ mod tests {
     use vestibule_raft::wal::LogPosition;
 
     /// Puts a showtime on sale and holds a seat. Returns the snapshot that contains the call.
-    fn asked() -> (Replay, Look) {
+    fn asked() -> (Replay, Observation) {
         let mut stage = Stage::without_queue();
         let mut checker = Replay::default();
         checker.observe(&stage.open()).expect("the unmodified history is valid");
@@ -156,13 +156,13 @@ mod tests {
     #[test]
     fn detects_reply_differing_from_replay() {
         let change = |change: fn(&mut Reply, &mut Position)| {
-            let (mut checker, mut look) = asked();
-            for happening in &mut look.happenings {
+            let (mut checker, mut observation) = asked();
+            for happening in &mut observation.happenings {
                 if let Happening::Answered { answer: Answer::Reply(reply, at), .. } = happening {
                     change(reply, at);
                 }
             }
-            checker.observe(&look)
+            checker.observe(&observation)
         };
         change(|_, _| {}).expect("the unmodified reply is valid");
         change(|reply, _| reply.result = Err(Refusal::NoSuchShowtime)).expect_err("a changed reply must fail");
@@ -171,26 +171,28 @@ mod tests {
 
     #[test]
     fn an_answer_from_the_past_is_noticed() {
-        let (mut checker, mut look) = asked();
-        for happening in &mut look.happenings {
+        let (mut checker, mut observation) = asked();
+        for happening in &mut observation.happenings {
             if let Happening::Answered { answer: Answer::Reply(_, at), .. } = happening {
                 at.index = 1;
             }
         }
-        checker.observe(&look).expect_err("a call must be ordered after earlier replies");
+        checker.observe(&observation).expect_err("a call must be ordered after earlier replies");
     }
 
     #[test]
     fn detects_reply_older_than_earlier_read() {
         let check = |index| {
-            let (mut checker, look) = asked();
+            let (mut checker, observation) = asked();
             let request = Ask::Read(ShardQuery::Showtimes, Consistency::AppliedMin(0));
-            let (at, by, group) = (Duration::ZERO, String::new(), look.played[0].group);
+            let (at, by, group) = (Duration::ZERO, String::new(), observation.played[0].group);
             let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::Read(Box::new(ShardAnswer::Showtimes(Vec::new())), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
-            checker.observe(&Look { happenings, ..Look::default() }).expect("a read may return any position");
-            checker.observe(&look)
+            checker
+                .observe(&Observation { happenings, ..Observation::default() })
+                .expect("a read may return any position");
+            checker.observe(&observation)
         };
         let held = asked().1.played[0].position.index;
         check(held - 1).expect("a call may follow the observed position");
@@ -199,30 +201,30 @@ mod tests {
 
     #[test]
     fn detects_results_still_pending_at_end() {
-        let (mut checker, mut look) = asked();
-        look.played.clear();
-        checker.observe(&look).expect("a reply may precede the observed entry");
-        checker.finish(&look).expect_err("a reply's entry must be in the log by the end");
+        let (mut checker, mut observation) = asked();
+        observation.played.clear();
+        checker.observe(&observation).expect("a reply may precede the observed entry");
+        checker.finish(&observation).expect_err("a reply's entry must be in the log by the end");
     }
 
     #[test]
     fn detects_state_differing_from_replay() {
-        let state = |look: &Look, digest| {
-            let (group, index) = (look.played[0].group, look.played[0].position.index);
+        let state = |observation: &Observation, digest| {
+            let (group, index) = (observation.played[0].group, observation.played[0].position.index);
             vec![StateDigest { node: 1, group, applied: LogPosition { term: 1, node: 1, index }, digest }]
         };
-        let (mut checker, mut look) = asked();
-        look.digests = state(&look, look.played[0].digest);
-        checker.observe(&look).expect("the state matches the replay");
-        let (mut checker, mut look) = asked();
-        look.digests = state(&look, [0; 32]);
-        checker.observe(&look).expect_err("a state that differs from the replay must fail");
+        let (mut checker, mut observation) = asked();
+        observation.digests = state(&observation, observation.played[0].digest);
+        checker.observe(&observation).expect("the state matches the replay");
+        let (mut checker, mut observation) = asked();
+        observation.digests = state(&observation, [0; 32]);
+        checker.observe(&observation).expect_err("a state that differs from the replay must fail");
     }
 
     #[test]
     fn detects_failed_audit() {
-        let (mut checker, mut look) = asked();
-        look.played[0].audit = Err("one seat too many".to_owned());
-        checker.observe(&look).expect_err("a failed audit must be reported");
+        let (mut checker, mut observation) = asked();
+        observation.played[0].audit = Err("one seat too many".to_owned());
+        checker.observe(&observation).expect_err("a failed audit must be reported");
     }
 }

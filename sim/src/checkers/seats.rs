@@ -5,7 +5,7 @@
 //! start of the call, whatever its outcome. A group's replies are ordered by position. Deadlines are in log time, which
 //! replies carry.
 
-use super::{Checker, Look, ordered_hold, taken_back, undone};
+use super::{Checker, Observation, ordered_hold, taken_back, undone};
 use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
@@ -159,9 +159,9 @@ impl Checker for Seats {
         "seats"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        self.freed.extend(undone(look));
-        for happening in &look.happenings {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        self.freed.extend(undone(observation));
+        for happening in &observation.happenings {
             match happening {
                 Happening::Called(call) => self.record_call(call),
                 Happening::Answered { call, answer: Answer::Reply(reply, at), .. } => match &reply.result {
@@ -241,7 +241,7 @@ mod tests {
     fn check(happenings: Vec<Happening>) -> Result<(), String> {
         let mut seats = Seats::default();
         seats.hold_ttl.insert(SHOWTIME, Millis(TTL));
-        seats.observe(&Look { happenings, ..Look::default() })
+        seats.observe(&Observation { happenings, ..Observation::default() })
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! A gateway disconnects slow clients and sheds excess load in time, then serves other clients normally.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::visits::{Event, Said};
 
 /// Checks that a gateway disconnects slow clients and sheds excess load in time, then serves other clients.
@@ -11,8 +11,8 @@ impl Checker for Served {
         "served"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for event in &look.visits {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for event in &observation.visits {
             let Event::Ended { visit, said: Said::Endured(endured), .. } = event else { continue };
             let asked = format!("visit @{} ({:?})", visit.number, visit.deed);
             if let Some((borne, limit)) = endured.borne

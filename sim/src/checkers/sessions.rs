@@ -1,13 +1,13 @@
 //! An acknowledged session is never lost or duplicated, and an ended session never returns. Each has one valid refresh
 //! token. Retrying the last refresh succeeds; reusing any older token ends the session.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::history::{Answer, Ask, Happening};
 use crate::moment::Moment;
-use crate::player::Told;
+use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    AccountChange, NewSession, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, ShardAnswer, ShardCommand,
+    AccountChange, IdentityAnswer, IdentityCommand, IdentityQuery, NewSession, Outcome, ShardAnswer, ShardCommand,
     ShardQuery, UserId,
 };
 
@@ -23,21 +23,21 @@ pub struct Sessions {
 }
 
 /// Extracts the identity command, if the request is one.
-pub(super) fn identity_command(request: &Ask) -> Option<&PeopleCommand> {
+pub(super) fn identity_command(request: &Ask) -> Option<&IdentityCommand> {
     let Ask::Shard(command) = request else { return None };
     if let ShardCommand::People(request) = &**command { Some(request) } else { None }
 }
 
 fn begun(request: &Ask) -> Option<(UserId, &NewSession)> {
     match identity_command(request)? {
-        PeopleCommand::Register(request) => Some((request.user, &request.session)),
-        PeopleCommand::Change(user, AccountChange::SignIn(.., session)) => Some((*user, session)),
+        IdentityCommand::Register(request) => Some((request.user, &request.session)),
+        IdentityCommand::Change(user, AccountChange::SignIn(.., session)) => Some((*user, session)),
         _ => None,
     }
 }
 
 impl Sessions {
-    fn follow(&mut self, reported: &Told) -> Result<(), String> {
+    fn follow(&mut self, reported: &CommandResult) -> Result<(), String> {
         let result = &reported.reply.result;
         if let Some((user, new)) = begun(&reported.ask).filter(|_| result.is_ok()) {
             let token = self.accounts.entry(user).or_default().entry(new.id).or_insert(Some(new.secret));
@@ -47,7 +47,7 @@ impl Sessions {
             }
             token.get_or_insert(new.secret);
         }
-        let Some(PeopleCommand::Change(user, change)) = identity_command(&reported.ask) else { return Ok(()) };
+        let Some(IdentityCommand::Change(user, change)) = identity_command(&reported.ask) else { return Ok(()) };
         let sessions = self.accounts.entry(*user).or_default();
         match *change {
             AccountChange::SignOut(id) if result.is_ok() => _ = sessions.insert(id, None),
@@ -74,14 +74,14 @@ impl Checker for Sessions {
         "sessions"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for happening in &look.happenings {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for happening in &observation.happenings {
             if let Happening::Answered { call, answer: Answer::Reply(reply, _), .. } = happening {
                 self.acknowledged
                     .extend(begun(&call.ask).filter(|_| reply.result.is_ok()).map(|(user, new)| (user, new.id)));
             }
         }
-        let commands = look.played.iter().flat_map(|played| &played.commands);
+        let commands = observation.played.iter().flat_map(|played| &played.commands);
         commands.filter(|reported| !reported.reply.replayed).try_for_each(|reported| self.follow(reported))
     }
 
@@ -89,7 +89,7 @@ impl Checker for Sessions {
         std::mem::take(&mut self.moments)
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         let is_lost = |(user, id): &&(UserId, u64)| self.accounts.get(user).is_none_or(|all| !all.contains_key(id));
         if let Some((user, id)) = self.acknowledged.iter().find(is_lost) {
             return Err(format!("session {id} of {user} was acknowledged, but is not in the log"));
@@ -97,8 +97,8 @@ impl Checker for Sessions {
         for (&user, sessions) in &self.accounts {
             let wanted: Vec<_> = sessions.iter().filter_map(|(id, token)| Some((*id, (*token)?))).collect();
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| Some(*group) == user.home()) {
-                let mut found = match replica.ask(&ShardQuery::People(PeopleQuery::Account(user)))? {
-                    ShardAnswer::People(PeopleAnswer::Account(Some(account))) => {
+                let mut found = match replica.ask(&ShardQuery::People(IdentityQuery::Account(user)))? {
+                    ShardAnswer::People(IdentityAnswer::Account(Some(account))) => {
                         account.sessions.iter().map(|session| (session.id, session.secret)).collect()
                     }
                     _ => Vec::new(),
@@ -128,24 +128,25 @@ mod tests {
             AccountPreferences { name: String::new(), language: LanguageCode::USUAL, reminders: true, messages: true };
         let origin =
             Origin::Typed("a@b".to_owned(), PasswordHash { memory: 1, passes: 1, salt: [1; 16], hash: [1; 32] });
-        let change = |change| PeopleCommand::Change(user, change);
+        let change = |change| IdentityCommand::Change(user, change);
         let refresh = |next| change(AccountChange::Refresh { session: 1, used: 10, next });
         let [registered, first, retried, reused, again] = [
-            PeopleCommand::Register(Registration { user, wishes, origin, session: session.clone() }),
+            IdentityCommand::Register(Registration { user, wishes, origin, session: session.clone() }),
             refresh(11),
             refresh(11),
             refresh(12),
             change(AccountChange::SignIn(Proof::Password([1; 16]), None, session)),
         ]
         .map(|command| stage.run(ShardCommand::People(Box::new(command))));
-        let check = |looks: &[&Look]| Sessions::default().observe(&joined(looks.iter().copied().cloned()));
+        let check =
+            |observations: &[&Observation]| Sessions::default().observe(&joined(observations.iter().copied().cloned()));
         check(&[&registered, &first, &retried, &reused]).expect("token reuse ends the session");
         check(&[&registered, &first, &reused, &again]).expect_err("an ended session must not return");
         let mut granted = reused;
         granted.played[0].commands[0].reply = first.played[0].commands[0].reply.clone();
         check(&[&registered, &first, &granted]).expect_err("a token must not have two successors");
         let mut sessions = Sessions::default();
-        sessions.observe(&Look { played: Vec::new(), ..registered }).expect("the log may lag the reply");
-        sessions.finish(&Look::default()).expect_err("a session must be in the log by the end");
+        sessions.observe(&Observation { played: Vec::new(), ..registered }).expect("the log may lag the reply");
+        sessions.finish(&Observation::default()).expect_err("a session must be in the log by the end");
     }
 }

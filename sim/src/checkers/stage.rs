@@ -1,7 +1,7 @@
 //! Fixtures for checker tests: one showtime on the real engine, and stubs for faulty replicas.
 
 use super::replica::Replica;
-use super::{AppliedEntry, Look};
+use super::{AppliedEntry, Observation};
 use crate::history::{Answer, Ask, Call, Happening};
 use crate::player::Player;
 use crate::venue::layout;
@@ -15,10 +15,10 @@ use std::time::Duration;
 use vestibule_cluster::Position;
 use vestibule_engine::{
     AreaId, ClaimAdmission, CounterPayment, CreateShowtime, Currency, DirectoryQuery, Envelope, EventRecord, Exchange,
-    ExchangeSeats, GroupId, HoldAtCounter, HoldId, HoldSeats, JoinQueue, LEVEL_MAX, Method, Money, OpenQueue, OrderId,
-    OrganisationId, PaymentId, PaymentOutcome, PlaceOrder, PromoCode, PromoEffect, PutPromoCode, RaiseLevel,
+    ExchangeSeats, GroupId, HoldAtCounter, HoldId, HoldSeats, JoinQueue, LEVEL_MAX, LineId, Method, Money, OpenQueue,
+    OrderId, OrganisationId, PaymentId, PaymentOutcome, PlaceOrder, PromoCode, PromoEffect, PutPromoCode, RaiseLevel,
     RecordPayment, RequestId, Sale, SeatChoice, SeatId, SellAtCounter, Sequence, SetTaxTerms, Settlement, Shard,
-    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, SpotId, StateMachine, TaxRate, TaxTerms, Tender, TicketNumber,
+    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, StateMachine, TaxRate, TaxTerms, Tender, TicketNumber,
     TicketSelection, Timestamp, UserId, codec,
 };
 use vestibule_raft::types::{Batch, NodeId};
@@ -56,7 +56,7 @@ impl Stage {
 
     /// A showtime with tax terms, in which a clerk sells two seats with the only use of a code, and then exchanges one of
     /// them for two others.
-    pub(super) fn box_office() -> (Self, Look) {
+    pub(super) fn box_office() -> (Self, Observation) {
         let mut stage = Self::without_queue();
         let (showtime, clerk, customer) = (stage.showtime(), UserId(9), UserId::counter_customer(1));
         let hold = |seats: [u32; 2]| {
@@ -84,15 +84,15 @@ impl Stage {
             email: None,
             name: None,
         };
-        let (order, spots) = (OrderId::new(GROUP, 1), vec![SpotId::seat(SeatId(4))]);
+        let (order, line_ids) = (OrderId::new(GROUP, 1), vec![LineId::seat(SeatId(4))]);
         let exchange = ExchangeSeats {
-            exchange: Exchange { order, spots, hold: HoldId::new(GROUP, 2), customer, types: Vec::new() },
+            exchange: Exchange { order, spots: line_ids, hold: HoldId::new(GROUP, 2), customer, types: Vec::new() },
             clerk,
             expected_difference: PRICE,
             settlement: Settlement::Now(Tender::Terminal),
             payment_id: PaymentId(2),
         };
-        let mut looks =
+        let mut observations =
             vec![stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })), stage.open()];
         for command in [
             ShardCommand::PutPromoCode(PutPromoCode { showtime, promo }),
@@ -102,11 +102,11 @@ impl Stage {
             hold([6, 7]),
             ShardCommand::ExchangeSeats(Box::new(exchange)),
         ] {
-            let look = stage.run(command);
-            look.played[0].commands[0].reply.result.as_ref().expect("the fixture's commands succeed");
-            looks.push(look);
+            let observation = stage.run(command);
+            observation.played[0].commands[0].reply.result.as_ref().expect("the fixture's commands succeed");
+            observations.push(observation);
         }
-        (stage, joined(looks))
+        (stage, joined(observations))
     }
 
     pub(super) fn group(&self) -> GroupId {
@@ -122,18 +122,18 @@ impl Stage {
         self.at = at;
     }
 
-    pub(super) fn run(&mut self, command: ShardCommand) -> Look {
+    pub(super) fn run(&mut self, command: ShardCommand) -> Observation {
         let envelope = Envelope { request: Some(RequestId(u128::from(self.next))), command };
         self.apply(envelope)
     }
 
     /// Retries the last command with the same request id.
-    pub(super) fn repeat(&mut self) -> Look {
+    pub(super) fn repeat(&mut self) -> Observation {
         let envelope = self.last.clone().expect("a command was sent earlier");
         self.apply(envelope)
     }
 
-    fn apply(&mut self, envelope: Envelope<ShardCommand>) -> Look {
+    fn apply(&mut self, envelope: Envelope<ShardCommand>) -> Observation {
         let index = self.next;
         self.next += 1;
         self.last = Some(envelope.clone());
@@ -150,15 +150,15 @@ impl Stage {
         let call = Arc::new(Call { number, by: String::new(), group: GROUP, request, ask, at });
         let answer = Answer::Reply(reply, Position { term: 1, index });
         let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
-        Look { at, applied, happenings, played, ..Look::default() }
+        Observation { at, applied, happenings, played, ..Observation::default() }
     }
 
-    pub(super) fn tick(&mut self, at: u64) -> Look {
+    pub(super) fn tick(&mut self, at: u64) -> Observation {
         self.at = at;
         self.run(ShardCommand::Tick)
     }
 
-    pub(super) fn create(&mut self) -> Look {
+    pub(super) fn create(&mut self) -> Observation {
         let seat_map = Arc::new(layout(60));
         let prices = prices(&seat_map);
         let (showtime, sale) = (self.showtime(), self.sale.clone());
@@ -174,49 +174,49 @@ impl Stage {
     }
 
     /// Puts the showtime on sale and opens its queue, in one snapshot.
-    pub(super) fn open(&mut self) -> Look {
+    pub(super) fn open(&mut self) -> Observation {
         let created = self.create();
         let showtime = self.showtime();
         let opened = self.run(ShardCommand::OpenQueue(OpenQueue { showtime }));
         joined([created, opened])
     }
 
-    pub(super) fn join(&mut self, user: u128) -> Look {
+    pub(super) fn join(&mut self, user: u128) -> Observation {
         let (showtime, user) = (self.showtime(), UserId(user));
         self.run(ShardCommand::JoinQueue(JoinQueue { showtime, user }))
     }
 
     /// Claims admission with a queue ticket.
-    pub(super) fn claim(&mut self, user: u128, ticket: u64) -> Look {
+    pub(super) fn claim(&mut self, user: u128, ticket: u64) -> Observation {
         let (showtime, user, ticket) = (self.showtime(), UserId(user), TicketNumber(ticket));
         self.run(ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket }))
     }
 
-    pub(super) fn hold(&mut self, user: UserId, seats: &[SeatId]) -> Look {
+    pub(super) fn hold(&mut self, user: UserId, seats: &[SeatId]) -> Observation {
         self.choose(user, SeatChoice::Named(seats.to_vec()))
     }
 
     /// Holds standing places in an area.
-    pub(super) fn hold_area(&mut self, user: UserId, area: AreaId, quantity: u32) -> Look {
+    pub(super) fn hold_area(&mut self, user: UserId, area: AreaId, quantity: u32) -> Observation {
         self.choose(user, SeatChoice::Area { area, quantity })
     }
 
     /// Holds all standing places for unrelated users.
-    pub(super) fn fill_areas(&mut self) -> Look {
+    pub(super) fn fill_areas(&mut self) -> Observation {
         joined([(201, 0), (202, 0), (203, 1)].map(|(user, area)| self.hold_area(UserId(user), AreaId(area), 6)))
     }
 
-    fn choose(&mut self, user: UserId, choice: SeatChoice) -> Look {
+    fn choose(&mut self, user: UserId, choice: SeatChoice) -> Observation {
         let showtime = self.showtime();
         self.run(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice }))
     }
 
-    pub(super) fn place(&mut self, user: UserId, hold: u64) -> Look {
+    pub(super) fn place(&mut self, user: UserId, hold: u64) -> Observation {
         let email = "ann@example.org".to_owned();
         self.run(ShardCommand::PlaceOrder(PlaceOrder { hold: HoldId::new(GROUP, hold), user, email }))
     }
 
-    pub(super) fn pay(&mut self, order: u64, payment: u64, amount: i64) -> Look {
+    pub(super) fn pay(&mut self, order: u64, payment: u64, amount: i64) -> Observation {
         let (order, payment) = (OrderId::new(GROUP, order), PaymentId(payment));
         let (outcome, amount) = (PaymentOutcome::Succeeded, Money { amount, ..PRICE });
         self.run(ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount }))
@@ -230,26 +230,26 @@ impl Stage {
 }
 
 /// Merges several snapshots into one.
-pub(super) fn joined(looks: impl IntoIterator<Item = Look>) -> Look {
-    let mut all = Look::default();
-    for look in looks {
-        all.at = look.at;
-        all.applied.extend(look.applied);
-        all.happenings.extend(look.happenings);
-        all.visits.extend(look.visits);
-        all.played.extend(look.played);
+pub(super) fn joined(observations: impl IntoIterator<Item = Observation>) -> Observation {
+    let mut all = Observation::default();
+    for observation in observations {
+        all.at = observation.at;
+        all.applied.extend(observation.applied);
+        all.happenings.extend(observation.happenings);
+        all.visits.extend(observation.visits);
+        all.played.extend(observation.played);
     }
     all
 }
 
 /// A snapshot of sequential HTTP requests, a millisecond apart. Each is given as user, request and response.
-pub(super) fn visited(visits: &[(Option<UserId>, HttpAction, Said)]) -> Look {
-    let mut look = Look::default();
+pub(super) fn visited(visits: &[(Option<UserId>, HttpAction, Said)]) -> Observation {
+    let mut observation = Observation::default();
     for (number, (user, action, said)) in visits.iter().enumerate() {
         let visit = Visit { number, user: *user, deed: action.clone(), ..blank_visit() };
-        look.visits.extend(visit_of(visit, said.clone()));
+        observation.visits.extend(visit_of(visit, said.clone()));
     }
-    look
+    observation
 }
 
 /// An HTTP request with default values.

@@ -5,7 +5,7 @@
 //! One gateway may lag behind another. Views from the same gateway process must therefore be monotonic, while other
 //! views are compared by the last event that they include.
 
-use super::{Checker, Look, accepted_command};
+use super::{Checker, Observation, accepted_command};
 use crate::visits::{Event, HttpAction, LineSeen, Said, TicketSeen, Visit};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -42,10 +42,10 @@ pub struct Tickets {
 }
 
 impl Tickets {
-    fn track_openings(&mut self, look: &Look) {
-        for played in &look.played {
+    fn track_openings(&mut self, observation: &Observation) {
+        for played in &observation.played {
             for record in played.due.iter().filter(|record| record.event == Fact::QueueOpened) {
-                self.reopen(record.showtime, record.sequence, look.at);
+                self.reopen(record.showtime, record.sequence, observation.at);
             }
             for reported in &played.commands {
                 if let Some(ShardCommand::AwaitOpening(request)) = accepted_command(reported)
@@ -55,7 +55,7 @@ impl Tickets {
                     self.undone.entry(request.showtime).or_default().push(undone);
                 }
                 for record in reported.events.iter().filter(|record| record.event == Fact::QueueOpened) {
-                    self.reopen(record.showtime, record.sequence, look.at);
+                    self.reopen(record.showtime, record.sequence, observation.at);
                 }
             }
         }
@@ -118,7 +118,7 @@ impl Tickets {
         through: Option<(usize, u64)>,
         seen: &LineSeen,
     ) -> Result<(), String> {
-        let looks = self.lines.entry(seen.showtime).or_default();
+        let observations = self.lines.entry(seen.showtime).or_default();
         // A draw that waits for public randomness may fix its entrants without an event. A queue whose opening was
         // undone has no entrants.
         let periods = self.undone.get(&seen.showtime).map_or(&[][..], Vec::as_slice);
@@ -130,8 +130,8 @@ impl Tickets {
                     || one.sequence == other.sequence
                     || is_undone(other) && other.entrants == 0)
         };
-        let before = looks.range(..=seen.sequence).next_back().map(|(_, look)| look);
-        let after = looks.range(seen.sequence..).next().map(|(_, look)| look);
+        let before = observations.range(..=seen.sequence).next_back().map(|(_, observation)| observation);
+        let after = observations.range(seen.sequence..).next().map(|(_, observation)| observation);
         if let Some(before) = before.filter(|before| !is_before(before, seen)) {
             return Err(format!("the queue regressed from {before:?} to {seen:?}"));
         }
@@ -141,7 +141,7 @@ impl Tickets {
         if seen.cursor > seen.joined || seen.entrants > seen.joined {
             return Err(format!("the cursor or entrant count exceeds the number of buyers who joined: {seen:?}"));
         }
-        looks.insert(seen.sequence, seen.clone());
+        observations.insert(seen.sequence, seen.clone());
         if let Some(through) = through {
             let last = self.last.entry((visit.by.clone(), through, seen.showtime)).or_default();
             if seen.sequence < *last {
@@ -161,9 +161,9 @@ impl Checker for Tickets {
         "tickets"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        self.track_openings(look);
-        for event in &look.visits {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        self.track_openings(observation);
+        for event in &observation.visits {
             let Event::Ended { visit, said, through, .. } = event else { continue };
             let checked = match (&visit.deed, said, visit.user) {
                 (HttpAction::SeeTicket(asked), Said::Ticket(seen), _) if *asked != seen.ticket => {
@@ -221,11 +221,12 @@ mod tests {
     /// A checker that saw an opening, its undoing and, optionally, the next opening. Also returns the last event.
     fn after_undo(is_reopened: bool) -> (Tickets, Sequence) {
         let mut stage = Stage::new(Sale::default());
-        let mut looks = vec![stage.open(), stage.run(ShardCommand::AwaitOpening(AwaitOpening { showtime: SHOWTIME }))];
-        looks.extend(is_reopened.then(|| stage.run(ShardCommand::OpenQueue(OpenQueue { showtime: SHOWTIME }))));
-        let (mut checker, look) = (Tickets::default(), joined(looks));
-        checker.observe(&look).expect("the log alone breaks no rule");
-        let last = look.played.iter().flat_map(|played| played.events()).last();
+        let mut observations =
+            vec![stage.open(), stage.run(ShardCommand::AwaitOpening(AwaitOpening { showtime: SHOWTIME }))];
+        observations.extend(is_reopened.then(|| stage.run(ShardCommand::OpenQueue(OpenQueue { showtime: SHOWTIME }))));
+        let (mut checker, observation) = (Tickets::default(), joined(observations));
+        checker.observe(&observation).expect("the log alone breaks no rule");
+        let last = observation.played.iter().flat_map(|played| played.events()).last();
         (checker, last.expect("an opening emits an event").sequence)
     }
 
@@ -270,15 +271,16 @@ mod tests {
 
     #[test]
     fn detects_queue_moving_back() {
-        let check = |looks: &[(u64, u64, u64)]| {
-            let mut look = Look::default();
-            for (number, &(life, sequence, cursor)) in looks.iter().enumerate() {
+        let check = |observations: &[(u64, u64, u64)]| {
+            let mut observation = Observation::default();
+            for (number, &(life, sequence, cursor)) in observations.iter().enumerate() {
                 let line = LineSeen { showtime: SHOWTIME, sequence, cursor, joined: 9, entrants: 0 };
                 let (through, action) = (Some((1, life)), HttpAction::SeeLine(SHOWTIME));
-                look.visits
+                observation
+                    .visits
                     .extend(visit_of(Visit { number, through, deed: action, ..blank_visit() }, Said::Line(line)));
             }
-            Tickets::default().observe(&look)
+            Tickets::default().observe(&observation)
         };
         check(&[(1, 10, 2), (1, 10, 2), (1, 12, 3), (2, 11, 2)]).expect("monotonic views are valid");
         check(&[(1, 10, 2), (1, 9, 2)]).expect_err("one gateway's views must be monotonic");

@@ -1,7 +1,7 @@
 //! A gateway's seat views, both full and incremental, match the log at the sequence number that they report. Nothing is
 //! omitted, repeated or invented. A client that sends its last seen sequence number never gets an older state.
 
-use super::{Checker, Look};
+use super::{Checker, Observation};
 use crate::visits::{Event, HttpAction, Said, SeatsSeen};
 use std::collections::BTreeMap;
 use vestibule_client::SeatState;
@@ -75,8 +75,8 @@ impl Checker for Views {
         "views"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for played in &look.played {
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for played in &observation.played {
             for record in played.events() {
                 if let Some(showtime) = record.showtime {
                     self.fact(showtime, record.sequence, &record.event);
@@ -84,7 +84,7 @@ impl Checker for Views {
                 self.known.insert(played.group, record.sequence);
             }
         }
-        for event in &look.visits {
+        for event in &observation.visits {
             let Event::Ended { visit, said: Said::Seats(seen), .. } = event else { continue };
             if let HttpAction::SeeSeats(_, Some(since)) = visit.deed
                 && seen.sequence < since
@@ -106,7 +106,7 @@ impl Checker for Views {
         Ok(())
     }
 
-    fn finish(&mut self, _last: &Look) -> Result<(), String> {
+    fn finish(&mut self, _last: &Observation) -> Result<(), String> {
         match self.open.first() {
             Some((number, seen)) => Err(format!("visit @{number}: event {} never happened", seen.sequence)),
             None => Ok(()),
@@ -123,19 +123,19 @@ mod tests {
     #[test]
     fn detects_seat_view_differing_from_log() {
         let mut stage = Stage::without_queue();
-        let looks = vec![stage.open(), stage.hold(UserId(7), &[SeatId(0)])];
-        let last = looks[1].played[0].commands[0].events[0].sequence;
+        let observations = vec![stage.open(), stage.hold(UserId(7), &[SeatId(0)])];
+        let last = observations[1].played[0].commands[0].events[0].sequence;
         let showtime = stage.showtime();
         let see = |sequence, states: &[SeatState], counts, since| {
             let states = states.iter().enumerate().map(|(seat, state)| (SeatId(seat as u32), *state)).collect();
             let said = Said::Seats(SeatsSeen { showtime, sequence, states, counts });
             let mut checker = Views::default();
-            checker.observe(&joined(looks.clone().into_iter().chain([visited(&[(
+            checker.observe(&joined(observations.clone().into_iter().chain([visited(&[(
                 None,
                 HttpAction::SeeSeats(showtime, since),
                 said,
             )])])))?;
-            checker.finish(&Look::default())
+            checker.finish(&Observation::default())
         };
         use SeatState::{Available, Held, Sold};
         see(last, &[Held, Available], None, None).expect("the current view is valid");

@@ -1,9 +1,9 @@
 //! Waitlist invariants, recomputed from the log's events. Among equivalent entries, the oldest gets the first offer. An
 //! offer matches its request, and no entry is lost.
 
-use super::{Checker, Look, joined_waitlist, taken_back};
+use super::{Checker, Observation, joined_waitlist, taken_back};
 use crate::history::Ask;
-use crate::player::{Played, Told};
+use crate::player::{CommandResult, Played};
 use std::collections::BTreeMap;
 use vestibule_engine::{
     Event, EventRecord, HoldId, JoinWaitlist, OfferId, OrderId, Outcome, Places, Sale, ShardAnswer, ShardCommand,
@@ -83,13 +83,13 @@ impl Waitlist {
         { reported }.try_for_each(|(record, reported)| self.event(record, Some(reported)))
     }
 
-    fn event(&mut self, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
+    fn event(&mut self, record: &EventRecord, reported: Option<&CommandResult>) -> Result<(), String> {
         self.book(record, reported)
             .map_err(|what| format!("event {} ({}): {what}", record.sequence, record.event.kind()))
     }
 
     /// Updates each buyer's count of held and bought seats.
-    fn count(&mut self, record: &EventRecord, reported: Option<&Told>) {
+    fn count(&mut self, record: &EventRecord, reported: Option<&CommandResult>) {
         let Some(showtime) = record.showtime else { return };
         let command = reported.and_then(|reported| match &reported.ask {
             Ask::Shard(command) => Some(&**command),
@@ -155,7 +155,7 @@ impl Waitlist {
             && counter.is_none_or(|counter| counter.may_take(entry.user, entry.wish.quantity))
     }
 
-    fn book(&mut self, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
+    fn book(&mut self, record: &EventRecord, reported: Option<&CommandResult>) -> Result<(), String> {
         self.count(record, reported);
         match &record.event {
             Event::WaitlistJoined { entry, user } => {
@@ -217,11 +217,11 @@ impl Checker for Waitlist {
         "waitlist"
     }
 
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        look.played.iter().try_for_each(|played| self.entry(played))
+    fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        observation.played.iter().try_for_each(|played| self.entry(played))
     }
 
-    fn finish(&mut self, last: &Look) -> Result<(), String> {
+    fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for ((node, group), replica) in &last.replicas {
             for (&id, entry) in self.entries.iter().filter(|(id, _)| id.group() == *group) {
                 match replica.ask(&ShardQuery::Waitlist(id))? {
@@ -255,7 +255,7 @@ mod tests {
     const ANN: UserId = UserId(7);
 
     /// All seats are held. Three users wait for two seats each, the last gives up, and two seats come free.
-    fn full() -> (Stage, Look) {
+    fn full() -> (Stage, Observation) {
         let mut stage = Stage::new(Sale {
             method: Method::Passthrough,
             waitlist: true,
@@ -264,29 +264,32 @@ mod tests {
             ..Sale::default()
         });
         let showtime = stage.showtime();
-        let mut looks = vec![stage.open(), stage.fill_areas()];
+        let mut observations = vec![stage.open(), stage.fill_areas()];
         for from in (0..60).step_by(2) {
-            looks.push(stage.hold(ANN, &[SeatId(from), SeatId(from + 1)]));
+            observations.push(stage.hold(ANN, &[SeatId(from), SeatId(from + 1)]));
         }
         for user in (1..=3).map(UserId) {
             let request = JoinWaitlist { showtime, user, quantity: 2, category: None, together: false };
-            looks.push(stage.run(ShardCommand::JoinWaitlist(request)));
+            observations.push(stage.run(ShardCommand::JoinWaitlist(request)));
         }
         let entry = OfferId::new(stage.group(), 3);
-        looks.push(stage.run(ShardCommand::LeaveWaitlist(LeaveWaitlist { entry, user: UserId(3) })));
+        observations.push(stage.run(ShardCommand::LeaveWaitlist(LeaveWaitlist { entry, user: UserId(3) })));
         let hold = HoldId::new(stage.group(), 8);
-        looks.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: ANN })));
-        let look = joined(looks);
-        (stage, look)
+        observations.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: ANN })));
+        let observation = joined(observations);
+        (stage, observation)
     }
 
     fn check(kind: &str, change: impl Fn(&mut Event)) -> Result<(), String> {
-        let (_, mut look) = full();
-        let records =
-            look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|reported| &mut reported.events);
+        let (_, mut observation) = full();
+        let records = observation
+            .played
+            .iter_mut()
+            .flat_map(|played| &mut played.commands)
+            .flat_map(|reported| &mut reported.events);
         let record = { records }.find(|record| record.event.kind() == kind);
         change(&mut record.expect("the fixture emits this event").event);
-        Waitlist::default().observe(&look)
+        Waitlist::default().observe(&observation)
     }
 
     #[test]
@@ -322,34 +325,34 @@ mod tests {
         let mut stage = Stage::new(sale);
         let (showtime, group) = (stage.showtime(), stage.group());
         let release = |hold, user| ShardCommand::ReleaseHold(ReleaseHold { hold: HoldId::new(group, hold), user });
-        let mut looks = vec![stage.open(), stage.fill_areas()];
-        looks.push(stage.hold(ANN, &[SeatId(0)]));
+        let mut observations = vec![stage.open(), stage.fill_areas()];
+        observations.push(stage.hold(ANN, &[SeatId(0)]));
         for (user, from) in (100..).map(UserId).zip((1..60).step_by(6)) {
             let seats: Vec<SeatId> = (from..60.min(from + 6)).map(SeatId).collect();
-            looks.push(stage.hold(user, &seats));
+            observations.push(stage.hold(user, &seats));
         }
         for user in (1..=2).map(UserId) {
             let request = JoinWaitlist { showtime, user, quantity: 6, category: None, together: false };
-            looks.push(stage.run(ShardCommand::JoinWaitlist(request)));
+            observations.push(stage.run(ShardCommand::JoinWaitlist(request)));
         }
-        looks.push(stage.run(release(4, ANN)));
-        looks.push(stage.hold(UserId(1), &[SeatId(0)]));
-        looks.push(stage.place(UserId(1), 15));
-        looks.push(stage.pay(1, 1, PRICE.amount));
+        observations.push(stage.run(release(4, ANN)));
+        observations.push(stage.hold(UserId(1), &[SeatId(0)]));
+        observations.push(stage.place(UserId(1), 15));
+        observations.push(stage.pay(1, 1, PRICE.amount));
         let patch = SalePatch { seats_per_buyer_max: Some(6), ..SalePatch::default() };
-        looks.push(stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch })));
-        looks.push(stage.run(release(5, UserId(100))));
-        let look = joined(looks);
+        observations.push(stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch })));
+        observations.push(stage.run(release(5, UserId(100))));
+        let observation = joined(observations);
         let without = |is_left_out: fn(&Event) -> bool| {
-            let mut look = look.clone();
-            for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
+            let mut observation = observation.clone();
+            for reported in observation.played.iter_mut().flat_map(|played| &mut played.commands) {
                 reported.events.retain(|record| !is_left_out(&record.event));
             }
-            Waitlist::default().observe(&look)
+            Waitlist::default().observe(&observation)
         };
         let is_offer = |event: &Event| matches!(event, Event::WaitlistOffered { user: UserId(2), .. });
         assert!(
-            look.played.iter().flat_map(Played::events).any(|record| is_offer(&record.event)),
+            observation.played.iter().flat_map(Played::events).any(|record| is_offer(&record.event)),
             "the fixture makes an offer"
         );
         without(|_| false).expect("the first buyer already holds a seat");
@@ -360,10 +363,10 @@ mod tests {
 
     #[test]
     fn detects_lost_waitlist_entry() {
-        let (stage, look) = full();
+        let (stage, observation) = full();
         let mut checker = Waitlist::default();
-        checker.observe(&look).expect("the unmodified history is valid");
-        let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+        checker.observe(&observation).expect("the unmodified history is valid");
+        let mut last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect("the replica matches the log");
         let puppet = StubReplica { answer: Some(ShardAnswer::Waitlist(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(puppet));

@@ -67,7 +67,8 @@ pub(super) struct Failure {
     pub(super) commit: String,
     when: String,
     what: String,
-    way: String,
+    #[serde(rename = "way")]
+    signature: String,
     pub(super) folder: String,
     /// Existing report files. `todo` lists those still to be generated.
     pub(super) files: Vec<String>,
@@ -125,14 +126,20 @@ impl Folder {
         (commit.passed, commit.simulated_ms) = (commit.passed + 1, commit.simulated_ms + simulated_ms);
     }
 
-    /// Records a failed seed. Without a failure signature (`way`), it cannot be shrunk.
-    pub(super) fn record_failure(&mut self, seed: u64, what: &str, way: Option<&str>, output: &str) -> io::Result<()> {
+    /// Records a failed seed. Without a failure signature, it cannot be shrunk.
+    pub(super) fn record_failure(
+        &mut self,
+        seed: u64,
+        what: &str,
+        signature: Option<&str>,
+        output: &str,
+    ) -> io::Result<()> {
         self.close(seed).failed += 1;
         self.records.streak = Streak { commit: self.commit.clone(), passed: 0 };
-        let todo = way.iter().flat_map(|_| [PAGE, SMALLEST, SMALLEST_PAGE]).map(str::to_owned).collect();
-        let (way, commit, failures) =
-            (way.unwrap_or_default().to_owned(), self.commit.clone(), &mut self.records.failures);
-        if failures.iter().filter(|failure| failure.commit == commit && failure.way == way).count()
+        let todo = signature.iter().flat_map(|_| [PAGE, SMALLEST, SMALLEST_PAGE]).map(str::to_owned).collect();
+        let (signature, commit, failures) =
+            (signature.unwrap_or_default().to_owned(), self.commit.clone(), &mut self.records.failures);
+        if failures.iter().filter(|failure| failure.commit == commit && failure.signature == signature).count()
             >= SAME_SIGNATURE_MAX
         {
             return Ok(());
@@ -141,7 +148,7 @@ impl Folder {
         fs::create_dir_all(self.path.join(&folder))?;
         fs::write(self.path.join(&folder).join(OUTPUT), output)?;
         let (what, files) = (what.chars().take(MESSAGE_LEN_MAX).collect(), vec![OUTPUT.to_owned()]);
-        failures.push(Failure { seed, commit, when: time_of_day(), what, way, folder, files, todo });
+        failures.push(Failure { seed, commit, when: time_of_day(), what, signature, folder, files, todo });
         if failures.len() > FAILURES_MAX {
             let Failure { commit, seed, .. } = failures.remove(0);
             // The directory may already have been deleted.

@@ -23,7 +23,7 @@ mod sweep;
 mod syntax;
 mod verdict;
 
-use crate::checkers::{Checker, Look};
+use crate::checkers::{Checker, Observation};
 use crate::extension::{EachStep, HostResult, Site};
 use crate::names::is_taken;
 use crate::scenario::Script;
@@ -83,7 +83,11 @@ impl Simulation {
     }
 
     /// Adds a closure as a checker that runs after every step. `Err` describes the violation.
-    pub fn check_each_step(self, name: &'static str, check: impl FnMut(&Look) -> Result<(), String> + 'static) -> Self {
+    pub fn check_each_step(
+        self,
+        name: &'static str,
+        check: impl FnMut(&Observation) -> Result<(), String> + 'static,
+    ) -> Self {
         self.check(EachStep(name, check))
     }
 

@@ -39,8 +39,8 @@ pub(super) fn main(path: &Path, first: u64, bounds: &Bounds) -> io::Result<ExitC
     loop {
         while jobs.len() < bounds.jobs {
             // Analyse one failure at a time, so that other seeds keep running.
-            let is_looking = jobs.iter().any(|(job, _)| matches!(job, Job::AnalyseFailure(_)));
-            if let Some((seed, command)) = next_file(&folder, bounds)?.filter(|_| !is_looking) {
+            let is_analysing = jobs.iter().any(|(job, _)| matches!(job, Job::AnalyseFailure(_)));
+            if let Some((seed, command)) = next_file(&folder, bounds)?.filter(|_| !is_analysing) {
                 jobs.push((Job::AnalyseFailure(seed), RunProcess::begin(command)?));
             } else if bounds.seeds.is_none_or(|seeds| begun < seeds) && bounds.deadline.is_none_or(|end| now() < end) {
                 let seed = folder.take_seed();

@@ -58,7 +58,7 @@ impl FailureReport {
     /// Returns `None` if the run passed, was inconclusive or could not be executed.
     pub(super) fn of(text: &str) -> Option<Self> {
         let what = text.lines().find_map(|line| line.strip_prefix("FAILED "))?.to_owned();
-        let way = match Verdict::of(false, text) {
+        let signature = match Verdict::of(false, text) {
             Verdict::Violation { checker } if checker == "scenario" => what.split(" does not hold").next()?.to_owned(),
             Verdict::Violation { checker } => {
                 let words = what.splitn(3, ": ").last()?.split(' ');
@@ -72,7 +72,7 @@ impl FailureReport {
         };
         let time = text.lines().find_map(|line| line.strip_prefix("time: ")?.strip_suffix(" into the sale"));
         let into_sale = time.and_then(|time| read_span(time.split_once(", ")?.1).ok()).unwrap_or_default();
-        Some(Self { what, signature: way, into_sale })
+        Some(Self { what, signature, into_sale })
     }
 }
 
@@ -106,11 +106,14 @@ mod tests {
     #[test]
     fn failure_signature_ignores_numbers() {
         let fall = |what: &str| FailureReport::of(&format!("FAILED {what}\ntime: 9.5 s, 7.25 s into the sale"));
-        let way = |what: &str| fall(what).map(|fall| fall.signature);
+        let signature = |what: &str| fall(what).map(|fall| fall.signature);
         let stale = "violation: reads: call #7 was read as of 1.4, and had to show 5";
-        assert_eq!(way(stale), way("violation: reads: call #912 was read as of 3.80, and had to show 81"));
-        assert_ne!(way(stale), way("violation: reads: call #7 read None as of 1.4, where the log gives Some"));
-        assert_eq!(way("inconclusive: only 3 calls"), None);
+        assert_eq!(signature(stale), signature("violation: reads: call #912 was read as of 3.80, and had to show 81"));
+        assert_ne!(
+            signature(stale),
+            signature("violation: reads: call #7 read None as of 1.4, where the log gives Some")
+        );
+        assert_eq!(signature("inconclusive: only 3 calls"), None);
         assert_eq!(fall(stale).map(|fall| fall.into_sale), Some(Duration::from_millis(7_250)));
     }
 

@@ -1,6 +1,6 @@
 //! Evaluates a scenario's expectations against the log and the payment provider, not against buyers' responses.
 
-use crate::checkers::Look;
+use crate::checkers::Observation;
 use crate::plant::Plant;
 use crate::sentence::{Fact, Meaning, Sentence, Who};
 use crate::venue::find_seat;
@@ -24,8 +24,8 @@ pub(super) struct Facts {
 }
 
 impl Facts {
-    pub(super) fn observe(&mut self, look: &Look) {
-        for record in look.played.iter().flat_map(|played| played.events()) {
+    pub(super) fn observe(&mut self, observation: &Observation) {
+        for record in observation.played.iter().flat_map(|played| played.events()) {
             let Some(showtime) = record.showtime else { continue };
             match &record.event {
                 Event::SeatsHeld { hold, user, places, .. } => drop(self.holds.insert(*hold, (*user, places.clone()))),
@@ -48,7 +48,7 @@ impl Facts {
                 _ => {}
             }
         }
-        for event in &look.visits {
+        for event in &observation.visits {
             let (books, id, order, amount) = match *event {
                 visits::Event::Charged(Charged { payment, order, amount, outcome: PaymentOutcome::Succeeded }) => {
                     (&mut self.charges, payment, order, amount)

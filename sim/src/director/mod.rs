@@ -5,7 +5,7 @@ mod facts;
 mod organiser;
 mod triggers;
 
-use crate::checkers::{Look, Violation};
+use crate::checkers::{Observation, Violation};
 use crate::faults::Faults;
 use crate::plan::{Plan, Step, When};
 use crate::plant::Plant;
@@ -133,10 +133,10 @@ impl Director {
         outage.map(|step| format!("`{step}` never took effect")).or_else(|| self.organiser.as_ref()?.failure())
     }
 
-    pub(crate) fn observe(&mut self, look: &Look) {
+    pub(crate) fn observe(&mut self, observation: &Observation) {
         if self.has_steps {
-            self.facts.observe(look);
-            self.occurrences.observe(look);
+            self.facts.observe(observation);
+            self.occurrences.observe(observation);
         }
     }
 

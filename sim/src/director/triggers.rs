@@ -1,6 +1,6 @@
 //! Counts the events that a scenario's steps can wait for.
 
-use crate::checkers::Look;
+use crate::checkers::Observation;
 use crate::checkers::timely::time_of;
 use crate::history::{Ask, Happening};
 use crate::plant::Plant;
@@ -44,16 +44,16 @@ impl Occurrences {
         }
     }
 
-    pub(super) fn observe(&mut self, look: &Look) {
-        for happening in &look.happenings {
+    pub(super) fn observe(&mut self, observation: &Observation) {
+        for happening in &observation.happenings {
             if let Happening::Called(call) = happening
                 && let Ask::Shard(command) = &call.ask
             {
                 self.observe_call(command);
             }
         }
-        look.played.iter().flat_map(|played| played.events()).for_each(|record| self.observe_event(record));
-        for event in &look.visits {
+        observation.played.iter().flat_map(|played| played.events()).for_each(|record| self.observe_event(record));
+        for event in &observation.visits {
             let (trigger, order) = match event {
                 visits::Event::Charged(Charged { order, .. }) => (Trigger::Charged, order),
                 visits::Event::Refunded(Refunded { order, .. }) => (Trigger::Refunded, order),

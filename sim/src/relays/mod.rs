@@ -8,7 +8,7 @@
 
 mod deliverer;
 
-use crate::checkers::Look;
+use crate::checkers::Observation;
 use crate::checkers::replica::Running;
 use crate::clock::{SimClock, SimIds};
 use crate::dice::Dice;
@@ -17,7 +17,7 @@ use crate::names::{RELAYS, address, host_name};
 use crate::net::SimConnector;
 use crate::options::{Options, RELAYS_EVERY};
 use crate::plant::{Effect, Plant};
-use crate::player::Told;
+use crate::player::CommandResult;
 use crate::post::{Arrival, RECEIVERS, SINK};
 use crate::trace::Trace;
 use crate::web::recorder::Recorder;
@@ -181,22 +181,22 @@ impl Relays {
     }
 
     /// Updates the relay counters.
-    pub(crate) fn observe(&mut self, look: &Look) {
-        for Arrival { lane, id, parcel: message, .. } in &look.arrivals {
+    pub(crate) fn observe(&mut self, observation: &Observation) {
+        for Arrival { lane, id, parcel: message, .. } in &observation.arrivals {
             let is_first = self.arrived.insert((lane.receiver, id.clone()));
             self.count(match (is_first, message.part) {
                 (false, _) => "repeated",
                 (true, 0) => "arrived",
                 (true, _) => "stand-in",
             });
-            self.next_fault_at.get_or_insert_with(|| look.at + self.dice.millis(3_000..=7_000));
+            self.next_fault_at.get_or_insert_with(|| observation.at + self.dice.millis(3_000..=7_000));
         }
-        for played in &look.played {
+        for played in &observation.played {
             played.commands.iter().for_each(|reported| self.count_command(played.group, reported));
         }
     }
 
-    fn count_command(&mut self, group: GroupId, reported: &Told) {
+    fn count_command(&mut self, group: GroupId, reported: &CommandResult) {
         let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return };
         match (&**command, outcome) {
             (ShardCommand::LeaseSink(request), Outcome::Leased { lease })

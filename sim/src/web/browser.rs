@@ -91,8 +91,8 @@ impl Browser {
         }
     }
 
-    pub(super) fn client(&self, way: GatewayChoice) -> Client<HttpConnector> {
-        match way {
+    pub(super) fn client(&self, via: GatewayChoice) -> Client<HttpConnector> {
+        match via {
             GatewayChoice::Any => self.roaming.clone(),
             GatewayChoice::Gateway(number) => self.pinned[number - 1].clone(),
         }
@@ -125,13 +125,13 @@ impl Browser {
     /// Makes a call and records it.
     pub(super) async fn record_call<T>(
         &self,
-        way: GatewayChoice,
+        via: GatewayChoice,
         key: Option<&IdempotencyKey>,
         action: HttpAction,
         asked: impl Future<Output = Result<T, Error>>,
         read: impl FnOnce(&T) -> ParsedResponse,
     ) -> (Said, Option<T>) {
-        let visit = self.begin(way, key, action);
+        let visit = self.begin(via, key, action);
         let answered = asked.await;
         let said = match &answered {
             Ok(answer) => read(answer).unwrap_or_else(|| Said::Unfit("it cannot be read".to_owned())),
@@ -153,8 +153,8 @@ impl Browser {
         self.end(&visit, request.send(gateway, &self.trace, read).await)
     }
 
-    fn begin(&self, way: GatewayChoice, key: Option<&IdempotencyKey>, action: HttpAction) -> Arc<Visit> {
-        let through = match way {
+    fn begin(&self, via: GatewayChoice, key: Option<&IdempotencyKey>, action: HttpAction) -> Arc<Visit> {
+        let through = match via {
             GatewayChoice::Any => None,
             GatewayChoice::Gateway(number) => self.web.life(number).map(|life| (number, life)),
         };
@@ -185,18 +185,18 @@ impl Browser {
         request: impl Fn(Client<HttpConnector>) -> F,
         read: impl Fn(&Self, &T) -> ParsedResponse,
     ) -> Said {
-        let mut way = GatewayChoice::Any;
+        let mut via = GatewayChoice::Any;
         for _ in 0..=RETRIES_MAX {
             let (first, _) = self
-                .record_call(way, Some(key), action.clone(), request(self.client(way)), |answer| read(self, answer))
+                .record_call(via, Some(key), action.clone(), request(self.client(via)), |answer| read(self, answer))
                 .await;
-            way = self.random_gateway_choice();
+            via = self.random_gateway_choice();
             if matches!(first, Said::Unknown(_)) {
                 self.pause(10..=300).await;
                 continue;
             }
             if self.dice.percent(again) {
-                self.record_call(way, Some(key), action, request(self.client(way)), |answer| read(self, answer)).await;
+                self.record_call(via, Some(key), action, request(self.client(via)), |answer| read(self, answer)).await;
             }
             return first;
         }
@@ -217,11 +217,11 @@ impl Browser {
     }
 
     /// Fetches all seats, or the changes since the last fetch.
-    pub(super) async fn get_seats(&mut self, way: GatewayChoice, showtime: ShowtimeId, afresh: bool) -> Said {
+    pub(super) async fn get_seats(&mut self, via: GatewayChoice, showtime: ShowtimeId, afresh: bool) -> Said {
         let known = self.seen.get(&showtime).filter(|_| !afresh).cloned();
         let since = known.as_ref().map(|(sequence, _)| *sequence);
         let mut states = known.map(|(_, states)| states).unwrap_or_default();
-        let client = self.client(way);
+        let client = self.client(via);
         let id = vestibule_client::ShowtimeId(showtime.to_string());
         let read = |seats: &vestibule_client::Seats| {
             for (label, state) in &seats.states {
@@ -232,7 +232,7 @@ impl Browser {
             Some(Said::Seats(SeatsSeen { showtime, sequence: seats.sequence, states, counts }))
         };
         let action = HttpAction::SeeSeats(showtime, since);
-        let (said, _) = self.record_call(way, None, action, client.seats(&id, since), read).await;
+        let (said, _) = self.record_call(via, None, action, client.seats(&id, since), read).await;
         if let Said::Seats(seen) = &said {
             self.seen.insert(showtime, (seen.sequence, seen.states.clone()));
         }
@@ -240,15 +240,15 @@ impl Browser {
     }
 
     /// Fetches the queue's status.
-    pub(super) async fn get_queue(&mut self, way: GatewayChoice, showtime: ShowtimeId) -> Said {
-        let client = self.client(way);
+    pub(super) async fn get_queue(&mut self, via: GatewayChoice, showtime: ShowtimeId) -> Said {
+        let client = self.client(via);
         let id = vestibule_client::ShowtimeId(showtime.to_string());
         let read = |line: &vestibule_client::QueueStatus| {
             let (sequence, cursor) = (line.sequence, line.cursor);
             let showtime = line.showtime_id.0.parse().ok()?;
             Some(Said::Line(LineSeen { showtime, sequence, cursor, joined: line.joined, entrants: line.entrants }))
         };
-        self.record_call(way, None, HttpAction::SeeLine(showtime), client.queue_status(&id), read).await.0
+        self.record_call(via, None, HttpAction::SeeLine(showtime), client.queue_status(&id), read).await.0
     }
 
     pub(super) fn read_ticket(&self, ticket: &vestibule_client::Ticket) -> ParsedResponse {
@@ -324,11 +324,11 @@ impl Browser {
 
     /// Fetches an order.
     pub(super) async fn get_order(&mut self, token: &Token, order: OrderId) -> Said {
-        let way = self.random_gateway_choice();
-        let client = self.client(way);
+        let via = self.random_gateway_choice();
+        let client = self.client(via);
         let id = vestibule_client::OrderId(order.to_string());
         let asked = client.get_order(token, &id);
-        self.record_call(way, None, HttpAction::SeeOrder(order), asked, |order| self.read_order(order)).await.0
+        self.record_call(via, None, HttpAction::SeeOrder(order), asked, |order| self.read_order(order)).await.0
     }
 }
 

@@ -16,13 +16,13 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
     let catalogue = browser.catalogue.clone();
-    for way in (1..=browser.gateways()).map(GatewayChoice::Gateway) {
+    for via in (1..=browser.gateways()).map(GatewayChoice::Gateway) {
         for &showtime in &catalogue.showtimes {
             let last = shop.web.last_event(showtime);
-            while !matches!(browser.get_seats(way, showtime, true).await, Said::Seats(seen) if seen.sequence >= last) {
+            while !matches!(browser.get_seats(via, showtime, true).await, Said::Seats(seen) if seen.sequence >= last) {
                 browser.pause(50..=200).await;
             }
-            while !matches!(browser.get_queue(way, showtime).await, Said::Line(seen) if seen.sequence >= last) {
+            while !matches!(browser.get_queue(via, showtime).await, Said::Line(seen) if seen.sequence >= last) {
                 browser.pause(50..=200).await;
             }
         }

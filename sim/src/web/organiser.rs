@@ -46,10 +46,10 @@ impl HttpOrganiser {
         request: impl Fn(Client<super::net::HttpConnector>) -> F,
     ) {
         loop {
-            let way = self.browser.random_gateway_choice();
+            let via = self.browser.random_gateway_choice();
             let action = HttpAction::Organise(showtime, what.to_owned());
-            let asked = request(self.browser.client(way));
-            let (said, _) = self.browser.record_call(way, None, action, asked, |_| Some(Said::Done)).await;
+            let asked = request(self.browser.client(via));
+            let (said, _) = self.browser.record_call(via, None, action, asked, |_| Some(Said::Done)).await;
             if !is_required || matches!(said, Said::Done | Said::Refused(..)) {
                 return;
             }

@@ -87,12 +87,12 @@ impl SimProvider {
         Box::pin(async move {
             let (now, books) = (self.shop.history.trace().now().as_millis(), &self.shop.web.books);
             let ([there, back], is_down, is_busy, is_missed, is_lost) = self.draw(|options, dice| {
-                let way_max = if dice.percent(options.slow) { options.slow_max } else { NORMAL_LATENCY_MAX_MS };
-                let ways = [(); 2].map(|()| dice.millis(0..=way_max));
+                let latency_max = if dice.percent(options.slow) { options.slow_max } else { NORMAL_LATENCY_MAX_MS };
+                let latencies = [(); 2].map(|()| dice.millis(0..=latency_max));
                 // A hosted payment needs several calls, so lower the loss rate to let enough payments succeed.
                 let lost = if is_page { options.lost / 3 } else { options.lost };
                 let is_down = books.meets_outage() || now % DOWN_EVERY < u128::from(options.pages.down);
-                (ways, is_down, dice.percent(options.pages.busy), dice.percent(options.missed), dice.percent(lost))
+                (latencies, is_down, dice.percent(options.pages.busy), dice.percent(options.missed), dice.percent(lost))
             });
             let silence = |why: &str| ProviderError::NoAnswer(why.to_owned());
             if is_down || is_busy {

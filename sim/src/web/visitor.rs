@@ -49,8 +49,8 @@ impl Visitor<'_> {
         let Some(access) = self.browser.become_guest().await else { return };
         let index = self.browser.dice.index(self.browser.catalogue.showtimes.len());
         let showtime = self.browser.catalogue.showtimes[index];
-        let way = self.browser.random_gateway_choice();
-        self.browser.get_queue(way, showtime).await;
+        let via = self.browser.random_gateway_choice();
+        self.browser.get_queue(via, showtime).await;
         if self.options.market.methods[index] == Method::Passthrough || self.percent(6) {
             // If there is a queue, this visitor tries to skip it.
             self.shop(&access, &access, showtime).await;
@@ -117,25 +117,25 @@ impl Visitor<'_> {
     }
 
     async fn join(&mut self, access: &Token, showtime: ShowtimeId) -> Option<(TicketId, Token)> {
-        let way = self.browser.random_gateway_choice();
-        let client = self.browser.client(way);
+        let via = self.browser.random_gateway_choice();
+        let client = self.browser.client(via);
         let (browser, id) = (&self.browser, id(showtime));
         let asked = client.join(access, &id);
         let (said, ticket) = browser
-            .record_call(way, None, HttpAction::Join(showtime), asked, |ticket| browser.read_ticket(ticket))
+            .record_call(via, None, HttpAction::Join(showtime), asked, |ticket| browser.read_ticket(ticket))
             .await;
         let Said::Ticket(seen) = said else { return None };
         Some((seen.ticket, ticket?.ticket_token?))
     }
 
     async fn get_ticket(&mut self, token: &Token, ticket: TicketId) -> Option<TicketState> {
-        let way = self.browser.random_gateway_choice();
-        let client = self.browser.client(way);
+        let via = self.browser.random_gateway_choice();
+        let client = self.browser.client(via);
         let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
         let browser = &self.browser;
         let asked = client.ticket(token, &showtime, &ticket_id);
         let read = |ticket: &vestibule_client::Ticket| browser.read_ticket(ticket);
-        match browser.record_call(way, None, HttpAction::SeeTicket(ticket), asked, read).await.0 {
+        match browser.record_call(via, None, HttpAction::SeeTicket(ticket), asked, read).await.0 {
             Said::Ticket(seen) => Some(seen.state),
             _ => None,
         }
@@ -154,23 +154,23 @@ impl Visitor<'_> {
             if state.is_some_and(|state| !matches!(state, TicketState::Prequeue | TicketState::Waiting)) {
                 return true;
             }
-            let way = self.browser.random_gateway_choice();
-            self.browser.get_queue(way, ticket.showtime).await;
+            let via = self.browser.random_gateway_choice();
+            self.browser.get_queue(via, ticket.showtime).await;
             self.browser.pause(100..=500).await;
         }
         false
     }
 
     async fn claim(&mut self, token: &Token, ticket: TicketId) -> Option<Token> {
-        let way = self.browser.random_gateway_choice();
-        let client = self.browser.client(way);
+        let via = self.browser.random_gateway_choice();
+        let client = self.browser.client(via);
         let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
         let asked = client.claim(token, &showtime, &ticket_id);
         let read = |admission: &vestibule_client::Admission| {
             let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
             Some(Said::Admitted(vestibule_engine::Timestamp(until)))
         };
-        let (_, admission) = self.browser.record_call(way, None, HttpAction::Claim(ticket), asked, read).await;
+        let (_, admission) = self.browser.record_call(via, None, HttpAction::Claim(ticket), asked, read).await;
         admission.map(|admission| admission.admission_token)
     }
 
@@ -219,8 +219,8 @@ impl Visitor<'_> {
 
     /// Fetches the seats, holds some and may order them. `token` authorises the hold.
     async fn shop(&mut self, access: &Token, token: &Token, showtime: ShowtimeId) {
-        let (way, afresh) = (self.browser.random_gateway_choice(), self.percent(30));
-        self.browser.get_seats(way, showtime, afresh).await;
+        let (via, afresh) = (self.browser.random_gateway_choice(), self.percent(30));
+        self.browser.get_seats(via, showtime, afresh).await;
         let (wish, key) = (self.random_hold_request(), self.browser.client(GatewayChoice::Any).new_key());
         let said = self.hold(token, showtime, &wish, &key).await;
         if self.percent(8) {
@@ -229,7 +229,7 @@ impl Visitor<'_> {
             self.hold(token, showtime, &other, &key).await;
         }
         let Said::Hold(hold) = said else { return };
-        self.browser.get_seats(way, showtime, false).await;
+        self.browser.get_seats(via, showtime, false).await;
         self.browser.pause(0..=400).await;
         if self.percent(20) {
             self.get_hold(token, hold.hold).await;
@@ -245,11 +245,11 @@ impl Visitor<'_> {
     }
 
     async fn get_hold(&mut self, token: &Token, hold: HoldId) {
-        let way = self.browser.random_gateway_choice();
-        let client = self.browser.client(way);
+        let via = self.browser.random_gateway_choice();
+        let client = self.browser.client(via);
         let hold_id = vestibule_client::HoldId(hold.to_string());
         let (browser, asked) = (&self.browser, client.get_hold(token, &hold_id));
-        browser.record_call(way, None, HttpAction::SeeHold(hold), asked, |hold| browser.read_hold(hold)).await;
+        browser.record_call(via, None, HttpAction::SeeHold(hold), asked, |hold| browser.read_hold(hold)).await;
     }
 
     async fn extend(&mut self, token: &Token, hold: HoldId) {
@@ -265,12 +265,12 @@ impl Visitor<'_> {
     }
 
     async fn release(&mut self, token: &Token, hold: HoldId) {
-        let way = self.browser.random_gateway_choice();
-        let client = self.browser.client(way);
+        let via = self.browser.random_gateway_choice();
+        let client = self.browser.client(via);
         let hold_id = vestibule_client::HoldId(hold.to_string());
         let asked = client.release_hold(token, &hold_id);
-        self.browser.record_call(way, None, HttpAction::Release(hold), asked, |()| Some(Said::Done)).await;
-        self.browser.get_seats(way, hold_showtime(self, hold), false).await;
+        self.browser.record_call(via, None, HttpAction::Release(hold), asked, |()| Some(Said::Done)).await;
+        self.browser.get_seats(via, hold_showtime(self, hold), false).await;
     }
 
     async fn order(&mut self, access: &Token, token: &Token, hold: &HoldSeen) {
@@ -310,8 +310,8 @@ impl Visitor<'_> {
             _ => {}
         }
         self.browser.get_order(access, order.order).await;
-        let way = self.browser.random_gateway_choice();
-        self.browser.get_seats(way, hold.showtime, false).await;
+        let via = self.browser.random_gateway_choice();
+        self.browser.get_seats(via, hold.showtime, false).await;
     }
 
     /// Pays for an order. If the outcome stays unknown, some visitors pay again, and one of the two payments must be
@@ -347,11 +347,11 @@ impl Visitor<'_> {
         let ways = [self.browser.random_gateway_choice(), self.browser.random_gateway_choice()];
         let keys = [(); 2].map(|()| self.browser.client(GatewayChoice::Any).new_key());
         let (browser, order_id) = (&self.browser, &vestibule_client::OrderId(order.to_string()));
-        let pay = |way, key| async move {
-            let client = browser.client(way);
+        let pay = |via, key| async move {
+            let client = browser.client(via);
             let (action, asked) =
                 (HttpAction::Pay(order, "tok_ok".to_owned()), client.pay(access, order_id, "tok_ok", key));
-            browser.record_call(way, Some(key), action, asked, |paid| browser.read_payment(paid)).await.0
+            browser.record_call(via, Some(key), action, asked, |paid| browser.read_payment(paid)).await.0
         };
         let (one, other) = futures::join!(pay(ways[0], &keys[0]), pay(ways[1], &keys[1]));
         if !self.record_paid(&one) && !self.record_paid(&other) && self.percent(50) {
@@ -387,11 +387,11 @@ impl Visitor<'_> {
     /// Checks, after all faults have ended, that every gateway responds for every showtime.
     async fn check_all_gateways(&mut self) {
         for gateway in 1..=self.browser.gateways() {
-            let way = GatewayChoice::Gateway(gateway);
+            let via = GatewayChoice::Gateway(gateway);
             loop {
-                let client = self.browser.client(way);
+                let client = self.browser.client(via);
                 let asked = client.health_ready();
-                if self.browser.record_call(way, None, HttpAction::SeeHealth, asked, |()| Some(Said::Done)).await.0
+                if self.browser.record_call(via, None, HttpAction::SeeHealth, asked, |()| Some(Said::Done)).await.0
                     == Said::Done
                 {
                     break;
@@ -405,10 +405,10 @@ impl Visitor<'_> {
                 self.browser.pause(50..=200).await;
             };
             for showtime in self.browser.catalogue.showtimes.clone() {
-                while !matches!(self.browser.get_queue(way, showtime).await, Said::Line(_)) {
+                while !matches!(self.browser.get_queue(via, showtime).await, Said::Line(_)) {
                     self.browser.pause(50..=200).await;
                 }
-                while !matches!(self.browser.get_seats(way, showtime, true).await, Said::Seats(_)) {
+                while !matches!(self.browser.get_seats(via, showtime, true).await, Said::Seats(_)) {
                     self.browser.pause(50..=200).await;
                 }
                 let (wish, key) = (self.random_hold_request(), self.browser.client(GatewayChoice::Any).new_key());

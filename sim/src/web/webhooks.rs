@@ -1,7 +1,7 @@
 //! Counts rare payment cases: duplicate provider webhooks, webhooks for expired or cancelled orders, refused second
 //! clicks, charges that outlast their order, and refunds, including failed ones.
 
-use crate::checkers::Look;
+use crate::checkers::Observation;
 use crate::history::{Answer, Ask, Happening};
 use crate::names::PROVIDER;
 use crate::visits::{self, Charged, Refunded, Said};
@@ -22,8 +22,8 @@ pub struct Webhooks {
 
 impl Webhooks {
     /// Updates the counters after a step's entries have been replayed.
-    pub fn observe(&mut self, look: &Look) {
-        for happening in &look.happenings {
+    pub fn observe(&mut self, observation: &Observation) {
+        for happening in &observation.happenings {
             let (Happening::Called(call) | Happening::Answered { call, .. }) = happening;
             let Ask::Shard(command) = &call.ask else { continue };
             let ShardCommand::RecordPayment(ask) = &**command else { continue };
@@ -37,7 +37,7 @@ impl Webhooks {
                 self.count("repeated");
             }
         }
-        for event in &look.visits {
+        for event in &observation.visits {
             match event {
                 visits::Event::Ended { said: Said::Refused(_, code), .. } if code == "payment_in_progress" => {
                     self.count("second-click");
@@ -52,7 +52,7 @@ impl Webhooks {
                 _ => {}
             }
         }
-        for played in &look.played {
+        for played in &observation.played {
             played.due.iter().for_each(|record| self.count_event(&record.event, false));
             for reported in &played.commands {
                 let is_notice =
@@ -86,7 +86,7 @@ impl Webhooks {
 mod tests {
     use super::*;
     use crate::history::Call;
-    use crate::player::{Played, Told};
+    use crate::player::{CommandResult, Played};
     use std::sync::Arc;
     use std::time::Duration;
     use vestibule_cluster::Position;
@@ -98,7 +98,7 @@ mod tests {
     const TOTAL: Money = Money { amount: 2_500, currency: Currency(*b"EUR") };
 
     /// Builds a step in which a payment for the order is first recorded and emits these events.
-    fn told(by: &str, number: usize, payment: u64, events: Vec<Event>) -> Look {
+    fn told(by: &str, number: usize, payment: u64, events: Vec<Event>) -> Observation {
         let (payment, outcome, amount) = (PaymentId(payment), PaymentOutcome::Succeeded, TOTAL);
         let ask = RecordPayment { order: ORDER, payment, outcome, amount };
         let ask = Ask::Shard(Box::new(ShardCommand::RecordPayment(ask)));
@@ -108,7 +108,7 @@ mod tests {
         let answer = Answer::Reply(reply.clone(), Position { term: 1, index });
         let record = |event| EventRecord { sequence: 1, at: Timestamp(1), showtime: None, event, chain: [0; 32] };
         let events = events.into_iter().map(record).collect();
-        let reported = Told { request: Some(request), ask, reply, is_anew: false, events };
+        let reported = CommandResult { request: Some(request), ask, reply, is_anew: false, events };
         let played = Played {
             group: GROUP,
             position: LogPosition { term: 1, node: 1, index },
@@ -119,7 +119,7 @@ mod tests {
             audit: Ok(()),
         };
         let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
-        Look { happenings, played: vec![played], ..Look::default() }
+        Observation { happenings, played: vec![played], ..Observation::default() }
     }
 
     fn paid(payment: u64) -> Event {

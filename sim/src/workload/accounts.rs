@@ -9,8 +9,8 @@ use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
     AccountChange, AccountPreferences, ActivateShowtime, Actor, AddressKey, Admission, ClaimAdmission, CreateShowtime,
-    Credentials, DirectoryCommand, Gate, GroupId, HoldSeats, JoinQueue, LanguageCode, Method, Millis, NewSession,
-    OpenQueue, Origin, Outcome, PasswordHash, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal, Registration, Sale,
+    Credentials, DirectoryCommand, Gate, GroupId, HoldSeats, IdentityCommand, IdentityQuery, JoinQueue, LanguageCode,
+    Method, Millis, NewSession, OpenQueue, Origin, Outcome, PasswordHash, Proof, Purpose, Refusal, Registration, Sale,
     SaleAudience, ScheduleShowtime, SeatChoice, SeatId, ShardCommand, ShardQuery, ShowtimeId, StaffCommand, TeamChange,
     Timestamp, UserId,
 };
@@ -43,7 +43,7 @@ struct Caller {
     shop: Shop,
 }
 
-fn people(command: PeopleCommand) -> ShardCommand {
+fn people(command: IdentityCommand) -> ShardCommand {
     ShardCommand::People(Box::new(command))
 }
 
@@ -75,7 +75,7 @@ impl Caller {
     }
 
     async fn change(&self, user: UserId, change: AccountChange) -> Option<Result<Outcome, Refusal>> {
-        self.shard(user.home()?, people(PeopleCommand::Change(user, change))).await
+        self.shard(user.home()?, people(IdentityCommand::Change(user, change))).await
     }
 
     /// Sets up the sale, and returns the number of account groups and the showtime. During an upgrade, waits for the
@@ -122,8 +122,8 @@ impl Caller {
                 sale,
                 draw_secret,
             }),
-            people(PeopleCommand::SetGate(showtime, Gate { admits: SaleAudience::Invited, needs_work: false })),
-            people(PeopleCommand::AddCodes(showtime, (0..CODES.into()).collect())),
+            people(IdentityCommand::SetGate(showtime, Gate { admits: SaleAudience::Invited, needs_work: false })),
+            people(IdentityCommand::AddCodes(showtime, (0..CODES.into()).collect())),
             ShardCommand::OpenQueue(OpenQueue { showtime }),
         ] {
             self.shard(showtime.group(), command).await?.ok();
@@ -161,7 +161,7 @@ impl Person<'_> {
             messages: true,
         };
         let request = Registration { user, wishes, origin: Origin::Typed(email, PASSWORD), session: session.clone() };
-        caller.shard(home, people(PeopleCommand::Register(request))).await?.ok()?;
+        caller.shard(home, people(IdentityCommand::Register(request))).await?.ok()?;
         self.user_ids.push(user);
         self.merge_into(user, &session).await?;
         caller.change(user, AccountChange::PutLink(Purpose::Confirm, link, key)).await?.ok();
@@ -183,7 +183,7 @@ impl Person<'_> {
                 10 => _ = caller.change(user, AccountChange::Refresh { session, used: token - 1, next: 0 }).await?,
                 11 => _ = caller.change(user, AccountChange::SignOut(session)).await?,
                 12 if caller.is_running() => {
-                    caller.client.read(home, ShardQuery::People(PeopleQuery::Account(user)), true).await;
+                    caller.client.read(home, ShardQuery::People(IdentityQuery::Account(user)), true).await;
                 }
                 _ => {
                     let (showtime, user) = (self.showtime, *self.dice.pick(&self.user_ids));
@@ -198,7 +198,7 @@ impl Person<'_> {
     async fn enter_as_guest(&mut self) -> Option<NewSession> {
         let (showtime, user) = (self.showtime, UserId(self.dice.wide()));
         let credentials = Credentials { code: Some(self.dice.within(0..=CODES).into()), ..Credentials::default() };
-        self.shop(user, people(PeopleCommand::Qualify { showtime, user, credentials, joins: true })).await?;
+        self.shop(user, people(IdentityCommand::Qualify { showtime, user, credentials, joins: true })).await?;
         self.user_ids.push(user);
         let secret = 2 + u128::from(self.dice.number());
         Some(NewSession { id: self.dice.number(), secret, device: String::new(), former: Some(user) })
@@ -208,7 +208,7 @@ impl Person<'_> {
     async fn sign_in(&mut self, user: UserId) -> Option<()> {
         let session = self.enter_as_guest().await?;
         let request = AccountChange::SignIn(Proof::Password(PASSWORD.salt), None, session.clone());
-        match self.caller.client.shard(user.home()?, people(PeopleCommand::Change(user, request))).await {
+        match self.caller.client.shard(user.home()?, people(IdentityCommand::Change(user, request))).await {
             Some(Ok(_)) => self.merge_into(user, &session).await,
             _ => self.user_ids.pop().map(drop),
         }
@@ -217,7 +217,10 @@ impl Person<'_> {
     async fn merge_into(&mut self, heir: UserId, session: &NewSession) -> Option<()> {
         self.sessions.push((session.id, session.secret));
         let (former, showtimes) = (session.former?, vec![self.showtime]);
-        self.caller.shard(self.showtime.group(), people(PeopleCommand::Adopt { former, heir, showtimes })).await?.ok();
+        self.caller
+            .shard(self.showtime.group(), people(IdentityCommand::Adopt { former, heir, showtimes }))
+            .await?
+            .ok();
         self.caller.change(heir, AccountChange::Adopted(former)).await?.ok();
         // Shop under the guest id too: if both ids are admitted, only the per-buyer seat limit prevents extra holds.
         self.shop(former, ShardCommand::JoinQueue(JoinQueue { showtime: self.showtime, user: former })).await

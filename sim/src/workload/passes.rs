@@ -21,9 +21,10 @@ impl Buyer {
             let request = SetReturnTerms { showtime: order.showtime, terms };
             self.client.shard(group, ShardCommand::SetReturnTerms(request)).await;
         }
-        let spots = vec![line.spot];
-        let give_back = ShardCommand::ReturnPasses(ReturnPasses { order: id, user: order.user, spots: spots.clone() });
-        let refund = ShardCommand::RefundPasses(RefundPasses { order: id, spots, reason: "ill".to_owned() });
+        let line_ids = vec![line.spot];
+        let give_back =
+            ShardCommand::ReturnPasses(ReturnPasses { order: id, user: order.user, spots: line_ids.clone() });
+        let refund = ShardCommand::RefundPasses(RefundPasses { order: id, spots: line_ids, reason: "ill".to_owned() });
         let scan = self.scan(order, &line, ScanAction::In);
         let rival = match self.dice.within(0..=9) {
             0..=3 => return self.transfer_pass(order, &line).await,

@@ -7,9 +7,9 @@ use crate::dice::Dice;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    BillingAddress, HoldAnswer, HoldView, Money, OrderId, PlaceOrder, PlacePricedOrder, PromoCode, PromoEffect,
+    BillingAddress, HoldAnswer, HoldView, LineId, Money, OrderId, PlaceOrder, PlacePricedOrder, PromoCode, PromoEffect,
     PutPromoCode, QuoteRequest, SetBillingAddress, SetTaxTerms, SetTicketTypes, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, SpotId, TaxRate, TaxTerms, TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp,
+    ShowtimeId, TaxRate, TaxTerms, TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp,
 };
 
 const CONCESSION: TicketTypeId = TicketTypeId(1);
@@ -126,10 +126,10 @@ impl Treasurer {
 
 impl Buyer {
     /// Chooses types for some places of a hold. Online, some of the choices are not allowed.
-    pub(super) fn choose_types(&mut self, hold: &HoldView, is_member: bool) -> Vec<(SpotId, TicketTypeId)> {
+    pub(super) fn choose_types(&mut self, hold: &HoldView, is_member: bool) -> Vec<(LineId, TicketTypeId)> {
         let (members, press) = (if is_member { 30 } else { 1 }, if hold.user.is_counter_customer() { 4 } else { 1 });
         let weights = [(TicketTypeId::FULL_PRICE, 25), (CONCESSION, 12), (CHILD, 8), (MEMBER, members), (PRESS, press)];
-        let types = hold.places.spots().into_iter().map(|spot| (spot, *self.box_office.weighted(&weights)));
+        let types = hold.places.line_ids().into_iter().map(|line_id| (line_id, *self.box_office.weighted(&weights)));
         types.filter(|it| it.1 != TicketTypeId::FULL_PRICE).collect()
     }
 

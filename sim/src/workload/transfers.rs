@@ -30,8 +30,8 @@ impl Buyer {
             owed = self.transfer(id, Money { amount, ..order.total }).await;
         }
         for amount in owed {
-            let (refund, way, memo) = (PaymentId(self.dice.number()), BY_TRANSFER.to_owned(), String::new());
-            let request = RecordOwnRefund { order: id, refund, amount, way, at: NOW, memo };
+            let (refund, payment_method, memo) = (PaymentId(self.dice.number()), BY_TRANSFER.to_owned(), String::new());
+            let request = RecordOwnRefund { order: id, refund, amount, way: payment_method, at: NOW, memo };
             self.client.shard(group, ShardCommand::RecordOwnRefund(request)).await;
         }
     }

@@ -1,8 +1,8 @@
 //! Counts the cases of ticket types, promo codes and the counter, so that a sweep shows which ones occurred.
 
-use crate::checkers::Look;
+use crate::checkers::Observation;
 use crate::history::{Answer, Ask, Happening};
-use crate::player::Told;
+use crate::player::CommandResult;
 use std::collections::BTreeSet;
 use vestibule_engine::{
     CounterPayment, Event, EventRecord, OrderId, PricingRefusal, ReceiptKind, Refusal, SeatId, Settlement, ShardAnswer,
@@ -21,12 +21,12 @@ pub(super) struct BoxOfficeCases {
 
 impl BoxOfficeCases {
     /// The cases that occurred in a step.
-    pub(super) fn observe(&mut self, look: &Look) -> Vec<&'static str> {
-        for played in &look.played {
+    pub(super) fn observe(&mut self, observation: &Observation) -> Vec<&'static str> {
+        for played in &observation.played {
             played.due.iter().for_each(|record| self.event(record, None));
             played.commands.iter().filter(|it| !it.reply.replayed).for_each(|reported| self.command(reported));
         }
-        for happening in &look.happenings {
+        for happening in &observation.happenings {
             if let Happening::Answered { answer: Answer::Read(answer, _), .. } = happening
                 && let ShardAnswer::OrderReceipts(Some(all)) = &**answer
             {
@@ -43,7 +43,7 @@ impl BoxOfficeCases {
         self.cases.extend(has_occurred.then_some(case));
     }
 
-    fn command(&mut self, reported: &Told) {
+    fn command(&mut self, reported: &CommandResult) {
         let Ask::Shard(command) = &reported.ask else { return };
         if let Err(Refusal::Pricing(refusal)) = reported.reply.result {
             self.count("code-used-up", refusal == PricingRefusal::PromoCodeUsedUp);

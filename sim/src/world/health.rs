@@ -1,6 +1,6 @@
 //! Tracks group leaders and how long the cluster has been healthy.
 
-use crate::checkers::Look;
+use crate::checkers::Observation;
 use crate::checkers::timely::Health;
 use crate::names::host_name;
 use crate::plant::Plant;
@@ -34,22 +34,24 @@ pub(super) struct HealthTracker {
 }
 
 impl HealthTracker {
-    pub(super) fn observe(&mut self, look: &Look, plant: &Plant, groups: usize, trace: &Trace) {
-        self.record_elections(look, trace);
-        if look.at < self.next {
+    pub(super) fn observe(&mut self, observation: &Observation, plant: &Plant, groups: usize, trace: &Trace) {
+        self.record_elections(observation, trace);
+        if observation.at < self.next {
             return;
         }
-        self.next = look.at + POLL_INTERVAL;
+        self.next = observation.at + POLL_INTERVAL;
         let troubled = plant.affected_hosts();
         let is_well = |node: &NodeId| plant.machines[node].node().is_some() && !troubled.contains(&host_name(*node));
         let well = plant.machines.keys().filter(|node| is_well(node));
         self.healthy_since =
-            well.map(|node| (*node, self.healthy_since.get(node).copied().unwrap_or(look.at))).collect();
-        let hosts = look.nodes.iter().flat_map(|(node, seen)| seen.groups.keys().map(move |group| (*group, *node)));
-        let hosts = hosts.filter(|&(group, node)| !needs_snapshot(look, plant, group, node));
-        self.hosts_since = hosts.map(|host| (host, self.hosts_since.get(&host).copied().unwrap_or(look.at))).collect();
-        self.stalled_at.extend(plant.stalled_connections().into_iter().map(|nodes| (nodes, look.at)));
-        self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(look.at));
+            well.map(|node| (*node, self.healthy_since.get(node).copied().unwrap_or(observation.at))).collect();
+        let hosts =
+            observation.nodes.iter().flat_map(|(node, seen)| seen.groups.keys().map(move |group| (*group, *node)));
+        let hosts = hosts.filter(|&(group, node)| !needs_snapshot(observation, plant, group, node));
+        self.hosts_since =
+            hosts.map(|host| (host, self.hosts_since.get(&host).copied().unwrap_or(observation.at))).collect();
+        self.stalled_at.extend(plant.stalled_connections().into_iter().map(|nodes| (nodes, observation.at)));
+        self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(observation.at));
         let is_transferring = |&&(group, term, node): &&(GroupId, u64, NodeId)| {
             plant.machines[&node].node_or_stopping().is_some_and(|node| node.transfer_term(group) == Some(term))
         };
@@ -60,7 +62,7 @@ impl HealthTracker {
         let led = |stalled_at: &StalledAt| -> BTreeMap<GroupId, Duration> {
             let led = leaders.iter().filter_map(|(&group, &(node, since))| {
                 let mut since = since.max(self.idle_since?).max(*self.healthy_since.get(&node)?);
-                for voters in &look.nodes[&node].groups[&group].quorums {
+                for voters in &observation.nodes[&node].groups[&group].quorums {
                     since = since.max(self.majority_since(group, node, voters, stalled_at)?);
                 }
                 Some((group, since))
@@ -74,7 +76,7 @@ impl HealthTracker {
             && self.health.led_since.len() == groups
             && plant.members().iter().all(is_well)
             && (1..=plant.gateways.len()).all(|gateway| plant.web.life(gateway).is_some());
-        let since = ignoring_stalls.into_values().fold(self.health.calm_since.unwrap_or(look.at), Duration::max);
+        let since = ignoring_stalls.into_values().fold(self.health.calm_since.unwrap_or(observation.at), Duration::max);
         self.health.calm_since = is_calm.then_some(since);
     }
 
@@ -96,8 +98,8 @@ impl HealthTracker {
         times.get(voters.len() / 2).copied()
     }
 
-    fn record_elections(&mut self, look: &Look, trace: &Trace) {
-        let views = look.nodes.iter().flat_map(|(node, seen)| seen.groups.iter().map(move |view| (*node, view)));
+    fn record_elections(&mut self, observation: &Observation, trace: &Trace) {
+        let views = observation.nodes.iter().flat_map(|(node, seen)| seen.groups.iter().map(move |view| (*node, view)));
         let leaders =
             views.filter(|(_, (_, view))| view.is_leader).map(|(node, (group, view))| (*group, view.term, node));
         let leaders: BTreeSet<_> = leaders.collect();
@@ -117,15 +119,16 @@ impl HealthTracker {
         }
         self.leaders.retain(|leader, _| leaders.contains(leader));
         for leader in leaders {
-            self.leaders.entry(leader).or_insert(look.at);
+            self.leaders.entry(leader).or_insert(observation.at);
         }
     }
 }
 
 /// Whether the group's leader has already purged entries that the node's replica lacks.
-fn needs_snapshot(look: &Look, plant: &Plant, group: GroupId, node: NodeId) -> bool {
-    let last = look.nodes[&node].last.get(&group).map(|last| last.index);
-    let leaders = look.nodes.iter().filter(|(_, seen)| seen.groups.get(&group).is_some_and(|view| view.is_leader));
+fn needs_snapshot(observation: &Observation, plant: &Plant, group: GroupId, node: NodeId) -> bool {
+    let last = observation.nodes[&node].last.get(&group).map(|last| last.index);
+    let leaders =
+        observation.nodes.iter().filter(|(_, seen)| seen.groups.get(&group).is_some_and(|view| view.is_leader));
     leaders
         .filter_map(|(leader, _)| plant.machines[leader].node()?.log(group).purged())
         .any(|purged| last < Some(purged.index))

@@ -57,7 +57,7 @@ impl<'a> Diff<'a> {
         self.require_same(place, "operationId", old, new);
         let is_open = |operation: &Value| items(&operation["security"]).is_empty();
         let security = items(&new["security"]);
-        let allows = |way: &Value| is_open(new) || security.contains(way);
+        let allows = |scheme: &Value| is_open(new) || security.contains(scheme);
         let is_kept = if is_open(old) { allows(&json!({})) } else { items(&old["security"]).iter().all(allows) };
         self.require(is_kept, place, "a way to authenticate is removed");
 

@@ -5,9 +5,9 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
 use vestibule_engine::{
-    CheckIn, Currency, DrawBundle, Event, EventRecord, GroupId, HoldId, Money, OfferId, OrderId, OrganisationId,
-    PassTransferState, PaymentId, Places, ScanAction, ScanVerdict, SeatId, SeatIndex, ShowtimeId, SpotId, Timestamp,
-    TransactionKind, UserId, plan,
+    CheckIn, Currency, DrawBundle, Event, EventRecord, GroupId, HoldId, LineId, Money, OfferId, OrderId,
+    OrganisationId, PassTransferState, PaymentId, Places, ScanAction, ScanVerdict, SeatId, SeatIndex, ShowtimeId,
+    Timestamp, TransactionKind, UserId, plan,
 };
 
 const GROUP: GroupId = GroupId(1);
@@ -99,12 +99,12 @@ fn example(kind: &str) -> (Event, &'static str) {
         seed: [4; 32],
         rounds: 90,
     };
-    let spot = SpotId::seat(SeatId(0));
+    let line_id = LineId::seat(SeatId(0));
     let scanned = |action, verdict| {
         let scan = Box::new(CheckIn { door: "North".into(), at: NOW, nonce: 1 });
-        Event::PassScanned { order, spot, action, verdict, scan }
+        Event::PassScanned { order, spot: line_id, action, verdict, scan }
     };
-    let transfer = |state| Event::PassTransferChanged { order, spot, transfer: 0, state };
+    let transfer = |state| Event::PassTransferChanged { order, spot: line_id, transfer: 0, state };
     let examples = [
         (Event::SeatsHeld { hold, user, places: seat(), expires_at: NOW }, "Seats were held for a buyer."),
         (
@@ -144,12 +144,12 @@ fn example(kind: &str) -> (Event, &'static str) {
         (transfer(PassTransferState::Pending), "A pass was sent to somebody. Its old code is void."),
         (transfer(PassTransferState::Accepted), "The recipient accepted a pass."),
         (transfer(PassTransferState::Cancelled), "The sender took a pass back, and has a new code."),
-        (Event::PassesReturned { order, spots: vec![spot], amount: total }, "A buyer returned passes for `amount`."),
+        (Event::PassesReturned { order, spots: vec![line_id], amount: total }, "A buyer returned passes for `amount`."),
         (
             Event::EntryReversed { order, id: payment, kind: TransactionKind::Payment, amount: total },
             "Staff reversed the bank transfer or manual refund `paymentId`.",
         ),
-        (Event::PassesVoided { order, spots: vec![spot], places: seat() }, "Passes were refunded or withdrawn."),
+        (Event::PassesVoided { order, spots: vec![line_id], places: seat() }, "Passes were refunded or withdrawn."),
         (Event::OrderRefunded { order, user, amount: total }, "An order has no seats left and is owed nothing."),
         (
             Event::OrderReopened { order, hold, places: seat(), pay_by: NOW },
@@ -158,7 +158,7 @@ fn example(kind: &str) -> (Event, &'static str) {
         (Event::BuyerChanged { order }, "Staff changed an order's name or email address."),
         (Event::SaleVoided { order }, "A box office sale was voided."),
         (
-            Event::SeatsExchanged { order, voided: vec![spot], added: vec![spot], difference: total },
+            Event::SeatsExchanged { order, voided: vec![line_id], added: vec![line_id], difference: total },
             "Staff replaced `voidedPassIds` with `passIds`. `amount` was paid, or is refunded if it is negative.",
         ),
         (Event::PricesChanged { prices: vec![total] }, "The prices for new holds changed."),

@@ -170,8 +170,8 @@ impl<'a> Comparison<'a> {
         status: StatusCode,
         schema: &Schema<'_>,
     ) -> Result<(), String> {
-        let (full, spots) = schema.example();
-        self.required.extend(spots.iter().map(|spot| format!("{} is not known", spot.name)));
+        let (full, examples) = schema.example();
+        self.required.extend(examples.iter().map(|example| format!("{} is not known", example.name)));
         let read = self.call_with_response(make, status, &full).await?;
         let result = read.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or("()");
         // The example has no empty values, so an empty field in the result means that the client did not parse that
@@ -179,7 +179,7 @@ impl<'a> Comparison<'a> {
         let empty = fields(&read).into_iter().filter(|(_, is_set)| !is_set);
         self.differences.extend(empty.map(|(field, _)| format!("{field} is not described")));
 
-        for ExampleValue { pointer, name, is_optional, is_nullable, is_free_form: is_open, values } in spots {
+        for ExampleValue { pointer, name, is_optional, is_nullable, is_free_form: is_open, values } in examples {
             let with = |value| with_value_at(&full, &pointer, value);
             // A free-form object has no fields to check, so it is covered if a change shows in the result.
             let wrong = if is_open { json!({"changed": 1}) } else { wrong_type(full.pointer(&pointer).unwrap()) };

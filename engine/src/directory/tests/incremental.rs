@@ -30,17 +30,17 @@ fn search(text: &str) -> DirectoryQuery {
 fn search_runs_in_short_steps() {
     let directory = large_directory();
     for (text, found) in [("nowhere", 0), ("EVENING 2000", 1), (&*format!("{}nowhere", "e ".repeat(400)), 0)] {
-        let (mut look, mut looks) = (directory.look(&search(text)), 1);
+        let (mut step, mut step_count) = (directory.look(&search(text)), 1);
         let events = loop {
-            match look {
+            match step {
                 QueryStep::Answer(DirectoryAnswer::Events { events, .. }) => break events,
                 QueryStep::Answer(other) => panic!("{other:?}"),
-                QueryStep::More(rest) => (look, looks) = (rest(&directory), looks + 1),
+                QueryStep::More(rest) => (step, step_count) = (rest(&directory), step_count + 1),
             }
         };
         assert_eq!(events.len(), found);
         // Reading an event costs two units.
-        assert!(looks >= 2 * EVENTS as usize / COST_MAX, "{looks} looks");
+        assert!(step_count >= 2 * EVENTS as usize / COST_MAX, "{step_count} looks");
     }
 }
 

@@ -11,7 +11,7 @@ impl Harness<Shard> {
     /// A shard on which account 1 has registered.
     fn registered() -> Self {
         let mut bench = Self::of(HOME);
-        bench.submit_identity(PeopleCommand::Register(registration(1, ANN))).unwrap();
+        bench.submit_identity(IdentityCommand::Register(registration(1, ANN))).unwrap();
         bench
     }
 
@@ -21,12 +21,12 @@ impl Harness<Shard> {
         bench
     }
 
-    fn submit_identity(&mut self, command: PeopleCommand) -> Result<Outcome, Refusal> {
+    fn submit_identity(&mut self, command: IdentityCommand) -> Result<Outcome, Refusal> {
         self.submit(ShardCommand::People(Box::new(command)))
     }
 
     fn change_account(&mut self, number: u128, change: AccountChange) -> Result<Outcome, Refusal> {
-        self.submit_identity(PeopleCommand::Change(account_id(number), change))
+        self.submit_identity(IdentityCommand::Change(account_id(number), change))
     }
 
     fn change(&mut self, change: AccountChange) -> Result<Outcome, Refusal> {
@@ -38,7 +38,7 @@ impl Harness<Shard> {
     }
 
     fn step(&mut self, step: AddressStep) -> Result<Outcome, Refusal> {
-        self.submit_identity(PeopleCommand::Address(AddressKey::of_mail(ANN), step))
+        self.submit_identity(IdentityCommand::Address(AddressKey::of_mail(ANN), step))
     }
 
     fn sign_in(&mut self, id: u64, factor: Option<Factor>) -> Result<Outcome, Refusal> {
@@ -46,8 +46,8 @@ impl Harness<Shard> {
     }
 
     fn account(&self) -> Option<Box<Account>> {
-        let answer = self.machine.query(&ShardQuery::People(PeopleQuery::Account(account_id(1))));
-        let ShardAnswer::People(PeopleAnswer::Account(account)) = answer else { panic!() };
+        let answer = self.machine.query(&ShardQuery::People(IdentityQuery::Account(account_id(1))));
+        let ShardAnswer::People(IdentityAnswer::Account(account)) = answer else { panic!() };
         account
     }
 
@@ -85,10 +85,10 @@ fn refresh_token_is_single_use_except_for_retries() {
 #[test]
 fn only_an_exact_retry_skips_validation() {
     let mut bench = Harness::confirmed();
-    assert_eq!(bench.submit_identity(PeopleCommand::Register(registration(1, ANN))), DONE);
+    assert_eq!(bench.submit_identity(IdentityCommand::Register(registration(1, ANN))), DONE);
     let stranger = NewSession { secret: 5, ..session(1) };
     let again = Registration { session: stranger.clone(), ..registration(1, "eve@example.org") };
-    assert_eq!(bench.submit_identity(PeopleCommand::Register(again)), Err(Refusal::AlreadyExists));
+    assert_eq!(bench.submit_identity(IdentityCommand::Register(again)), Err(Refusal::AlreadyExists));
     assert_eq!(bench.change(SignIn(Proof::Link(0), None, stranger)), denied(Denial::Credentials));
     assert_eq!((bench.sign_in(1, None), bench.sessions(), bench.queued_emails().len()), (DONE, vec![1], 1));
 }
@@ -134,7 +134,7 @@ fn unconfirmed_account_is_restricted_and_expires() {
 #[test]
 fn only_one_registration_gets_an_email_address() {
     let mut bench = Harness::registered();
-    assert_eq!(bench.submit_identity(PeopleCommand::Register(registration(2, "Ann+x@example.org"))), DONE);
+    assert_eq!(bench.submit_identity(IdentityCommand::Register(registration(2, "Ann+x@example.org"))), DONE);
     bench
         .link(1, Purpose::Confirm, 7)
         .and(bench.link(2, Purpose::Confirm, 8))
@@ -143,7 +143,7 @@ fn only_one_registration_gets_an_email_address() {
     assert_eq!([bench.change(Confirm(8)), bench.change(Confirm(7))], [NO_LINK, DONE]);
     assert_eq!(bench.change_account(2, Confirm(8)), denied(Denial::Taken));
     assert_eq!(bench.change_account(2, Reset(9, password(2))), denied(Denial::Taken));
-    assert_eq!(bench.submit_identity(PeopleCommand::Register(registration(3, ANN))), DONE);
+    assert_eq!(bench.submit_identity(IdentityCommand::Register(registration(3, ANN))), DONE);
     let confirm = |number| (account_id(number), AccountMail::Link(Purpose::Confirm));
     assert_eq!(bench.queued_emails(), [confirm(1), confirm(2), (account_id(1), AccountMail::Known)]);
 }
@@ -173,7 +173,7 @@ fn emails_are_rate_limited_per_address() {
         assert_eq!(bench.step(AddressStep::Mail(Purpose::SignIn)), denied(Denial::TooOften(Timestamp(41 * MINUTE))));
         bench.wait(20 * MINUTE);
         assert_eq!(bench.step(AddressStep::Mail(Purpose::SignIn)), DONE);
-        assert_eq!(bench.submit_identity(PeopleCommand::Register(registration(2, ANN))), DONE);
+        assert_eq!(bench.submit_identity(IdentityCommand::Register(registration(2, ANN))), DONE);
         assert_eq!(bench.queued_emails().len(), mails);
     }
 }
@@ -207,7 +207,7 @@ fn email_address_claim_is_exclusive_and_expires() {
     let mut bench = Harness::confirmed();
     let (new, now) = ("new@example.org", Timestamp(MINUTE));
     let key = AddressKey::of_mail(new);
-    let step = |step| PeopleCommand::Address(key, step);
+    let step = |step| IdentityCommand::Address(key, step);
     assert_eq!(bench.submit_identity(step(AddressStep::Claim(account_id(1)))), stored(MINUTE));
     bench.submit_identity(step(AddressStep::Release(account_id(1), Timestamp(1)))).unwrap();
     assert_eq!(bench.submit_identity(step(AddressStep::Claim(account_id(2)))), denied(Denial::Taken));
@@ -234,8 +234,8 @@ impl Harness<Shard> {
     }
 
     fn details(&self) -> AccountDetails {
-        let answer = self.machine.query(&ShardQuery::People(PeopleQuery::AccountDetails(account_id(1))));
-        let ShardAnswer::People(PeopleAnswer::AccountDetails(details)) = answer else { panic!() };
+        let answer = self.machine.query(&ShardQuery::People(IdentityQuery::AccountDetails(account_id(1))));
+        let ShardAnswer::People(IdentityAnswer::AccountDetails(details)) = answer else { panic!() };
         details
     }
 
@@ -294,7 +294,7 @@ fn resetting_factors_ends_sessions_and_lets_the_password_in() {
 fn ticket_links_are_rate_limited_whether_or_not_any_are_sent() {
     let mut bench = Harness::with_passkey();
     let links = |count| AccountNotice::TicketLinks(LanguageCode::USUAL, vec![TicketRef::Order(OrderId(7)); count]);
-    let mut notify = |notice| bench.submit_identity(PeopleCommand::Notify(AddressKey(5), notice));
+    let mut notify = |notice| bench.submit_identity(IdentityCommand::Notify(AddressKey(5), notice));
     assert!(notify(links(51)).is_err());
     assert!(notify(AccountNotice::Closed("no address".into(), LanguageCode::USUAL, Vec::new())).is_err());
     assert_eq!([notify(links(0)), notify(links(0)), notify(links(1))], [DONE, DONE, DONE]);

@@ -9,6 +9,8 @@ fn format_all_variants<T: Serialize + DeserializeOwned + std::fmt::Debug + Parti
     values: impl IntoIterator<Item = T>,
 ) -> Vec<String> {
     let name = std::any::type_name::<T>().rsplit("::").next().unwrap_or_default();
+    // The fixture has the names under which the types were released.
+    let name = &name.replace("Identity", "People");
     let lines: Vec<String> = values.into_iter().map(value_line).collect();
     check_complete::<T>(name, &lines);
     lines.iter().map(|line| format!("{name} {line}")).collect()
@@ -63,13 +65,13 @@ fn identity_encoding_matches_level_3() {
         { use SaleAudience::*; format_all_variants([Anybody, Confirmed, Invited, Provider(text()), Shop]) },
         format_all_variants([ErasureLevel::Entries, ErasureLevel::Unpaid, ErasureLevel::All]),
         format_all_variants([ResourceId::Showtime(show), ResourceId::Ticket(TicketId { showtime: show, number: TicketNumber(7) }), ResourceId::Hold(HoldId(7)), ResourceId::Order(OrderId(7))]),
-        { use PeopleCommand::*; format_all_variants([
+        { use IdentityCommand::*; format_all_variants([
             Register(args), Change(user, AccountChange::Close), Address(key, AddressStep::Try), SetGate(show, gate.clone()), AddCodes(show, vec![7]),
             Qualify { showtime: show, user, credentials: shown, joins: false }, Adopt { former: user, heir: UserId(7), showtimes: vec![show] },
             Erase(organisation, exact, at), Forget(show, ErasureLevel::All, 7), WithdrawCodes(show, vec![7]), Notify(key, AccountNotice::Changed(user, SecurityChange::Password)),
         ]) },
-        { use PeopleQuery::*; format_all_variants([Account(user), Address(key), Gate(show), Acting(user, ResourceId::Showtime(show)), Traces(user), Orders(exact), Unforgotten(vec![organisation]), UnusedCodes(show, 7, 8), AccountDetails(user)]) },
-        { use PeopleAnswer::*; format_all_variants([
+        { use IdentityQuery::*; format_all_variants([Account(user), Address(key), Gate(show), Acting(user, ResourceId::Showtime(show)), Traces(user), Orders(exact), Unforgotten(vec![organisation]), UnusedCodes(show, 7, 8), AccountDetails(user)]) },
+        { use IdentityAnswer::*; format_all_variants([
             Account(Some(Box::new(account))), Address(address), Gate(GateView { gate, codes: 7, codes_used: 8, version: 9 }), Acting(user),
             Traces(vec![show]), Orders(vec![]), Unforgotten(vec![(show, Some(organisation), Some(ErasureLevel::All))]), UnusedCodes(vec![7], Some(8)),
             AccountDetails(crate::AccountDetails { credential_ids: vec![vec![7]], former_addresses: vec![(exact, at)] }),

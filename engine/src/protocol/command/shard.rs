@@ -2,7 +2,7 @@
 
 use super::Sender;
 use crate::{
-    AcceptPassTransfer, AcknowledgeEvents, AcknowledgeLeased, AskErrand, AwaitOpening, AwaitTransfer,
+    AcceptPassTransfer, AcknowledgeEvents, AcknowledgeLeased, AcquirePollLease, AskErrand, AwaitOpening, AwaitTransfer,
     AwaitTransferUntil, BeginPayment, BlockSeats, CancelOrder, CancelPassTransfer, CancelShowtime, ChangeHold,
     ClaimAdmission, CloseQueue, CloseUnused, CountAddresses, CreateShowtime, EnterWaitlist, ExtendHold, ExtendSession,
     GiveUpPayment, Growth, HoldSeats, JoinQueue, JoinWaitlist, KeepAccessible, LeaseSink, LeaveQueue, LeaveWaitlist,
@@ -12,7 +12,7 @@ use crate::{
     RecordTransfer, Redeliver, RefundOrder, RefundPart, RefundPasses, RegisterSink, ReleaseHold, RemoveSink,
     RenameOrder, RenewLink, ReportPresence, ResendTickets, ResumeQueue, ReturnPasses, ReverseEntry, SetLanguage,
     SetLimits, SetPrices, SetQueueMessage, SetReturnTerms, SetStart, SetTransferDeadline, SetWaitlistTerms, SizeArea,
-    SwapMemo, TakeLook, TransferPass, UnblockSeats, UpdateSale, WriteToHolders,
+    SwapMemo, TransferPass, UnblockSeats, UpdateSale, WriteToHolders,
 };
 use serde::{Deserialize, Serialize};
 
@@ -126,8 +126,9 @@ pub enum ShardCommand {
     SwapMemo(SwapMemo),
     /// See [`NoteWithdrawal`].
     NoteWithdrawal(NoteWithdrawal),
-    /// See [`TakeLook`].
-    TakeLook(TakeLook),
+    /// See [`AcquirePollLease`].
+    #[doc(alias = "acquire_poll_lease")]
+    TakeLook(AcquirePollLease),
     /// See [`OfferTransfer`].
     OfferTransfer(OfferTransfer),
     /// See [`AwaitTransfer`].
@@ -164,9 +165,9 @@ pub enum ShardCommand {
     AskErrand(AskErrand),
     /// See [`CloseUnused`].
     CloseUnused(CloseUnused),
-    /// See [`PeopleCommand`](crate::PeopleCommand).
+    /// See [`IdentityCommand`](crate::IdentityCommand).
     #[doc(alias = "identity")]
-    People(Box<crate::PeopleCommand>),
+    People(Box<crate::IdentityCommand>),
     /// See [`AwaitTransferUntil`].
     AwaitTransferUntil(AwaitTransferUntil),
     /// See [`SetTransferDeadline`].

@@ -602,7 +602,7 @@ pub enum Event {
         /// The order.
         order: OrderId,
         /// The line.
-        spot: crate::SpotId,
+        spot: crate::LineId,
         /// What the scan recorded.
         action: crate::ScanAction,
         /// `Valid`, unless this is a conflict.
@@ -615,7 +615,7 @@ pub enum Event {
         /// The order.
         order: OrderId,
         /// The line.
-        spot: crate::SpotId,
+        spot: crate::LineId,
         /// The transfer's number.
         transfer: u32,
         /// The new state.
@@ -626,7 +626,7 @@ pub enum Event {
         /// The order.
         order: OrderId,
         /// The lines.
-        spots: Vec<crate::SpotId>,
+        spots: Vec<crate::LineId>,
         /// The amount that became due, which may be zero.
         amount: Money,
     },
@@ -651,7 +651,7 @@ pub enum Event {
         /// The order.
         order: OrderId,
         /// The lines, in order of id.
-        spots: Vec<crate::SpotId>,
+        spots: Vec<crate::LineId>,
         /// Their seats and standing places.
         places: Places,
     },
@@ -686,9 +686,9 @@ pub enum Event {
         /// The order.
         order: OrderId,
         /// The old lines.
-        voided: Vec<crate::SpotId>,
+        voided: Vec<crate::LineId>,
         /// The new lines.
-        added: Vec<crate::SpotId>,
+        added: Vec<crate::LineId>,
         /// Positive if the buyer paid it, negative if it is refunded, and zero if it was waived.
         difference: Money,
     },

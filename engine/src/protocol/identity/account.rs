@@ -80,7 +80,7 @@ pub struct Account {
     pub sessions: Vec<Session>,
     /// Unused single-use links.
     pub links: Vec<Link>,
-    /// The user's earlier guest ids, until every group has [merged](crate::PeopleCommand::Adopt) them into this
+    /// The user's earlier guest ids, until every group has [merged](crate::IdentityCommand::Adopt) them into this
     /// account.
     pub formers: Vec<UserId>,
 }

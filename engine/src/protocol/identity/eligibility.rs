@@ -81,7 +81,7 @@ pub enum ErasureLevel {
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PeopleCommand {
+pub enum IdentityCommand {
     /// Creates an account.
     Register(Registration),
     /// Changes an account.
@@ -111,7 +111,7 @@ pub enum PeopleCommand {
         former: UserId,
         /// The account.
         heir: UserId,
-        /// The showtimes in which the guest has activity: see [`PeopleQuery::Traces`].
+        /// The showtimes in which the guest has activity: see [`IdentityQuery::Traces`].
         showtimes: Vec<ShowtimeId>,
     },
     /// Erases the name and address from an organisation's orders placed with this address up to the given time. Orders
@@ -128,7 +128,7 @@ pub enum PeopleCommand {
     Notify(AddressKey, crate::AccountNotice),
 }
 
-impl PeopleCommand {
+impl IdentityCommand {
     /// Whether the command requires level 4.
     pub(crate) fn is_level_4(&self) -> bool {
         matches!(
@@ -161,7 +161,7 @@ pub enum ResourceId {
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PeopleQuery {
+pub enum IdentityQuery {
     /// An account.
     Account(UserId),
     /// An address record.
@@ -183,11 +183,11 @@ pub enum PeopleQuery {
     AccountDetails(UserId),
 }
 
-/// The answer to a [`PeopleQuery`].
+/// The answer to a [`IdentityQuery`].
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PeopleAnswer {
+pub enum IdentityAnswer {
     /// The account, unless it has expired.
     Account(Option<Box<Account>>),
     /// The record, which is empty for an unknown address.

@@ -1,4 +1,4 @@
-//! Identity and access. Shards store [accounts](Account), sale [gates](Gate) and [merged guests](PeopleCommand::Adopt).
+//! Identity and access. Shards store [accounts](Account), sale [gates](Gate) and [merged guests](IdentityCommand::Adopt).
 //! The directory stores [teams](Team) with their [audit logs](AuditEntry), [signing keys](KeySet) and [erasure
 //! tombstones](Erasure).
 //!

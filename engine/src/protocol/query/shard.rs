@@ -217,7 +217,7 @@ pub enum ShardQuery {
     Messages(ShowtimeId),
     /// An identity query: [`ShardAnswer::People`].
     #[doc(alias = "identity")]
-    People(crate::PeopleQuery),
+    People(crate::IdentityQuery),
     /// The queues in which a poll is due at this time: [`ShardAnswer::PollQueues`].
     PollQueues(Timestamp),
     /// The orders of a queue whose poll is due: [`ShardAnswer::PollsDue`].
@@ -435,7 +435,7 @@ pub enum ShardAnswer {
     Messages(Vec<HolderMessage>),
     /// The answer to [`ShardQuery::People`].
     #[doc(alias = "identity")]
-    People(crate::PeopleAnswer),
+    People(crate::IdentityAnswer),
     /// The answer to [`ShardQuery::PollQueues`].
     PollQueues(PollQueues),
     /// The answer to [`ShardQuery::PollsDue`].

@@ -1,6 +1,6 @@
 //! The refusals that belong to one feature.
 
-use crate::{Money, SpotId, TicketTypeId, Timestamp};
+use crate::{LineId, Money, TicketTypeId, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// The reason for an authentication or authorisation failure.
@@ -122,7 +122,7 @@ impl std::fmt::Display for PassRefusal {
 pub enum PricingRefusal {
     /// The selection names a place that the hold does not have.
     #[error("the selection names a place that the hold does not have")]
-    PlaceNotHeld(SpotId),
+    PlaceNotHeld(LineId),
     /// The type is unknown or retired, has no price in the place's category, or is not for this buyer.
     #[error("the ticket type is not available for this place")]
     TypeNotAvailable(TicketTypeId),

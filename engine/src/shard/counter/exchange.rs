@@ -8,9 +8,9 @@ use crate::shard::holds::{apply_place_changes, count};
 use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, net_captured};
 use crate::shard::pricing::{PricedFor, check_selection, require_amount, set_discount};
 use crate::{
-    CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats, Money,
+    CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats, LineId, Money,
     ORDER_LINES_MAX, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome, PaymentView, Places, Quote, Refusal,
-    SEATS_PER_HOLD_MAX, Settlement, SpotId, Tender, TicketSelection,
+    SEATS_PER_HOLD_MAX, Settlement, Tender, TicketSelection,
 };
 use std::collections::BTreeSet;
 
@@ -21,7 +21,7 @@ const REASON: &str = "the seats were exchanged";
 struct CheckedExchange {
     quote: ExchangeQuote,
     /// The old lines with their prices, ordered by id.
-    old: Vec<(SpotId, i64)>,
+    old: Vec<(LineId, i64)>,
 }
 
 impl Shard {
@@ -48,8 +48,8 @@ impl Shard {
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        let spots: Vec<SpotId> = args.spots.iter().copied().collect::<BTreeSet<_>>().into_iter().collect();
-        let prices = self.check_exchange(order, &spots, &hold.places)?;
+        let line_ids: Vec<LineId> = args.spots.iter().copied().collect::<BTreeSet<_>>().into_iter().collect();
+        let prices = self.check_exchange(order, &line_ids, &hold.places)?;
 
         let inherited = prices.iter().map(|it| it.1.discount).sum::<i64>().min(new.total.amount);
         set_discount(&mut new, inherited);
@@ -88,7 +88,7 @@ impl Shard {
         self.check_entry_limit(id)?;
 
         let (showtime, credited) = (order.showtime, old_price.amount.min(net_captured(order)));
-        let voided: Vec<SpotId> = old.iter().map(|it| it.0).collect();
+        let voided: Vec<LineId> = old.iter().map(|it| it.0).collect();
         self.issue_credit_note(id, credited, &old);
         self.release_unordered_hold(args.exchange.hold, events);
         let added = self.swap_places(id, &voided, &new, events);
@@ -106,7 +106,7 @@ impl Shard {
     }
 
     /// Sells the quoted places, which are free, to an order, and takes back the lines `voided`. Returns the new lines.
-    fn swap_places(&mut self, id: OrderId, voided: &[SpotId], new: &Quote, events: &mut Events) -> Vec<SpotId> {
+    fn swap_places(&mut self, id: OrderId, voided: &[LineId], new: &Quote, events: &mut Events) -> Vec<LineId> {
         let added = self.add_exchanged_lines(id, voided, &new.lines);
         let places: Places = added.iter().copied().collect();
         let order = self.order_mut(id);

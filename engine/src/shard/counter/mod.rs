@@ -103,7 +103,14 @@ impl Shard {
     }
 
     fn own_refund(&self, order: OrderId, refund: PaymentId, amount: Money, by: Tender, memo: &str) -> RecordOwnRefund {
-        RecordOwnRefund { order, refund, amount, way: by.way().to_owned(), memo: memo.to_owned(), at: self.state.now }
+        RecordOwnRefund {
+            order,
+            refund,
+            amount,
+            way: by.payment_method().to_owned(),
+            memo: memo.to_owned(),
+            at: self.state.now,
+        }
     }
 
     fn check_entry_limit(&self, order: OrderId) -> Result<(), Refusal> {
@@ -133,7 +140,7 @@ impl Shard {
 
     /// Stores the transaction of a payment that was taken at the counter.
     fn put_counter_payment(&mut self, order: OrderId, id: PaymentId, amount: Money, tender: Tender) {
-        let taken = Transaction::new(id, TransactionKind::Payment, tender.way(), amount, self.state.now);
+        let taken = Transaction::new(id, TransactionKind::Payment, tender.payment_method(), amount, self.state.now);
         let moved_at = Some(self.state.now);
         self.put_transaction(order, Transaction { state: TransactionState::Done, moved_at, ..taken });
     }
@@ -196,7 +203,7 @@ impl Shard {
                     CounterMethod::Tender(tender) if entry.amount.amount != 0 => {
                         let booked = self.transactions.get(order.order, entry.payment);
                         let amount = entry.amount.amount.checked_abs();
-                        booked.is_some_and(|it| it.way == tender.way() && Some(it.amount.amount) == amount)
+                        booked.is_some_and(|it| it.way == tender.payment_method() && Some(it.amount.amount) == amount)
                     }
                     _ => true,
                 };

@@ -5,8 +5,8 @@ use crate::protocol::validation::{check_capacity, check_text};
 use crate::row::{join_u128, split_u128};
 use crate::shard::Shard;
 use crate::{
-    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, JoinQueue, Outcome, PeopleAnswer, Refusal, SaleAudience,
-    ShowtimeId, UserId,
+    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, IdentityAnswer, JoinQueue, Outcome, Refusal,
+    SaleAudience, ShowtimeId, UserId,
 };
 
 /// The maximum number of invitation codes per sale.
@@ -70,12 +70,12 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn unused_codes(&self, id: ShowtimeId, from: Fingerprint, count: u32) -> PeopleAnswer {
+    pub(super) fn unused_codes(&self, id: ShowtimeId, from: Fingerprint, count: u32) -> IdentityAnswer {
         let claims = self.identity.claims.range(key(id, from)..=key(id, Fingerprint::MAX));
         let mut rest = claims.map(|(&[_, high, low], user)| (join_u128([high, low]), user.is_none()));
         let scanned = rest.by_ref().take((count as usize).min(CODES_AT_ONCE_MAX));
         let unused = scanned.filter_map(|(code, is_unused)| is_unused.then_some(code)).collect();
-        PeopleAnswer::UnusedCodes(unused, rest.next().map(|(code, _)| code))
+        IdentityAnswer::UnusedCodes(unused, rest.next().map(|(code, _)| code))
     }
 
     pub(super) fn qualify(

@@ -13,7 +13,7 @@ use crate::shard::Shard;
 use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
 use crate::{
-    Denial, LeaveQueue, Outcome, PeopleAnswer, QueryStep, Refusal, ResourceId, ShardAnswer, ShowtimeId, UserId,
+    Denial, IdentityAnswer, LeaveQueue, Outcome, QueryStep, Refusal, ResourceId, ShardAnswer, ShowtimeId, UserId,
 };
 use std::collections::BTreeSet;
 
@@ -166,6 +166,6 @@ impl Shard {
             users.pop();
         }
         let newest = found.into_iter().rev().take(USER_SHOWTIMES_MAX).rev();
-        QueryStep::Answer(ShardAnswer::People(PeopleAnswer::Traces(newest.collect())))
+        QueryStep::Answer(ShardAnswer::People(IdentityAnswer::Traces(newest.collect())))
     }
 }

@@ -11,7 +11,7 @@ use crate::group_state::Events;
 use crate::identity_store::account_store::AccountStore;
 use crate::storage::stored_map::StoredMap;
 use crate::{
-    ErasureLevel, GateView, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, QueryStep, Refusal, ShardAnswer,
+    ErasureLevel, GateView, IdentityAnswer, IdentityCommand, IdentityQuery, Outcome, QueryStep, Refusal, ShardAnswer,
     ShowtimeId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
@@ -59,7 +59,7 @@ impl Shard {
 
     pub(super) fn execute_identity_command(
         &mut self,
-        command: &PeopleCommand,
+        command: &IdentityCommand,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         if let Some(result) = self.identity.register.execute(command, self.state.now, self.state.rules()) {
@@ -70,37 +70,39 @@ impl Shard {
             return Ok(outcome);
         }
         match *command {
-            PeopleCommand::SetGate(showtime, ref gate) => self.set_gate(showtime, gate),
-            PeopleCommand::AddCodes(showtime, ref codes) => self.add_codes(showtime, codes),
-            PeopleCommand::WithdrawCodes(showtime, ref codes) => self.withdraw_codes(showtime, codes),
-            PeopleCommand::Qualify { showtime, user, ref credentials, joins } => {
+            IdentityCommand::SetGate(showtime, ref gate) => self.set_gate(showtime, gate),
+            IdentityCommand::AddCodes(showtime, ref codes) => self.add_codes(showtime, codes),
+            IdentityCommand::WithdrawCodes(showtime, ref codes) => self.withdraw_codes(showtime, codes),
+            IdentityCommand::Qualify { showtime, user, ref credentials, joins } => {
                 self.qualify(showtime, user, credentials, joins, events)
             }
-            PeopleCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes, events),
-            PeopleCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until, events)),
-            PeopleCommand::Forget(showtime, what, from) => self.forget(showtime, what, from),
-            PeopleCommand::Register(_)
-            | PeopleCommand::Change(..)
-            | PeopleCommand::Address(..)
-            | PeopleCommand::Notify(..) => Ok(Outcome::Done),
+            IdentityCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes, events),
+            IdentityCommand::Erase(organisation, address, until) => {
+                Ok(self.erase(organisation, address, until, events))
+            }
+            IdentityCommand::Forget(showtime, what, from) => self.forget(showtime, what, from),
+            IdentityCommand::Register(_)
+            | IdentityCommand::Change(..)
+            | IdentityCommand::Address(..)
+            | IdentityCommand::Notify(..) => Ok(Outcome::Done),
         }
     }
 
-    pub(super) fn query_identity(&self, query: &PeopleQuery) -> QueryStep<Self> {
+    pub(super) fn query_identity(&self, query: &IdentityQuery) -> QueryStep<Self> {
         let (people, now) = (&self.identity, self.state.now);
         QueryStep::Answer(ShardAnswer::People(match *query {
-            PeopleQuery::Account(user) => PeopleAnswer::Account(people.register.account(user, now).map(Box::new)),
-            PeopleQuery::Address(key) => PeopleAnswer::Address(people.register.address(key, now)),
-            PeopleQuery::AccountDetails(user) => PeopleAnswer::AccountDetails(people.register.details(user)),
-            PeopleQuery::Gate(id) => PeopleAnswer::Gate(people.gates.get(&[id.0]).cloned().unwrap_or_default()),
-            PeopleQuery::UnusedCodes(id, from, count) => self.unused_codes(id, from, count),
-            PeopleQuery::Acting(user, thing) => PeopleAnswer::Acting(self.acting_user(user, thing)),
-            PeopleQuery::Traces(user) => {
+            IdentityQuery::Account(user) => IdentityAnswer::Account(people.register.account(user, now).map(Box::new)),
+            IdentityQuery::Address(key) => IdentityAnswer::Address(people.register.address(key, now)),
+            IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(people.register.details(user)),
+            IdentityQuery::Gate(id) => IdentityAnswer::Gate(people.gates.get(&[id.0]).cloned().unwrap_or_default()),
+            IdentityQuery::UnusedCodes(id, from, count) => self.unused_codes(id, from, count),
+            IdentityQuery::Acting(user, thing) => IdentityAnswer::Acting(self.acting_user(user, thing)),
+            IdentityQuery::Traces(user) => {
                 return self.find_user_showtimes(people.with_merged_guests(user).collect(), None, BTreeSet::new());
             }
-            PeopleQuery::Orders(address) => PeopleAnswer::Orders(self.linked_orders_of(address)),
-            PeopleQuery::Unforgotten(ref organisations) => {
-                PeopleAnswer::Unforgotten(self.showtimes_pending_erasure(organisations))
+            IdentityQuery::Orders(address) => IdentityAnswer::Orders(self.linked_orders_of(address)),
+            IdentityQuery::Unforgotten(ref organisations) => {
+                IdentityAnswer::Unforgotten(self.showtimes_pending_erasure(organisations))
             }
         }))
     }

@@ -45,8 +45,8 @@ impl Shard {
             orders.take_while(move |order| order.placed_at <= until)
         });
         let (mut found, mut mentioning, mut has_more) = (BTreeSet::new(), BTreeSet::new(), false);
-        for (looked, order) in orders.enumerate() {
-            if found.len() + mentioning.len() == BATCH_LEN || looked == SCANNED_MAX {
+        for (scanned, order) in orders.enumerate() {
+            if found.len() + mentioning.len() == BATCH_LEN || scanned == SCANNED_MAX {
                 has_more = true;
                 break;
             }

@@ -163,7 +163,7 @@ impl Model {
     }
 
     fn store_counter_payment(&mut self, order: OrderId, id: PaymentId, amount: Money, tender: Tender) {
-        let taken = Transaction::new(id, TransactionKind::Payment, tender.way(), amount, self.now);
+        let taken = Transaction::new(id, TransactionKind::Payment, tender.payment_method(), amount, self.now);
         self.store(order, Transaction { state: TransactionState::Done, moved_at: Some(self.now), ..taken }).unwrap();
     }
 
@@ -175,8 +175,8 @@ impl Model {
         by: Tender,
         memo: &str,
     ) -> Result<Outcome, Refusal> {
-        let (way, memo) = (by.way().to_owned(), memo.to_owned());
-        self.record_own_refund(&RecordOwnRefund { order, refund, amount, way, memo, at: self.now })
+        let (payment_method, memo) = (by.payment_method().to_owned(), memo.to_owned());
+        self.record_own_refund(&RecordOwnRefund { order, refund, amount, way: payment_method, memo, at: self.now })
     }
 
     /// Checks that money can change hands under this id.
@@ -229,7 +229,9 @@ impl Model {
     fn voidable_sale(&self, order: &OrderView) -> Result<CounterEntry, Refusal> {
         match order.state {
             OrderState::PendingPayment => {}
-            OrderState::Completed => self.live_spots(order).iter().try_for_each(|&it| self.check_unused(order, it))?,
+            OrderState::Completed => {
+                self.live_line_ids(order).iter().try_for_each(|&it| self.check_unused(order, it))?
+            }
             state => return Err(Refusal::WrongOrderState { state }),
         }
         let entries = self.entries_of(order.order);
@@ -241,7 +243,7 @@ impl Model {
         let is_unchanged = entries.len() == 1
             && (order.captured.amount, money_kept(order)) == (taken, taken)
             && order.foreign.is_empty()
-            && self.live_spots(order).len() == self.spots(order).len();
+            && self.live_line_ids(order).len() == self.line_ids(order).len();
         if is_unchanged { Ok(sale.clone()) } else { Err(CounterRefusal::OrderChanged.into()) }
     }
 
@@ -299,7 +301,11 @@ impl Model {
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        args.spots.iter().collect::<BTreeSet<_>>().into_iter().try_for_each(|&spot| self.check_unused(order, spot))?;
+        args.spots
+            .iter()
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .try_for_each(|&line_id| self.check_unused(order, line_id))?;
         let (old, others): (Vec<_>, Vec<_>) =
             self.lines(order).into_iter().partition(|it| args.spots.contains(&it.spot));
         if old.iter().any(|it| it.state == LineState::RefundedButKept) {
@@ -341,14 +347,14 @@ impl Model {
         if -entry.amount.amount > 10_i64.pow(15) || order.captured.amount + difference.amount > 10_i64.pow(17) {
             return Err(at_capacity("amounts"));
         }
-        if self.spots(&order).len() + new.lines.len() > 1_000 {
+        if self.line_ids(&order).len() + new.lines.len() > 1_000 {
             return Err(at_capacity("lines"));
         }
         if self.entries_of(id).len() >= 100 {
             return Err(at_capacity("counter entries"));
         }
 
-        let voided: BTreeSet<SpotId> = args.exchange.spots.iter().copied().collect();
+        let voided: BTreeSet<LineId> = args.exchange.spots.iter().copied().collect();
         let tickets: Vec<_> = voided.iter().map(|&it| (it, self.line(&order, it).unwrap().price.amount)).collect();
         let credited = old.amount.min(money_kept(&order));
         self.issue_credit_note(id, credited, &tickets);
@@ -387,21 +393,21 @@ impl Model {
     }
 
     /// Adds the quoted lines to an order and voids the old ones. Returns the new lines.
-    fn swap_lines(&mut self, index: usize, voided: &BTreeSet<SpotId>, new: &Quote) -> Vec<SpotId> {
+    fn swap_lines(&mut self, index: usize, voided: &BTreeSet<LineId>, new: &Quote) -> Vec<LineId> {
         let order = self.orders[index].clone();
         self.fix_prices(&order);
         let (id, mut added) = (order.order, Vec::new());
         let lines = self.pricing.lines.get_mut(&id).unwrap();
         for quoted in &new.lines {
             let unused =
-                |area| (0..=u16::MAX).map(|number| SpotId::standing(area, number)).find(|it| !lines.contains_key(it));
-            let spot = quoted.spot.as_standing().and_then(|it| unused(it.0)).unwrap_or(quoted.spot);
-            let returns = lines.get(&spot).map_or(0, |it| it.returns + 1);
-            lines.insert(spot, ModelPrice { returns, ..ModelPrice::of(quoted) });
-            self.passes.void.remove(&(id, spot));
-            added.push(spot);
+                |area| (0..=u16::MAX).map(|number| LineId::standing(area, number)).find(|it| !lines.contains_key(it));
+            let line_id = quoted.spot.as_standing().and_then(|it| unused(it.0)).unwrap_or(quoted.spot);
+            let returns = lines.get(&line_id).map_or(0, |it| it.returns + 1);
+            lines.insert(line_id, ModelPrice { returns, ..ModelPrice::of(quoted) });
+            self.passes.void.remove(&(id, line_id));
+            added.push(line_id);
         }
-        voided.iter().for_each(|spot| lines.get_mut(spot).unwrap().is_exchanged = true);
+        voided.iter().for_each(|line_id| lines.get_mut(line_id).unwrap().is_exchanged = true);
         let (places, back): (Places, Places) = (added.iter().copied().collect(), voided.iter().copied().collect());
         self.refunded.entry(id).or_default().seats.retain(|seat| !places.seats.contains(seat));
         self.orders[index].places = subtract_places(&add_places(&order.places, &places), &back);

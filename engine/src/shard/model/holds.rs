@@ -96,7 +96,7 @@ pub(super) fn selected_places(show: &ModelShowtime, choice: &SeatChoice) -> Resu
     let mut places = Places::default();
     match choice {
         SeatChoice::Named(seats) => {
-            if let Some(seat) = seats.iter().find(|seat| seat.0 as usize >= show.layout.spots.len()) {
+            if let Some(seat) = seats.iter().find(|seat| seat.0 as usize >= show.layout.seat_attributes.len()) {
                 return Err(Refusal::NoSuchSeat(*seat));
             }
             places.seats = distinct(seats)?.into();
@@ -252,7 +252,7 @@ impl Model {
 
     /// The free seats that are reserved for this channel.
     pub(crate) fn channel_seats(&self, id: ShowtimeId, channel: &String) -> Vec<SeatId> {
-        let seats = (0..self.shows[&id].layout.spots.len() as u32).map(SeatId);
+        let seats = (0..self.shows[&id].layout.seat_attributes.len() as u32).map(SeatId);
         let is_kept = |seat: &SeatId| !self.is_free(id, *seat, None) && self.is_free(id, *seat, Some(channel));
         seats.filter(is_kept).collect()
     }
@@ -265,9 +265,9 @@ impl Model {
 
     /// Whether a seat is reserved for the waitlist.
     fn is_reserved_for_waitlist(&self, id: ShowtimeId, promised: &[Option<u16>], seat: SeatId) -> bool {
-        let spot = &self.shows[&id].layout.spots[seat.0 as usize];
-        let is_special = spot.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) != 0;
-        (promised.contains(&None) || promised.contains(&Some(spot.category)))
+        let attributes = &self.shows[&id].layout.seat_attributes[seat.0 as usize];
+        let is_special = attributes.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) != 0;
+        (promised.contains(&None) || promised.contains(&Some(attributes.category)))
             && self.is_free(id, seat, None)
             && !is_special
     }
@@ -284,7 +284,7 @@ impl Model {
     pub(super) fn best(&self, id: ShowtimeId, wanted: &BestRequest, channel: Option<&String>) -> Option<Vec<SeatId>> {
         let layout = &self.shows[&id].layout;
         let open: Vec<bool> =
-            (0..layout.spots.len() as u32).map(|seat| self.is_free(id, SeatId(seat), channel)).collect();
+            (0..layout.seat_attributes.len() as u32).map(|seat| self.is_free(id, SeatId(seat), channel)).collect();
         layout.best(wanted, &|seat| open[seat as usize])
     }
 
@@ -536,7 +536,7 @@ impl Model {
     fn orphan_seats(&self, id: ShowtimeId, channel: Option<&String>) -> Vec<SeatId> {
         let layout = &self.shows[&id].layout;
         let is_open = |seat: u32| self.is_free(id, SeatId(seat), channel);
-        let seats = 0..layout.spots.len() as u32;
+        let seats = 0..layout.seat_attributes.len() as u32;
         let alone = seats.filter(|seat| is_open(*seat) && !layout.neighbours(*seat).into_iter().any(is_open));
         alone.map(SeatId).collect()
     }
@@ -633,7 +633,7 @@ impl Model {
     }
 
     fn check_seats(&self, id: ShowtimeId, seats: &[SeatId]) -> Result<(), Refusal> {
-        let count = self.show(id)?.layout.spots.len();
+        let count = self.show(id)?.layout.seat_attributes.len();
         match seats.iter().find(|seat| seat.0 as usize >= count) {
             Some(seat) => Err(Refusal::NoSuchSeat(*seat)),
             None => Ok(()),

@@ -60,25 +60,25 @@ impl Model {
     pub(super) fn execute_identity(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let ShardCommand::People(args) = command else { return Ok(None) };
         let result = match **args {
-            PeopleCommand::Register(_)
-            | PeopleCommand::Change(..)
-            | PeopleCommand::Address(..)
-            | PeopleCommand::Notify(..) => {
+            IdentityCommand::Register(_)
+            | IdentityCommand::Change(..)
+            | IdentityCommand::Address(..)
+            | IdentityCommand::Notify(..) => {
                 let (outcome, mail) = self.people.register.execute(args, self.now, Rules::at(self.level)).unwrap()?;
                 if let Some(event) = mail {
                     self.emit(None, event);
                 }
                 Ok(outcome)
             }
-            PeopleCommand::SetGate(id, ref gate) => self.set_gate(id, gate),
-            PeopleCommand::AddCodes(id, ref codes) => self.add_codes(id, codes),
-            PeopleCommand::WithdrawCodes(id, ref codes) => self.withdraw_codes(id, codes),
-            PeopleCommand::Qualify { showtime, user, ref credentials, joins } => {
+            IdentityCommand::SetGate(id, ref gate) => self.set_gate(id, gate),
+            IdentityCommand::AddCodes(id, ref codes) => self.add_codes(id, codes),
+            IdentityCommand::WithdrawCodes(id, ref codes) => self.withdraw_codes(id, codes),
+            IdentityCommand::Qualify { showtime, user, ref credentials, joins } => {
                 self.qualify(showtime, user, credentials, joins)
             }
-            PeopleCommand::Adopt { former, heir, ref showtimes } => self.merge_guest(former, heir, showtimes),
-            PeopleCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until)),
-            PeopleCommand::Forget(id, what, from) => self.purge_showtime(id, what, from),
+            IdentityCommand::Adopt { former, heir, ref showtimes } => self.merge_guest(former, heir, showtimes),
+            IdentityCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until)),
+            IdentityCommand::Forget(id, what, from) => self.purge_showtime(id, what, from),
         };
         result.map(Some)
     }
@@ -385,20 +385,20 @@ impl Model {
     }
 
     /// Tests never have enough traces or orders for an answer to be truncated.
-    pub(crate) fn answer_identity(&self, query: &PeopleQuery) -> PeopleAnswer {
+    pub(crate) fn answer_identity(&self, query: &IdentityQuery) -> IdentityAnswer {
         let ModelIdentity { register, gates, passed, purges: forgotten, .. } = &self.people;
         match *query {
-            PeopleQuery::Account(user) => PeopleAnswer::Account(register.account(user, self.now).map(Box::new)),
-            PeopleQuery::Address(key) => PeopleAnswer::Address(register.address(key, self.now)),
-            PeopleQuery::AccountDetails(user) => PeopleAnswer::AccountDetails(register.details(user)),
-            PeopleQuery::Gate(id) => PeopleAnswer::Gate(self.gate(id)),
-            PeopleQuery::UnusedCodes(id, from, count) => {
+            IdentityQuery::Account(user) => IdentityAnswer::Account(register.account(user, self.now).map(Box::new)),
+            IdentityQuery::Address(key) => IdentityAnswer::Address(register.address(key, self.now)),
+            IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(register.details(user)),
+            IdentityQuery::Gate(id) => IdentityAnswer::Gate(self.gate(id)),
+            IdentityQuery::UnusedCodes(id, from, count) => {
                 let rest = Vec::from_iter(self.people.claims.iter().filter(|(key, _)| key.0 == id && key.1 >= from));
                 let unused = rest.iter().take(count as usize).filter(|(_, user)| user.is_none());
                 let next = rest.get(count as usize).map(|(key, _)| key.1);
-                PeopleAnswer::UnusedCodes(unused.map(|(key, _)| key.1).collect(), next)
+                IdentityAnswer::UnusedCodes(unused.map(|(key, _)| key.1).collect(), next)
             }
-            PeopleQuery::Acting(user, thing) => {
+            IdentityQuery::Acting(user, thing) => {
                 let owner = match thing {
                     ResourceId::Showtime(id) => self.shows.get(&id).map(|_| self.users_by_relevance(id, user)[0]),
                     ResourceId::Ticket(TicketId { showtime, number }) => {
@@ -408,11 +408,11 @@ impl Model {
                     ResourceId::Hold(id) => self.holder(id).map(|holder| holder.user),
                     ResourceId::Order(id) => self.orders.iter().find(|order| order.order == id).map(|order| order.user),
                 };
-                PeopleAnswer::Acting(
+                IdentityAnswer::Acting(
                     owner.filter(|owner| self.with_merged_guests(user).contains(owner)).unwrap_or(user),
                 )
             }
-            PeopleQuery::Traces(user) => {
+            IdentityQuery::Traces(user) => {
                 let knows = |id: ShowtimeId, user: UserId| {
                     let buyer = self.buyer_view(id, user);
                     self.shows[&id].last_ticket(user).is_some()
@@ -421,13 +421,13 @@ impl Model {
                         || self.entries.iter().any(|entry| (entry.showtime, entry.user) == (id, user))
                 };
                 let is_known = |id: &ShowtimeId| self.with_merged_guests(user).into_iter().any(|user| knows(*id, user));
-                PeopleAnswer::Traces(self.shows.keys().copied().filter(is_known).collect())
+                IdentityAnswer::Traces(self.shows.keys().copied().filter(is_known).collect())
             }
-            PeopleQuery::Orders(address) => {
+            IdentityQuery::Orders(address) => {
                 let orders = self.orders.iter().rev().filter(|order| has_address(order, address));
-                PeopleAnswer::Orders(orders.map(|order| (order.clone(), self.link_generation(order.order))).collect())
+                IdentityAnswer::Orders(orders.map(|order| (order.clone(), self.link_generation(order.order))).collect())
             }
-            PeopleQuery::Unforgotten(ref organisations) => {
+            IdentityQuery::Unforgotten(ref organisations) => {
                 let unforgotten = |(&id, show): (&ShowtimeId, &ModelShowtime)| {
                     let organisation =
                         Some(show.created.organisation).filter(|organisation| organisations.contains(organisation));
@@ -436,7 +436,7 @@ impl Model {
                         || gates.contains_key(&id) && done.is_none();
                     is_due.then_some((id, organisation, done))
                 };
-                PeopleAnswer::Unforgotten(self.shows.iter().filter_map(unforgotten).collect())
+                IdentityAnswer::Unforgotten(self.shows.iter().filter_map(unforgotten).collect())
             }
         }
     }

@@ -22,7 +22,7 @@ pub(crate) struct SeatAttributes {
 #[derive(Debug, Clone)]
 pub(crate) struct Layout {
     /// Indexed by seat id.
-    pub(crate) spots: Vec<SeatAttributes>,
+    pub(crate) seat_attributes: Vec<SeatAttributes>,
     /// The seats in physical order.
     order: Vec<u32>,
 }
@@ -57,8 +57,8 @@ impl Layout {
                     let seat = &listed.row.seats[number];
                     let (x, y, category, flags) = (i64::from(seat.x), i64::from(seat.y), seat.category.0, seat.flags);
                     let (place, has_next) = (standing.len(), !has_aisle);
-                    let spot = SeatAttributes { section, row, x, y, category, flags, place, has_next };
-                    standing.push((listed.ids.start + number as u32, spot));
+                    let attributes = SeatAttributes { section, row, x, y, category, flags, place, has_next };
+                    standing.push((listed.ids.start + number as u32, attributes));
                 }
                 standing.last_mut().unwrap().1.has_next = false;
                 row += 1;
@@ -66,18 +66,18 @@ impl Layout {
         }
         let order = standing.iter().map(|(seat, _)| *seat).collect();
         standing.sort_by_key(|(seat, _)| *seat);
-        Self { spots: standing.into_iter().map(|(_, spot)| spot).collect(), order }
+        Self { seat_attributes: standing.into_iter().map(|(_, attributes)| attributes).collect(), order }
     }
 
     fn ids(&self) -> std::ops::Range<u32> {
-        0..self.spots.len() as u32
+        0..self.seat_attributes.len() as u32
     }
 
     /// The seats beside a seat.
     pub(super) fn neighbours(&self, seat: u32) -> Vec<u32> {
-        let SeatAttributes { place, has_next, .. } = self.spots[seat as usize];
+        let SeatAttributes { place, has_next, .. } = self.seat_attributes[seat as usize];
         let before = place.checked_sub(1).map(|place| self.order[place]);
-        let before = before.filter(|before| self.spots[*before as usize].has_next);
+        let before = before.filter(|before| self.seat_attributes[*before as usize].has_next);
         before.into_iter().chain(has_next.then(|| self.order[place + 1])).collect()
     }
 
@@ -119,17 +119,17 @@ impl Layout {
 
     /// A seat's distance from the front centre.
     fn distance(&self, seat: u32) -> u64 {
-        let xs = || self.spots.iter().map(|spot| spot.x);
+        let xs = || self.seat_attributes.iter().map(|attributes| attributes.x);
         let (least, most) = (xs().min().unwrap(), xs().max().unwrap());
-        let front = self.spots.iter().map(|spot| spot.y).min().unwrap();
-        let spot = &self.spots[seat as usize];
-        let (dx, dy) = (spot.x.abs_diff(least + (most - least) / 2), spot.y.abs_diff(front));
+        let front = self.seat_attributes.iter().map(|attributes| attributes.y).min().unwrap();
+        let attributes = &self.seat_attributes[seat as usize];
+        let (dx, dy) = (attributes.x.abs_diff(least + (most - least) / 2), attributes.y.abs_diff(front));
         (dx * dx + dy * dy).isqrt()
     }
 
     /// Whether these seats include the required accessible seats.
     fn meets_need(&self, seats: &[u32], need: AccessibleNeed) -> bool {
-        let has = |seat: &u32, flag: u8| self.spots[*seat as usize].flags & flag != 0;
+        let has = |seat: &u32, flag: u8| self.seat_attributes[*seat as usize].flags & flag != 0;
         let beside = |seat: &u32| self.neighbours(*seat).into_iter().filter(|other| seats.contains(other));
         let spaces: Vec<&u32> = seats.iter().filter(|seat| has(seat, SEAT_WHEELCHAIR)).collect();
         match need {
@@ -145,23 +145,23 @@ impl Layout {
     pub(super) fn best(&self, wanted: &BestRequest, is_open: &dyn Fn(u32) -> bool) -> Option<Vec<SeatId>> {
         let &BestRequest { quantity, category, section, need, together } = wanted;
         let fits = |seat: u32| {
-            let spot = &self.spots[seat as usize];
+            let attributes = &self.seat_attributes[seat as usize];
             is_open(seat)
-                && category.is_none_or(|category| category == spot.category)
-                && section.is_none_or(|section| section == spot.section)
-                && (need != AccessibleNeed::Nothing || spot.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0)
+                && category.is_none_or(|category| category == attributes.category)
+                && section.is_none_or(|section| section == attributes.section)
+                && (need != AccessibleNeed::Nothing || attributes.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0)
         };
         let places = |seats: &[u32]| {
-            let mut places: Vec<usize> = seats.iter().map(|seat| self.spots[*seat as usize].place).collect();
+            let mut places: Vec<usize> = seats.iter().map(|seat| self.seat_attributes[*seat as usize].place).collect();
             places.sort();
             places
         };
         // Runs of adjacent matching seats, sorted by distance and then by physical order.
         let runs = |quantity: u32| {
             let mut runs: Vec<(u64, Vec<u32>)> = Vec::new();
-            for first in 0..(self.spots.len() as u32 + 1).saturating_sub(quantity) {
+            for first in 0..(self.seat_attributes.len() as u32 + 1).saturating_sub(quantity) {
                 let seats: Vec<u32> = (first..first + quantity).map(|place| self.order[place as usize]).collect();
-                let is_run = seats.windows(2).all(|pair| self.spots[pair[0] as usize].has_next);
+                let is_run = seats.windows(2).all(|pair| self.seat_attributes[pair[0] as usize].has_next);
                 if is_run && seats.iter().all(|seat| fits(*seat)) {
                     runs.push((seats.iter().map(|seat| self.distance(*seat)).sum(), seats));
                 }
@@ -187,8 +187,8 @@ impl Layout {
             let mut splits = Vec::new();
             for large in runs(larger) {
                 for small in runs(quantity - larger) {
-                    let spot = |seats: &[u32]| &self.spots[seats[0] as usize];
-                    let (a, b) = (spot(&large.1), spot(&small.1));
+                    let attributes = |seats: &[u32]| &self.seat_attributes[seats[0] as usize];
+                    let (a, b) = (attributes(&large.1), attributes(&small.1));
                     let are_neighbours = a.section == b.section && a.row.abs_diff(b.row) == 1;
                     if are_neighbours && (self.meets_need(&large.1, need) || self.meets_need(&small.1, need)) {
                         let seats = [large.1.clone(), small.1].concat();

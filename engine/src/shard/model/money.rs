@@ -483,7 +483,7 @@ impl Model {
         let before = self.orders[index].clone();
         let (id, showtime, user, total) = (before.order, before.showtime, before.user, before.total);
         self.orders[index].state = OrderState::Completed;
-        self.issue_receipt(id, total.amount, &self.live_spots(&before));
+        self.issue_receipt(id, total.amount, &self.live_line_ids(&before));
         self.emit_for(showtime, Event::SeatsPurchased { order: id, places: before.places.clone() });
         self.emit_for(showtime, Event::OrderCompleted { order: id, user, places: before.places.clone(), total });
         // A seat that is bought through its channel is unblocked.

@@ -8,23 +8,23 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ModelPasses {
-    pub(super) void: BTreeSet<(OrderId, SpotId)>,
+    pub(super) void: BTreeSet<(OrderId, LineId)>,
     /// Every recorded scan.
     pub(crate) scans: Vec<(Scan, CheckIn)>,
     conflicts: Vec<(ShowtimeId, ScanConflict)>,
     pub(crate) transfers: BTreeMap<OrderId, Vec<PassTransfer>>,
     pub(crate) return_terms: BTreeMap<ShowtimeId, ReturnTerms>,
     /// The lines that the current command has named for a refund.
-    pub(super) named: Option<BTreeSet<SpotId>>,
+    pub(super) named: Option<BTreeSet<LineId>>,
 }
 
 fn count_in(places: &Places, area: AreaId) -> u32 {
     places.areas.iter().filter(|it| it.0 == area).map(|it| it.1).sum()
 }
 
-fn distinct(spots: &[SpotId]) -> Result<BTreeSet<SpotId>, Refusal> {
-    match spots.len() {
-        1..=1_000 => Ok(spots.iter().copied().collect()),
+fn distinct(line_ids: &[LineId]) -> Result<BTreeSet<LineId>, Refusal> {
+    match line_ids.len() {
+        1..=1_000 => Ok(line_ids.iter().copied().collect()),
         len => Err(bounds("spots", format!("{len} is not between 1 and 1000"))),
     }
 }
@@ -55,28 +55,28 @@ impl Model {
     }
 
     /// The ids of all lines of an order.
-    pub(crate) fn spots(&self, order: &OrderView) -> BTreeSet<SpotId> {
+    pub(crate) fn line_ids(&self, order: &OrderView) -> BTreeSet<LineId> {
         let refunded = self.refunded.get(&order.order).cloned().unwrap_or_default();
-        let seats = order.places.seats.iter().chain(&refunded.seats).map(|seat| SpotId::seat(*seat));
+        let seats = order.places.seats.iter().chain(&refunded.seats).map(|seat| LineId::seat(*seat));
         let standing = order.places.areas.iter().chain(&refunded.areas).flat_map(|&(area, _)| {
             let count = count_in(&order.places, area) + count_in(&refunded, area);
-            (0..count as u16).map(move |index| SpotId::standing(area, index))
+            (0..count as u16).map(move |index| LineId::standing(area, index))
         });
         seats.chain(standing).collect()
     }
 
     /// The ids of the lines that are not void.
-    pub(crate) fn live_spots(&self, order: &OrderView) -> Vec<SpotId> {
-        self.spots(order).into_iter().filter(|it| !self.passes.void.contains(&(order.order, *it))).collect()
+    pub(crate) fn live_line_ids(&self, order: &OrderView) -> Vec<LineId> {
+        self.line_ids(order).into_iter().filter(|it| !self.passes.void.contains(&(order.order, *it))).collect()
     }
 
     pub(super) fn lines(&self, order: &OrderView) -> Vec<OrderLine> {
-        self.spots(order).into_iter().filter_map(|spot| self.line(order, spot)).collect()
+        self.line_ids(order).into_iter().filter_map(|line_id| self.line(order, line_id)).collect()
     }
 
     /// Checks that the buyer still has this pass, unused.
-    pub(super) fn check_unused(&self, order: &OrderView, spot: SpotId) -> Result<(), PassRefusal> {
-        match self.line(order, spot).ok_or(PassRefusal::NotFound)?.return_refusal {
+    pub(super) fn check_unused(&self, order: &OrderView, line_id: LineId) -> Result<(), PassRefusal> {
+        match self.line(order, line_id).ok_or(PassRefusal::NotFound)?.return_refusal {
             None | Some(PassRefusal::ReturnsNotAllowed | PassRefusal::ReturnsClosed | PassRefusal::NobodyWaiting) => {
                 Ok(())
             }
@@ -84,55 +84,55 @@ impl Model {
         }
     }
 
-    fn transfers_of(&self, order: OrderId, spot: SpotId) -> Vec<&PassTransfer> {
-        self.passes.transfers.get(&order).into_iter().flatten().filter(|it| it.spot == spot).collect()
+    fn transfers_of(&self, order: OrderId, line_id: LineId) -> Vec<&PassTransfer> {
+        self.passes.transfers.get(&order).into_iter().flatten().filter(|it| it.spot == line_id).collect()
     }
 
-    fn last_transfer(&self, order: OrderId, spot: SpotId, state: PassTransferState) -> Option<u32> {
-        self.transfers_of(order, spot).iter().rfind(|it| it.state == state).map(|it| it.number)
+    fn last_transfer(&self, order: OrderId, line_id: LineId, state: PassTransferState) -> Option<u32> {
+        self.transfers_of(order, line_id).iter().rfind(|it| it.state == state).map(|it| it.number)
     }
 
-    fn recipients(&self, order: OrderId, spot: SpotId) -> Vec<u32> {
+    fn recipients(&self, order: OrderId, line_id: LineId) -> Vec<u32> {
         let states = [PassTransferState::Accepted, PassTransferState::Pending];
-        states.into_iter().filter_map(|state| self.last_transfer(order, spot, state)).collect()
+        states.into_iter().filter_map(|state| self.last_transfer(order, line_id, state)).collect()
     }
 
-    fn scans_of(&self, order: OrderId, spot: SpotId) -> Vec<&(Scan, CheckIn)> {
-        self.passes.scans.iter().filter(|(scan, _)| (scan.order, scan.spot) == (order, spot)).collect()
+    fn scans_of(&self, order: OrderId, line_id: LineId) -> Vec<&(Scan, CheckIn)> {
+        self.passes.scans.iter().filter(|(scan, _)| (scan.order, scan.spot) == (order, line_id)).collect()
     }
 
-    fn is_used(&self, order: OrderId, spot: SpotId) -> bool {
+    fn is_used(&self, order: OrderId, line_id: LineId) -> bool {
         let effect = |scan: &Scan| match scan.action {
             ScanAction::In => 1,
             ScanAction::Out => 0,
             ScanAction::Undo(_) => -1,
         };
-        self.scans_of(order, spot).iter().map(|it| effect(&it.0)).sum::<i32>() > 0
+        self.scans_of(order, line_id).iter().map(|it| effect(&it.0)).sum::<i32>() > 0
     }
 
     /// A line, if the order has it.
-    pub(crate) fn line(&self, order: &OrderView, spot: SpotId) -> Option<OrderLine> {
-        let (id, show, all) = (order.order, &self.shows[&order.showtime], self.spots(order));
-        all.get(&spot)?;
-        let is_void = |spot: &SpotId| self.passes.void.contains(&(id, *spot));
+    pub(crate) fn line(&self, order: &OrderView, line_id: LineId) -> Option<OrderLine> {
+        let (id, show, all) = (order.order, &self.shows[&order.showtime], self.line_ids(order));
+        all.get(&line_id)?;
+        let is_void = |line_id: &LineId| self.passes.void.contains(&(id, *line_id));
         let kept = self.kept_after_refund.get(&id).cloned().unwrap_or_default();
-        let (category, is_refunded) = match spot.as_standing() {
+        let (category, is_refunded) = match line_id.as_standing() {
             Some((area, _)) => {
                 let there = all.iter().filter(|it| !is_void(it) && it.as_standing().is_some_and(|it| it.0 == area));
                 let mut refunded = there.take(kept.1.get(&area).copied().unwrap_or(0) as usize);
-                (show.created.seat_map.areas[usize::from(area.0)].category, refunded.any(|it| *it == spot))
+                (show.created.seat_map.areas[usize::from(area.0)].category, refunded.any(|it| *it == line_id))
             }
             None => {
                 let rows = show.created.seat_map.sections.iter().flat_map(|it| &it.rows);
-                (rows.flat_map(|it| &it.seats).nth(spot.0 as usize)?.category, kept.0.contains(&SeatId(spot.0)))
+                (rows.flat_map(|it| &it.seats).nth(line_id.0 as usize)?.category, kept.0.contains(&SeatId(line_id.0)))
             }
         };
-        let last_scan = self.scans_of(id, spot).pop();
+        let last_scan = self.scans_of(id, line_id).pop();
         let price = self.hold_prices[&order.hold][usize::from(category.0)].amount;
-        let own = self.own_price(id, spot).unwrap_or(ModelPrice { price, is_refunded, ..ModelPrice::default() });
+        let own = self.own_price(id, line_id).unwrap_or(ModelPrice { price, is_refunded, ..ModelPrice::default() });
         let named = self.ticket_type(order.showtime, own.ticket_type);
         let mut line = OrderLine {
-            spot,
+            spot: line_id,
             category,
             price: Money { amount: own.price, ..order.total },
             discount: Money { amount: own.discount, ..order.total },
@@ -140,25 +140,25 @@ impl Model {
             type_name: named.map_or(String::new(), |it| it.name.clone()),
             condition: named.map_or(String::new(), |it| it.condition.clone()),
             is_exchanged: own.is_exchanged,
-            generation: 1 + own.returns + self.transfers_of(id, spot).len() as u16,
+            generation: 1 + own.returns + self.transfers_of(id, line_id).len() as u16,
             state: match order.state {
-                _ if is_void(&spot) => LineState::Void,
+                _ if is_void(&line_id) => LineState::Void,
                 OrderState::Completed if own.is_refunded => LineState::RefundedButKept,
                 OrderState::Completed => LineState::Valid,
                 _ => LineState::Unpaid,
             },
             holder: self
-                .last_transfer(id, spot, PassTransferState::Accepted)
+                .last_transfer(id, line_id, PassTransferState::Accepted)
                 .map_or(PassHolder::Buyer, PassHolder::Recipient),
-            pending_transfer: self.last_transfer(id, spot, PassTransferState::Pending),
-            is_used: self.is_used(id, spot),
+            pending_transfer: self.last_transfer(id, line_id, PassTransferState::Pending),
+            is_used: self.is_used(id, line_id),
             inside: last_scan.filter(|it| it.0.action == ScanAction::In).map(|it| it.1.clone()),
             return_refusal: None,
         };
         let terms = self.passes.return_terms.get(&order.showtime);
         let has_begun = show.notifications.start.as_ref().is_some_and(|it| it.starts_at <= self.now);
         let is_its_conflict =
-            |(at, it): &(ShowtimeId, ScanConflict)| (*at, it.order, it.spot) == (order.showtime, id, spot);
+            |(at, it): &(ShowtimeId, ScanConflict)| (*at, it.order, it.spot) == (order.showtime, id, line_id);
         line.return_refusal = self.why_not_given_away(order, &line, PassHolder::Buyer).or(match terms {
             _ if self.passes.conflicts.iter().any(is_its_conflict) => Some(PassRefusal::Used),
             None => Some(PassRefusal::ReturnsNotAllowed),
@@ -194,33 +194,33 @@ impl Model {
     }
 
     /// The lines that a refund of these places covers.
-    pub(super) fn choose_lines(&self, order: &OrderView, back: &Places) -> BTreeSet<SpotId> {
+    pub(super) fn choose_lines(&self, order: &OrderView, back: &Places) -> BTreeSet<LineId> {
         let id = order.order;
-        let mut spots: BTreeSet<SpotId> = back.seats.iter().map(|seat| SpotId::seat(*seat)).collect();
+        let mut line_ids: BTreeSet<LineId> = back.seats.iter().map(|seat| LineId::seat(*seat)).collect();
         for &(area, count) in &back.areas {
-            let is_there = |it: &SpotId| it.as_standing().is_some_and(|it| it.0 == area);
-            let is_refunded = |spot| self.own_price(id, spot).is_some_and(|it| it.is_refunded);
-            let mut there: Vec<SpotId> = self.live_spots(order).into_iter().rev().filter(is_there).collect();
-            there.sort_by_key(|&spot| {
-                (is_refunded(spot), self.is_used(id, spot), !self.recipients(id, spot).is_empty())
+            let is_there = |it: &LineId| it.as_standing().is_some_and(|it| it.0 == area);
+            let is_refunded = |line_id| self.own_price(id, line_id).is_some_and(|it| it.is_refunded);
+            let mut there: Vec<LineId> = self.live_line_ids(order).into_iter().rev().filter(is_there).collect();
+            there.sort_by_key(|&line_id| {
+                (is_refunded(line_id), self.is_used(id, line_id), !self.recipients(id, line_id).is_empty())
             });
-            spots.extend(there.into_iter().take(count as usize));
+            line_ids.extend(there.into_iter().take(count as usize));
         }
-        self.passes.named.clone().unwrap_or(spots)
+        self.passes.named.clone().unwrap_or(line_ids)
     }
 
     /// Voids the lines of the places that an order has just lost.
     pub(super) fn void_lines(&mut self, id: OrderId, back: &Places) {
         let order = self.orders[self.order_index(id).unwrap()].clone();
-        let spots = self.choose_lines(&order, back);
+        let line_ids = self.choose_lines(&order, back);
         self.passes.named = None;
         if self.level >= 4 {
-            let (spots, places) = (spots.iter().copied().collect(), back.clone());
-            self.emit_for(order.showtime, Event::PassesVoided { order: id, spots, places });
+            let (line_ids, places) = (line_ids.iter().copied().collect(), back.clone());
+            self.emit_for(order.showtime, Event::PassesVoided { order: id, spots: line_ids, places });
         }
-        for spot in spots {
-            self.passes.void.insert((id, spot));
-            for transfer in self.recipients(id, spot) {
+        for line_id in line_ids {
+            self.passes.void.insert((id, line_id));
+            for transfer in self.recipients(id, line_id) {
                 let event = match self.require_not_cancelled(order.showtime) {
                     Ok(()) => Event::TransferredPassVoided { order: id, transfer },
                     Err(_) => Event::RecipientInformed { order: id, transfer, news: News::CalledOff },
@@ -233,9 +233,9 @@ impl Model {
     pub(super) fn inform_recipients(&mut self, id: OrderId, news: News) -> u64 {
         let mut count = 0;
         let order = self.orders[self.order_index(id).unwrap()].clone();
-        for spot in self.spots(&order) {
-            if !self.passes.void.contains(&(id, spot)) || self.require_not_cancelled(order.showtime).is_err() {
-                for transfer in self.recipients(id, spot) {
+        for line_id in self.line_ids(&order) {
+            if !self.passes.void.contains(&(id, line_id)) || self.require_not_cancelled(order.showtime).is_err() {
+                for transfer in self.recipients(id, line_id) {
                     self.emit_for(order.showtime, Event::RecipientInformed { order: id, transfer, news });
                     count += 1;
                 }
@@ -272,10 +272,10 @@ impl Model {
     }
 
     fn scan(&mut self, showtime: ShowtimeId, door: &str, scan: Scan) -> ScanResult {
-        let Scan { order, spot, action, nonce, offline_at, .. } = scan;
+        let Scan { order, spot: line_id, action, nonce, offline_at, .. } = scan;
         let valid = ScanResult { verdict: ScanVerdict::Valid, earlier: None, ticket_type: TicketTypeId(0) };
         let conflict = |nonce| {
-            let is_it = |it: &ScanConflict| (it.order, it.spot, it.scan.nonce) == (order, spot, nonce);
+            let is_it = |it: &ScanConflict| (it.order, it.spot, it.scan.nonce) == (order, line_id, nonce);
             self.passes.conflicts.iter().position(|(id, it)| *id == showtime && is_it(it))
         };
         if let (ScanAction::In, Some(index)) = (action, conflict(nonce)) {
@@ -290,12 +290,12 @@ impl Model {
         let found = self.order_index(order).ok().map(|index| &self.orders[index]);
         let is_here = found.is_some_and(|it| it.showtime == showtime);
         let is_recent = |it: &&(Scan, CheckIn)| (it.0.nonce, it.0.action) == (nonce, action);
-        let recorded = self.scans_of(order, spot);
+        let recorded = self.scans_of(order, line_id);
         if let Some(age) = recorded.iter().rev().take(8).position(is_recent).filter(|_| is_here) {
             let is_undone = age > 0 && matches!(recorded[recorded.len() - age].0.action, ScanAction::Undo(_));
             return if is_undone { ScanResult { verdict: ScanVerdict::NotInside, ..valid } } else { valid };
         }
-        let line = found.and_then(|found| self.line(found, spot));
+        let line = found.and_then(|found| self.line(found, line_id));
         let (is_in, inside) = (action == ScanAction::In, line.as_ref().and_then(|it| it.inside.clone()));
         let verdict = match &line {
             _ if found.is_none() && order.group() == self.group => ScanVerdict::Unknown,
@@ -324,11 +324,13 @@ impl Model {
             self.passes.scans.push((scan, check_in.clone()));
         } else if is_in && offline_at.is_some() {
             let (scan, result) = (check_in.clone(), result.clone());
-            self.passes.conflicts.push((showtime, ScanConflict { order, spot, scan, result, synced_at: self.now }));
+            self.passes
+                .conflicts
+                .push((showtime, ScanConflict { order, spot: line_id, scan, result, synced_at: self.now }));
         } else {
             return result;
         }
-        self.emit_for(showtime, Event::PassScanned { order, spot, action, verdict, scan: Box::new(check_in) });
+        self.emit_for(showtime, Event::PassScanned { order, spot: line_id, action, verdict, scan: Box::new(check_in) });
         result
     }
 
@@ -341,13 +343,21 @@ impl Model {
         if let Some(refusal) = self.why_not_given_away(order, &line, args.from).or(too_many) {
             return Err(refusal.into());
         }
-        let TransferPass { order: id, spot, from, email, language } = args.clone();
+        let TransferPass { order: id, spot: line_id, from, email, language } = args.clone();
         let all = self.passes.transfers.entry(id).or_default();
         let (number, state) = (all.len() as u32, PassTransferState::Pending);
-        let transfer =
-            PassTransfer { number, spot, from, email, language, state, sent_at: self.now, changed_at: self.now };
+        let transfer = PassTransfer {
+            number,
+            spot: line_id,
+            from,
+            email,
+            language,
+            state,
+            sent_at: self.now,
+            changed_at: self.now,
+        };
         all.push(transfer.clone());
-        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot, transfer: number, state });
+        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot: line_id, transfer: number, state });
         Ok(Outcome::PassTransfer { transfer: Box::new(transfer) })
     }
 
@@ -357,7 +367,7 @@ impl Model {
         let found = self.passes.transfers.get(&id).and_then(|all| all.get(number as usize)).cloned();
         let mut transfer = found.filter(|it| sender.is_none_or(|by| by == it.from)).ok_or(PassRefusal::NotFound)?;
         let state = if sender.is_some() { PassTransferState::Cancelled } else { PassTransferState::Accepted };
-        let (spot, line) = (transfer.spot, self.line(&order, transfer.spot).unwrap());
+        let (line_id, line) = (transfer.spot, self.line(&order, transfer.spot).unwrap());
         let is_invalid = self.why_not_given_away(&order, &line, transfer.from) == Some(PassRefusal::NotValid);
         match transfer.state {
             before if before == state => return Ok(Outcome::PassTransfer { transfer: Box::new(transfer) }),
@@ -367,38 +377,38 @@ impl Model {
             PassTransferState::Pending => (transfer.state, transfer.changed_at) = (state, self.now),
         }
         self.passes.transfers.get_mut(&id).unwrap()[number as usize] = transfer.clone();
-        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot, transfer: number, state });
+        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot: line_id, transfer: number, state });
         Ok(Outcome::PassTransfer { transfer: Box::new(transfer) })
     }
 
     fn return_passes(&mut self, args: &ReturnPasses) -> Result<Outcome, Refusal> {
-        let spots = distinct(&args.spots)?;
+        let line_ids = distinct(&args.spots)?;
         let order = self.orders[self.order_index(args.order)?].clone();
         if order.user != args.user {
             return Err(Refusal::NoSuchOrder);
         }
-        for &spot in &spots {
-            self.line(&order, spot).ok_or(PassRefusal::NotFound)?.return_refusal.map_or(Ok(()), Err)?;
+        for &line_id in &line_ids {
+            self.line(&order, line_id).ok_or(PassRefusal::NotFound)?.return_refusal.map_or(Ok(()), Err)?;
         }
-        let (outcome, amount) = self.refund_lines(&order, &spots, "returned by the buyer")?;
-        let spots = spots.into_iter().collect();
-        self.emit_for(order.showtime, Event::PassesReturned { order: args.order, spots, amount });
+        let (outcome, amount) = self.refund_lines(&order, &line_ids, "returned by the buyer")?;
+        let line_ids = line_ids.into_iter().collect();
+        self.emit_for(order.showtime, Event::PassesReturned { order: args.order, spots: line_ids, amount });
         Ok(outcome)
     }
 
     fn refund_passes(&mut self, args: &RefundPasses) -> Result<Outcome, Refusal> {
         check_text_len(self.level, "reason", &args.reason, 0, 200)?;
-        let spots = distinct(&args.spots)?;
+        let line_ids = distinct(&args.spots)?;
         let order = self.orders[self.order_index(args.order)?].clone();
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        for &spot in &spots {
-            if self.line(&order, spot).ok_or(PassRefusal::NotFound)?.state == LineState::Void {
+        for &line_id in &line_ids {
+            if self.line(&order, line_id).ok_or(PassRefusal::NotFound)?.state == LineState::Void {
                 return Err(PassRefusal::NotValid.into());
             }
         }
-        let (outcome, amount) = self.refund_lines(&order, &spots, &args.reason)?;
+        let (outcome, amount) = self.refund_lines(&order, &line_ids, &args.reason)?;
         self.report_withdrawal(&order, amount);
         Ok(outcome)
     }
@@ -406,20 +416,20 @@ impl Model {
     fn refund_lines(
         &mut self,
         order: &OrderView,
-        spots: &BTreeSet<SpotId>,
+        line_ids: &BTreeSet<LineId>,
         reason: &str,
     ) -> Result<(Outcome, Money), Refusal> {
         let (mut back, mut left) = (Places::default(), Places::default());
-        for spot in self.live_spots(order) {
-            let places = if spots.contains(&spot) { &mut back } else { &mut left };
-            places.seats.extend(spot.as_seat());
-            if let Some((area, _)) = spot.as_standing() {
+        for line_id in self.live_line_ids(order) {
+            let places = if line_ids.contains(&line_id) { &mut back } else { &mut left };
+            places.seats.extend(line_id.as_seat());
+            if let Some((area, _)) = line_id.as_standing() {
                 let count = count_in(places, area) + 1;
                 places.areas.retain(|it| it.0 != area);
                 places.areas.push((area, count));
             }
         }
-        self.passes.named = Some(spots.clone());
+        self.passes.named = Some(line_ids.clone());
         self.refund_places(order.order, (back, left), &OrderPart::Whole, false, reason)
     }
 }

@@ -39,7 +39,7 @@ impl Model {
                 let blocks = show.blocks.iter().filter(|block| is_wanted(&block.channel));
                 blocks.flat_map(|block| &block.seats).filter(is_free).count() as u32
             };
-            let available = show.layout.spots.len() as u32 + areas - taken - blocked(|_| true);
+            let available = show.layout.seat_attributes.len() as u32 + areas - taken - blocked(|_| true);
             let behind_codes = blocked(|channel| channel.is_some());
             let show = self.show_mut(id);
             show.had_public_sale |= available > 0 && show.state == QueueState::Open;

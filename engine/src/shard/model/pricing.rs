@@ -16,7 +16,7 @@ pub(crate) struct ModelPricing {
     /// The code of each order that was placed with one.
     pub(super) order_codes: BTreeMap<OrderId, String>,
     /// The lines of the orders that have their own prices.
-    pub(crate) lines: BTreeMap<OrderId, BTreeMap<SpotId, ModelPrice>>,
+    pub(crate) lines: BTreeMap<OrderId, BTreeMap<LineId, ModelPrice>>,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -224,17 +224,17 @@ impl Model {
         chosen: &TicketSelection,
         at_counter: bool,
     ) -> Result<Quote, PricingRefusal> {
-        let (id, spots) = (self.holds[&hold].showtime, self.holds[&hold].places.spots());
-        if let Some(unheld) = chosen.types.iter().find(|it| !spots.contains(&it.0)) {
+        let (id, line_ids) = (self.holds[&hold].showtime, self.holds[&hold].places.line_ids());
+        if let Some(unheld) = chosen.types.iter().find(|it| !line_ids.contains(&it.0)) {
             return Err(PricingRefusal::PlaceNotHeld(unheld.0));
         }
         let promo = chosen.promo_code.as_ref().map(|typed| self.find_code(id, typed)).transpose()?;
         let (effect, show, mut lines) = (promo.as_ref().map(|it| it.effect), &self.shows[&id], Vec::new());
-        for spot in spots {
-            let ticket_type = chosen.types.iter().find(|it| it.0 == spot).map_or(TicketTypeId(0), |it| it.1);
-            let category = match spot.as_standing() {
+        for line_id in line_ids {
+            let ticket_type = chosen.types.iter().find(|it| it.0 == line_id).map_or(TicketTypeId(0), |it| it.1);
+            let category = match line_id.as_standing() {
                 Some((area, _)) => show.created.seat_map.areas[usize::from(area.0)].category,
-                None => CategoryId(show.layout.spots[spot.0 as usize].category),
+                None => CategoryId(show.layout.seat_attributes[line_id.0 as usize].category),
             };
             let mut price =
                 Some(self.hold_prices[&hold][usize::from(category.0)].amount).filter(|_| ticket_type.0 == 0);
@@ -245,7 +245,7 @@ impl Model {
                 price = it.prices[usize::from(category.0)].filter(|_| at_counter || is_public || is_unlocked);
             }
             let price = price.ok_or(PricingRefusal::TypeNotAvailable(ticket_type))?;
-            lines.push(QuotedLine { spot, category, ticket_type, price, discount: 0 });
+            lines.push(QuotedLine { spot: line_id, category, ticket_type, price, discount: 0 });
         }
         if !at_counter {
             self.check_type_limits(id, &lines)?;
@@ -274,7 +274,8 @@ impl Model {
         }
         let (mut spaces, mut companions) = (0, 0);
         for line in lines {
-            let flags = line.spot.as_seat().map_or(0, |seat| self.shows[&id].layout.spots[seat.0 as usize].flags);
+            let flags =
+                line.spot.as_seat().map_or(0, |seat| self.shows[&id].layout.seat_attributes[seat.0 as usize].flags);
             let audience = self.ticket_type(id, line.ticket_type).map(|it| it.audience);
             match (flags & SEAT_WHEELCHAIR != 0, audience == Some(TicketAudience::Companion)) {
                 (true, true) => return Err(PricingRefusal::CompanionNeedsWheelchairSpace),
@@ -325,8 +326,8 @@ impl Model {
         self.pricing.lines.entry(order.order).or_insert(lines);
     }
 
-    pub(super) fn own_price(&self, order: OrderId, spot: SpotId) -> Option<ModelPrice> {
-        self.pricing.lines.get(&order)?.get(&spot).copied()
+    pub(super) fn own_price(&self, order: OrderId, line_id: LineId) -> Option<ModelPrice> {
+        self.pricing.lines.get(&order)?.get(&line_id).copied()
     }
 
     /// The lines of a showtime that are sold, with their orders.

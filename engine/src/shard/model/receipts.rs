@@ -102,14 +102,14 @@ impl Model {
     }
 
     /// Issues a receipt over these lines, if the order's documents then add up to the money that it keeps.
-    pub(super) fn issue_receipt(&mut self, id: OrderId, amount: i64, spots: &[SpotId]) {
+    pub(super) fn issue_receipt(&mut self, id: OrderId, amount: i64, line_ids: &[LineId]) {
         let order = self.orders[self.order_index(id).unwrap()].clone();
         let Some(usual) = self.tax_terms(order.showtime).last().map(|it| it.rate) else { return };
         if amount == 0 || self.gross_by_rate(id).values().sum::<i64>() + amount != money_kept(&order) {
             return;
         }
         self.fix_prices(&order);
-        let sold: Vec<OrderLine> = spots.iter().map(|&spot| self.line(&order, spot).unwrap()).collect();
+        let sold: Vec<OrderLine> = line_ids.iter().map(|&line_id| self.line(&order, line_id).unwrap()).collect();
         let shares = split(amount, &sold.iter().map(|it| it.price.amount).collect::<Vec<_>>());
         let lines = sold.into_iter().zip(shares).map(|(it, gross)| {
             let rate = self.ticket_type(order.showtime, it.ticket_type).and_then(|it| it.tax_rate).unwrap_or(usual);
@@ -119,7 +119,7 @@ impl Model {
     }
 
     /// Credits `tickets` up to their prices, and spreads the rest of `amount` over the rates.
-    pub(super) fn issue_credit_note(&mut self, id: OrderId, amount: i64, tickets: &[(SpotId, i64)]) {
+    pub(super) fn issue_credit_note(&mut self, id: OrderId, amount: i64, tickets: &[(LineId, i64)]) {
         let mut sales = self.receipts_of(id);
         sales.retain(|it| it.kind == ReceiptKind::Sale);
         if amount == 0 || sales.is_empty() {
@@ -132,8 +132,8 @@ impl Model {
                 .find_map(|sale| Some((sale.number.clone(), sale.lines.iter().find(|it| is_it(it))?.clone())))
         };
         let (mut left, mut rest, mut credited) = (self.gross_by_rate(id), amount, Vec::new());
-        for &(spot, price) in tickets {
-            if let Some((number, line)) = latest(&|it| it.spot == Some(spot)) {
+        for &(line_id, price) in tickets {
+            if let Some((number, line)) = latest(&|it| it.spot == Some(line_id)) {
                 let gross = price.min(rest).min(left[&line.rate]);
                 rest -= gross;
                 *left.get_mut(&line.rate).unwrap() -= gross;

@@ -114,8 +114,8 @@ impl Model {
         }
         self.issue_credit_note(id, amount.amount, &tickets);
         if keeps_places {
-            for (spot, _) in tickets {
-                self.pricing.lines.get_mut(&id).unwrap().get_mut(&spot).unwrap().is_refunded = true;
+            for (line_id, _) in tickets {
+                self.pricing.lines.get_mut(&id).unwrap().get_mut(&line_id).unwrap().is_refunded = true;
             }
             gifts_after.0.extend(&paid_for.seats);
             paid_for.areas.iter().for_each(|&(area, count)| *gifts_after.1.entry(area).or_default() += count);

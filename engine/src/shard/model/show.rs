@@ -249,7 +249,7 @@ impl ModelShowtime {
     /// The price of these places.
     pub(super) fn price(&self, places: &Places, prices: &[Money]) -> Money {
         let map = &self.created.seat_map;
-        let seats = places.seats.iter().map(|seat| (self.layout.spots[seat.0 as usize].category, 1));
+        let seats = places.seats.iter().map(|seat| (self.layout.seat_attributes[seat.0 as usize].category, 1));
         let areas = places.areas.iter().map(|&(area, count)| (map.areas[usize::from(area.0)].category.0, count));
         let sum = seats.chain(areas).map(|(category, count)| prices[usize::from(category)].amount * i64::from(count));
         Money { amount: sum.sum(), currency: self.created.prices[0].currency }

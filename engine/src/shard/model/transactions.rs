@@ -19,7 +19,7 @@ impl Model {
             ShardCommand::NoteTransaction(args) => after.note_transaction(args),
             ShardCommand::SwapMemo(args) => after.swap_memo(args),
             ShardCommand::NoteWithdrawal(args) => after.note_withdrawal(args),
-            ShardCommand::TakeLook(args) => after.take_look(args),
+            ShardCommand::TakeLook(args) => after.acquire_poll_lease(args),
             ShardCommand::OfferTransfer(args) => after.offer_transfer(args),
             ShardCommand::AwaitTransfer(args) => after.await_transfer(args, true),
             &ShardCommand::AwaitTransferUntil(AwaitTransferUntil { order, user, pay_by }) => {
@@ -214,7 +214,7 @@ impl Model {
         self.store(args.order, known)
     }
 
-    fn take_look(&mut self, args: &TakeLook) -> Result<Outcome, Refusal> {
+    fn acquire_poll_lease(&mut self, args: &AcquirePollLease) -> Result<Outcome, Refusal> {
         self.order_index(args.order)?;
         let is_refund = self.needs_polling(args.order, args.id).ok_or(Refusal::InUse)?;
         let before = self.next_polls.insert((args.order, is_refund), args.until);

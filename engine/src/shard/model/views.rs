@@ -134,7 +134,7 @@ impl Model {
                 for category in 0..show.created.seat_map.categories.len() as u16 {
                     let places = orders().filter(|order| order.channel == channel).map(|order| &order.places);
                     let count = |places: &Places| {
-                        let is_it = |seat: &&SeatId| show.layout.spots[seat.0 as usize].category == category;
+                        let is_it = |seat: &&SeatId| show.layout.seat_attributes[seat.0 as usize].category == category;
                         let areas = places.areas.iter();
                         let areas = areas
                             .filter(|(area, _)| show.created.seat_map.areas[area.0 as usize].category.0 == category);
@@ -203,7 +203,7 @@ impl Model {
 
     pub(crate) fn seats_view(&self, id: ShowtimeId) -> SeatsView {
         let show = &self.shows[&id];
-        let seats = (0..show.layout.spots.len() as u32).map(SeatId);
+        let seats = (0..show.layout.seat_attributes.len() as u32).map(SeatId);
         let areas = (0..show.created.seat_map.areas.len() as u16).map(AreaId);
         SeatsView {
             sequence: self.last_sequence(),
@@ -241,8 +241,9 @@ impl Model {
         let map = &show.created.seat_map;
         let view = self.seats_view(id);
         let count = |category: u16, state: SeatState| {
-            let seats = show.layout.spots.iter().zip(&view.states);
-            let seats = seats.filter(|(spot, of)| spot.category == category && **of == state as u8).count() as u32;
+            let seats = show.layout.seat_attributes.iter().zip(&view.states);
+            let seats =
+                seats.filter(|(attributes, of)| attributes.category == category && **of == state as u8).count() as u32;
             let areas =
                 map.areas.iter().zip(view.areas.iter().zip(0..)).filter(|(area, _)| area.category.0 == category);
             let areas = areas.map(|(_, (counts, area))| match state {

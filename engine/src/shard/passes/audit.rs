@@ -32,11 +32,9 @@ impl Shard {
     }
 
     fn audit_lines(&self, order: &OrderView, all: &StoredLines) -> Result<(), &'static str> {
-        let places =
-            |is_void| all.lines.iter().filter(|it| it.is_void == is_void).map(|it| it.spot).collect::<Places>();
+        let places = |is_void| all.lines.iter().filter(|it| it.is_void == is_void).map(|it| it.id).collect::<Places>();
         let refunded = self.refunded.get(order.order.counter()).cloned().unwrap_or_default();
-        if !all.lines.is_sorted_by(|a, b| a.spot < b.spot) || places(false) != order.places || places(true) != refunded
-        {
+        if !all.lines.is_sorted_by(|a, b| a.id < b.id) || places(false) != order.places || places(true) != refunded {
             return Err("do not match its places");
         }
         if all.lines.iter().any(|line| line.inside.is_some() && line.check_ins == 0) {
@@ -54,16 +52,16 @@ impl Shard {
             return Err("have invalid prices");
         }
         let is_kept = |line: &&StoredLine| !line.is_void && line.price.is_some_and(|price| price.is_refunded);
-        let kept: Places = all.lines.iter().filter(is_kept).map(|line| line.spot).collect();
+        let kept: Places = all.lines.iter().filter(is_kept).map(|line| line.id).collect();
         if all.is_priced() && kept != self.refunded_but_kept.get(order.order.counter()).cloned().unwrap_or_default() {
             return Err("do not match the places that were refunded but kept");
         }
         if all.transfers.iter().zip(0..).any(|(it, number)| it.number != number || all.line(it.spot).is_none()) {
             return Err("do not match its transfers");
         }
-        for &StoredLine { spot, .. } in &all.lines {
+        for &StoredLine { id: line_id, .. } in &all.lines {
             let (mut holder, mut is_pending) = (PassHolder::Buyer, false);
-            for (index, transfer) in all.transfers_of(spot).enumerate() {
+            for (index, transfer) in all.transfers_of(line_id).enumerate() {
                 if transfer.from != holder || is_pending || index >= TRANSFERS_PER_PASS_MAX {
                     return Err("have a transfer that its sender could not make");
                 }

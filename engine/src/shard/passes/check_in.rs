@@ -97,8 +97,9 @@ impl Shard {
                 let attendance = self.attendance_mut(id);
                 attendance.door_mut(door).conflicts += 1;
                 if attendance.doors.iter().map(|it| it.conflicts).sum::<u64>() <= CONFLICTS_MAX {
-                    let (Scan { order, spot, .. }, result) = (*scan, result.clone());
-                    let conflict = ScanConflict { order, spot, scan: check_in.clone(), result, synced_at: now };
+                    let (Scan { order, spot: line_id, .. }, result) = (*scan, result.clone());
+                    let conflict =
+                        ScanConflict { order, spot: line_id, scan: check_in.clone(), result, synced_at: now };
                     self.passes.conflicts.insert(key(scan.nonce), conflict);
                 }
                 result
@@ -106,8 +107,8 @@ impl Shard {
             Decision::Refuse(result) => return result,
         };
         self.attendance_mut(id).door_mut(door).last_scan_at = now;
-        let (Scan { order, spot, action, .. }, verdict) = (*scan, decided.verdict);
-        events.push(id, Event::PassScanned { order, spot, action, verdict, scan: Box::new(check_in) });
+        let (Scan { order, spot: line_id, action, .. }, verdict) = (*scan, decided.verdict);
+        events.push(id, Event::PassScanned { order, spot: line_id, action, verdict, scan: Box::new(check_in) });
         decided
     }
 
@@ -149,7 +150,7 @@ impl Shard {
         line: &StoredLine,
         scan: &Scan,
     ) -> Option<ScanVerdict> {
-        let (current, is_entering) = (all.generation(line.spot), scan.action == ScanAction::In);
+        let (current, is_entering) = (all.generation(line.id), scan.action == ScanAction::In);
         match self.line_state(order, all, line) {
             _ if is_entering && self.showtimes[&order.showtime].require_not_cancelled().is_err() => {
                 Some(ScanVerdict::Cancelled)
@@ -158,7 +159,7 @@ impl Shard {
             LineState::Unpaid if is_entering => Some(ScanVerdict::Unpaid),
             _ if scan.generation.is_some_and(|it| it > current) => Some(ScanVerdict::Unknown),
             _ if scan.generation.is_some_and(|it| it < current) => Some(ScanVerdict::Replaced),
-            _ => all.latest(line.spot, PassTransferState::Pending).map(|_| ScanVerdict::Replaced),
+            _ => all.latest(line.id, PassTransferState::Pending).map(|_| ScanVerdict::Replaced),
         }
     }
 

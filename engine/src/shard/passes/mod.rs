@@ -16,9 +16,9 @@ use crate::incremental::{QueryBudget, cost};
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
-    AreaId, CheckIn, Event, LineState, ListedPass, Money, News, OrderId, OrderLine, OrderLines, OrderState, OrderView,
-    PassHolder, PassPage, PassTransfer, PassTransferState, Places, ReturnTerms, ScanAction, ScanConflict, ShowtimeId,
-    SpotId, TicketTypeId,
+    AreaId, CheckIn, Event, LineId, LineState, ListedPass, Money, News, OrderId, OrderLine, OrderLines, OrderState,
+    OrderView, PassHolder, PassPage, PassTransfer, PassTransferState, Places, ReturnTerms, ScanAction, ScanConflict,
+    ShowtimeId, TicketTypeId,
 };
 use check_in::Attendance;
 use prices::{LinePrice, PromoUse};
@@ -50,7 +50,7 @@ pub(super) struct StoredLines {
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct StoredLine {
-    spot: SpotId,
+    id: LineId,
     is_void: bool,
     /// The number of check-ins that were not undone.
     check_ins: u32,
@@ -66,9 +66,9 @@ struct StoredLine {
 }
 
 impl StoredLine {
-    fn new(spot: SpotId, is_void: bool) -> Self {
+    fn new(line_id: LineId, is_void: bool) -> Self {
         let (check_ins, inside, scans, price, is_exchanged, exchanges) = Default::default();
-        Self { spot, is_void, check_ins, inside, scans, price, is_exchanged, exchanges }
+        Self { id: line_id, is_void, check_ins, inside, scans, price, is_exchanged, exchanges }
     }
 
     fn ticket_type(&self) -> TicketTypeId {
@@ -77,36 +77,37 @@ impl StoredLine {
 }
 
 impl StoredLines {
-    fn line(&self, spot: SpotId) -> Option<&StoredLine> {
-        self.lines.binary_search_by_key(&spot, |line| line.spot).ok().map(|index| &self.lines[index])
+    fn line(&self, line_id: LineId) -> Option<&StoredLine> {
+        self.lines.binary_search_by_key(&line_id, |line| line.id).ok().map(|index| &self.lines[index])
     }
 
-    fn line_mut(&mut self, spot: SpotId) -> &mut StoredLine {
-        let index = self.lines.binary_search_by_key(&spot, |line| line.spot).expect("the caller found the line");
+    fn line_mut(&mut self, line_id: LineId) -> &mut StoredLine {
+        let index = self.lines.binary_search_by_key(&line_id, |line| line.id).expect("the caller found the line");
         &mut self.lines[index]
     }
 
-    fn transfers_of(&self, spot: SpotId) -> impl DoubleEndedIterator<Item = &PassTransfer> {
-        self.transfers.iter().filter(move |transfer| transfer.spot == spot)
+    fn transfers_of(&self, line_id: LineId) -> impl DoubleEndedIterator<Item = &PassTransfer> {
+        self.transfers.iter().filter(move |transfer| transfer.spot == line_id)
     }
 
-    fn generation(&self, spot: SpotId) -> u16 {
-        let returns = self.line(spot).map_or(0, |line| line.exchanges.saturating_sub(line.is_exchanged.into()));
-        1 + u16::from(returns) + self.transfers_of(spot).count() as u16
+    fn generation(&self, line_id: LineId) -> u16 {
+        let returns = self.line(line_id).map_or(0, |line| line.exchanges.saturating_sub(line.is_exchanged.into()));
+        1 + u16::from(returns) + self.transfers_of(line_id).count() as u16
     }
 
-    fn latest(&self, spot: SpotId, state: PassTransferState) -> Option<&PassTransfer> {
-        self.transfers_of(spot).rfind(|transfer| transfer.state == state)
+    fn latest(&self, line_id: LineId, state: PassTransferState) -> Option<&PassTransfer> {
+        self.transfers_of(line_id).rfind(|transfer| transfer.state == state)
     }
 
-    fn holder(&self, spot: SpotId) -> PassHolder {
-        self.latest(spot, PassTransferState::Accepted).map_or(PassHolder::Buyer, |it| PassHolder::Recipient(it.number))
+    fn holder(&self, line_id: LineId) -> PassHolder {
+        self.latest(line_id, PassTransferState::Accepted)
+            .map_or(PassHolder::Buyer, |it| PassHolder::Recipient(it.number))
     }
 
     /// The transfers whose recipients have this pass or can still accept it.
-    fn live_transfers(&self, spot: SpotId) -> impl Iterator<Item = &PassTransfer> {
+    fn live_transfers(&self, line_id: LineId) -> impl Iterator<Item = &PassTransfer> {
         let states = [PassTransferState::Accepted, PassTransferState::Pending];
-        states.into_iter().filter_map(move |state| self.latest(spot, state))
+        states.into_iter().filter_map(move |state| self.latest(line_id, state))
     }
 }
 
@@ -122,19 +123,19 @@ fn count_in(places: &Places, area: AreaId) -> u32 {
 
 /// The lines of places that are refunded. `exact` names them. Without it, an area gives up its highest numbers, but used
 /// and transferred passes later, and lines whose own price was refunded last.
-fn choose_lines(all: &StoredLines, places: &Places, exact: Option<&[SpotId]>) -> BTreeSet<SpotId> {
+fn choose_lines(all: &StoredLines, places: &Places, exact: Option<&[LineId]>) -> BTreeSet<LineId> {
     let choose = |&(area, count): &(AreaId, u32)| {
-        let is_there = |line: &&StoredLine| !line.is_void && line.spot.as_standing().is_some_and(|it| it.0 == area);
+        let is_there = |line: &&StoredLine| !line.is_void && line.id.as_standing().is_some_and(|it| it.0 == area);
         let mut lines: Vec<_> = all.lines.iter().filter(is_there).collect();
         lines.sort_by_key(|it| {
             let is_refunded = it.price.is_some_and(|price| price.is_refunded);
-            (is_refunded, it.check_ins > 0, all.live_transfers(it.spot).next().is_some(), Reverse(it.spot))
+            (is_refunded, it.check_ins > 0, all.live_transfers(it.id).next().is_some(), Reverse(it.id))
         });
-        lines.into_iter().take(count as usize).map(|line| line.spot)
+        lines.into_iter().take(count as usize).map(|line| line.id)
     };
     match exact {
-        Some(spots) => spots.iter().copied().collect(),
-        None => places.seats.iter().map(|&it| SpotId::seat(it)).chain(places.areas.iter().flat_map(choose)).collect(),
+        Some(line_ids) => line_ids.iter().copied().collect(),
+        None => places.seats.iter().map(|&it| LineId::seat(it)).chain(places.areas.iter().flat_map(choose)).collect(),
     }
 }
 
@@ -150,12 +151,12 @@ impl Shard {
             let Some(places) = places else { continue };
             let standing = places.areas.iter().flat_map(|&(area, count)| {
                 let first = if is_void { count_in(&order.places, area) } else { 0 };
-                (first..first.saturating_add(count)).map(move |index| SpotId::standing(area, index as u16))
+                (first..first.saturating_add(count)).map(move |index| LineId::standing(area, index as u16))
             });
-            let spots = places.seats.iter().map(|&seat| SpotId::seat(seat)).chain(standing);
-            lines.extend(spots.map(|spot| StoredLine::new(spot, is_void)));
+            let line_ids = places.seats.iter().map(|&seat| LineId::seat(seat)).chain(standing);
+            lines.extend(line_ids.map(|line_id| StoredLine::new(line_id, is_void)));
         }
-        lines.sort_by_key(|line| line.spot);
+        lines.sort_by_key(|line| line.id);
         Cow::Owned(StoredLines { lines, transfers: Vec::new(), promo: None })
     }
 
@@ -168,13 +169,13 @@ impl Shard {
     }
 
     fn line_state(&self, order: &OrderView, all: &StoredLines, line: &StoredLine) -> LineState {
-        let is_refunded = |refunded: &Places| match line.spot.as_standing() {
+        let is_refunded = |refunded: &Places| match line.id.as_standing() {
             // Only their number is stored, so the first places of the area count as the refunded ones.
             Some((area, _)) => {
-                let before = all.lines.iter().filter(|it| (SpotId::standing(area, 0)..line.spot).contains(&it.spot));
+                let before = all.lines.iter().filter(|it| (LineId::standing(area, 0)..line.id).contains(&it.id));
                 (before.filter(|it| !it.is_void).count() as u32) < count_in(refunded, area)
             }
-            None => refunded.seats.iter().any(|&seat| SpotId::seat(seat) == line.spot),
+            None => refunded.seats.iter().any(|&seat| LineId::seat(seat) == line.id),
         };
         match () {
             () if line.is_void => LineState::Void,
@@ -197,21 +198,21 @@ impl Shard {
             let LinePrice { ticket_type, price, discount, .. } = self.line_price(order, &all, line);
             let named = ticket_type.find_in(self.pricing.types_of(order.showtime));
             OrderLine {
-                spot: line.spot,
-                category: showtime.category_of(line.spot),
+                spot: line.id,
+                category: showtime.category_of(line.id),
                 price: Money { amount: price, ..order.total },
                 discount: Money { amount: discount, ..order.total },
                 ticket_type,
                 type_name: named.map(|it| it.name.clone()).unwrap_or_default(),
                 condition: named.map(|it| it.condition.clone()).unwrap_or_default(),
                 is_exchanged: line.is_exchanged,
-                generation: all.generation(line.spot),
+                generation: all.generation(line.id),
                 state: self.line_state(order, &all, line),
-                holder: all.holder(line.spot),
-                pending_transfer: all.latest(line.spot, PassTransferState::Pending).map(|it| it.number),
+                holder: all.holder(line.id),
+                pending_transfer: all.latest(line.id, PassTransferState::Pending).map(|it| it.number),
                 is_used: line.check_ins > 0,
                 inside: line.inside.clone(),
-                return_refusal: self.check_return(order, &all, line.spot).err(),
+                return_refusal: self.check_return(order, &all, line.id).err(),
             }
         };
         Some(OrderLines {
@@ -238,8 +239,8 @@ impl Shard {
             if order.state == OrderState::Completed || all.lines.iter().any(|line| line.is_void) || was_reversed() {
                 page.passes.extend(all.lines.iter().map(|line| ListedPass {
                     order: order.order,
-                    spot: line.spot,
-                    generation: all.generation(line.spot),
+                    spot: line.id,
+                    generation: all.generation(line.id),
                     state: self.line_state(order, &all, line),
                     is_inside: line.inside.is_some(),
                     ticket_type: line.ticket_type(),
@@ -255,30 +256,30 @@ impl Shard {
     }
 
     /// Voids the lines of places that an order is about to lose. See [`choose_lines`].
-    pub(super) fn void_lines(&mut self, id: OrderId, places: &Places, exact: Option<&[SpotId]>, events: &mut Events) {
+    pub(super) fn void_lines(&mut self, id: OrderId, places: &Places, exact: Option<&[LineId]>, events: &mut Events) {
         let order = self.order(id).expect("the caller found the order");
         let (showtime, is_reported) = (order.showtime, self.state.rules().tracks_order_changes);
-        let report = |spots: &BTreeSet<SpotId>, events: &mut Events| {
+        let report = |line_ids: &BTreeSet<LineId>, events: &mut Events| {
             if is_reported {
-                let (spots, places) = (spots.iter().copied().collect(), places.clone());
-                events.push(showtime, Event::PassesVoided { order: id, spots, places });
+                let (line_ids, places) = (line_ids.iter().copied().collect(), places.clone());
+                events.push(showtime, Event::PassesVoided { order: id, spots: line_ids, places });
             }
         };
         if exact.is_none() && self.passes.lines.get(id.counter()).is_none() {
             let standing = places.areas.iter().flat_map(|&(area, count)| {
                 let end = count_in(&order.places, area);
-                (end.saturating_sub(count)..end).map(move |index| SpotId::standing(area, index as u16))
+                (end.saturating_sub(count)..end).map(move |index| LineId::standing(area, index as u16))
             });
-            report(&places.seats.iter().map(|&seat| SpotId::seat(seat)).chain(standing).collect(), events);
+            report(&places.seats.iter().map(|&seat| LineId::seat(seat)).chain(standing).collect(), events);
             return;
         }
         let is_cancelled = self.showtimes[&showtime].require_not_cancelled().is_err();
         let all = self.lines_mut(id);
-        let spots = choose_lines(all, places, exact);
-        report(&spots, events);
-        for spot in spots {
-            all.line_mut(spot).is_void = true;
-            for &PassTransfer { number: transfer, .. } in all.live_transfers(spot) {
+        let line_ids = choose_lines(all, places, exact);
+        report(&line_ids, events);
+        for line_id in line_ids {
+            all.line_mut(line_id).is_void = true;
+            for &PassTransfer { number: transfer, .. } in all.live_transfers(line_id) {
                 let event = match is_cancelled {
                     true => Event::RecipientInformed { order: id, transfer, news: News::CalledOff },
                     false => Event::TransferredPassVoided { order: id, transfer },

@@ -5,8 +5,8 @@ use super::{StoredLine, StoredLines, choose_lines};
 use crate::shard::Shard;
 use crate::shard::holds::apply_place_changes;
 use crate::{
-    CounterRefusal, LineState, Money, OrderId, OrderState, OrderView, PassHolder, Places, Quote, QuotedLine, Refusal,
-    SpotId, TicketTypeId,
+    CounterRefusal, LineId, LineState, Money, OrderId, OrderState, OrderView, PassHolder, Places, Quote, QuotedLine,
+    Refusal, TicketTypeId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -54,16 +54,16 @@ impl Shard {
     pub(super) fn line_price(&self, order: &OrderView, all: &StoredLines, line: &StoredLine) -> LinePrice {
         line.price.unwrap_or_else(|| {
             let showtime = &self.showtimes[&order.showtime];
-            let price = showtime.prices_of(order.hold)[usize::from(showtime.category_of(line.spot).0)].amount;
+            let price = showtime.prices_of(order.hold)[usize::from(showtime.category_of(line.id).0)].amount;
             let is_refunded = self.line_state(order, all, line) == LineState::RefundedButKept;
             LinePrice { price, is_refunded, ..LinePrice::default() }
         })
     }
 
     /// The lines that are not void, with their prices.
-    pub(crate) fn line_prices(&self, order: &OrderView) -> Vec<(SpotId, LinePrice)> {
+    pub(crate) fn line_prices(&self, order: &OrderView) -> Vec<(LineId, LinePrice)> {
         let all = self.lines_of(order);
-        all.lines.iter().filter(|it| !it.is_void).map(|it| (it.spot, self.line_price(order, &all, it))).collect()
+        all.lines.iter().filter(|it| !it.is_void).map(|it| (it.id, self.line_price(order, &all, it))).collect()
     }
 
     /// The price of all places that an order has. The sum saturates, so that an audit detects corrupt rows.
@@ -112,15 +112,17 @@ impl Shard {
         &self,
         id: OrderId,
         places: &Places,
-        exact: Option<&[SpotId]>,
-    ) -> Option<Vec<(SpotId, LinePrice)>> {
+        exact: Option<&[LineId]>,
+    ) -> Option<Vec<(LineId, LinePrice)>> {
         let all = self.priced_lines(id)?;
         Some(choose_lines(all, places, exact).into_iter().filter_map(|it| Some((it, all.line(it)?.price?))).collect())
     }
 
-    pub(crate) fn mark_refunded_but_kept(&mut self, id: OrderId, spots: &[SpotId]) {
+    pub(crate) fn mark_refunded_but_kept(&mut self, id: OrderId, line_ids: &[LineId]) {
         let all = self.lines_mut(id);
-        spots.iter().for_each(|&spot| all.line_mut(spot).price.iter_mut().for_each(|it| it.is_refunded = true));
+        line_ids
+            .iter()
+            .for_each(|&line_id| all.line_mut(line_id).price.iter_mut().for_each(|it| it.is_refunded = true));
     }
 
     /// Whether an exchange has changed the order's lines, so that they need not add up to its total.
@@ -134,11 +136,11 @@ impl Shard {
     }
 
     /// Checks that the buyer still has these passes, unused.
-    pub(crate) fn check_unused(&self, order: &OrderView, spots: &[SpotId]) -> Result<(), Refusal> {
+    pub(crate) fn check_unused(&self, order: &OrderView, line_ids: &[LineId]) -> Result<(), Refusal> {
         let all = self.lines_of(order);
-        for &spot in spots {
-            self.check_disposable(order, &all, spot, PassHolder::Buyer)?;
-            self.check_no_conflict(order, spot)?;
+        for &line_id in line_ids {
+            self.check_disposable(order, &all, line_id, PassHolder::Buyer)?;
+            self.check_no_conflict(order, line_id)?;
         }
         Ok(())
     }
@@ -147,18 +149,18 @@ impl Shard {
     pub(crate) fn check_exchange(
         &self,
         order: &OrderView,
-        old: &[SpotId],
+        old: &[LineId],
         new: &Places,
-    ) -> Result<Vec<(SpotId, LinePrice)>, Refusal> {
+    ) -> Result<Vec<(LineId, LinePrice)>, Refusal> {
         debug_assert_eq!(order.state, OrderState::Completed);
         self.check_unused(order, old)?;
         let mut prices = self.line_prices(order);
-        prices.retain(|(spot, _)| old.contains(spot));
+        prices.retain(|(line_id, _)| old.contains(line_id));
         if prices.iter().any(|(_, price)| price.is_refunded) {
             return Err(CounterRefusal::TicketRefunded.into());
         }
         let all = self.lines_of(order);
-        if new.seats.iter().filter_map(|&seat| all.line(SpotId::seat(seat))).any(|line| !line.is_exchanged) {
+        if new.seats.iter().filter_map(|&seat| all.line(LineId::seat(seat))).any(|line| !line.is_exchanged) {
             return Err(CounterRefusal::SeatRefundedBefore.into());
         }
         Ok(prices)
@@ -166,25 +168,25 @@ impl Shard {
 
     /// Adds the new lines of an exchange, and marks the lines `old`, which the caller then voids. Returns the new lines'
     /// ids. A seat that returns to the order gets the next generation, so that its earlier code stays invalid.
-    pub(crate) fn add_exchanged_lines(&mut self, id: OrderId, old: &[SpotId], new: &[QuotedLine]) -> Vec<SpotId> {
+    pub(crate) fn add_exchanged_lines(&mut self, id: OrderId, old: &[LineId], new: &[QuotedLine]) -> Vec<LineId> {
         self.store_line_prices(id);
         let (all, mut added, mut returned) = (self.lines_mut(id), Vec::new(), Vec::new());
-        for &spot in old {
-            let line = all.line_mut(spot);
+        for &line_id in old {
+            let line = all.line_mut(line_id);
             (line.is_exchanged, line.exchanges) = (true, line.exchanges + 1);
         }
         for quoted in new {
-            let spot = quoted.spot.as_standing().map_or(quoted.spot, |(area, _)| {
-                let is_there = |line: &&StoredLine| line.spot.as_standing().is_some_and(|it| it.0 == area);
-                SpotId::standing(area, all.lines.iter().filter(is_there).count() as u16)
+            let line_id = quoted.spot.as_standing().map_or(quoted.spot, |(area, _)| {
+                let is_there = |line: &&StoredLine| line.id.as_standing().is_some_and(|it| it.0 == area);
+                LineId::standing(area, all.lines.iter().filter(is_there).count() as u16)
             });
-            match all.lines.binary_search_by_key(&spot, |line| line.spot) {
-                Ok(_) => returned.push(spot),
-                Err(index) => all.lines.insert(index, StoredLine::new(spot, false)),
+            match all.lines.binary_search_by_key(&line_id, |line| line.id) {
+                Ok(_) => returned.push(line_id),
+                Err(index) => all.lines.insert(index, StoredLine::new(line_id, false)),
             }
-            let line = all.line_mut(spot);
+            let line = all.line_mut(line_id);
             (line.is_void, line.is_exchanged, line.price) = (false, false, Some(quoted.into()));
-            added.push(spot);
+            added.push(line_id);
         }
         if !returned.is_empty() {
             let before = self.refunded.remove(id.counter()).unwrap_or_default();

@@ -5,8 +5,8 @@ use crate::group_state::Events;
 use crate::protocol::validation::check_user_text;
 use crate::shard::Shard;
 use crate::{
-    Event, Money, OrderId, OrderState, OrderView, Outcome, PassHolder, PassRefusal, Places, RefundPasses, Refusal,
-    ReturnPasses, ReturnTerms, SetReturnTerms, ShowtimeId, SpotId,
+    Event, LineId, Money, OrderId, OrderState, OrderView, Outcome, PassHolder, PassRefusal, Places, RefundPasses,
+    Refusal, ReturnPasses, ReturnTerms, SetReturnTerms, ShowtimeId,
 };
 use std::collections::BTreeSet;
 
@@ -14,11 +14,11 @@ use std::collections::BTreeSet;
 const REASON: &str = "returned by the buyer";
 
 /// Checks the number of lines, and returns them in order and without repetitions.
-fn distinct_spots(spots: &[SpotId]) -> Result<Vec<SpotId>, Refusal> {
-    if !(1..=1_000).contains(&spots.len()) {
-        return Err(Refusal::out_of_bounds("spots", format!("{} is not between 1 and 1000", spots.len())));
+fn distinct_line_ids(line_ids: &[LineId]) -> Result<Vec<LineId>, Refusal> {
+    if !(1..=1_000).contains(&line_ids.len()) {
+        return Err(Refusal::out_of_bounds("spots", format!("{} is not between 1 and 1000", line_ids.len())));
     }
-    Ok(spots.iter().copied().collect::<BTreeSet<_>>().into_iter().collect())
+    Ok(line_ids.iter().copied().collect::<BTreeSet<_>>().into_iter().collect())
 }
 
 impl Shard {
@@ -37,14 +37,19 @@ impl Shard {
     }
 
     /// Refuses a pass whose guest an offline door has admitted.
-    pub(super) fn check_no_conflict(&self, order: &OrderView, spot: SpotId) -> Result<(), PassRefusal> {
-        let mut conflicts = self.passes.conflicts.with_prefix(&[order.showtime.0, order.order.0, u64::from(spot.0)]);
+    pub(super) fn check_no_conflict(&self, order: &OrderView, line_id: LineId) -> Result<(), PassRefusal> {
+        let mut conflicts = self.passes.conflicts.with_prefix(&[order.showtime.0, order.order.0, u64::from(line_id.0)]);
         if conflicts.next().is_some() { Err(PassRefusal::Used) } else { Ok(()) }
     }
 
-    pub(super) fn check_return(&self, order: &OrderView, all: &StoredLines, spot: SpotId) -> Result<(), PassRefusal> {
-        self.check_disposable(order, all, spot, PassHolder::Buyer)?;
-        self.check_no_conflict(order, spot)?;
+    pub(super) fn check_return(
+        &self,
+        order: &OrderView,
+        all: &StoredLines,
+        line_id: LineId,
+    ) -> Result<(), PassRefusal> {
+        self.check_disposable(order, all, line_id, PassHolder::Buyer)?;
+        self.check_no_conflict(order, line_id)?;
         let terms = self.return_terms(order.showtime).ok_or(PassRefusal::ReturnsNotAllowed)?;
         // The showtime may have been moved to before the deadline.
         let until = self.notifications.start_of(order.showtime).map_or(terms.until, |start| start.min(terms.until));
@@ -53,7 +58,7 @@ impl Shard {
         }
         let showtime = &self.showtimes[&order.showtime];
         if terms.only_with_waitlist
-            && !showtime.categories_of(&Places::from_iter([spot])).all(|it| showtime.is_wanted(it.0))
+            && !showtime.categories_of(&Places::from_iter([line_id])).all(|it| showtime.is_wanted(it.0))
         {
             return Err(PassRefusal::NobodyWaiting);
         }
@@ -61,31 +66,31 @@ impl Shard {
     }
 
     pub(crate) fn return_passes(&mut self, args: &ReturnPasses, events: &mut Events) -> Result<Outcome, Refusal> {
-        let spots = distinct_spots(&args.spots)?;
+        let line_ids = distinct_line_ids(&args.spots)?;
         let order = self.order_of(args.order, args.user)?;
         let (showtime, all) = (order.showtime, self.lines_of(order));
-        spots.iter().try_for_each(|&spot| self.check_return(order, &all, spot))?;
+        line_ids.iter().try_for_each(|&line_id| self.check_return(order, &all, line_id))?;
 
-        let (outcome, amount) = self.refund_lines(args.order, &spots, REASON, events)?;
-        events.push(showtime, Event::PassesReturned { order: args.order, spots, amount });
+        let (outcome, amount) = self.refund_lines(args.order, &line_ids, REASON, events)?;
+        events.push(showtime, Event::PassesReturned { order: args.order, spots: line_ids, amount });
         Ok(outcome)
     }
 
     pub(crate) fn refund_passes(&mut self, args: &RefundPasses, events: &mut Events) -> Result<Outcome, Refusal> {
         check_user_text(self.state.rules(), "reason", &args.reason, 0, 200)?;
-        let spots = distinct_spots(&args.spots)?;
+        let line_ids = distinct_line_ids(&args.spots)?;
         let order = self.order(args.order)?;
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
         let all = self.lines_of(order);
-        for &spot in &spots {
-            if all.line(spot).ok_or(PassRefusal::NotFound)?.is_void {
+        for &line_id in &line_ids {
+            if all.line(line_id).ok_or(PassRefusal::NotFound)?.is_void {
                 return Err(PassRefusal::NotValid.into());
             }
         }
 
-        let (outcome, amount) = self.refund_lines(args.order, &spots, &args.reason, events)?;
+        let (outcome, amount) = self.refund_lines(args.order, &line_ids, &args.reason, events)?;
         self.report_withdrawal(args.order, amount, events);
         Ok(outcome)
     }
@@ -94,11 +99,11 @@ impl Shard {
     fn refund_lines(
         &mut self,
         id: OrderId,
-        spots: &[SpotId],
+        line_ids: &[LineId],
         reason: &str,
         events: &mut Events,
     ) -> Result<(Outcome, Money), Refusal> {
-        let refund = self.refund_of_places(self.order(id)?, spots.iter().copied().collect(), Some(spots))?;
+        let refund = self.refund_of_places(self.order(id)?, line_ids.iter().copied().collect(), Some(line_ids))?;
         let amount = refund.amount;
         Ok((self.apply_refund(id, refund, reason, events), amount))
     }

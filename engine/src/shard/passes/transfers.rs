@@ -7,8 +7,8 @@ use crate::protocol::validation::check_email;
 use crate::shard::Shard;
 use crate::shard::notifications::check_language;
 use crate::{
-    AcceptPassTransfer, CancelPassTransfer, ERASED_ADDRESS, Event, ExactAddress, News, OrderId, OrderState, OrderView,
-    Outcome, PassHolder, PassRefusal, PassTransfer, PassTransferState, ReceivedTransfer, Refusal, SpotId,
+    AcceptPassTransfer, CancelPassTransfer, ERASED_ADDRESS, Event, ExactAddress, LineId, News, OrderId, OrderState,
+    OrderView, Outcome, PassHolder, PassRefusal, PassTransfer, PassTransferState, ReceivedTransfer, Refusal,
     TRANSFERS_PER_PASS_MAX, TransferPass,
 };
 use std::collections::BTreeSet;
@@ -23,8 +23,8 @@ impl Passes {
 
 impl Shard {
     /// Checks that a pass is valid.
-    fn check_valid(&self, order: &OrderView, all: &StoredLines, spot: SpotId) -> Result<(), PassRefusal> {
-        let line = all.line(spot).ok_or(PassRefusal::NotFound)?;
+    fn check_valid(&self, order: &OrderView, all: &StoredLines, line_id: LineId) -> Result<(), PassRefusal> {
+        let line = all.line(line_id).ok_or(PassRefusal::NotFound)?;
         let is_cancelled = self.showtimes[&order.showtime].require_not_cancelled().is_err();
         if line.is_void || order.state != OrderState::Completed || is_cancelled {
             return Err(PassRefusal::NotValid);
@@ -37,14 +37,14 @@ impl Shard {
         &self,
         order: &OrderView,
         all: &StoredLines,
-        spot: SpotId,
+        line_id: LineId,
         by: PassHolder,
     ) -> Result<(), PassRefusal> {
-        self.check_valid(order, all, spot)?;
+        self.check_valid(order, all, line_id)?;
         match () {
-            () if all.holder(spot) != by => Err(PassRefusal::NotHolder),
-            () if all.latest(spot, PassTransferState::Pending).is_some() => Err(PassRefusal::TransferPending),
-            () if all.line(spot).is_some_and(|line| line.check_ins > 0) => Err(PassRefusal::Used),
+            () if all.holder(line_id) != by => Err(PassRefusal::NotHolder),
+            () if all.latest(line_id, PassTransferState::Pending).is_some() => Err(PassRefusal::TransferPending),
+            () if all.line(line_id).is_some_and(|line| line.check_ins > 0) => Err(PassRefusal::Used),
             () => Ok(()),
         }
     }
@@ -60,10 +60,10 @@ impl Shard {
         }
 
         let (number, state, sent_at) = (all.transfers.len() as u32, PassTransferState::Pending, self.state.now);
-        let TransferPass { spot, from, language, .. } = *args;
+        let TransferPass { spot: line_id, from, language, .. } = *args;
         let transfer = PassTransfer {
             number,
-            spot,
+            spot: line_id,
             from,
             email: args.email.clone(),
             language,
@@ -139,7 +139,7 @@ impl Shard {
         let Some(all) = self.passes.lines.get(order.order.counter()) else { return 0 };
         let mut count = 0;
         for line in all.lines.iter().filter(|line| is_cancelled || !line.is_void) {
-            for &PassTransfer { number: transfer, .. } in all.live_transfers(line.spot) {
+            for &PassTransfer { number: transfer, .. } in all.live_transfers(line.id) {
                 events.push(order.showtime, Event::RecipientInformed { order: order.order, transfer, news });
                 count += 1;
             }

@@ -1,4 +1,4 @@
-//! `NoteTransaction`, `SwapMemo`, `NoteWithdrawal`, `TakeLook`, `ParkRefund`: record provider data other than outcomes,
+//! `NoteTransaction`, `SwapMemo`, `NoteWithdrawal`, `AcquirePollLease`, `ParkRefund`: record provider data other than outcomes,
 //! and coordinate status polling. None of them changes an order.
 
 use super::poll_queues::PARKED;
@@ -8,8 +8,8 @@ use crate::group_state::Events;
 use crate::protocol::validation::check_text;
 use crate::shard::Shard;
 use crate::{
-    Event, NoteTransaction, NoteWithdrawal, OrderId, Outcome, ParkRefund, PaymentId, REFERENCE_LEN_MAX, Refusal,
-    SwapMemo, TakeLook, Transaction, TransactionKind as Kind, TransactionState as State, URL_LEN_MAX,
+    AcquirePollLease, Event, NoteTransaction, NoteWithdrawal, OrderId, Outcome, ParkRefund, PaymentId,
+    REFERENCE_LEN_MAX, Refusal, SwapMemo, Transaction, TransactionKind as Kind, TransactionState as State, URL_LEN_MAX,
 };
 
 impl Shard {
@@ -60,7 +60,7 @@ impl Shard {
         if matches!(args.kind, Kind::Payment | Kind::Refund) || matches!(args.state, State::Open | State::Failed) {
             return Err(Refusal::out_of_bounds("kind", "it is no withdrawal"));
         }
-        let (way, now) = (&self.transaction(args.order, args.of)?.way, self.state.now);
+        let (payment_method, now) = (&self.transaction(args.order, args.of)?.way, self.state.now);
         let mut noted = match self.transactions.get(args.order, args.id) {
             Some(known) if known.kind != args.kind => return Err(Refusal::PaymentIdReused),
             Some(known) => known.clone(),
@@ -68,7 +68,7 @@ impl Shard {
                 of: Some(args.of),
                 moved_at: Some(now),
                 reference: args.reference.clone(),
-                ..Transaction::new(args.id, args.kind, way, args.amount, now)
+                ..Transaction::new(args.id, args.kind, payment_method, args.amount, now)
             },
         };
         self.check_transaction_limit(args.order, args.id)?;
@@ -87,7 +87,7 @@ impl Shard {
         Ok(transacted(self.put_transaction(args.order, noted)))
     }
 
-    pub(crate) fn take_look(&mut self, args: &TakeLook) -> Result<Outcome, Refusal> {
+    pub(crate) fn acquire_poll_lease(&mut self, args: &AcquirePollLease) -> Result<Outcome, Refusal> {
         self.order(args.order)?;
         let kind = self.pending_kind(args.order, args.id).ok_or(Refusal::InUse)?;
         if self.transactions.next_poll(args.order.counter(), kind).is_some_and(|at| at > self.state.now) {

@@ -21,7 +21,7 @@ struct LedgerScan {
     showtimes: BTreeSet<ShowtimeId>,
     /// Only orders before this one are still to be read.
     before: u64,
-    looked: usize,
+    scanned: usize,
     lines: Vec<LedgerLine>,
 }
 
@@ -43,8 +43,8 @@ impl Shard {
         let counters: BTreeSet<u64> = begun.chain(owing).collect();
         let has_come = |at: Option<Timestamp>| filter.due_at.zip(at).is_none_or(|(now, at)| at <= now);
         let mut page = MoneyPage { owing: self.due_refunds.len(), ..MoneyPage::default() };
-        for (looked, &counter) in counters.iter().enumerate() {
-            if looked == SCANNED_MAX || page.orders.len() == PAGE_LEN {
+        for (scanned, &counter) in counters.iter().enumerate() {
+            if scanned == SCANNED_MAX || page.orders.len() == PAGE_LEN {
                 page.next = Some(OrderId::new(self.state.group, counter - 1));
                 break;
             }
@@ -73,20 +73,20 @@ impl Shard {
     pub(in crate::shard) fn ledger(&self, filter: LedgerFilter) -> QueryStep<Self> {
         let showtimes: BTreeSet<ShowtimeId> = self.showtimes.of_organisation(filter.organisation).collect();
         let before = if showtimes.is_empty() { 0 } else { filter.before.map_or(u64::MAX, |order| order.counter()) };
-        self.read_ledger(LedgerScan { filter, showtimes, before, looked: 0, lines: Vec::new() })
+        self.read_ledger(LedgerScan { filter, showtimes, before, scanned: 0, lines: Vec::new() })
     }
 
     fn read_ledger(&self, mut reading: LedgerScan) -> QueryStep<Self> {
         let (mut budget, mut next) = (QueryBudget::new(&self.state.bounds), None);
         for (counter, order) in self.orders.iter_before(reading.before) {
-            if reading.looked == self.state.bounds.orders_scanned_max || reading.lines.len() >= LINES_MAX {
+            if reading.scanned == self.state.bounds.orders_scanned_max || reading.lines.len() >= LINES_MAX {
                 next = Some(OrderId::new(self.state.group, reading.before));
                 break;
             }
             if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.read_ledger(reading)));
             }
-            (reading.looked, reading.before) = (reading.looked + 1, counter);
+            (reading.scanned, reading.before) = (reading.scanned + 1, counter);
             budget.spend(self.orders.read_cost(counter));
             if reading.showtimes.contains(&order.showtime) {
                 let (lines, span) = (self.ledger_lines_of(order), reading.filter.from..reading.filter.until);

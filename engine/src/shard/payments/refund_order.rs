@@ -6,8 +6,8 @@ use crate::shard::Shard;
 use crate::shard::holds::{apply_place_changes, count, sorted_union};
 use crate::shard::orders::{closed_state, net_captured};
 use crate::{
-    Event, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RECEIPTS_MAX, RefundOrder, RefundPart,
-    Refusal, SpotId,
+    Event, LineId, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RECEIPTS_MAX, RefundOrder,
+    RefundPart, Refusal,
 };
 
 /// A validated refund.
@@ -20,9 +20,9 @@ pub(crate) struct Refund {
     keeps_places: bool,
     pub(crate) amount: Money,
     /// The lines of `part`, if the caller named them or the order has line prices.
-    spots: Option<Vec<SpotId>>,
+    line_ids: Option<Vec<LineId>>,
     /// The lines of `charged` with their prices, if the order has line prices.
-    tickets: Vec<(SpotId, i64)>,
+    tickets: Vec<(LineId, i64)>,
 }
 
 impl Shard {
@@ -74,9 +74,9 @@ impl Shard {
         &self,
         order: &OrderView,
         part: Places,
-        exact: Option<&[SpotId]>,
+        exact: Option<&[LineId]>,
     ) -> Result<Refund, Refusal> {
-        let (charged, price, spots, tickets) = match self.lines_to_refund(order.order, &part, exact) {
+        let (charged, price, line_ids, tickets) = match self.lines_to_refund(order.order, &part, exact) {
             Some(lines) => {
                 let tickets: Vec<_> =
                     lines.iter().filter(|it| !it.1.is_refunded).map(|it| (it.0, it.1.price)).collect();
@@ -86,26 +86,26 @@ impl Shard {
             None => {
                 let charged = self.unrefunded_places(order, &part);
                 let price = self.showtime(order.showtime)?.price_of(order.hold, &charged).amount;
-                (charged, price, exact.map(<[SpotId]>::to_vec), Vec::new())
+                (charged, price, exact.map(<[LineId]>::to_vec), Vec::new())
             }
         };
         let amount = Money { amount: net_captured(order).min(price), ..order.total };
-        Ok(Refund { part, charged, keeps_places: false, amount, spots, tickets })
+        Ok(Refund { part, charged, keeps_places: false, amount, line_ids, tickets })
     }
 
     /// Makes a refund due.
     pub(crate) fn apply_refund(&mut self, id: OrderId, refund: Refund, reason: &str, events: &mut Events) -> Outcome {
-        let Refund { part, charged, keeps_places, amount, spots, tickets } = refund;
+        let Refund { part, charged, keeps_places, amount, line_ids, tickets } = refund;
         self.issue_credit_note(id, amount.amount, &tickets);
         let stored = self.free_text_to_store(id, reason);
         self.record_order_change(id, crate::OrderChanged::Refunded { amount, reason: stored });
         let free = apply_place_changes(&part, &Places::default(), &charged);
         if keeps_places {
             self.update_refunded_but_kept(id, &charged, &Places::default());
-            spots.iter().for_each(|spots| self.mark_refunded_but_kept(id, spots));
+            line_ids.iter().for_each(|line_ids| self.mark_refunded_but_kept(id, line_ids));
         } else {
             self.update_refunded_but_kept(id, &Places::default(), &free);
-            self.take_back(id, part, spots.as_deref(), reason, events);
+            self.take_back(id, part, line_ids.as_deref(), reason, events);
         }
         let order = self.order_mut(id);
         order.refund_due.amount += amount.amount;
@@ -159,11 +159,11 @@ impl Shard {
         &mut self,
         id: OrderId,
         back: Places,
-        spots: Option<&[SpotId]>,
+        line_ids: Option<&[LineId]>,
         reason: &str,
         events: &mut Events,
     ) {
-        self.void_lines(id, &back, spots, events);
+        self.void_lines(id, &back, line_ids, events);
         let order = self.order_mut(id);
         let (showtime_id, user) = (order.showtime, order.user);
         order.places = apply_place_changes(&order.places, &Places::default(), &back);

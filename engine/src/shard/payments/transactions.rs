@@ -4,8 +4,8 @@ use crate::protocol::validation::{check_text, check_user_text};
 use crate::shard::Shard;
 use crate::storage::table::Table;
 use crate::{
-    MEMO_LEN_MAX, Money, OrderId, Outcome, PaymentHistory, PaymentId, PaymentOutcome, Refusal, Rules, Timestamp,
-    Transaction, TransactionKind, TransactionState, WAY_LEN_MAX,
+    MEMO_LEN_MAX, Money, OrderId, Outcome, PAYMENT_METHOD_LEN_MAX, PaymentHistory, PaymentId, PaymentOutcome, Refusal,
+    Rules, Timestamp, Transaction, TransactionKind, TransactionState,
 };
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
@@ -42,8 +42,8 @@ fn is_evictable(transaction: &Transaction) -> bool {
     !transaction.is_under_way() && transaction.moved_at.is_none()
 }
 
-pub(in crate::shard) fn check_payment_method(way: &str) -> Result<(), Refusal> {
-    check_text("way", way, 1, WAY_LEN_MAX)
+pub(in crate::shard) fn check_payment_method(payment_method: &str) -> Result<(), Refusal> {
+    check_text("way", payment_method, 1, PAYMENT_METHOD_LEN_MAX)
 }
 
 pub(in crate::shard) fn check_memo(rules: Rules, memo: &str) -> Result<(), Refusal> {

@@ -5,8 +5,8 @@ use crate::shard::Shard;
 use crate::shard::holds::Hold;
 use crate::shard::showtime::Showtime;
 use crate::{
-    HoldId, Money, PricingRefusal, PromoEffect, Quote, QuoteRequest, QuotedLine, Refusal, SEAT_WHEELCHAIR,
-    SEATS_PER_HOLD_MAX, SpotId, TicketAudience, TicketSelection, TicketType, TicketTypeId, allocate,
+    HoldId, LineId, Money, PricingRefusal, PromoEffect, Quote, QuoteRequest, QuotedLine, Refusal, SEAT_WHEELCHAIR,
+    SEATS_PER_HOLD_MAX, TicketAudience, TicketSelection, TicketType, TicketTypeId, allocate,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,7 @@ pub(crate) enum PricedFor {
 }
 
 /// Checks the bounds that do not depend on the hold.
-pub(crate) fn check_selection(types: &[(SpotId, TicketTypeId)], promo_code: Option<&str>) -> Result<(), Refusal> {
+pub(crate) fn check_selection(types: &[(LineId, TicketTypeId)], promo_code: Option<&str>) -> Result<(), Refusal> {
     if types.len() > SEATS_PER_HOLD_MAX as usize {
         return Err(Refusal::out_of_bounds("tickets", format!("{} are more than {SEATS_PER_HOLD_MAX}", types.len())));
     }
@@ -62,16 +62,17 @@ impl Shard {
         priced_for: PricedFor,
     ) -> Result<Quote, PricingRefusal> {
         let (showtime, types) = (&self.showtimes[&hold.showtime], self.pricing.types_of(hold.showtime));
-        let spots = hold.places.spots();
-        if let Some(&(spot, _)) = selection.types.iter().find(|it| spots.binary_search(&it.0).is_err()) {
-            return Err(PricingRefusal::PlaceNotHeld(spot));
+        let line_ids = hold.places.line_ids();
+        if let Some(&(line_id, _)) = selection.types.iter().find(|it| line_ids.binary_search(&it.0).is_err()) {
+            return Err(PricingRefusal::PlaceNotHeld(line_id));
         }
         let promo =
             selection.promo_code.as_deref().map(|code| self.usable_promo_code(hold.showtime, code)).transpose()?;
         let effect = promo.map(|promo| promo.effect);
-        let chosen: BTreeMap<SpotId, TicketTypeId> = selection.types.iter().copied().collect();
-        let price_line = |&spot: &SpotId| {
-            let (category, ticket_type) = (showtime.category_of(spot), chosen.get(&spot).copied().unwrap_or_default());
+        let chosen: BTreeMap<LineId, TicketTypeId> = selection.types.iter().copied().collect();
+        let price_line = |&line_id: &LineId| {
+            let (category, ticket_type) =
+                (showtime.category_of(line_id), chosen.get(&line_id).copied().unwrap_or_default());
             let is_allowed = |it: &&TicketType| match it.audience {
                 _ if it.is_retired => false,
                 _ if priced_for == PricedFor::Counter => true,
@@ -84,9 +85,9 @@ impl Shard {
                 _ => ticket_type.find_in(types).filter(is_allowed).and_then(|it| it.prices[usize::from(category.0)]),
             };
             let price = price.ok_or(PricingRefusal::TypeNotAvailable(ticket_type))?;
-            Ok(QuotedLine { spot, category, ticket_type, price, discount: 0 })
+            Ok(QuotedLine { spot: line_id, category, ticket_type, price, discount: 0 })
         };
-        let lines: Vec<QuotedLine> = spots.iter().map(price_line).collect::<Result<_, PricingRefusal>>()?;
+        let lines: Vec<QuotedLine> = line_ids.iter().map(price_line).collect::<Result<_, PricingRefusal>>()?;
         if priced_for == PricedFor::Buyer {
             check_limits(showtime, types, &lines)?;
         }

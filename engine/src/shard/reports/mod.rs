@@ -33,7 +33,7 @@ struct OrderSearch {
     showtimes: BTreeSet<ShowtimeId>,
     /// Only orders before this one are still to be searched.
     before: u64,
-    looked: usize,
+    scanned: usize,
     found: Vec<BoughtView>,
 }
 
@@ -83,7 +83,7 @@ impl Shard {
             seats,
             showtimes: self.showtimes.of_organisation(filter.organisation).filter(is_wanted).collect(),
             before: filter.before.map_or(u64::MAX, |order| order.counter()),
-            looked: 0,
+            scanned: 0,
             found: Vec::new(),
             filter: filter.clone(),
             key,
@@ -109,14 +109,14 @@ impl Shard {
             };
         let mut next = None;
         for order in orders {
-            if search.looked == self.state.bounds.orders_scanned_max || search.found.len() == search.limit {
+            if search.scanned == self.state.bounds.orders_scanned_max || search.found.len() == search.limit {
                 next = Some(OrderId::new(self.state.group, search.before));
                 break;
             }
             if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.find_more_orders(search)));
             }
-            search.looked += 1;
+            search.scanned += 1;
             search.before = order.order.counter();
             budget.spend(self.orders.read_cost(search.before) * if search.text.is_some() { 2 } else { 1 });
             let is_reference = |text: &str| self.shops.reference_of(order.order) == Some(text);
@@ -230,8 +230,8 @@ impl Shard {
             let taxes = shard.receipts.of(order.order).iter().flat_map(|receipt| &receipt.taxes);
             sums.taxes = TaxTotal::sum(sums.taxes.iter().chain(taxes));
             let sold = if order.state == OrderState::Completed { shard.line_prices(order) } else { Vec::new() };
-            for (spot, line) in sold {
-                let key = (line.ticket_type, shard.showtimes[&order.showtime].category_of(spot));
+            for (line_id, line) in sold {
+                let key = (line.ticket_type, shard.showtimes[&order.showtime].category_of(line_id));
                 let by_code =
                     shard.promo_use(order.order).map(|it| sums.by_promo_code.entry(it.code.clone()).or_default());
                 let at_counter = order.user.is_counter_customer().then_some(&mut sums.at_counter);

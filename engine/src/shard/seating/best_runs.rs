@@ -20,7 +20,7 @@ pub(crate) struct BestRuns {
     pub(crate) avoid_orphans: bool,
     /// The distance of each run, or `u64::MAX` if the stretch has none.
     distances: Vec<u64>,
-    /// The first spot of each run.
+    /// The first position of each run.
     firsts: Vec<u32>,
     /// A bit for each stretch that changed since the last refresh.
     stale: Vec<u64>,

@@ -1,7 +1,7 @@
 //! The immutable seat geometry of a showtime, indexed for searching: stretches of adjacent seats, and each seat's
 //! distance from the focus (the point with the best view).
 //!
-//! Searches use *spots*, which number the seats in physical order so that neighbours have consecutive numbers. This is
+//! Searches use *positions*, which number the seats in physical order so that neighbours have consecutive numbers. This is
 //! usually also the order of the seat ids.
 
 use crate::neighbours::{as_listed, by_position};
@@ -10,7 +10,7 @@ use crate::{SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, SeatMap};
 /// A row, or part of a row, that no aisle interrupts.
 #[derive(Debug, Clone)]
 pub(crate) struct Stretch {
-    /// First spot.
+    /// First position.
     pub(crate) first: u32,
     /// The number of seats.
     pub(crate) len: u32,
@@ -18,7 +18,7 @@ pub(crate) struct Stretch {
     pub(crate) word: u32,
     /// The number of stretches nearer to the focus.
     pub(crate) rank: u32,
-    /// Its section, by position in the map.
+    /// Its section, by index in the map.
     pub(crate) section: u16,
     /// The row's index across the whole map, in physical order.
     pub(crate) row: u32,
@@ -32,14 +32,14 @@ pub(crate) struct Stretch {
 }
 
 impl Stretch {
-    /// The word index and bit index of a spot in the seat bitmaps.
-    pub(crate) fn bit(&self, spot: u32) -> (usize, u32) {
-        let offset = spot - self.first;
+    /// The word index and bit index of a position in the seat bitmaps.
+    pub(crate) fn bit(&self, position: u32) -> (usize, u32) {
+        let offset = position - self.first;
         ((self.word + offset / 64) as usize, offset % 64)
     }
 
-    /// Its spots.
-    pub(crate) fn spots(&self) -> std::ops::Range<u32> {
+    /// Its positions.
+    pub(crate) fn line_ids(&self) -> std::ops::Range<u32> {
         self.first..self.first + self.len
     }
 }
@@ -47,19 +47,19 @@ impl Stretch {
 /// The seats of a showtime, laid out for searching.
 #[derive(Debug)]
 pub(crate) struct Layout {
-    /// The stretches, sorted by spot.
+    /// The stretches, sorted by position.
     pub(crate) stretches: Vec<Stretch>,
-    /// The stretches sorted by distance, then by spot.
+    /// The stretches sorted by distance, then by position.
     pub(crate) by_distance: Vec<Stretch>,
-    /// The mapping between seats and spots. `None` if each spot equals its seat id.
-    order: Option<SpotMapping>,
-    /// Stretch of each spot.
+    /// The mapping between seats and positions. `None` if each position equals its seat id.
+    order: Option<PositionMapping>,
+    /// Stretch of each position.
     stretch_of: Vec<u32>,
-    /// Category of each spot.
+    /// Category of each position.
     pub(crate) categories: Vec<u16>,
-    /// Flags of each spot.
+    /// Flags of each position.
     pub(crate) flags: Vec<u8>,
-    /// Prefix sums of distances: spots `a..b` have a total distance of `sums[b] - sums[a]`.
+    /// Prefix sums of distances: positions `a..b` have a total distance of `sums[b] - sums[a]`.
     sums: Vec<u64>,
     /// The number of words in a bitmap with one bit per seat.
     pub(crate) words: usize,
@@ -76,19 +76,19 @@ pub(crate) struct Layout {
 }
 
 #[derive(Debug)]
-struct SpotMapping {
+struct PositionMapping {
     seat_at: Vec<SeatId>,
-    spot_of: Vec<u32>,
+    position_of: Vec<u32>,
 }
 
-impl SpotMapping {
+impl PositionMapping {
     fn new(seat_at: Vec<SeatId>) -> Option<Self> {
         if seat_at.is_sorted() {
             return None;
         }
-        let mut spot_of = vec![0; seat_at.len()];
-        seat_at.iter().zip(0..).for_each(|(seat, spot)| spot_of[seat.0 as usize] = spot);
-        Some(Self { seat_at, spot_of })
+        let mut position_of = vec![0; seat_at.len()];
+        seat_at.iter().zip(0..).for_each(|(seat, position)| position_of[seat.0 as usize] = position);
+        Some(Self { seat_at, position_of })
     }
 }
 
@@ -123,8 +123,8 @@ impl Layout {
         layout.sums.push(0);
         let mut seat_at = Vec::with_capacity(count);
         let (mut row_number, mut sum, mut first_seat) = (0, 0, 0);
-        for (position, section) in map.sections.iter().enumerate() {
-            let section_number = u16::try_from(position).expect("bounded by SeatMap::check");
+        for (index, section) in map.sections.iter().enumerate() {
+            let section_number = u16::try_from(index).expect("bounded by SeatMap::check");
             let mut first_seats = Vec::with_capacity(section.rows.len());
             for row in &section.rows {
                 first_seats.push(first_seat);
@@ -155,7 +155,7 @@ impl Layout {
                 row_number += 1;
             }
         }
-        layout.order = SpotMapping::new(seat_at);
+        layout.order = PositionMapping::new(seat_at);
         let mut order: Vec<u32> = (0..layout.stretches.len() as u32).collect();
         order.sort_by_key(|&number| (layout.stretches[number as usize].nearest, number));
         // Store the bits in the order in which the search visits them.
@@ -165,7 +165,7 @@ impl Layout {
             stretch.word = layout.words as u32;
             layout.words += stretch.len.div_ceil(64) as usize;
             layout.by_distance.push(stretch.clone());
-            let flags: Vec<u8> = stretch.spots().map(|spot| layout.flags[spot as usize]).collect();
+            let flags: Vec<u8> = stretch.line_ids().map(|position| layout.flags[position as usize]).collect();
             let bits = |is: &dyn Fn(usize) -> bool| {
                 let words = (0..flags.len()).step_by(64).map(|from| from..flags.len().min(from + 64));
                 let word = |seats: std::ops::Range<usize>| {
@@ -189,35 +189,38 @@ impl Layout {
         self.categories.len()
     }
 
-    /// The spot of a seat.
+    /// The position of a seat.
     #[inline]
-    pub(crate) fn spot(&self, seat: SeatId) -> u32 {
-        self.order.as_ref().map_or(seat.0, |order| order.spot_of[seat.0 as usize])
+    pub(crate) fn position(&self, seat: SeatId) -> u32 {
+        self.order.as_ref().map_or(seat.0, |order| order.position_of[seat.0 as usize])
     }
 
-    /// The seat at a spot.
+    /// The seat at a position.
     #[inline]
-    pub(crate) fn seat(&self, spot: u32) -> SeatId {
-        self.order.as_ref().map_or(SeatId(spot), |order| order.seat_at[spot as usize])
+    pub(crate) fn seat(&self, position: u32) -> SeatId {
+        self.order.as_ref().map_or(SeatId(position), |order| order.seat_at[position as usize])
     }
 
-    /// The stretch in which a spot lies.
-    pub(crate) fn stretch(&self, spot: u32) -> &Stretch {
-        &self.stretches[self.stretch_of[spot as usize] as usize]
+    /// The stretch in which a position lies.
+    pub(crate) fn stretch(&self, position: u32) -> &Stretch {
+        &self.stretches[self.stretch_of[position as usize] as usize]
     }
 
-    /// The word index and bit index of a spot in the seat bitmaps.
-    pub(crate) fn bit(&self, spot: u32) -> (usize, u32) {
-        self.stretch(spot).bit(spot)
+    /// The word index and bit index of a position in the seat bitmaps.
+    pub(crate) fn bit(&self, position: u32) -> (usize, u32) {
+        self.stretch(position).bit(position)
     }
 
-    /// The spots adjacent to `spot`.
-    pub(crate) fn beside(&self, spot: u32) -> impl Iterator<Item = u32> {
-        let spots = self.stretch(spot).spots();
-        [spot.checked_sub(1), spot.checked_add(1)].into_iter().flatten().filter(move |other| spots.contains(other))
+    /// The positions adjacent to `position`.
+    pub(crate) fn beside(&self, position: u32) -> impl Iterator<Item = u32> {
+        let positions = self.stretch(position).line_ids();
+        [position.checked_sub(1), position.checked_add(1)]
+            .into_iter()
+            .flatten()
+            .filter(move |other| positions.contains(other))
     }
 
-    /// The sum of the distances of spots `from..to`.
+    /// The sum of the distances of positions `from..to`.
     pub(crate) fn distance(&self, from: u32, to: u32) -> u64 {
         self.sums[to as usize] - self.sums[from as usize]
     }

@@ -131,9 +131,9 @@ impl Seats {
 
     fn rebuild_free_bitmap(&mut self) {
         self.free = vec![0; self.layout.words];
-        for spot in 0..self.seats.len() as u32 {
-            let (word, bit) = self.layout.bit(spot);
-            self.free[word] |= u64::from(self.state(self.layout.seat(spot)) == SeatState::Available) << bit;
+        for position in 0..self.seats.len() as u32 {
+            let (word, bit) = self.layout.bit(position);
+            self.free[word] |= u64::from(self.state(self.layout.seat(position)) == SeatState::Available) << bit;
         }
     }
 
@@ -147,12 +147,12 @@ impl Seats {
 
     /// The category of a seat.
     pub(crate) fn category(&self, seat: SeatId) -> usize {
-        usize::from(self.layout.categories[self.layout.spot(seat) as usize])
+        usize::from(self.layout.categories[self.layout.position(seat) as usize])
     }
 
     /// The flags of a seat.
     pub(crate) fn flags(&self, seat: SeatId) -> u8 {
-        self.layout.flags[self.layout.spot(seat) as usize]
+        self.layout.flags[self.layout.position(seat) as usize]
     }
 
     /// A seat's publicly visible state.
@@ -181,11 +181,11 @@ impl Seats {
     /// Sets a seat's state and updates the counters and caches.
     fn set(&mut self, index: usize, after: Seat) {
         let before = std::mem::replace(&mut self.seats[index], after);
-        let spot = self.layout.spot(SeatId(index as u32));
-        let category = usize::from(self.layout.categories[spot as usize]);
+        let position = self.layout.position(SeatId(index as u32));
+        let category = usize::from(self.layout.categories[position as usize]);
         self.counts[category].move_count(before.state(), after.state(), 1);
-        let stretch = self.layout.stretch(spot);
-        let (word, bit) = stretch.bit(spot);
+        let stretch = self.layout.stretch(position);
+        let (word, bit) = stretch.bit(position);
         self.best_runs.iter_mut().for_each(|runs| runs.invalidate(stretch.rank as usize));
         for room in [0, 1 + category] {
             if let Some(room) = &mut self.free_seat_caches[room] {
@@ -241,7 +241,7 @@ impl Seats {
     /// Checks the bit map of available seats.
     pub(crate) fn check_free(&self) -> Result<(), String> {
         for seat in (0..self.seats.len() as u32).map(SeatId) {
-            let (word, bit) = self.layout.bit(self.layout.spot(seat));
+            let (word, bit) = self.layout.bit(self.layout.position(seat));
             if (self.free[word] >> bit & 1 == 1) != (self.state(seat) == SeatState::Available) {
                 return Err(format!("the bit of seat {} is wrong", seat.0));
             }

@@ -3,7 +3,7 @@
 
 use super::Showtime;
 use crate::protocol::validation::check_prices;
-use crate::{CategoryId, EarlierPrices, HoldId, Money, Places, SeatId, SeatState, ShowtimeTerms, SpotId};
+use crate::{CategoryId, EarlierPrices, HoldId, LineId, Money, Places, SeatId, SeatState, ShowtimeTerms};
 
 impl Showtime {
     pub(crate) fn earlier_prices(&self) -> &[EarlierPrices] {
@@ -23,10 +23,10 @@ impl Showtime {
     }
 
     /// The category of a line, which must exist.
-    pub(crate) fn category_of(&self, spot: SpotId) -> CategoryId {
-        match spot.as_standing() {
+    pub(crate) fn category_of(&self, line_id: LineId) -> CategoryId {
+        match line_id.as_standing() {
             Some((area, _)) => self.seat_map.areas[usize::from(area.0)].category,
-            None => CategoryId(self.seats.category(SeatId(spot.0)) as u16),
+            None => CategoryId(self.seats.category(SeatId(line_id.0)) as u16),
         }
     }
 

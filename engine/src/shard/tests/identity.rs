@@ -6,15 +6,15 @@ use expect_test::expect;
 impl World {
     pub(super) fn show_identity(&self, what: &str, user: UserId) -> String {
         let query = match what {
-            "traces" => PeopleQuery::Traces(user),
-            "acting" => PeopleQuery::Acting(user, ResourceId::Showtime(showtime_id())),
-            _ => PeopleQuery::Unforgotten(vec![OrganisationId(1)]),
+            "traces" => IdentityQuery::Traces(user),
+            "acting" => IdentityQuery::Acting(user, ResourceId::Showtime(showtime_id())),
+            _ => IdentityQuery::Unforgotten(vec![OrganisationId(1)]),
         };
         let ShardAnswer::People(answer) = self.shard.query(&ShardQuery::People(query)) else { panic!() };
         match answer {
-            PeopleAnswer::Traces(all) => format!("{} from {:?}", all.len(), all.first().map(|id| id.counter())),
-            PeopleAnswer::Acting(user) => user_name(user),
-            PeopleAnswer::Unforgotten(all) => all.first().map_or("All".into(), |(.., done)| format!("{done:?}")),
+            IdentityAnswer::Traces(all) => format!("{} from {:?}", all.len(), all.first().map(|id| id.counter())),
+            IdentityAnswer::Acting(user) => user_name(user),
+            IdentityAnswer::Unforgotten(all) => all.first().map_or("All".into(), |(.., done)| format!("{done:?}")),
             other => panic!("{other:?}"),
         }
     }

@@ -30,13 +30,13 @@ fn busy_shard() -> Shard {
 /// Runs a query. Returns the number of steps and the answer.
 fn run_query(shard: &Shard, query: &ShardQuery) -> (usize, ShardAnswer) {
     READS.set(0);
-    let mut look = shard.look(query);
-    for looks in 1.. {
+    let mut step = shard.look(query);
+    for step_count in 1.. {
         let reads = READS.replace(0);
         assert!(reads <= COST_MAX, "one look of {query:?} read {reads} values");
-        match look {
-            QueryStep::Answer(answer) => return (looks, answer),
-            QueryStep::More(rest) => look = rest(shard),
+        match step {
+            QueryStep::Answer(answer) => return (step_count, answer),
+            QueryStep::More(rest) => step = rest(shard),
         }
     }
     unreachable!("there is an answer");
@@ -99,13 +99,13 @@ fn growing_queue_of_a_million_is_counted_incrementally() {
         assert!(shard.apply(Timestamp(0), &batch).iter().all(|reply| reply.result.is_ok()));
     };
     (0..1_000).for_each(|batch| join(&mut shard, batch * 1_000..(batch + 1) * 1_000));
-    let (mut look, mut looks) = (shard.look(&ShardQuery::Demand(showtime_id())), 0);
-    while let QueryStep::More(rest) = look {
-        join(&mut shard, 1_000_000 + looks..1_000_001 + looks);
-        (look, looks) = (rest(&shard), looks + 1);
+    let (mut step, mut step_count) = (shard.look(&ShardQuery::Demand(showtime_id())), 0);
+    while let QueryStep::More(rest) = step {
+        join(&mut shard, 1_000_000 + step_count..1_000_001 + step_count);
+        (step, step_count) = (rest(&shard), step_count + 1);
     }
-    let QueryStep::Answer(ShardAnswer::Demand(Some(demand))) = look else { panic!("another answer") };
+    let QueryStep::Answer(ShardAnswer::Demand(Some(demand))) = step else { panic!("another answer") };
     let line = demand.line.unwrap();
-    assert!((10..100).contains(&looks), "{looks} looks");
-    assert_eq!(u128::from(line.queued.still + line.called.still), 1_000_000 + looks);
+    assert!((10..100).contains(&step_count), "{step_count} looks");
+    assert_eq!(u128::from(line.queued.still + line.called.still), 1_000_000 + step_count);
 }

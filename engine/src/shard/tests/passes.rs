@@ -3,8 +3,8 @@
 use super::*;
 use expect_test::expect;
 
-pub(super) fn spot_name(spot: SpotId) -> String {
-    spot.as_standing().map_or_else(|| seat_name(SeatId(spot.0)), |(_, index)| format!("floor{index}"))
+pub(super) fn line_name(line_id: LineId) -> String {
+    line_id.as_standing().map_or_else(|| seat_name(SeatId(line_id.0)), |(_, index)| format!("floor{index}"))
 }
 
 pub(super) fn result_text(result: &ScanResult) -> String {
@@ -20,7 +20,7 @@ impl World {
         match what {
             "lines" => {
                 let all = shard.order_lines(OrderId::new(GROUP, 1)).unwrap();
-                let line = |it: &OrderLine| format!("{} {:?} g{}", spot_name(it.spot), it.state, it.generation);
+                let line = |it: &OrderLine| format!("{} {:?} g{}", line_name(it.spot), it.state, it.generation);
                 let transfers = all.transfers.iter().map(|it| format!("t{} {:?} {}", it.number, it.state, it.email));
                 list(all.lines.iter().map(line).chain(transfers), ", ")
             }
@@ -28,7 +28,7 @@ impl World {
                 let pages = std::iter::successors(shard.pass_page(id, 0), |page| shard.pass_page(id, page.next?));
                 let inside = |it: &ListedPass| if it.is_inside { " inside" } else { "" };
                 let passes = pages.flat_map(|page| page.passes);
-                list(passes.map(|it| format!("{} {:?}{}", spot_name(it.spot), it.state, inside(&it))), ", ")
+                list(passes.map(|it| format!("{} {:?}{}", line_name(it.spot), it.state, inside(&it))), ", ")
             }
             "arrivals" => {
                 let Arrivals { sold, arrived, inside, doors, conflicts } = shard.arrivals(id).unwrap();

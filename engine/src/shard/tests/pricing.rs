@@ -1,14 +1,14 @@
 //! Ticket types, promo codes, and refunds at the price that was paid.
 
 use super::commands::{counter::parse_exchange, create_showtime_command, pricing::parse_selection};
-use super::passes::spot_name;
+use super::passes::line_name;
 use super::*;
 use expect_test::expect;
 
-fn line_text(spot: SpotId, ticket_type: TicketTypeId, price: i64, discount: i64) -> String {
+fn line_text(line_id: LineId, ticket_type: TicketTypeId, price: i64, discount: i64) -> String {
     let ticket_type = if ticket_type.0 == 0 { String::new() } else { format!("={}", ticket_type.0) };
     let discount = if discount == 0 { String::new() } else { format!(" ({discount} off)") };
-    format!("{}{ticket_type} {price}{discount}", spot_name(spot))
+    format!("{}{ticket_type} {price}{discount}", line_name(line_id))
 }
 
 fn quote_text(quote: &Quote) -> String {

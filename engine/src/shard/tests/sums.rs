@@ -70,7 +70,7 @@ impl Case {
     }
 
     /// Holds some seats and standing places, and chooses a type for each.
-    fn hold(&mut self) -> Option<(HoldId, Vec<(SpotId, TicketTypeId)>)> {
+    fn hold(&mut self) -> Option<(HoldId, Vec<(LineId, TicketTypeId)>)> {
         let seats = SeatChoice::Named((0..=self.dice.below(4)).map(|_| SeatId(self.dice.below(16) as u32)).collect());
         let standing = SeatChoice::Area { area: AreaId(0), quantity: 1 + self.dice.below(3) as u32 };
         let held = [seats, standing].into_iter().take(1 + self.dice.below(2) as usize).filter_map(|choice| {
@@ -81,7 +81,7 @@ impl Case {
         let Outcome::Held { hold } = Vec::from_iter(held).pop()? else { panic!() };
         Some((
             hold.hold,
-            hold.places.spots().into_iter().map(|it| (it, TicketTypeId(self.dice.below(4) as u8))).collect(),
+            hold.places.line_ids().into_iter().map(|it| (it, TicketTypeId(self.dice.below(4) as u8))).collect(),
         ))
     }
 

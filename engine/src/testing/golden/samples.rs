@@ -114,7 +114,7 @@ pub(super) fn refusals() -> Vec<Refusal> {
 /// The variants of the box office's refusals that the general samples lack. The values are those of the transcripts.
 pub(crate) fn box_office_refusals() -> impl Iterator<Item = Refusal> {
     let pricing = [
-        PricingRefusal::PlaceNotHeld(SpotId(9)),
+        PricingRefusal::PlaceNotHeld(LineId(9)),
         PricingRefusal::TypeNotAvailable(TicketTypeId(2)),
         PricingRefusal::TypeLimit { ticket_type: TicketTypeId(2), max: 1 },
         PricingRefusal::CompanionNeedsWheelchairSpace,
@@ -208,7 +208,7 @@ pub(super) fn outcomes() -> Vec<Outcome> {
         Outcome::PassTransfer {
             transfer: Box::new(PassTransfer {
                 number: 3,
-                spot: SpotId(9),
+                spot: LineId(9),
                 from: PassHolder::Recipient(2),
                 email: text(),
                 language: LanguageCode::USUAL,
@@ -338,16 +338,16 @@ pub(super) fn events() -> Vec<Event> {
         Event::TicketsWithdrawn { order },
         Event::PassScanned {
             order,
-            spot: SpotId(9),
+            spot: LineId(9),
             action: ScanAction::Undo(Some(6)),
             verdict: ScanVerdict::Unknown,
             scan: Box::new(check_in()),
         },
-        Event::PassTransferChanged { order, spot: SpotId(9), transfer: 3, state: PassTransferState::Accepted },
-        Event::PassesReturned { order, spots: vec![SpotId::standing(AreaId(1), 2)], amount },
+        Event::PassTransferChanged { order, spot: LineId(9), transfer: 3, state: PassTransferState::Accepted },
+        Event::PassesReturned { order, spots: vec![LineId::standing(AreaId(1), 2)], amount },
         Event::RecipientInformed { order, transfer: 3, news: News::Moved },
         Event::TransferredPassVoided { order, transfer: 3 },
-        Event::PassesVoided { order, spots: vec![SpotId(9)], places: self::places() },
+        Event::PassesVoided { order, spots: vec![LineId(9)], places: self::places() },
         Event::OrderRefunded { order, user, amount },
         Event::BuyerChanged { order },
         Event::AccountNotified {
@@ -355,6 +355,6 @@ pub(super) fn events() -> Vec<Event> {
         },
         Event::PricingChanged,
         Event::SaleVoided { order },
-        Event::SeatsExchanged { order, voided: vec![SpotId(9)], added: vec![SpotId(10)], difference: amount },
+        Event::SeatsExchanged { order, voided: vec![LineId(9)], added: vec![LineId(10)], difference: amount },
     ]
 }

@@ -11,8 +11,9 @@ use std::time::Duration;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, MemberRole, Millis, OrganisationId, Outcome,
-    PeopleAnswer, PeopleCommand, PeopleQuery, Rules, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId,
+    AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, IdentityAnswer, IdentityCommand,
+    IdentityQuery, MemberRole, Millis, OrganisationId, Outcome, Rules, StaffAnswer, StaffCommand, StaffQuery,
+    Timestamp, UserId,
 };
 
 /// The delay after a show starts until its invitation codes and gate records are erased. If the organisation has a
@@ -156,8 +157,8 @@ impl AccountService {
         at: Timestamp,
     ) -> Result<ErasureProgress, ServiceError> {
         let ShardResponses { answers, mut is_complete } =
-            self.sessions.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
-        let with_orders = answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new()));
+            self.sessions.query_identity_shards(&IdentityQuery::Orders(address), Consistency::Linearizable).await?;
+        let with_orders = answers.into_iter().filter(|(_, answer)| *answer != IdentityAnswer::Orders(Vec::new()));
         let mut groups: BTreeSet<GroupId> = with_orders.map(|(group, _)| group).collect();
         let mut needs_upgrade = false;
         for (group, records) in
@@ -182,7 +183,7 @@ impl AccountService {
             loop {
                 // The clock of this gateway may be a little behind log time.
                 let batch = self
-                    .send_erasure_batch(group, PeopleCommand::Erase(organisation, address, at + Millis::from_secs(2)))
+                    .send_erasure_batch(group, IdentityCommand::Erase(organisation, address, at + Millis::from_secs(2)))
                     .await?;
                 all += batch.count;
                 if batch.count == 0 || batch.is_complete {
@@ -197,7 +198,7 @@ impl AccountService {
     async fn send_erasure_batch(
         &self,
         group: GroupId,
-        command: PeopleCommand,
+        command: IdentityCommand,
     ) -> Result<ErasureProgress, ServiceError> {
         match self.sessions.send_identity_command(group, command).await? {
             Outcome::Mended { count, has_more } => Ok(ErasureProgress { count, is_complete: !has_more }),
@@ -237,13 +238,13 @@ impl AccountService {
         let ShardResponses { answers, .. } = self
             .sessions
             .query_identity_shards(
-                &PeopleQuery::Unforgotten(months.keys().copied().collect()),
+                &IdentityQuery::Unforgotten(months.keys().copied().collect()),
                 Consistency::AppliedMin(0),
             )
             .await?;
         let shows: Vec<_> = answers
             .into_iter()
-            .flat_map(|(_, it)| if let PeopleAnswer::Unforgotten(shows) = it { shows } else { Vec::new() })
+            .flat_map(|(_, it)| if let IdentityAnswer::Unforgotten(shows) = it { shows } else { Vec::new() })
             .collect();
         let starts = if shows.is_empty() {
             BTreeMap::new()
@@ -262,7 +263,7 @@ impl AccountService {
             // `Forget` counts the orders that it has visited, which is where the next batch starts.
             let mut step = Ok(ErasureProgress { count: 0, is_complete: false });
             while let Ok(ErasureProgress { count: from, is_complete: false }) = step {
-                step = self.send_erasure_batch(id.group(), PeopleCommand::Forget(id, due, from)).await;
+                step = self.send_erasure_batch(id.group(), IdentityCommand::Forget(id, due, from)).await;
             }
             result = result.and(step.map(drop));
         }

@@ -10,8 +10,8 @@ use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use vestibule_auth::password::Busy;
 use vestibule_engine::{
-    AccountNotice, AddressKey, ERASED_ADDRESS, ExactAddress, OrderId, OrderState, OrderView, PeopleCommand, ShowtimeId,
-    TICKET_LINKS_MAX, TicketRef, Timestamp, fingerprint,
+    AccountNotice, AddressKey, ERASED_ADDRESS, ExactAddress, IdentityCommand, OrderId, OrderState, OrderView,
+    ShowtimeId, TICKET_LINKS_MAX, TicketRef, Timestamp, fingerprint,
 };
 use vestibule_web::Language;
 
@@ -109,7 +109,7 @@ impl AccountService {
 
     async fn send_notice(&self, (key, notice): PendingNotice) -> Result<(), ServiceError> {
         let home = self.sessions.address_home_group(key).await?;
-        self.sessions.send_identity_command(home, PeopleCommand::Notify(key, notice)).await.map(drop)
+        self.sessions.send_identity_command(home, IdentityCommand::Notify(key, notice)).await.map(drop)
     }
 
     /// Chooses the tickets for one email: the next shows first, then the most recent ones.

@@ -238,7 +238,7 @@ impl BankTransferService {
         &self,
         caller: Caller,
         id: OrderId,
-        (transaction, way): (ManualTransaction, &str),
+        (transaction, payment_method): (ManualTransaction, &str),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let ManualTransaction { amount, day, note: memo } = transaction;
@@ -248,7 +248,7 @@ impl BankTransferService {
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let organisation = loaded.showtime.info.organisation;
         let at = self.manual_transaction_time(organisation, day).await?;
-        let mut tender = tender_of(way);
+        let mut tender = tender_of(payment_method);
         if tender.is_some() && day.is_some() {
             let zone = time_zones::named(self.ctx.organisation_time_zone(organisation).await?.as_deref());
             tender = tender.filter(|_| day == Some(time_zones::day(self.ctx.clock.now(), &zone)));
@@ -279,7 +279,7 @@ impl BankTransferService {
                 written => return written,
             }
         }
-        let record = RecordOwnRefund { order: id, refund, amount, way: way.to_owned(), at, memo };
+        let record = RecordOwnRefund { order: id, refund, amount, way: payment_method.to_owned(), at, memo };
         self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordOwnRefund(record)).await
     }
 

@@ -41,8 +41,8 @@ impl CheckInService {
         let (mut encoder, mut from) = (PassEncoder::default(), 0);
         for _ in 0..QUERIES_MAX {
             let page = self.ctx.cluster.pass_page(id, from).await?.ok_or_else(no_such_showtime)?;
-            for ListedPass { order, spot, generation, state, is_inside, ticket_type, .. } in page.passes {
-                encoder.push(order.counter(), spot.0, status(ticket_type, generation, state, is_inside))?;
+            for ListedPass { order, spot: line_id, generation, state, is_inside, ticket_type, .. } in page.passes {
+                encoder.push(order.counter(), line_id.0, status(ticket_type, generation, state, is_inside))?;
             }
             let Some(next) = page.next else {
                 let (showtime_id, canceled) = (id.to_string(), page.is_cancelled);
@@ -76,11 +76,11 @@ struct PassEncoder {
 }
 
 impl PassEncoder {
-    fn push(&mut self, order: u64, spot: u32, status: u64) -> Result<(), ServiceError> {
+    fn push(&mut self, order: u64, line_id: u32, status: u64) -> Result<(), ServiceError> {
         let unsorted = || ServiceError::internal("the passes are not sorted by order");
         let distance = order.checked_sub(self.previous_order).ok_or_else(unsorted)?;
         self.previous_order = order;
-        for mut number in [distance, spot.into(), status] {
+        for mut number in [distance, line_id.into(), status] {
             while number >= 0x80 {
                 self.bytes.push(number as u8 | 0x80);
                 number >>= 7;
@@ -98,7 +98,7 @@ impl PassEncoder {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use vestibule_engine::{AreaId, SpotId};
+    use vestibule_engine::{AreaId, LineId};
 
     #[test]
     fn passes_are_encoded_as_documented() {
@@ -114,8 +114,8 @@ mod tests {
     fn list_of_60_000_separate_orders_fits_in_a_megabyte() {
         let mut encoder = PassEncoder::default();
         for number in 1..=60_000 {
-            let spot = SpotId::standing(AreaId(999), 0);
-            encoder.push(number * 1_000_000, spot.0, status(TicketTypeId(30), 21, LineState::Valid, true)).unwrap();
+            let line_id = LineId::standing(AreaId(999), 0);
+            encoder.push(number * 1_000_000, line_id.0, status(TicketTypeId(30), 21, LineState::Valid, true)).unwrap();
         }
         let key = |number| OfflineKeyBody { number, public_key: BASE64_STANDARD.encode([0; 32]) };
         let showtime_id = ShowtimeId(u64::MAX).to_string();

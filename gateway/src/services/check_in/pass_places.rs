@@ -2,7 +2,7 @@
 
 use crate::cache::Layout;
 use vestibule_api::pass_id::PassId;
-use vestibule_engine::{OrderId, SpotId};
+use vestibule_engine::{LineId, OrderId};
 
 /// The place that a pass admits to.
 #[derive(Debug, Clone)]
@@ -20,13 +20,13 @@ pub(crate) struct PassPlace {
 
 impl PassPlace {
     /// Returns `None` if the layout has no such place.
-    pub(super) fn new(layout: &Layout, order: OrderId, spot: SpotId) -> Option<Self> {
-        let (seat, category) = match spot.as_seat() {
+    pub(super) fn new(layout: &Layout, order: OrderId, line_id: LineId) -> Option<Self> {
+        let (seat, category) = match line_id.as_seat() {
             Some(seat) => (layout.index.label(seat)?, layout.index.category(seat)?),
-            None => layout.map.area(spot.as_standing()?.0).map(|area| (area.name.as_str(), area.category))?,
+            None => layout.map.area(line_id.as_standing()?.0).map(|area| (area.name.as_str(), area.category))?,
         };
         Some(Self {
-            pass_id: PassId::new(order, spot).to_string(),
+            pass_id: PassId::new(order, line_id).to_string(),
             order,
             seat: seat.to_owned(),
             category: layout.map.category(category)?.name.clone(),

@@ -10,7 +10,7 @@ use vestibule_api::bodies::check_in::{ScanActionName, ScanInput, ScanVerdictName
 use vestibule_api::pass_id::PassId;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{
-    CheckIn, OrderId, Outcome, RecordScans, SCANS_MAX, Scan, ScanAction, ScanResult, ShardCommand, ShowtimeId, SpotId,
+    CheckIn, LineId, OrderId, Outcome, RecordScans, SCANS_MAX, Scan, ScanAction, ScanResult, ShardCommand, ShowtimeId,
     TicketTypeId, fingerprint,
 };
 use vestibule_notifications::pass_verifier::PassVerifier;
@@ -36,14 +36,14 @@ impl ScanDecision {
     pub(super) async fn new(
         showtime: &Showtime,
         order: OrderId,
-        spot: SpotId,
+        line_id: LineId,
         result: ScanResult,
     ) -> Result<Self, ServiceError> {
         let verdict = result.verdict.into();
         if matches!(verdict, ScanVerdictName::WrongShowtime | ScanVerdictName::NotFound) {
             return Ok(Self::refused(verdict));
         }
-        let mut place = PassPlace::new(&showtime.layout, order, spot);
+        let mut place = PassPlace::new(&showtime.layout, order, line_id);
         if result.ticket_type != TicketTypeId::FULL_PRICE {
             let mut options = showtime.pricing_options().await?;
             if result.ticket_type.find_in(&options.types).is_none() {
@@ -107,7 +107,7 @@ impl CheckInService {
             let scans = own.iter().map(|(_, _, scan)| *scan).collect();
             let command = ShardCommand::RecordScans(RecordScans { showtime: showtime.id(), door: door.clone(), scans });
             // The nonces make the command idempotent, so the group need not store its reply.
-            let results = match self.ctx.cluster.tell_shard(showtime.group(), command).await?.outcome()? {
+            let results = match self.ctx.cluster.shard_idempotent(showtime.group(), command).await?.outcome()? {
                 Outcome::Scanned { results } if results.len() == own.len() => results,
                 other => return Err(unexpected(&other)),
             };
@@ -157,16 +157,16 @@ fn verify_scan(verifier: &PassVerifier, input: &ScanInput) -> Result<Option<Veri
         _ => ScanAction::In,
     };
     let offline_at = input.offline_at.map(|time| time.0);
-    let scan = |order, spot, generation| Scan { order, spot, generation, action, nonce, offline_at };
+    let scan = |order, line_id, generation| Scan { order, spot: line_id, generation, action, nonce, offline_at };
     match (&input.code, &input.pass_id) {
         (Some(code), None) => Ok(verifier.verify(code).map(|code| VerifiedScan {
             scan: scan(code.order, code.spot, Some(code.generation)),
             showtime: Some(code.showtime),
         })),
         (None, Some(id)) => {
-            let PassId { order, spot, .. } =
+            let PassId { order, spot: line_id, .. } =
                 id.parse().map_err(|()| out_of_bounds("passId", "expected the id of a pass"))?;
-            Ok(Some(VerifiedScan { scan: scan(order, spot, None), showtime: None }))
+            Ok(Some(VerifiedScan { scan: scan(order, line_id, None), showtime: None }))
         }
         _ => Err(ServiceError::Malformed("exactly one of code and passId is required".to_owned()).for_field("code")),
     }

@@ -43,7 +43,7 @@ impl CheckoutService {
             && bought.order.state != vestibule_engine::OrderState::Completed
             && bought.refunded == Default::default()
         {
-            let view = match self.ctx.cluster.money(id).await {
+            let view = match self.ctx.cluster.order_payments(id).await {
                 Err(vestibule_cluster::CallError::Upgrading) => None,
                 view => view?,
             };

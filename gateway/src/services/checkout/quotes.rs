@@ -3,7 +3,7 @@
 use super::service::CheckoutService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_hold};
-use crate::services::inventory::ticket_choices::ticket_types_by_spot;
+use crate::services::inventory::ticket_choices::ticket_types_by_line;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::bodies::quotes::TicketChoice;
@@ -26,7 +26,7 @@ impl CheckoutService {
             None => self.ctx.cluster.holder(hold).await?.ok_or_else(no_such_hold)?,
         };
         let showtime = self.ctx.cache.showtime(holder.showtime).await?;
-        Ok((TicketSelection { types: ticket_types_by_spot(tickets, &showtime.layout)?, promo_code }, showtime))
+        Ok((TicketSelection { types: ticket_types_by_line(tickets, &showtime.layout)?, promo_code }, showtime))
     }
 
     /// Prices a selection for a hold of the caller.

@@ -30,7 +30,7 @@ impl CheckoutService {
         let started = self.payments.start_hosted_payment(caller, id, key).await?;
         if matches!(started.stage, PaymentStage::Redirect(_)) {
             let command = SetReturnUrl { order: id, payment: started.payment, url: url.to_owned() };
-            self.ctx.cluster.tell_shard(id.group(), ShardCommand::SetReturnUrl(command)).await?.outcome()?;
+            self.ctx.cluster.shard_idempotent(id.group(), ShardCommand::SetReturnUrl(command)).await?.outcome()?;
         }
         Ok(started)
     }

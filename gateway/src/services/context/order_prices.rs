@@ -5,7 +5,7 @@ use super::service::Context;
 use crate::common::error::ServiceError;
 use futures::future::BoxFuture;
 use std::collections::BTreeMap;
-use vestibule_engine::{GroupId, LineState, OrderId, OrderLine, OrderLines, Places, SpotId, TicketType};
+use vestibule_engine::{GroupId, LineId, LineState, OrderId, OrderLine, OrderLines, Places, TicketType};
 
 impl Context {
     /// The lines of those orders whose prices may differ from their holds' list prices. Afterwards, the list prices of
@@ -49,7 +49,7 @@ async fn has_list_prices(OrderWithShowtime { order, showtime, .. }: &OrderWithSh
     if has_moved || showtime.list_price_of(order.hold, &order.places) != order.total.amount {
         return false;
     }
-    if order.places.spots().len() == 1 {
+    if order.places.line_ids().len() == 1 {
         return true;
     }
     let Ok(options) = showtime.pricing_options().await else { return false };
@@ -61,7 +61,7 @@ async fn has_list_prices(OrderWithShowtime { order, showtime, .. }: &OrderWithSh
 
 /// The lines of the places that an order has. A replayed response can name places whose lines are void by now.
 pub(crate) fn current_lines<'a>(places: &Places, all: &'a OrderLines) -> Vec<&'a OrderLine> {
-    let seats = places.seats.iter().filter_map(|&seat| all.lines.iter().find(|it| it.spot == SpotId::seat(seat)));
+    let seats = places.seats.iter().filter_map(|&seat| all.lines.iter().find(|it| it.spot == LineId::seat(seat)));
     let mut lines: Vec<&OrderLine> = seats.collect();
     for &(area, quantity) in &places.areas {
         let mut standing: Vec<&OrderLine> =

@@ -23,7 +23,7 @@ impl Context {
         terms: TaxTerms,
     ) -> Result<(), ServiceError> {
         let command = ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms }));
-        self.cluster.tell_shard(showtime.group(), command).await?.outcome()?;
+        self.cluster.shard_idempotent(showtime.group(), command).await?.outcome()?;
         Ok(())
     }
 

@@ -9,15 +9,15 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::refund_routing::has_withdrawals;
 use crate::tokens::Caller;
 use vestibule_engine::{
-    Exchange, ExchangeQuote, ExchangeSeats, HoldId, Money, Settlement, ShardCommand, SpotId, TicketTypeId,
+    Exchange, ExchangeQuote, ExchangeSeats, HoldId, LineId, Money, Settlement, ShardCommand, TicketTypeId,
 };
 
 /// The lines of an order to void, and the counter hold whose places replace them.
 #[derive(Debug, Clone)]
 pub(crate) struct ExchangeRequest {
-    pub(crate) spots: Vec<SpotId>,
+    pub(crate) spots: Vec<LineId>,
     pub(crate) hold: HoldId,
-    pub(crate) types: Vec<(SpotId, TicketTypeId)>,
+    pub(crate) types: Vec<(LineId, TicketTypeId)>,
 }
 
 impl CounterService {
@@ -74,9 +74,9 @@ impl CounterService {
         &self,
         caller: Caller,
         order: &OrderWithShowtime,
-        ExchangeRequest { spots, hold, types }: ExchangeRequest,
+        ExchangeRequest { spots: line_ids, hold, types }: ExchangeRequest,
     ) -> Result<Exchange, ServiceError> {
         let (customer, _) = self.get_customer(caller, hold, Some(order.order.showtime)).await?;
-        Ok(Exchange { order: order.order.order, spots, hold, customer, types })
+        Ok(Exchange { order: order.order.order, spots: line_ids, hold, customer, types })
     }
 }

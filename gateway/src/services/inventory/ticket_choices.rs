@@ -4,14 +4,14 @@ use crate::cache::Layout;
 use crate::common::error::{ServiceError, out_of_bounds};
 use std::collections::BTreeMap;
 use vestibule_api::bodies::quotes::TicketChoice;
-use vestibule_engine::{AreaId, SEATS_PER_HOLD_MAX, SpotId, TicketTypeId};
+use vestibule_engine::{AreaId, LineId, SEATS_PER_HOLD_MAX, TicketTypeId};
 
 /// Converts choices to the types of a [`TicketSelection`](vestibule_engine::TicketSelection). An area's places are
 /// assigned in the order of the choices. The engine checks that the hold has these places.
-pub(crate) fn ticket_types_by_spot(
+pub(crate) fn ticket_types_by_line(
     choices: &[TicketChoice],
     layout: &Layout,
-) -> Result<Vec<(SpotId, TicketTypeId)>, ServiceError> {
+) -> Result<Vec<(LineId, TicketTypeId)>, ServiceError> {
     let (mut types, mut assigned) = (Vec::new(), BTreeMap::<AreaId, u16>::new());
     for choice in choices {
         let (ticket_type, quantity) = (TicketTypeId(choice.ticket_type), choice.quantity.unwrap_or(1));
@@ -22,14 +22,14 @@ pub(crate) fn ticket_types_by_spot(
         match (&choice.seat, &choice.area) {
             (Some(label), None) if quantity == 1 => {
                 let unknown = || ServiceError::UnknownSeats { seats: vec![label.clone()] };
-                types.push((SpotId::seat(layout.index.seat_id(label).ok_or_else(unknown)?), ticket_type));
+                types.push((LineId::seat(layout.index.seat_id(label).ok_or_else(unknown)?), ticket_type));
             }
             (None, Some(name)) => {
                 let area = layout.map.area_id(name).ok_or_else(|| ServiceError::UnknownArea { area: name.clone() })?;
                 let next = assigned.entry(area).or_default();
                 let indexes = *next..*next + quantity as u16;
                 *next = indexes.end;
-                types.extend(indexes.map(|index| (SpotId::standing(area, index), ticket_type)));
+                types.extend(indexes.map(|index| (LineId::standing(area, index), ticket_type)));
             }
             _ => return Err(out_of_bounds("tickets", "each element needs either a seat, or an area and a quantity")),
         }

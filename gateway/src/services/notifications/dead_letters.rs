@@ -127,7 +127,7 @@ impl NotificationService {
         for (group, _) in groups {
             self.ctx
                 .cluster
-                .tell_shard(group, ShardCommand::RemoveSink(RemoveSink { sink: sink.to_owned() }))
+                .shard_idempotent(group, ShardCommand::RemoveSink(RemoveSink { sink: sink.to_owned() }))
                 .await?
                 .outcome()?;
         }
@@ -168,7 +168,8 @@ impl NotificationService {
         let mut sum = 0;
         for _ in 0..STEPS_MAX {
             let command = ShardCommand::MendLanes(MendLanes { sink: sink.to_owned(), lanes, remedy: action });
-            let Outcome::Mended { count, has_more } = self.ctx.cluster.tell_shard(group, command).await?.outcome()?
+            let Outcome::Mended { count, has_more } =
+                self.ctx.cluster.shard_idempotent(group, command).await?.outcome()?
             else {
                 break;
             };

@@ -73,7 +73,7 @@ impl NotificationService {
         match self
             .ctx
             .cluster
-            .tell_shard(order.group(), ShardCommand::SetLanguage(SetLanguage { order, language }))
+            .shard_idempotent(order.group(), ShardCommand::SetLanguage(SetLanguage { order, language }))
             .await
         {
             Ok(_) | Err(CallError::Upgrading) => Ok(()),

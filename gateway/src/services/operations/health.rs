@@ -21,13 +21,13 @@ impl OperationsService {
     /// nodes, or the reason why the gateway is not ready.
     pub(crate) async fn readiness(&self) -> Result<Vec<NodeId>, String> {
         self.require_running()?;
-        let look = async {
+        let check = async {
             self.ctx.tokens.ring().await?;
             Ok::<_, ServiceError>(
                 self.ctx.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?,
             )
         };
-        match tokio::time::timeout(READY_TIMEOUT, look).await {
+        match tokio::time::timeout(READY_TIMEOUT, check).await {
             Ok(Ok(_)) => Ok(self.unreachable_nodes()),
             Ok(Err(error)) => Err(error.to_string()),
             Err(_) => Err(self.ctx.cluster.isolation().unwrap_or_else(|| {

@@ -13,8 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
 use vestibule_engine::{
-    LineState, Money, OrderId, OrderLine, OrderView, PassRefusal, RefundPasses, ReturnPasses, ReturnTerms,
-    SetReturnTerms, ShardCommand, ShowtimeId, SpotId, Timestamp,
+    LineId, LineState, Money, OrderId, OrderLine, OrderView, PassRefusal, RefundPasses, ReturnPasses, ReturnTerms,
+    SetReturnTerms, ShardCommand, ShowtimeId, Timestamp,
 };
 
 const PASSES_MAX: usize = 1_000;
@@ -35,21 +35,21 @@ pub(crate) struct ReturnTermsChange {
 }
 
 /// Parses the ids of an order's passes. Returns their lines in order and without repetitions.
-pub(crate) fn parse_pass_ids(order: OrderId, ids: &[String]) -> Result<Vec<SpotId>, ServiceError> {
+pub(crate) fn parse_pass_ids(order: OrderId, ids: &[String]) -> Result<Vec<LineId>, ServiceError> {
     if !(1..=PASSES_MAX).contains(&ids.len()) {
         return Err(out_of_bounds("passIds", format!("{} is not between 1 and {PASSES_MAX}", ids.len())));
     }
-    let spot = |id: &String| id.parse::<PassId>().ok().filter(|id| id.order == order).map(|id| id.spot);
-    let spots: Option<BTreeSet<_>> = ids.iter().map(spot).collect();
-    Ok(spots.ok_or_else(|| refused(PassRefusal::NotFound).for_field("passIds"))?.into_iter().collect())
+    let line_id = |id: &String| id.parse::<PassId>().ok().filter(|id| id.order == order).map(|id| id.spot);
+    let line_ids: Option<BTreeSet<_>> = ids.iter().map(line_id).collect();
+    Ok(line_ids.ok_or_else(|| refused(PassRefusal::NotFound).for_field("passIds"))?.into_iter().collect())
 }
 
 /// The price of the chosen lines, less what was refunded earlier. An area's standing places are interchangeable, so the
 /// engine first refunds those whose price it still has.
-fn unrefunded_price(all: &[OrderLine], chosen: &[SpotId]) -> i64 {
-    let group = |spot: SpotId| spot.as_standing().map_or(spot, |(area, _)| SpotId::standing(area, 0));
-    let mut wanted = BTreeMap::<SpotId, u32>::new();
-    chosen.iter().for_each(|&spot| *wanted.entry(group(spot)).or_default() += 1);
+fn unrefunded_price(all: &[OrderLine], chosen: &[LineId]) -> i64 {
+    let group = |line_id: LineId| line_id.as_standing().map_or(line_id, |(area, _)| LineId::standing(area, 0));
+    let mut wanted = BTreeMap::<LineId, u32>::new();
+    chosen.iter().for_each(|&line_id| *wanted.entry(group(line_id)).or_default() += 1);
     let mut sum = 0_i64;
     for line in all.iter().filter(|line| line.state == LineState::Valid) {
         if let Some(count) = wanted.get_mut(&group(line.spot)).filter(|count| **count > 0) {
@@ -65,11 +65,11 @@ impl PassService {
     pub(crate) async fn quote_return(
         &self,
         access: &PassAccess,
-        spots: &[SpotId],
+        line_ids: &[LineId],
     ) -> Result<ReturnQuote, ServiceError> {
         let all = self.order_lines(access.order()).await?;
-        for spot in spots {
-            let line = all.lines.iter().find(|line| line.spot == *spot);
+        for line_id in line_ids {
+            let line = all.lines.iter().find(|line| line.spot == *line_id);
             if let Some(refusal) = line.map_or(Some(PassRefusal::NotFound), |line| line.return_refusal) {
                 return Err(refused(refusal));
             }
@@ -77,7 +77,7 @@ impl PassService {
         let view = self.payments.get_order_transactions(all.order).await?;
         let organisation = self.ctx.cache.showtime(all.showtime).await?.info.organisation;
         let left = refundable_amount(&view.order);
-        let amount = Money { amount: unrefunded_price(&all.lines, spots).min(left.amount), ..view.order.total };
+        let amount = Money { amount: unrefunded_price(&all.lines, line_ids).min(left.amount), ..view.order.total };
         Ok(ReturnQuote { amount, is_manual: self.payments.refunds_manually(organisation, &view) })
     }
 
@@ -85,13 +85,13 @@ impl PassService {
     pub(crate) async fn return_passes(
         &self,
         access: &PassAccess,
-        spots: &[SpotId],
+        line_ids: &[LineId],
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         if access.received().is_some() {
             return Err(refused(PassRefusal::NotHolder));
         }
-        let command = ReturnPasses { order: access.order(), user: access.bought.order.user, spots: spots.to_vec() };
+        let command = ReturnPasses { order: access.order(), user: access.bought.order.user, spots: line_ids.to_vec() };
         let showtime = self.ctx.cache.showtime(access.bought.order.showtime).await?;
         let applied = self.send_as_holder(access, key, ShardCommand::ReturnPasses(command)).await?;
         let name = access.bought.name.clone();

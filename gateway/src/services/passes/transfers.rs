@@ -8,7 +8,7 @@ use crate::common::validation::parse_email;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::notifications::emails::to_language_code;
 use vestibule_engine::{
-    AcceptPassTransfer, CancelPassTransfer, Millis, OrderLines, PassRefusal, ShardCommand, SpotId, Timestamp,
+    AcceptPassTransfer, CancelPassTransfer, LineId, Millis, OrderLines, PassRefusal, ShardCommand, Timestamp,
     TransferPass,
 };
 use vestibule_web::Language;
@@ -31,7 +31,7 @@ impl PassService {
     pub(crate) async fn transfer_pass(
         &self,
         access: &PassAccess,
-        spot: SpotId,
+        line_id: LineId,
         (email, language): (&str, Language),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
@@ -39,10 +39,11 @@ impl PassService {
         self.notifications.require_email_relay(order.group()).await?;
         let all = self.order_lines(order).await?;
         // With a pending transfer the command is a retry or will be refused, so it sends no email.
-        if all.lines.iter().any(|line| line.spot == spot && line.pending_transfer.is_none()) {
+        if all.lines.iter().any(|line| line.spot == line_id && line.pending_transfer.is_none()) {
             check_rate(&all, self.ctx.clock.now())?;
         }
-        let command = TransferPass { order, spot, from: access.holder(), email, language: to_language_code(language) };
+        let command =
+            TransferPass { order, spot: line_id, from: access.holder(), email, language: to_language_code(language) };
         self.send_as_holder(access, key, ShardCommand::TransferPass(command)).await?.into_write_result(None, |_| Ok(()))
     }
 
@@ -50,11 +51,12 @@ impl PassService {
     pub(crate) async fn cancel_pass_transfer(
         &self,
         access: &PassAccess,
-        spot: SpotId,
+        line_id: LineId,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
         let (order, by) = (access.order(), access.holder());
-        let latest = self.order_lines(order).await?.transfers.into_iter().rfind(|it| it.spot == spot && it.from == by);
+        let latest =
+            self.order_lines(order).await?.transfers.into_iter().rfind(|it| it.spot == line_id && it.from == by);
         let transfer = latest.ok_or_else(|| refused(PassRefusal::NotFound))?.number;
         let command = ShardCommand::CancelPassTransfer(CancelPassTransfer { order, transfer, by });
         self.send_as_holder(access, key, command).await?.into_write_result(None, |_| Ok(()))

@@ -132,8 +132,9 @@ impl PaymentService {
             Ok(BeginOutcome::Away { reference, url }) => {
                 self.providers.remember_references(order, [&reference]);
                 let now = self.ctx.clock.now();
-                let look_at = Some(poll_schedule::next_payment_poll(&loaded.order, Some(open), open.begun_at, now));
-                let note = NoteTransaction { order, id, reference, url, look_at, ..NoteTransaction::default() };
+                let poll_at = Some(poll_schedule::next_payment_poll(&loaded.order, Some(open), open.begun_at, now));
+                let note =
+                    NoteTransaction { order, id, reference, url, look_at: poll_at, ..NoteTransaction::default() };
                 let noted = self.update_transaction(note).await?;
                 // A concurrent request has abandoned the payment.
                 return if noted.reference.is_empty() {

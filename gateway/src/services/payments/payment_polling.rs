@@ -122,8 +122,8 @@ impl PaymentService {
         };
         if known.is_some_and(|it| it.is_under_way() && it.state != state) {
             // A bank may respond at any moment, so schedule the first poll immediately.
-            let look_at = (state == TransactionState::Pending).then(|| self.ctx.clock.now());
-            self.update_transaction(NoteTransaction { state: Some(state), look_at, ..note }).await?;
+            let poll_at = (state == TransactionState::Pending).then(|| self.ctx.clock.now());
+            self.update_transaction(NoteTransaction { state: Some(state), look_at: poll_at, ..note }).await?;
         }
         Ok((state == TransactionState::Ended).then_some(ReconcileOutcome::GivenUp))
     }

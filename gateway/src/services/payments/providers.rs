@@ -138,7 +138,7 @@ impl PaymentService {
     /// An order with its transactions, from a linearizable read.
     pub(in crate::services) async fn get_order_transactions(&self, id: OrderId) -> Result<MoneyView, ServiceError> {
         self.ctx.cache.check_group(id.group(), no_such_order).await?;
-        Ok(*self.ctx.cluster.money(id).await?.ok_or_else(no_such_order)?)
+        Ok(*self.ctx.cluster.order_payments(id).await?.ok_or_else(no_such_order)?)
     }
 
     /// Sends a command that returns a transaction. It uses a new request id, because a replayed response could be

@@ -10,8 +10,8 @@ use crate::common::metrics::ReconcileOutcome;
 use std::time::Duration;
 use vestibule_cluster::{CallError, ProposeError};
 use vestibule_engine::{
-    DueRefund, Millis, MoneyView, NoteTransaction, ParkRefund, PaymentId, RequestId, ShardCommand, TakeLook, Timestamp,
-    TransactionState,
+    AcquirePollLease, DueRefund, Millis, MoneyView, NoteTransaction, ParkRefund, PaymentId, RequestId, ShardCommand,
+    Timestamp, TransactionState,
 };
 
 /// The grace period in which the gateway that began a payment can record its outcome or reference.
@@ -158,7 +158,7 @@ impl Reconciler<'_> {
         until: Timestamp,
     ) -> Result<bool, ServiceError> {
         let order = view.order.order;
-        let take = ShardCommand::TakeLook(TakeLook { order, id, until });
+        let take = ShardCommand::TakeLook(AcquirePollLease { order, id, until });
         let mut attempts = 1;
         loop {
             match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), take.clone()).await {

@@ -44,9 +44,15 @@ impl PaymentService {
         refund: PaymentId,
         amount: Money,
     ) -> Result<bool, ServiceError> {
-        let (order, way, at) = (view.order.order, OFFSET_METHOD.to_owned(), self.ctx.clock.now());
-        let record =
-            ShardCommand::RecordOwnRefund(RecordOwnRefund { order, refund, amount, way, at, memo: String::new() });
+        let (order, payment_method, at) = (view.order.order, OFFSET_METHOD.to_owned(), self.ctx.clock.now());
+        let record = ShardCommand::RecordOwnRefund(RecordOwnRefund {
+            order,
+            refund,
+            amount,
+            way: payment_method,
+            at,
+            memo: String::new(),
+        });
         let applied = self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), record).await?;
         if applied.result.is_ok() {
             self.ctx.due_groups.add(order.group());
@@ -130,8 +136,8 @@ impl PaymentService {
                 Ok(None)
             }
             Err(ProviderError::TooSoon) if is_stored => {
-                let look_at = Some(poll_schedule::next_refund_poll(open.begun_at, true, self.ctx.clock.now()));
-                self.update_transaction(NoteTransaction { order, id, look_at, ..NoteTransaction::default() })
+                let poll_at = Some(poll_schedule::next_refund_poll(open.begun_at, true, self.ctx.clock.now()));
+                self.update_transaction(NoteTransaction { order, id, look_at: poll_at, ..NoteTransaction::default() })
                     .await
                     .map(|_| None)
             }
@@ -160,7 +166,7 @@ impl PaymentService {
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let (order, id, is_pending) = (view.order.order, known.id, reported.state == ReturnState::Pending);
         if known.is_under_way() && (reported.reference != known.reference || is_pending && known.state == Open) {
-            let look_at =
+            let poll_at =
                 is_pending.then(|| poll_schedule::next_refund_poll(known.begun_at, true, self.ctx.clock.now()));
             let (reference, state) = (reported.reference, is_pending.then_some(Pending));
             self.update_transaction(NoteTransaction {
@@ -168,7 +174,7 @@ impl PaymentService {
                 id,
                 reference,
                 state,
-                look_at,
+                look_at: poll_at,
                 ..NoteTransaction::default()
             })
             .await?;

@@ -63,7 +63,7 @@ impl NextRefundStatus {
 
 /// The tender that a payment method names, if it is one of the counter's.
 pub(crate) fn tender_of(method: &str) -> Option<Tender> {
-    [Tender::Cash, Tender::Terminal].into_iter().find(|tender| tender.way() == method)
+    [Tender::Cash, Tender::Terminal].into_iter().find(|tender| tender.payment_method() == method)
 }
 
 /// Whether staff move the money of this payment method, so that no provider knows it.

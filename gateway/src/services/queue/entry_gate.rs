@@ -10,8 +10,8 @@ use vestibule_api::hex::hex;
 use vestibule_auth::proof_of_work;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, PeopleAnswer, PeopleCommand, PeopleQuery,
-    Refusal, SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint,
+    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, IdentityAnswer, IdentityCommand,
+    IdentityQuery, Refusal, SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint,
 };
 
 /// The lifetime of a proof-of-work challenge.
@@ -40,8 +40,8 @@ impl QueueService {
         let consistency = if bypass_cache { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let read = async {
             self.ctx.cache.check_group(id.group(), no_such_showtime).await?;
-            match self.ctx.cluster.ask_people(id.group(), PeopleQuery::Gate(id), consistency).await {
-                Ok(PeopleAnswer::Gate(view)) => Ok(view),
+            match self.ctx.cluster.ask_people(id.group(), IdentityQuery::Gate(id), consistency).await {
+                Ok(IdentityAnswer::Gate(view)) => Ok(view),
                 Ok(_) | Err(CallError::Upgrading) => Ok(GateView::default()),
                 Err(error) => Err(ServiceError::from(error)),
             }
@@ -56,7 +56,7 @@ impl QueueService {
         {
             return Err(out_of_bounds("provider", "no identity provider with this name is configured on this gateway"));
         }
-        self.sessions.send_identity_command(id.group(), PeopleCommand::SetGate(id, gate)).await?;
+        self.sessions.send_identity_command(id.group(), IdentityCommand::SetGate(id, gate)).await?;
         self.get_gate(id, true).await
     }
 
@@ -93,7 +93,7 @@ impl QueueService {
             .map(|at| format_code(fingerprint(&[&seed.expose().to_be_bytes(), &(at as u64).to_be_bytes()]), CODE_LEN))
             .collect();
         let all = own.iter().copied().chain(made.iter().map(String::as_str)).map(|code| invitation_code_id(id, code));
-        self.sessions.send_identity_command(id.group(), PeopleCommand::AddCodes(id, all.collect())).await?;
+        self.sessions.send_identity_command(id.group(), IdentityCommand::AddCodes(id, all.collect())).await?;
         self.gates.evict(&id);
         Ok(made)
     }
@@ -107,9 +107,9 @@ impl QueueService {
         limit: usize,
     ) -> Result<(Vec<Fingerprint>, Option<Fingerprint>), ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        let query = PeopleQuery::UnusedCodes(id, from, limit.min(CODES_AT_ONCE_MAX) as u32);
+        let query = IdentityQuery::UnusedCodes(id, from, limit.min(CODES_AT_ONCE_MAX) as u32);
         match self.ctx.cluster.ask_people(id.group(), query, Consistency::Linearizable).await? {
-            PeopleAnswer::UnusedCodes(codes, next) => Ok((codes, next)),
+            IdentityAnswer::UnusedCodes(codes, next) => Ok((codes, next)),
             _ => Err(ServiceError::internal("unexpected response to the query for invitation codes")),
         }
     }
@@ -128,7 +128,7 @@ impl QueueService {
                 format!("expected 1 to {CODES_AT_ONCE_MAX} codes and codeIds in total"),
             ));
         }
-        self.sessions.send_identity_command(id.group(), PeopleCommand::WithdrawCodes(id, codes)).await?;
+        self.sessions.send_identity_command(id.group(), IdentityCommand::WithdrawCodes(id, codes)).await?;
         self.gates.evict(&id);
         Ok(())
     }
@@ -187,7 +187,7 @@ impl QueueService {
             // Refusals are replayed by request id, so different credentials must yield a different id.
             let step = format!("{:x}", fingerprint(&[&codec::encode(&credentials)]));
             let request = joins.unwrap_or(&IdempotencyKey::new(None)).step(&step).request_id(&*self.ctx.ids, user);
-            let command = PeopleCommand::Qualify { showtime, user, credentials, joins: joins.is_some() };
+            let command = IdentityCommand::Qualify { showtime, user, credentials, joins: joins.is_some() };
             self.ctx.cluster.shard(showtime.group(), request, ShardCommand::People(Box::new(command))).await
         };
         let (account, id) = match caller.via {

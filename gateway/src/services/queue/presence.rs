@@ -72,7 +72,7 @@ impl QueueService {
         let lists = if tickets.is_empty() { vec![&tickets[..]] } else { tickets.chunks(HEARD_MAX).collect() };
         for received in lists {
             let command = ShardCommand::ReportPresence(ReportPresence { showtime, heard: received.to_vec() });
-            self.ctx.cluster.tell_shard(showtime.group(), command).await?.outcome()?;
+            self.ctx.cluster.shard_idempotent(showtime.group(), command).await?.outcome()?;
         }
         Ok(())
     }

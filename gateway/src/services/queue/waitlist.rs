@@ -126,10 +126,10 @@ impl QueueService {
     /// The buyer of a link, restricted to its showtime. `None` if the offer has ended.
     pub(crate) async fn open_offer_link(&self, link: OfferLink) -> Result<Option<Caller>, ServiceError> {
         let found = self.ctx.cluster.waitlist_entry(link.entry).await?;
-        let stands = |(entry, _): &(WaitlistEntry, u64)| {
+        let is_current = |(entry, _): &(WaitlistEntry, u64)| {
             (entry.view.showtime, entry.view.user, entry.view.hold) == (link.showtime, link.user, Some(link.hold))
         };
-        Ok(found.filter(stands).map(|(_, index)| self.offer_link_caller(link, index)))
+        Ok(found.filter(is_current).map(|(_, index)| self.offer_link_caller(link, index)))
     }
 
     /// Like [`Self::open_offer_link`], but also accepts an offer that has just been ordered.

@@ -71,11 +71,11 @@ enum Place {
 
 /// A line's place, and its seat number if it has one.
 fn place_of(line: &ReceiptLine, layout: &Layout) -> (Place, String) {
-    let Some(spot) = line.spot else { return (Place::WholeOrder, String::new()) };
-    if let Some(name) = spot.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)) {
+    let Some(line_id) = line.spot else { return (Place::WholeOrder, String::new()) };
+    if let Some(name) = line_id.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)) {
         return (Place::Row { section: isolate(name.section), row: isolate(name.row) }, name.seat);
     }
-    let area = spot.as_standing().and_then(|(area, _)| layout.map.area(area));
+    let area = line_id.as_standing().and_then(|(area, _)| layout.map.area(area));
     (Place::Area(area.map(|area| isolate(area.name.clone())).unwrap_or_default()), String::new())
 }
 

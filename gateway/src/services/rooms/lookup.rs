@@ -108,7 +108,7 @@ impl RoomService {
     /// Creates a room's current run in its group, or updates its idle timeout and purge deadline. Idempotent.
     pub(super) async fn provision_run(&self, record: &RoomRecord) -> Result<(), ServiceError> {
         let command = ShardCommand::PutRoomRun(Box::new(record.put_run()));
-        self.ctx.cluster.tell_shard(record.run.group(), command).await?.outcome()?;
+        self.ctx.cluster.shard_idempotent(record.run.group(), command).await?.outcome()?;
         self.ctx.cache.record_created(record.run);
         Ok(())
     }

@@ -196,7 +196,7 @@ impl RoomService {
     /// Purges a run now if its group answers. Otherwise the run's own deadline does so.
     async fn purge_run(&self, run: ShowtimeId) {
         let command = ShardCommand::PurgeShowtime(PurgeShowtime { showtime: run });
-        if let Ok(applied) = self.ctx.cluster.tell_shard(run.group(), command).await
+        if let Ok(applied) = self.ctx.cluster.shard_idempotent(run.group(), command).await
             && let Some(cached) = self.ctx.cache.cached_showtime(run)
         {
             cached.record_change(applied.position.index);

@@ -18,7 +18,7 @@ impl RoomService {
         let found = self.ctx.cluster.find_in_shard(showtime.group(), &query, 0, pick).await?;
         let user = found.ok_or_else(no_such_ticket)?.0.user;
         let command = ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket: number });
-        let applied = self.ctx.cluster.tell_shard(showtime.group(), command).await?;
+        let applied = self.ctx.cluster.shard_idempotent(showtime.group(), command).await?;
         self.ctx.cache.record_ticket_change(ticket, applied.position.index);
         if applied.result != Err(Refusal::TicketOver) {
             applied.outcome()?;

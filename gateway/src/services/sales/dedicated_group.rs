@@ -40,7 +40,7 @@ impl SalesService {
         id: ShowtimeId,
     ) -> Result<DedicatedGroupStatus, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let company = self.ctx.cluster.company(id).await?.ok_or(CallError::Upgrading)?;
+        let company = self.ctx.cluster.group_occupancy(id).await?.ok_or(CallError::Upgrading)?;
         let until = company.kept.filter(|kept| kept.showtime == id).map(|kept| kept.until);
         let is_taken = company.kept.is_some() && until.is_none();
         let placement = match company.elsewhere {

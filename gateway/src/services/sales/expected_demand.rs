@@ -47,7 +47,7 @@ impl SalesService {
     /// editable while the directory is unavailable. On failure, the old reservation stands.
     pub(super) async fn update_group_reservation(&self, showtime: ShowtimeId, until: Option<Timestamp>) {
         let renew = async {
-            let kept = self.ctx.cluster.company(showtime).await.ok()??.kept?;
+            let kept = self.ctx.cluster.group_occupancy(showtime).await.ok()??.kept?;
             (kept.showtime == showtime).then_some(())?;
             self.reserve_group(showtime, until).await.ok()
         };

@@ -36,7 +36,7 @@ async fn sync_start_time(cluster: &ClusterCalls, showtime: ShowtimeId) -> Result
     let record = cluster.showtime_record(showtime).await?.ok_or_else(no_such_showtime)?;
     let start = SetStart { showtime, starts_at: record.starts_at, version: record.version };
     // This changes nothing for the organiser, so it must not count in the audit log entry of a refused move.
-    let (sent, _) = effects::track(cluster.tell_shard(showtime.group(), ShardCommand::SetStart(start))).await;
+    let (sent, _) = effects::track(cluster.shard_idempotent(showtime.group(), ShardCommand::SetStart(start))).await;
     sent?.outcome()?;
     Ok(())
 }

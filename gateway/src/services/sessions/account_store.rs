@@ -10,15 +10,15 @@ use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    Account, AccountChange, AccountDetails, AddressKey, AddressStep, Denial, Fingerprint, GroupId, Outcome,
-    PeopleAnswer, PeopleCommand, PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
+    Account, AccountChange, AccountDetails, AddressKey, AddressStep, Denial, Fingerprint, GroupId, IdentityAnswer,
+    IdentityCommand, IdentityQuery, Outcome, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
 };
 
 const GROUP_CONCURRENCY: usize = 16;
 
 /// The responses to a query that was sent to all shards.
 pub(in crate::services) struct ShardResponses {
-    pub(in crate::services) answers: Vec<(GroupId, PeopleAnswer)>,
+    pub(in crate::services) answers: Vec<(GroupId, IdentityAnswer)>,
     /// Whether every shard responded.
     pub(in crate::services) is_complete: bool,
 }
@@ -56,11 +56,11 @@ impl SessionService {
     pub(in crate::services) fn send_identity_command(
         &self,
         group: GroupId,
-        command: PeopleCommand,
+        command: IdentityCommand,
     ) -> BoxFuture<'_, Result<Outcome, ServiceError>> {
         Box::pin(async move {
             // With a new request id, a late retry of a sign-in would revive a session that has ended.
-            let is_sign_in = matches!(command, PeopleCommand::Change(_, AccountChange::SignIn(..)));
+            let is_sign_in = matches!(command, IdentityCommand::Change(_, AccountChange::SignIn(..)));
             let request = if is_sign_in { fingerprint(&[&codec::encode(&command)]) } else { self.ctx.ids.draw() };
             self.ctx.cluster.people(group, RequestId(request), command).await.map_err(|error| match ServiceError::from(
                 error,
@@ -86,7 +86,7 @@ impl SessionService {
         change: AccountChange,
     ) -> Result<Outcome, ServiceError> {
         let changed = self
-            .send_identity_command(user.home().ok_or(Refusal::NoSuchUser)?, PeopleCommand::Change(user, change))
+            .send_identity_command(user.home().ok_or(Refusal::NoSuchUser)?, IdentityCommand::Change(user, change))
             .await;
         changed
             .map_err(|error| if is_refusal(&error, Refusal::NoSuchUser) { Denial::SessionOver.into() } else { error })
@@ -109,8 +109,8 @@ impl SessionService {
     /// The credential ids and former addresses of an existing account. Empty while older nodes answer.
     pub(in crate::services) async fn read_account_details(&self, user: UserId) -> Result<AccountDetails, ServiceError> {
         let home = user.home().ok_or(Refusal::NoSuchUser)?;
-        match self.ctx.cluster.ask_people(home, PeopleQuery::AccountDetails(user), Consistency::Linearizable).await {
-            Ok(PeopleAnswer::AccountDetails(details)) => Ok(details),
+        match self.ctx.cluster.ask_people(home, IdentityQuery::AccountDetails(user), Consistency::Linearizable).await {
+            Ok(IdentityAnswer::AccountDetails(details)) => Ok(details),
             Ok(_) | Err(CallError::Upgrading) => Ok(AccountDetails::default()),
             Err(error) => Err(error.into()),
         }
@@ -129,7 +129,7 @@ impl SessionService {
         key: AddressKey,
         step: AddressStep,
     ) -> Result<Outcome, ServiceError> {
-        self.send_identity_command(self.address_home_group(key).await?, PeopleCommand::Address(key, step)).await
+        self.send_identity_command(self.address_home_group(key).await?, IdentityCommand::Address(key, step)).await
     }
 
     /// The account that owns an address. Also releases a stale claim left by a crash.
@@ -182,7 +182,7 @@ impl SessionService {
     /// Queries all shards, skipping those that fail.
     pub(in crate::services) async fn query_identity_shards(
         &self,
-        query: &PeopleQuery,
+        query: &IdentityQuery,
         consistency: Consistency,
     ) -> Result<ShardResponses, ServiceError> {
         let request = |group| async move {

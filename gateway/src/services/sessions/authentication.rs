@@ -11,8 +11,8 @@ use std::sync::Arc;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Account, AddressKey, AuthLevel, Credentials, Denial, GroupId, Millis, OrganisationId, PeopleAnswer, PeopleQuery,
-    ResourceId, Role, ShowtimeId, StaffAnswer, StaffQuery, Team, UserId,
+    Account, AddressKey, AuthLevel, Credentials, Denial, GroupId, IdentityAnswer, IdentityQuery, Millis,
+    OrganisationId, ResourceId, Role, ShowtimeId, StaffAnswer, StaffQuery, Team, UserId,
 };
 
 /// Lets secret scanners recognise leaked API keys.
@@ -169,8 +169,8 @@ impl SessionService {
         let is_recent = live
             .is_none_or(|live| self.ctx.clock.now() < live.began_at.max(live.authenticated_at) + REPLICA_LAG_WINDOW);
         let consistency = if is_recent { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
-        match self.ctx.cluster.ask_people(group, PeopleQuery::Acting(user, thing), consistency).await? {
-            PeopleAnswer::Acting(user) => Ok(Caller { user, ..caller }),
+        match self.ctx.cluster.ask_people(group, IdentityQuery::Acting(user, thing), consistency).await? {
+            IdentityAnswer::Acting(user) => Ok(Caller { user, ..caller }),
             _ => Ok(caller),
         }
     }

@@ -16,8 +16,8 @@ use vestibule_auth::{password, totp};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Account, AccountChange, AccountPreferences, AddressKey, AddressStep, AuthLevel, Denial, Factor, Fingerprint,
-    LanguageCode, NewSession, Origin, PasswordHash, PeopleAnswer, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal,
-    Registration, Role, UserId, fingerprint,
+    IdentityAnswer, IdentityCommand, IdentityQuery, LanguageCode, NewSession, Origin, PasswordHash, Proof, Purpose,
+    Refusal, Registration, Role, UserId, fingerprint,
 };
 use vestibule_notifications::links::{LETTERS, digit};
 use vestibule_web::Language;
@@ -114,7 +114,7 @@ impl SessionService {
             session.id,
             AccountPreferences { name, language: language_code(sign_in.language), reminders: true, messages: true },
         );
-        self.send_identity_command(home, PeopleCommand::Register(Registration { user, wishes, origin, session }))
+        self.send_identity_command(home, IdentityCommand::Register(Registration { user, wishes, origin, session }))
             .await?;
         self.load_issued_session(user, id, token).await
     }
@@ -271,13 +271,13 @@ impl SessionService {
     pub(in crate::services) async fn merge_guests(&self, heir: UserId, account: &Account) {
         let one = async |former: UserId| {
             let ShardResponses { answers, mut is_complete } =
-                self.query_identity_shards(&PeopleQuery::Traces(former), Consistency::Linearizable).await?;
+                self.query_identity_shards(&IdentityQuery::Traces(former), Consistency::Linearizable).await?;
             for (group, answer) in answers {
-                if let PeopleAnswer::Traces(showtimes) = answer
+                if let IdentityAnswer::Traces(showtimes) = answer
                     && !showtimes.is_empty()
                 {
                     let adopted =
-                        self.send_identity_command(group, PeopleCommand::Adopt { former, heir, showtimes }).await;
+                        self.send_identity_command(group, IdentityCommand::Adopt { former, heir, showtimes }).await;
                     is_complete &= !adopted.is_err_and(|error| !matches!(error, ServiceError::Refused { .. }));
                 }
             }

@@ -104,7 +104,7 @@ impl RelayFixture {
         // Each change of the limit is an event.
         for round in 0..1_100 {
             let limits = SetLimits { events_max: Some(1_000 + round % 2), ..SetLimits::default() };
-            cluster.tell_shard(group, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
+            cluster.shard_idempotent(group, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
         }
         self.start_relay("").await;
     }

@@ -7,7 +7,7 @@ use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use vestibule_engine::{OrderId, PassTransfer, SpotId, Timestamp};
+use vestibule_engine::{LineId, OrderId, PassTransfer, Timestamp};
 
 const MAC_LEN: usize = 16;
 
@@ -26,8 +26,8 @@ impl TransferToken {
 }
 
 /// The path of the page that shows a transferred pass to its recipient.
-pub fn received_pass_path(order: OrderId, spot: SpotId, token: &str) -> String {
-    format!("/passes/{}/{token}", pass_id(order, spot.into()))
+pub fn received_pass_path(order: OrderId, line_id: LineId, token: &str) -> String {
+    format!("/passes/{}/{token}", pass_id(order, line_id.into()))
 }
 
 impl LinkKey {

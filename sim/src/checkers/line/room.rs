@@ -147,7 +147,7 @@ mod tests {
     use super::super::Lines;
     use super::super::tests::run_sale;
     use crate::checkers::stage::Stage;
-    use crate::checkers::{Checker, Look};
+    use crate::checkers::{Checker, Observation};
     use vestibule_engine::{
         Admission, AreaId, BlockSeats, Event, HoldSeats, Millis, ReportPresence, SeatChoice, SeatId, ShardCommand,
         TicketNumber, UserId,
@@ -159,22 +159,22 @@ mod tests {
     }
 
     /// With a concurrency limit of one, the first buyer is admitted and then stays idle.
-    fn silence(stage: &mut Stage) -> Vec<Look> {
+    fn silence(stage: &mut Stage) -> Vec<Observation> {
         let showtime = stage.showtime();
-        let mut looks = vec![stage.join(1), stage.join(2), stage.claim(1, 1)];
+        let mut observations = vec![stage.join(1), stage.join(2), stage.claim(1, 1)];
         for round in 1..=12 {
             stage.set_time(15_000 * round);
             let report = ReportPresence { showtime, heard: Vec::new() };
-            looks.extend([stage.run(ShardCommand::ReportPresence(report)), stage.tick(15_000 * round + 1_000)]);
+            observations.extend([stage.run(ShardCommand::ReportPresence(report)), stage.tick(15_000 * round + 1_000)]);
         }
-        looks
+        observations
     }
 
     #[test]
     fn detects_queue_stalled_by_idle_buyer() {
-        let look = run_sale(true, admission(1), silence);
-        Lines::default().observe(&look).expect("the unmodified history is valid");
-        let mut still = look;
+        let observation = run_sale(true, admission(1), silence);
+        Lines::default().observe(&observation).expect("the unmodified history is valid");
+        let mut still = observation;
         for played in &mut still.played {
             let is_second =
                 |event: &Event| matches!(event, Event::QueueAdmitted { from: 2, .. } | Event::ClaimsMissed { .. });
@@ -186,18 +186,18 @@ mod tests {
     }
 
     /// The first buyer takes all standing places and the organiser blocks all seats. Then a second buyer joins.
-    fn sold_out(stage: &mut Stage) -> Vec<Look> {
+    fn sold_out(stage: &mut Stage) -> Vec<Observation> {
         let showtime = stage.showtime();
-        let mut looks = vec![stage.join(1), stage.claim(1, 1)];
+        let mut observations = vec![stage.join(1), stage.claim(1, 1)];
         for (area, quantity) in [(0, 12), (1, 6)] {
             let (ticket, choice) = (Some(TicketNumber(1)), SeatChoice::Area { area: AreaId(area), quantity });
             let hold = HoldSeats { showtime, user: UserId(1), ticket, channel: None, choice };
-            looks.push(stage.run(ShardCommand::HoldSeats(hold)));
+            observations.push(stage.run(ShardCommand::HoldSeats(hold)));
         }
         let seats = (0..60).map(SeatId).collect();
         let block = BlockSeats { showtime, seats, reason: "camera".to_owned(), channel: None };
-        looks.extend([stage.run(ShardCommand::BlockSeats(block)), stage.join(2), stage.tick(9_000)]);
-        looks
+        observations.extend([stage.run(ShardCommand::BlockSeats(block)), stage.join(2), stage.tick(9_000)]);
+        observations
     }
 
     #[test]

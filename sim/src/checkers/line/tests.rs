@@ -7,30 +7,30 @@ use vestibule_engine::{Admission, ClaimAdmission, JoinQueue, LEVEL_MAX, LeaveQue
 
 /// Ten buyers join a queue with a burst of two, a rate of one per second and a concurrency limit of three. The
 /// first buyer claims admission.
-fn queue() -> (Stage, Look) {
+fn queue() -> (Stage, Observation) {
     let admission =
         Admission { rate_per_minute: 60, active_max: 3, claim_ttl: Millis(5_000), session_ttl: Millis(9_000) };
     let mut stage = Stage::new(Sale { admission, ..Sale::default() });
     let showtime = stage.showtime();
-    let mut looks = vec![stage.open()];
+    let mut observations = vec![stage.open()];
     for user in (1..=10).map(UserId) {
-        looks.push(stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user })));
+        observations.push(stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user })));
     }
     let claim = ClaimAdmission { showtime, user: UserId(1), ticket: TicketNumber(1) };
-    looks.push(stage.run(ShardCommand::ClaimAdmission(claim)));
-    looks.extend((1..20).map(|second| stage.tick(second * 1_000)));
-    let look = joined(looks);
-    (stage, look)
+    observations.push(stage.run(ShardCommand::ClaimAdmission(claim)));
+    observations.extend((1..20).map(|second| stage.tick(second * 1_000)));
+    let observation = joined(observations);
+    (stage, observation)
 }
 
 fn check(change: impl FnOnce(&mut Vec<&mut EventRecord>)) -> Result<(), String> {
-    let (_, mut look) = queue();
-    let events = look.played.iter_mut().flat_map(|played| {
+    let (_, mut observation) = queue();
+    let events = observation.played.iter_mut().flat_map(|played| {
         let due = played.due.iter_mut();
         due.chain(played.commands.iter_mut().flat_map(|reported| &mut reported.events))
     });
     change(&mut events.filter(|record| record.event.kind().starts_with("queue.")).collect());
-    Lines::default().observe(&look)
+    Lines::default().observe(&observation)
 }
 
 fn find<'a, 'b>(events: &'a mut [&'b mut EventRecord], kind: &str, nth: usize) -> &'a mut &'b mut EventRecord {
@@ -81,9 +81,9 @@ fn only_an_undone_opening_renews_the_burst() {
 
 #[test]
 fn detects_hold_without_admission() {
-    let (stage, look) = queue();
+    let (stage, observation) = queue();
     let mut checker = Lines::default();
-    checker.observe(&look).expect("the unmodified history is valid");
+    checker.observe(&observation).expect("the unmodified history is valid");
     let showtime = stage.showtime();
     checker.check_shopper(showtime, UserId(9), None).expect_err("shopping requires a ticket");
     checker.check_shopper(showtime, UserId(9), Some(TicketNumber(9))).expect_err("a waiting ticket must not shop");
@@ -92,10 +92,10 @@ fn detects_hold_without_admission() {
 
 #[test]
 fn detects_replica_queue_differing_from_log() {
-    let (mut stage, look) = queue();
+    let (mut stage, observation) = queue();
     let mut checker = Lines::default();
-    checker.observe(&look).expect("the unmodified history is valid");
-    let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
+    checker.observe(&observation).expect("the unmodified history is valid");
+    let mut last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
     checker.finish(&last).expect("the replica matches the log");
     let showtime = stage.showtime();
     stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(99) }));
@@ -105,7 +105,11 @@ fn detects_replica_queue_differing_from_log() {
 }
 
 /// Runs a sale under the newest rules, or under older rules presented to the checker as the newest.
-pub(super) fn run_sale(is_new: bool, admission: Admission, script: impl Fn(&mut Stage) -> Vec<Look>) -> Look {
+pub(super) fn run_sale(
+    is_new: bool,
+    admission: Admission,
+    script: impl Fn(&mut Stage) -> Vec<Observation>,
+) -> Observation {
     let sale = Sale { admission, seats_per_hold_max: 12, seats_per_buyer_max: 200, ..Sale::default() };
     let mut stage = Stage::new(sale);
     let raise = |to| ShardCommand::RaiseLevel(RaiseLevel { to, history: 1 });
@@ -117,27 +121,27 @@ pub(super) fn run_sale(is_new: bool, admission: Admission, script: impl Fn(&mut 
 
 /// With a concurrency limit of one, the first buyer misses the call and rejoins while the second shops and a third
 /// waits.
-fn missed_call(stage: &mut Stage) -> Vec<Look> {
+fn missed_call(stage: &mut Stage) -> Vec<Observation> {
     let showtime = stage.showtime();
-    let mut looks: Vec<Look> = (1..=3).map(|user| stage.join(user)).collect();
-    looks.push(stage.tick(6_000));
-    looks.extend([stage.claim(2, 2), stage.join(1)]);
+    let mut observations: Vec<Observation> = (1..=3).map(|user| stage.join(user)).collect();
+    observations.push(stage.tick(6_000));
+    observations.extend([stage.claim(2, 2), stage.join(1)]);
     stage.set_time(8_000);
     let leave = LeaveQueue { showtime, user: UserId(2), ticket: TicketNumber(2) };
-    looks.extend([stage.run(ShardCommand::LeaveQueue(leave)), stage.tick(9_000)]);
-    looks
+    observations.extend([stage.run(ShardCommand::LeaveQueue(leave)), stage.tick(9_000)]);
+    observations
 }
 
 #[test]
 fn detects_position_lost_after_missed_call() {
     let (claim_ttl, session_ttl) = (Millis(5_000), Millis(600_000));
     let admission = Admission { rate_per_minute: 6_000, active_max: 1, claim_ttl, session_ttl };
-    let look = run_sale(true, admission, missed_call);
-    Lines::default().observe(&look).expect("the unmodified history is valid");
+    let observation = run_sale(true, admission, missed_call);
+    Lines::default().observe(&observation).expect("the unmodified history is valid");
     let lost = Lines::default().observe(&run_sale(false, admission, missed_call)).expect_err("the ticket is lost");
     assert!(lost.contains("lost their queue position"), "{lost}");
 
-    let mut overtaken = look;
+    let mut overtaken = observation;
     let events = overtaken.played.iter_mut().flat_map(|played| {
         let due = played.due.iter_mut();
         due.chain(played.commands.iter_mut().flat_map(|reported| &mut reported.events))

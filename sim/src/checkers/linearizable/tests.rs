@@ -97,10 +97,10 @@ fn free_seat_is_sold_only_by_late_payment() {
     explain(&[take, free, other, sold(Effect::SellLate(HoldId(1)))]).expect_err("a retaken seat must not be sold");
 }
 
-fn check(looks: Vec<Look>) -> Result<(), String> {
+fn check(observations: Vec<Observation>) -> Result<(), String> {
     let mut checker = Linearizable::default();
-    checker.observe(&joined(looks))?;
-    checker.finish(&Look::default())
+    checker.observe(&joined(observations))?;
+    checker.finish(&Observation::default())
 }
 
 #[test]

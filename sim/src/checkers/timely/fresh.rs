@@ -2,7 +2,7 @@
 //! faults, its queue view never moves back.
 
 use super::Health;
-use crate::checkers::Look;
+use crate::checkers::Observation;
 use crate::visits::{Event, Said};
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -44,13 +44,13 @@ impl Fresh {
         }
     }
 
-    pub(super) fn observe(&mut self, look: &Look, health: &Health) -> Result<(), String> {
-        for record in look.played.iter().flat_map(|played| played.events()) {
+    pub(super) fn observe(&mut self, observation: &Observation, health: &Health) -> Result<(), String> {
+        for record in observation.played.iter().flat_map(|played| played.events()) {
             if let Some(showtime) = record.showtime {
-                self.events.entry(showtime).or_default().push((look.at, record.sequence));
+                self.events.entry(showtime).or_default().push((observation.at, record.sequence));
             }
         }
-        for event in &look.visits {
+        for event in &observation.visits {
             let Event::Ended { visit, said, through, at } = event else { continue };
             let (what, showtime, sequence, age_max) = match said {
                 Said::Line(seen) => ("line", seen.showtime, seen.sequence, self.line_age_max),
@@ -88,16 +88,16 @@ mod tests {
     use crate::visits::{LineSeen, Visit};
 
     /// A queue status request to gateway 1, `seconds` into the run. `life` is the gateway's start count.
-    fn seen(showtime: ShowtimeId, seconds: usize, life: u64, sequence: Sequence) -> Look {
+    fn seen(showtime: ShowtimeId, seconds: usize, life: u64, sequence: Sequence) -> Observation {
         let visit = Visit { number: 500 * seconds, through: Some((1, life)), ..blank_visit() };
         let said = Said::Line(LineSeen { showtime, sequence, cursor: 0, joined: 0, entrants: 0 });
-        Look { visits: visit_of(visit, said).into(), ..Look::default() }
+        Observation { visits: visit_of(visit, said).into(), ..Observation::default() }
     }
 
     #[test]
     fn detects_stale_queue_in_healthy_cluster() {
         let mut stage = Stage::without_queue();
-        let made = Look { at: Duration::from_secs(9), ..stage.open() };
+        let made = Observation { at: Duration::from_secs(9), ..stage.open() };
         let see = |seconds, sequence, calm_since: Option<u64>| {
             let health = Health { calm_since: calm_since.map(Duration::from_secs), ..Health::default() };
             let mut checker = Fresh::new(&GatewayConfig::default());

@@ -4,7 +4,7 @@ mod deadlines;
 mod fresh;
 mod refunds;
 
-use super::{Look, Violation};
+use super::{Observation, Violation};
 use crate::clock::EPOCH;
 use crate::options::Options;
 use std::collections::{BTreeMap, BTreeSet};
@@ -44,14 +44,14 @@ impl Timely {
     /// Checks the world after a step. `due` holds each group's next deadline, according to the log replay.
     pub(crate) fn observe(
         &mut self,
-        look: &Look,
+        observation: &Observation,
         health: &Health,
         due: &BTreeMap<GroupId, Timestamp>,
     ) -> Result<(), Violation> {
         let by = |checker| move |what| Violation { checker, what };
-        deadlines::check(look.at, self.election, health, due).map_err(by("deadlines"))?;
-        self.fresh.observe(look, health).map_err(by("fresh"))?;
-        self.refunds.observe(look, health).map_err(by("refunds"))
+        deadlines::check(observation.at, self.election, health, due).map_err(by("deadlines"))?;
+        self.fresh.observe(observation, health).map_err(by("fresh"))?;
+        self.refunds.observe(observation, health).map_err(by("refunds"))
     }
 }
 

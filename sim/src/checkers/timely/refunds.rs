@@ -2,7 +2,7 @@
 //! background.
 
 use super::{Health, time_of};
-use crate::checkers::Look;
+use crate::checkers::Observation;
 use crate::checkers::checker::is_left_to_staff;
 use crate::visits::{Charged, Event};
 use std::collections::BTreeSet;
@@ -32,24 +32,24 @@ impl Refunds {
         self.is_done
     }
 
-    pub(super) fn observe(&mut self, look: &Look, health: &Health) -> Result<(), String> {
-        for event in &look.visits {
+    pub(super) fn observe(&mut self, observation: &Observation, health: &Health) -> Result<(), String> {
+        for event in &observation.visits {
             if let Event::Charged(Charged { order, outcome: PaymentOutcome::Succeeded, .. }) = event {
                 self.charged.insert(*order);
             }
         }
         let is_well = health.is_provider_well && health.calm_since.is_some();
-        self.well_since = is_well.then(|| self.well_since.unwrap_or(look.at));
+        self.well_since = is_well.then(|| self.well_since.unwrap_or(observation.at));
         self.is_done &= is_well;
-        let Some(since) = self.well_since.filter(|_| look.at >= self.next) else { return Ok(()) };
-        (self.next, self.is_done) = (look.at + POLL_INTERVAL, true);
-        for MoneyUnderWay { order, payment, refund } in under_way(look) {
+        let Some(since) = self.well_since.filter(|_| observation.at >= self.next) else { return Ok(()) };
+        (self.next, self.is_done) = (observation.at + POLL_INTERVAL, true);
+        for MoneyUnderWay { order, payment, refund } in under_way(observation) {
             let payment = payment.map(|(id, begun)| (id, time_of(begun) + UNKNOWN_PAYMENT_TIMEOUT, "is still pending"));
             let refund = refund.filter(|_| self.charged.contains(&order.order));
             let refund = refund.map(|due| (due.refund, time_of(due.from), "has not been refunded"));
             for (id, due, what) in payment.into_iter().chain(refund) {
                 self.is_done = false;
-                if look.at > due.max(since) + LATE_MAX {
+                if observation.at > due.max(since) + LATE_MAX {
                     return Err(format!(
                         "{id} of {} {what}, although the cluster has been healthy for {LATE_MAX:?}",
                         order.order
@@ -62,11 +62,14 @@ impl Refunds {
 }
 
 /// The first page of pending payments and refunds from each shard's leader, without the refunds left to staff.
-fn under_way(look: &Look) -> impl Iterator<Item = MoneyUnderWay> {
-    let leads =
-        |node, group| look.nodes.get(node).and_then(|seen| seen.groups.get(group)).is_some_and(|it| it.is_leader);
-    let leaders =
-        look.replicas.iter().filter(move |((node, group), _)| *group != GroupId::DIRECTORY && leads(node, group));
+fn under_way(observation: &Observation) -> impl Iterator<Item = MoneyUnderWay> {
+    let leads = |node, group| {
+        observation.nodes.get(node).and_then(|seen| seen.groups.get(group)).is_some_and(|it| it.is_leader)
+    };
+    let leaders = observation
+        .replicas
+        .iter()
+        .filter(move |((node, group), _)| *group != GroupId::DIRECTORY && leads(node, group));
     leaders.flat_map(|(_, replica)| match replica.ask(&ShardQuery::PaymentsUnderWay { after: None, limit: 100 }) {
         Ok(ShardAnswer::PaymentsUnderWay(mut page)) => {
             for found in page.iter_mut().filter(|found| found.refund.is_some()) {
@@ -83,7 +86,7 @@ fn under_way(look: &Look) -> impl Iterator<Item = MoneyUnderWay> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checkers::NodeLook;
+    use crate::checkers::NodeObservation;
     use crate::checkers::stage::{PRICE, Stage};
     use vestibule_engine::{LEVEL_MAX, PaymentId, RaiseLevel, SeatId, ShardCommand, UserId};
     use vestibule_raft::node::inspect::GroupView;
@@ -99,15 +102,22 @@ mod tests {
         stage.pay(1, 2, PRICE.amount);
         let (committed, applied, voters, quorums, promised, matched) = Default::default();
         let view = GroupView { term: 1, is_leader: true, committed, applied, voters, quorums, promised, matched };
-        let nodes = [(1, NodeLook { groups: [(stage.group(), view)].into(), ..NodeLook::default() })];
+        let nodes = [(1, NodeObservation { groups: [(stage.group(), view)].into(), ..NodeObservation::default() })];
         let (order, outcome) = (OrderId::new(stage.group(), 1), PaymentOutcome::Succeeded);
         let after = |seconds, is_provider_well| {
             let health = Health { calm_since: Some(Duration::ZERO), is_provider_well, ..Health::default() };
             let visits = vec![Event::Charged(Charged { payment: PaymentId(2), order, amount: PRICE, outcome })];
-            let look = Look { visits, nodes: nodes.clone().into(), replicas: stage.replicas(&[1]), ..Look::default() };
+            let observation = Observation {
+                visits,
+                nodes: nodes.clone().into(),
+                replicas: stage.replicas(&[1]),
+                ..Observation::default()
+            };
             let mut checker = Refunds::default();
-            checker.observe(&look, &health)?;
-            checker.observe(&Look { at: Duration::from_secs(seconds), ..look }, &health).map(|()| checker.is_done())
+            checker.observe(&observation, &health)?;
+            checker
+                .observe(&Observation { at: Duration::from_secs(seconds), ..observation }, &health)
+                .map(|()| checker.is_done())
         };
         assert_eq!(after(40, true), Ok(false));
         after(41, true).expect_err("a stalled refund must fail");

@@ -151,7 +151,7 @@ pub(super) struct Targets {
 impl Targets {
     /// Picks entities, usually existing ones: active tickets, active holds and recent orders.
     pub(super) fn pick(dice: &mut SeededRng, model: &Model, command: &str, showtime: ShowtimeId) -> Self {
-        let seats = model.shows.get(&showtime).map_or(16, |show| show.layout.spots.len().max(1) as u64);
+        let seats = model.shows.get(&showtime).map_or(16, |show| show.layout.seat_attributes.len().max(1) as u64);
         let tickets = model.shows.get(&showtime).map_or(&[][..], |show| &show.tickets);
         let mut user = UserId(u128::from(1 + dice.below(tickets.len() as u64 + 3)));
         let mut ticket = TicketNumber(dice.below(tickets.len() as u64 + 2));

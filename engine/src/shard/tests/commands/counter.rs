@@ -3,7 +3,7 @@
 
 use super::corrections::add_open_refund;
 use super::money::{has_order, parse_order};
-use super::passes::parse_spot;
+use super::passes::parse_line_id;
 use super::pricing::{parse_selection, random_selection, random_total};
 use super::transactions::{NO_ORDER, parse_payment_id};
 use super::*;
@@ -286,9 +286,9 @@ fn refund_at_counter() -> Entry {
 
 /// Parses `o1 h2 A1 A2 B1=1`: the order, the hold, the old lines, and the types of the new ones.
 pub(in crate::shard::tests) fn parse_exchange(words: &[&str], customer: UserId) -> Exchange {
-    let spots = words[2..].iter().filter(|word| !word.contains('=')).map(|word| parse_spot(word)).collect();
+    let line_ids = words[2..].iter().filter(|word| !word.contains('=')).map(|word| parse_line_id(word)).collect();
     let (order, hold, types) = (parse_order(words), parse_hold(&words[1..]), parse_selection(words).types);
-    Exchange { order, spots, hold, customer, types }
+    Exchange { order, spots: line_ids, hold, customer, types }
 }
 
 fn exchange(
@@ -306,13 +306,13 @@ fn random_exchange(dice: &mut SeededRng, model: &Model, of: &Targets) -> Exchang
     let showtime = model.holds.get(&hold).map(|it| it.showtime);
     let mut paid: Vec<_> = model.orders.iter().filter(|it| Some(it.showtime) == showtime).collect();
     paid.retain(|it| it.state == OrderState::Completed || dice.one_in(10));
-    let (order, mut spots) = (of.order.0, vec![SpotId(1)]);
+    let (order, mut line_ids) = (of.order.0, vec![LineId(1)]);
     let found = (!paid.is_empty() && !dice.one_in(15)).then(|| dice.pick(&paid));
-    if let Some(live) = found.map(|it| model.live_spots(it)).filter(|it| !it.is_empty()) {
-        spots = (0..dice.pick(&[0, 1, 1, 1, 1, 2, 2, 3, 9])).map(|_| dice.pick(&live)).collect();
+    if let Some(live) = found.map(|it| model.live_line_ids(it)).filter(|it| !it.is_empty()) {
+        line_ids = (0..dice.pick(&[0, 1, 1, 1, 1, 2, 2, 3, 9])).map(|_| dice.pick(&live)).collect();
     }
     let types = random_selection(dice, model, hold).types;
-    Exchange { order: found.map_or(order, |it| it.order), spots, hold, customer, types }
+    Exchange { order: found.map_or(order, |it| it.order), spots: line_ids, hold, customer, types }
 }
 
 fn exchange_seats() -> Entry {

@@ -5,7 +5,7 @@ use crate::identity_store::tests::{account_id, registration};
 
 pub(super) fn entries() -> Vec<Entry> {
     let qualify =
-        PeopleCommand::Qualify { showtime: SHOWTIME, user: USER, credentials: Credentials::default(), joins: false };
+        IdentityCommand::Qualify { showtime: SHOWTIME, user: USER, credentials: Credentials::default(), joins: false };
     vec![Entry {
         verb: "people",
         read: parse_identity_command,
@@ -13,7 +13,7 @@ pub(super) fn entries() -> Vec<Entry> {
         valid_cases: vec![(identity_command(qualify), no_setup)],
         refusal_cases: |_| {
             let elsewhere =
-                row!(People, "NoSuchShowtime", |args| if let PeopleCommand::Qualify { showtime, .. } = &mut **args {
+                row!(People, "NoSuchShowtime", |args| if let IdentityCommand::Qualify { showtime, .. } = &mut **args {
                     *showtime = unknown_showtime();
                 });
             vec![elsewhere, row!(People, "Denied", "5s org people gate invited", |_ask| {})]
@@ -31,22 +31,22 @@ pub(in crate::shard::tests) fn random(dice: &mut SeededRng, model: &Model) -> Sh
     random_identity_command(dice, model, &of)
 }
 
-fn identity_command(command: PeopleCommand) -> ShardCommand {
+fn identity_command(command: IdentityCommand) -> ShardCommand {
     ShardCommand::People(Box::new(command))
 }
 
 fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> ShardCommand {
-    let gate = |admits| PeopleCommand::SetGate(showtime, Gate { admits, needs_work: words.contains(&"work") });
+    let gate = |admits| IdentityCommand::SetGate(showtime, Gate { admits, needs_work: words.contains(&"work") });
     let forget =
-        |what| PeopleCommand::Forget(showtime, what, value_of(words, "from").map_or(0, |it| it.parse().unwrap()));
+        |what| IdentityCommand::Forget(showtime, what, value_of(words, "from").map_or(0, |it| it.parse().unwrap()));
     identity_command(match *words {
-        ["register"] => PeopleCommand::Register(registration(1, &format!("{who}@example.org"))),
+        ["register"] => IdentityCommand::Register(registration(1, &format!("{who}@example.org"))),
         ["gate", "invited", ..] => gate(SaleAudience::Invited),
         ["gate", "confirmed", ..] => gate(SaleAudience::Confirmed),
         ["gate", ..] => gate(SaleAudience::Anybody),
-        ["codes", ..] => PeopleCommand::AddCodes(showtime, words[1..].iter().map(|it| it.parse().unwrap()).collect()),
+        ["codes", ..] => IdentityCommand::AddCodes(showtime, words[1..].iter().map(|it| it.parse().unwrap()).collect()),
         ["withdraw", ..] => {
-            PeopleCommand::WithdrawCodes(showtime, words[1..].iter().map(|it| it.parse().unwrap()).collect())
+            IdentityCommand::WithdrawCodes(showtime, words[1..].iter().map(|it| it.parse().unwrap()).collect())
         }
         ["qualify", ..] => {
             let credentials = Credentials {
@@ -55,13 +55,13 @@ fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> 
                 has_worked: words.contains(&"worked"),
                 ..Credentials::default()
             };
-            PeopleCommand::Qualify { showtime, user, credentials, joins: !words.contains(&"only") }
+            IdentityCommand::Qualify { showtime, user, credentials, joins: !words.contains(&"only") }
         }
-        ["adopt", former] => PeopleCommand::Adopt { former: user_id(former), heir: user, showtimes: vec![showtime] },
+        ["adopt", former] => IdentityCommand::Adopt { former: user_id(former), heir: user, showtimes: vec![showtime] },
         ["erase", email, ..] => {
             let organisation = OrganisationId(value_of(words, "org").map_or(1, |it| it.parse().unwrap()));
             let until = Timestamp(value_of(words, "until").map_or(u64::MAX, parse_time));
-            PeopleCommand::Erase(organisation, ExactAddress::of(email), until)
+            IdentityCommand::Erase(organisation, ExactAddress::of(email), until)
         }
         ["forget", "unpaid", ..] => forget(ErasureLevel::Unpaid),
         ["forget", "all", ..] => forget(ErasureLevel::All),
@@ -79,9 +79,9 @@ fn random_identity_command(
     let (email, number) = (dice.pick(&["a@b.example", "A+x@b.example", "b@c.example"]), u128::from(dice.below(4)));
     let key = AddressKey::of_mail(email);
     identity_command(match dice.below(32) {
-        0 => PeopleCommand::Register(registration(number, email)),
-        1 => PeopleCommand::Address(key, dice.pick(&[AddressStep::Try, AddressStep::Mail(Purpose::Reset)])),
-        2 => PeopleCommand::Change(account_id(number), dice.pick(&[AccountChange::SignOut(1), AccountChange::Close])),
+        0 => IdentityCommand::Register(registration(number, email)),
+        1 => IdentityCommand::Address(key, dice.pick(&[AddressStep::Try, AddressStep::Mail(Purpose::Reset)])),
+        2 => IdentityCommand::Change(account_id(number), dice.pick(&[AccountChange::SignOut(1), AccountChange::Close])),
         3..5 => {
             let (provider, open) =
                 (SaleAudience::Provider(dice.pick(&["", "uni", "uni"]).into()), SaleAudience::Anybody);
@@ -94,10 +94,10 @@ fn random_identity_command(
                 open.clone(),
                 open,
             ];
-            PeopleCommand::SetGate(showtime, Gate { admits: dice.pick(&all), needs_work: dice.one_in(8) })
+            IdentityCommand::SetGate(showtime, Gate { admits: dice.pick(&all), needs_work: dice.one_in(8) })
         }
-        5..7 => PeopleCommand::AddCodes(showtime, (0..dice.pick(&[1, 3, 3, 300])).collect()),
-        7 => PeopleCommand::WithdrawCodes(showtime, vec![number, number, 200]),
+        5..7 => IdentityCommand::AddCodes(showtime, (0..dice.pick(&[1, 3, 3, 300])).collect()),
+        7 => IdentityCommand::WithdrawCodes(showtime, vec![number, number, 200]),
         8..20 => {
             let credentials = Credentials {
                 address: (!dice.one_in(6)).then_some(key),
@@ -106,22 +106,22 @@ fn random_identity_command(
                 code: (!dice.one_in(6)).then_some(number),
                 has_worked: !dice.one_in(4),
             };
-            PeopleCommand::Qualify { showtime, user: dice.pick(&[user, other]), credentials, joins: dice.one_in(2) }
+            IdentityCommand::Qualify { showtime, user: dice.pick(&[user, other]), credentials, joins: dice.one_in(2) }
         }
         20..22 => {
             let tickets = vec![TicketRef::Order(OrderId::new(GROUP, 1)); dice.pick(&[0, 1, 1, 1, 51])];
             let closed = AccountNotice::Closed(email.into(), LanguageCode::USUAL, tickets.clone());
-            PeopleCommand::Notify(key, dice.pick(&[AccountNotice::TicketLinks(LanguageCode::USUAL, tickets), closed]))
+            IdentityCommand::Notify(key, dice.pick(&[AccountNotice::TicketLinks(LanguageCode::USUAL, tickets), closed]))
         }
         22..26 => {
-            PeopleCommand::Adopt { former: user, heir: other, showtimes: vec![showtime; dice.pick(&[0, 1, 1, 2])] }
+            IdentityCommand::Adopt { former: user, heir: other, showtimes: vec![showtime; dice.pick(&[0, 1, 1, 2])] }
         }
         26..29 => {
-            PeopleCommand::Erase(organisation, ExactAddress::of(email), Timestamp(model.now.0 / (1 + dice.below(2))))
+            IdentityCommand::Erase(organisation, ExactAddress::of(email), Timestamp(model.now.0 / (1 + dice.below(2))))
         }
         _ => {
             let what = dice.pick(&[ErasureLevel::Entries, ErasureLevel::Unpaid, ErasureLevel::All]);
-            PeopleCommand::Forget(showtime, what, dice.pick(&[0, 0, 0, 1, u64::MAX]))
+            IdentityCommand::Forget(showtime, what, dice.pick(&[0, 0, 0, 1, u64::MAX]))
         }
     })
 }

@@ -83,7 +83,8 @@ fn put_contact() -> Entry {
     Entry {
         verb: "contact",
         read: |Line { words, showtime, user, .. }| {
-            let [email, phone, push] = ["email", "phone", "push"].map(|way| value_of(words, way).map(str::to_owned));
+            let [email, phone, push] =
+                ["email", "phone", "push"].map(|medium| value_of(words, medium).map(str::to_owned));
             put_contact_command(
                 showtime,
                 user,

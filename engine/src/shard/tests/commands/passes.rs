@@ -6,7 +6,7 @@ use super::queue::sell_out;
 use super::transactions::NO_ORDER;
 use super::*;
 
-const SPOT: SpotId = SpotId::seat(SeatId(2));
+const LINE_ID: LineId = LineId::seat(SeatId(2));
 const TERMS: ReturnTerms = ReturnTerms { until: Timestamp(1 << 40), only_with_waitlist: false };
 
 pub(super) fn entries() -> Vec<Entry> {
@@ -23,10 +23,10 @@ pub(super) fn entries() -> Vec<Entry> {
     ]
 }
 
-pub(super) fn parse_spot(word: &str) -> SpotId {
+pub(super) fn parse_line_id(word: &str) -> LineId {
     match word.strip_prefix("floor") {
-        Some(index) => SpotId::standing(AreaId(0), index.parse().unwrap()),
-        None => SpotId::seat(seat_id(word)),
+        Some(index) => LineId::standing(AreaId(0), index.parse().unwrap()),
+        None => LineId::seat(seat_id(word)),
     }
 }
 
@@ -61,8 +61,8 @@ fn some_line(dice: &mut SeededRng, model: &Model, of: &Targets) -> ((OrderId, Us
     ((order.order, order.user), order.showtime, line)
 }
 
-fn some_spots(dice: &mut SeededRng, line: Option<OrderLine>) -> Vec<SpotId> {
-    let others = [SpotId(1), SpotId::standing(AreaId(0), 0), SpotId::standing(AreaId(0), 1)];
+fn some_line_ids(dice: &mut SeededRng, line: Option<OrderLine>) -> Vec<LineId> {
+    let others = [LineId(1), LineId::standing(AreaId(0), 0), LineId::standing(AreaId(0), 1)];
     line.map(|it| it.spot).into_iter().chain(dice.one_in(6).then(|| dice.pick(&others))).collect()
 }
 
@@ -173,7 +173,7 @@ fn scans(showtime: ShowtimeId, door: &str, scans: Vec<Scan>) -> ShardCommand {
 
 fn record_scans() -> Entry {
     let scan =
-        |action, offline_at| Scan { order: ORDER, spot: SPOT, generation: Some(1), action, nonce: 7, offline_at };
+        |action, offline_at| Scan { order: ORDER, spot: LINE_ID, generation: Some(1), action, nonce: 7, offline_at };
     let all = [ScanAction::In, ScanAction::Out, ScanAction::Undo(Some(7))].map(|it| scan(it, Some(Timestamp(3))));
     Entry {
         verb: "scan",
@@ -186,7 +186,7 @@ fn record_scans() -> Entry {
             };
             let scan = Scan {
                 order: parse_order(words),
-                spot: parse_spot(words[1]),
+                spot: parse_line_id(words[1]),
                 generation: value_of(words, "gen").map_or(Some(1), |it| it.parse().ok()),
                 action,
                 nonce: words[2][1..].parse().unwrap(),
@@ -208,13 +208,13 @@ fn record_scans() -> Entry {
         may_have_effect: has_passes,
         generate: |dice, model, of| {
             let ((order, _), showtime, line) = some_line(dice, model, of);
-            let (spot, generation) = line.map_or((SpotId(1), 1), |it| (it.spot, it.generation));
+            let (line_id, generation) = line.map_or((LineId(1), 1), |it| (it.spot, it.generation));
             let (showtime, count) = (if dice.one_in(10) { of.showtime } else { showtime }, dice.below(4));
             let scan = |_| {
                 let (undo, enter) = (ScanAction::Undo(dice.one_in(2).then(|| dice.below(6))), ScanAction::In);
                 Scan {
                     order,
-                    spot,
+                    spot: line_id,
                     generation: dice.pick(&[Some(generation), Some(generation), None, Some(1), Some(2)]),
                     action: dice.pick(&[enter, enter, ScanAction::Out, undo]),
                     nonce: dice.below(6),
@@ -227,16 +227,22 @@ fn record_scans() -> Entry {
     }
 }
 
-fn give(order: OrderId, spot: SpotId, from: PassHolder, email: &str) -> ShardCommand {
-    ShardCommand::TransferPass(TransferPass { order, spot, from, email: email.into(), language: LanguageCode::USUAL })
+fn give(order: OrderId, line_id: LineId, from: PassHolder, email: &str) -> ShardCommand {
+    ShardCommand::TransferPass(TransferPass {
+        order,
+        spot: line_id,
+        from,
+        email: email.into(),
+        language: LanguageCode::USUAL,
+    })
 }
 
 fn transfer_pass() -> Entry {
     Entry {
         verb: "give",
-        read: |Line { words, .. }| give(parse_order(words), parse_spot(words[1]), parse_holder(words), words[2]),
-        samples: vec![(9_943, give(ORDER, SPOT, PassHolder::Recipient(3), "a@b.example"))],
-        valid_cases: vec![(give(ORDER, SPOT, PassHolder::Buyer, "a@b.example"), pay)],
+        read: |Line { words, .. }| give(parse_order(words), parse_line_id(words[1]), parse_holder(words), words[2]),
+        samples: vec![(9_943, give(ORDER, LINE_ID, PassHolder::Recipient(3), "a@b.example"))],
+        valid_cases: vec![(give(ORDER, LINE_ID, PassHolder::Buyer, "a@b.example"), pay)],
         refusal_cases: |_| {
             vec![
                 row!(TransferPass, "OutOfBounds", |args| args.email = "nobody".into()),
@@ -248,8 +254,8 @@ fn transfer_pass() -> Entry {
         may_have_effect: has_passes,
         generate: |dice, model, of| {
             let ((order, _), _, line) = some_line(dice, model, of);
-            let (spot, holder) = line.map_or((SpotId(1), PassHolder::Buyer), |it| (it.spot, it.holder));
-            give(order, spot, if dice.one_in(6) { PassHolder::Buyer } else { holder }, some_address(dice))
+            let (line_id, holder) = line.map_or((LineId(1), PassHolder::Buyer), |it| (it.spot, it.holder));
+            give(order, line_id, if dice.one_in(6) { PassHolder::Buyer } else { holder }, some_address(dice))
         },
     }
 }
@@ -326,20 +332,20 @@ fn set_return_terms() -> Entry {
     }
 }
 
-fn give_back((order, user): (OrderId, UserId), spots: Vec<SpotId>) -> ShardCommand {
-    ShardCommand::ReturnPasses(ReturnPasses { order, user, spots })
+fn give_back((order, user): (OrderId, UserId), line_ids: Vec<LineId>) -> ShardCommand {
+    ShardCommand::ReturnPasses(ReturnPasses { order, user, spots: line_ids })
 }
 
-fn parse_spots(words: &[&str]) -> Vec<SpotId> {
-    words[1..].iter().map(|word| parse_spot(word)).collect()
+fn parse_line_ids(words: &[&str]) -> Vec<LineId> {
+    words[1..].iter().map(|word| parse_line_id(word)).collect()
 }
 
 fn return_passes() -> Entry {
     Entry {
         verb: "giveback",
-        read: |Line { words, user, .. }| give_back((parse_order(words), user), parse_spots(words)),
-        samples: vec![(9_947, give_back((ORDER, USER), vec![SPOT, SpotId::standing(AreaId(1), 2)]))],
-        valid_cases: vec![(give_back((ORDER, user_id("eve")), vec![SPOT]), pay)],
+        read: |Line { words, user, .. }| give_back((parse_order(words), user), parse_line_ids(words)),
+        samples: vec![(9_947, give_back((ORDER, USER), vec![LINE_ID, LineId::standing(AreaId(1), 2)]))],
+        valid_cases: vec![(give_back((ORDER, user_id("eve")), vec![LINE_ID]), pay)],
         refusal_cases: |_| {
             vec![
                 row!(ReturnPasses, "OutOfBounds", |args| args.spots.clear()),
@@ -351,34 +357,34 @@ fn return_passes() -> Entry {
         may_have_effect: |model, show| has_passes(model, show) && !model.passes.return_terms.is_empty(),
         generate: |dice, model, of| {
             let (order, _, line) = some_line(dice, model, of);
-            give_back(order, some_spots(dice, line))
+            give_back(order, some_line_ids(dice, line))
         },
     }
 }
 
-fn refund(order: OrderId, spots: Vec<SpotId>) -> ShardCommand {
-    ShardCommand::RefundPasses(RefundPasses { order, spots, reason: text() })
+fn refund(order: OrderId, line_ids: Vec<LineId>) -> ShardCommand {
+    ShardCommand::RefundPasses(RefundPasses { order, spots: line_ids, reason: text() })
 }
 
 fn refund_passes() -> Entry {
     Entry {
         verb: "void",
-        read: |Line { words, .. }| refund(parse_order(words), parse_spots(words)),
-        samples: vec![(9_948, refund(ORDER, vec![SPOT]))],
-        valid_cases: vec![(refund(ORDER, vec![SPOT]), pay)],
+        read: |Line { words, .. }| refund(parse_order(words), parse_line_ids(words)),
+        samples: vec![(9_948, refund(ORDER, vec![LINE_ID]))],
+        valid_cases: vec![(refund(ORDER, vec![LINE_ID]), pay)],
         refusal_cases: |_| {
             vec![
                 row!(RefundPasses, "OutOfBounds", |args| args.reason = text_of_len(201)),
                 row!(RefundPasses, "NoSuchOrder", |args| args.order = NO_ORDER),
                 row!(RefundPasses, "WrongOrderState", "5s org refund o1", |_ask| {}),
-                row!(RefundPasses, "Pass", |args| args.spots.push(SpotId(0))),
+                row!(RefundPasses, "Pass", |args| args.spots.push(LineId(0))),
             ]
         },
         weight: 10,
         may_have_effect: has_passes,
         generate: |dice, model, of| {
             let ((order, _), _, line) = some_line(dice, model, of);
-            refund(order, some_spots(dice, line))
+            refund(order, some_line_ids(dice, line))
         },
     }
 }

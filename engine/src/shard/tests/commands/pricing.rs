@@ -1,7 +1,7 @@
 //! The commands about ticket types, promo codes and tax. They have weight 0, because `random/box_office.rs` runs them.
 
 use super::money::{order_up_to_limit, parse_order};
-use super::passes::parse_spot;
+use super::passes::parse_line_id;
 use super::*;
 
 pub(super) fn entries() -> Vec<Entry> {
@@ -33,7 +33,7 @@ pub(in crate::shard::tests) fn parse_selection(words: &[&str]) -> TicketSelectio
     let pairs = words.iter().filter_map(|word| word.split_once('='));
     let types = pairs.filter(|it| it.0.ends_with(|last: char| last.is_ascii_digit()));
     TicketSelection {
-        types: types.map(|(spot, number)| (parse_spot(spot), TicketTypeId(number.parse().unwrap()))).collect(),
+        types: types.map(|(line_id, number)| (parse_line_id(line_id), TicketTypeId(number.parse().unwrap()))).collect(),
         promo_code: value_of(words, "code").map(str::to_owned),
     }
 }
@@ -135,11 +135,13 @@ fn put_promo_code() -> Entry {
 
 /// Types for some of a hold's places, and sometimes a promo code.
 pub(super) fn random_selection(dice: &mut SeededRng, model: &Model, hold: HoldId) -> TicketSelection {
-    let mut spots = model.holds.get(&hold).map_or(Vec::new(), |hold| hold.places.spots());
-    spots.extend(dice.one_in(12).then_some(SpotId(1)));
-    spots.retain(|_| dice.one_in(2));
-    let types =
-        spots.into_iter().map(|spot| (spot, TicketTypeId(dice.pick(&[0, 1, 1, 1, 1, 1, 1, 2, 3, 4])))).collect();
+    let mut line_ids = model.holds.get(&hold).map_or(Vec::new(), |hold| hold.places.line_ids());
+    line_ids.extend(dice.one_in(12).then_some(LineId(1)));
+    line_ids.retain(|_| dice.one_in(2));
+    let types = line_ids
+        .into_iter()
+        .map(|line_id| (line_id, TicketTypeId(dice.pick(&[0, 1, 1, 1, 1, 1, 1, 2, 3, 4]))))
+        .collect();
     let code = if dice.one_in(15) { dice.pick(&["", "THREE"]) } else { dice.pick(&["ONE", " t wo"]) };
     TicketSelection { types, promo_code: dice.one_in(2).then(|| code.into()) }
 }

@@ -14,7 +14,7 @@ pub(super) fn entries() -> Vec<Entry> {
         note_transaction(),
         swap_memo(),
         note_withdrawal(),
-        take_look(),
+        acquire_poll_lease(),
         offer_transfer(),
         await_transfer(),
         record_transfer(),
@@ -60,8 +60,8 @@ fn fill_transactions(world: &mut World) {
     }
 }
 
-fn open_payment_command(order: OrderId, user: UserId, payment: u64, way: &str) -> ShardCommand {
-    ShardCommand::OpenPayment(OpenPayment { order, user, payment: PaymentId(payment), way: way.into() })
+fn open_payment_command(order: OrderId, user: UserId, payment: u64, payment_method: &str) -> ShardCommand {
+    ShardCommand::OpenPayment(OpenPayment { order, user, payment: PaymentId(payment), way: payment_method.into() })
 }
 
 fn open_payment() -> Entry {
@@ -153,19 +153,27 @@ fn open_refund() -> Entry {
 fn note_transaction() -> Entry {
     let noted =
         |id| NoteTransaction { order: ORDER, id: PaymentId(id), reference: "cs_1".into(), ..Default::default() };
-    let (charge, url, state, look_at) =
+    let (charge, url, state, poll_at) =
         ("pi_1".into(), "https://pay.example/1".into(), Some(Pending), Some(Timestamp(9)));
     Entry {
         verb: "note",
         read: |Line { words, .. }| {
             let [reference, charge, url] = ["as", "charge", "url"].map(|name| option(words, name).to_owned());
-            let look_at = Some(option(words, "look")).filter(|at| !at.is_empty()).map(|at| Timestamp(parse_time(at)));
+            let poll_at = Some(option(words, "look")).filter(|at| !at.is_empty()).map(|at| Timestamp(parse_time(at)));
             let (order, id, state) = (parse_order(words), parse_payment_id(words[1]), parse_state(words));
-            ShardCommand::NoteTransaction(NoteTransaction { order, id, reference, charge, url, state, look_at })
+            ShardCommand::NoteTransaction(NoteTransaction {
+                order,
+                id,
+                reference,
+                charge,
+                url,
+                state,
+                look_at: poll_at,
+            })
         },
         samples: vec![(
             8_120,
-            ShardCommand::NoteTransaction(NoteTransaction { charge, url, state, look_at, ..noted(11) }),
+            ShardCommand::NoteTransaction(NoteTransaction { charge, url, state, look_at: poll_at, ..noted(11) }),
         )],
         valid_cases: vec![(ShardCommand::NoteTransaction(noted(1)), |world| script(world, "5s eve send o1 p1"))],
         refusal_cases: |_| {
@@ -181,8 +189,16 @@ fn note_transaction() -> Entry {
             let (order, id) = some_transaction(dice, model, of);
             let [reference, charge, url] = [(); 3].map(|()| dice.pick(&["", "a", "a", "a", "b"]).to_owned());
             let state = dice.pick(&[None, None, Some(Open), Some(Pending), Some(Pending), Some(Ended), Some(Done)]);
-            let look_at = dice.one_in(2).then(|| model.now + Millis(dice.below(2_000)));
-            ShardCommand::NoteTransaction(NoteTransaction { order, id, reference, charge, url, state, look_at })
+            let poll_at = dice.one_in(2).then(|| model.now + Millis(dice.below(2_000)));
+            ShardCommand::NoteTransaction(NoteTransaction {
+                order,
+                id,
+                reference,
+                charge,
+                url,
+                state,
+                look_at: poll_at,
+            })
         },
     }
 }
@@ -258,10 +274,10 @@ fn note_withdrawal() -> Entry {
 }
 
 fn poll_command((order, id): (OrderId, PaymentId), until: u64) -> ShardCommand {
-    ShardCommand::TakeLook(TakeLook { order, id, until: Timestamp(until) })
+    ShardCommand::TakeLook(AcquirePollLease { order, id, until: Timestamp(until) })
 }
 
-fn take_look() -> Entry {
+fn acquire_poll_lease() -> Entry {
     Entry {
         verb: "look",
         read: |Line { words, .. }| poll_command((parse_order(words), parse_payment_id(words[1])), parse_time(words[2])),
@@ -394,8 +410,8 @@ fn record_transfer() -> Entry {
 }
 
 fn manual_refund_command(order: OrderId, refund: u64, amount: Money) -> ShardCommand {
-    let (refund, way, at) = (PaymentId(refund), "cash".into(), Timestamp(4_000));
-    ShardCommand::RecordOwnRefund(RecordOwnRefund { order, refund, amount, way, at, memo: text() })
+    let (refund, payment_method, at) = (PaymentId(refund), "cash".into(), Timestamp(4_000));
+    ShardCommand::RecordOwnRefund(RecordOwnRefund { order, refund, amount, way: payment_method, at, memo: text() })
 }
 
 fn record_own_refund() -> Entry {

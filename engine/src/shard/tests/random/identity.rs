@@ -24,24 +24,25 @@ impl MachineAndModel {
             Ok(_) => name,
             Err(_) => String::new(),
         });
-        let mut queries = vec![PeopleQuery::Unforgotten(Vec::new()), PeopleQuery::Unforgotten(vec![OrganisationId(1)])];
+        let mut queries =
+            vec![IdentityQuery::Unforgotten(Vec::new()), IdentityQuery::Unforgotten(vec![OrganisationId(1)])];
         for email in ["a@b.example", "a+x@b.example", "b@c.example", ERASED_ADDRESS] {
             queries.extend([
-                PeopleQuery::Orders(ExactAddress::of(email)),
-                PeopleQuery::Address(AddressKey::of_mail(email)),
+                IdentityQuery::Orders(ExactAddress::of(email)),
+                IdentityQuery::Address(AddressKey::of_mail(email)),
             ]);
         }
         let showtimes = [1, 2, 9].map(|number| ShowtimeId::new(GROUP, number));
-        queries.extend(showtimes.map(PeopleQuery::Gate));
-        queries.extend(showtimes.map(|id| PeopleQuery::UnusedCodes(id, 1, 3)));
+        queries.extend(showtimes.map(IdentityQuery::Gate));
+        queries.extend(showtimes.map(|id| IdentityQuery::UnusedCodes(id, 1, 3)));
         for number in 1..=6 {
             let user = UserId(number.into());
-            queries.extend([PeopleQuery::Traces(user), PeopleQuery::Account(account_id(user.0 - 1))]);
+            queries.extend([IdentityQuery::Traces(user), IdentityQuery::Account(account_id(user.0 - 1))]);
             let ticket = ResourceId::Ticket(TicketId { showtime: showtimes[0], number: TicketNumber(number) });
             let things =
                 [ticket, ResourceId::Hold(HoldId::new(GROUP, number)), ResourceId::Order(OrderId::new(GROUP, number))];
             queries.extend(
-                showtimes.map(ResourceId::Showtime).into_iter().chain(things).map(|it| PeopleQuery::Acting(user, it)),
+                showtimes.map(ResourceId::Showtime).into_iter().chain(things).map(|it| IdentityQuery::Acting(user, it)),
             );
         }
         queries.into_iter().try_for_each(|query| {

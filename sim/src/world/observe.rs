@@ -2,7 +2,7 @@
 
 use super::World;
 use crate::checkers::replica::Running;
-use crate::checkers::{AppliedEntry, Look, NodeLook, StateDigest};
+use crate::checkers::{AppliedEntry, NodeObservation, Observation, StateDigest};
 use crate::host::Standing;
 use crate::player::is_examined;
 use crate::trace::hexadecimal;
@@ -18,8 +18,8 @@ use vestibule_raft::wal::LogPosition;
 const COMPARE_EVERY: Duration = Duration::from_millis(23);
 
 impl World {
-    pub(super) fn observe_nodes(&mut self) -> Look {
-        let mut look = Look { at: self.plant.elapsed(), ..Look::default() };
+    pub(super) fn observe_nodes(&mut self) -> Observation {
+        let mut observation = Observation { at: self.plant.elapsed(), ..Observation::default() };
         for (&id, machine) in &self.plant.machines {
             // Skip a node that lost its data. It is a new node and must not be compared with the previous one of the
             // same id.
@@ -34,28 +34,28 @@ impl World {
             if *seen_life != life {
                 (*seen_life, *seen) = (life, BTreeMap::new());
             }
-            let mut now = NodeLook { life, forgot: machine.forgot.get(), ..NodeLook::default() };
+            let mut now = NodeObservation { life, forgot: machine.forgot.get(), ..NodeObservation::default() };
             for group in node.hosted() {
                 let Some(view) = node.view(group) else { continue };
                 let applied = view.applied.map_or(0, |applied| applied.index + 1);
                 let from = seen.insert(group, applied).unwrap_or(0);
                 if let Some(last) = view.applied.filter(|_| applied > from) {
-                    self.log_read_error =
-                        read_applied_entries(&node, id, group, from, last, &mut look).or(self.log_read_error.take());
+                    self.log_read_error = read_applied_entries(&node, id, group, from, last, &mut observation)
+                        .or(self.log_read_error.take());
                 }
                 now.groups.insert(group, view);
-                look.replicas.extend(Running::of(&node, group).map(|replica| ((id, group), replica)));
+                observation.replicas.extend(Running::of(&node, group).map(|replica| ((id, group), replica)));
             }
             now.last.extend(seen.keys().filter_map(|group| Some((*group, node.log(*group).last()?))));
-            look.nodes.insert(id, now);
+            observation.nodes.insert(id, now);
         }
-        look.happenings = self.shop.history.since(self.happenings);
-        self.happenings += look.happenings.len();
-        look.sent = self.shop.take_sent();
-        look.arrivals = self.relays.take_arrivals();
-        look.visits = self.shop.web.visits.since(self.visits);
-        self.visits += look.visits.len();
-        look
+        observation.happenings = self.shop.history.since(self.happenings);
+        self.happenings += observation.happenings.len();
+        observation.sent = self.shop.take_sent();
+        observation.arrivals = self.relays.take_arrivals();
+        observation.visits = self.shop.web.visits.since(self.visits);
+        self.visits += observation.visits.len();
+        observation
     }
 
     /// Whether the cluster has converged. If it has, records the groups' states. Convergence requires that:
@@ -122,7 +122,7 @@ fn read_applied_entries(
     group: GroupId,
     from: u64,
     last: LogPosition,
-    look: &mut Look,
+    observation: &mut Observation,
 ) -> Option<String> {
     // After a snapshot is installed and before the log is purged, the log still has entries that the snapshot replaced.
     let to = if node.log(group).position(last.index) == Some(last) { last.index + 1 } else { from };
@@ -131,9 +131,14 @@ fn read_applied_entries(
         Ok(entries) => entries,
         Err(error) => return Some(format!("node {id} cannot read its log of {group}: {error}")),
     };
-    look.applied.extend(entries.into_iter().map(|(position, body)| AppliedEntry { node: id, group, position, body }));
+    observation.applied.extend(entries.into_iter().map(|(position, body)| AppliedEntry {
+        node: id,
+        group,
+        position,
+        body,
+    }));
     if let Some(state) = node.state(group).filter(|_| is_examined(last.index)) {
-        look.digests.push(StateDigest { node: id, group, applied: last, digest: state.digest().1 });
+        observation.digests.push(StateDigest { node: id, group, applied: last, digest: state.digest().1 });
     }
     None
 }

@@ -28,7 +28,7 @@ pub struct StateDigest {
 
 /// The current state of a running node.
 #[derive(Debug, Clone, Default)]
-pub struct NodeLook {
+pub struct NodeObservation {
     /// How many times the node has been started.
     pub life: u64,
     /// How many times the node has detected and recovered from the loss of its last log frame.
@@ -41,11 +41,11 @@ pub struct NodeLook {
 
 /// The world after a step of the simulation.
 #[derive(Debug, Clone, Default)]
-pub struct Look {
+pub struct Observation {
     /// Simulated time.
     pub at: Duration,
     /// The running nodes.
-    pub nodes: BTreeMap<NodeId, NodeLook>,
+    pub nodes: BTreeMap<NodeId, NodeObservation>,
     /// The entries applied in this step, in order per node.
     pub applied: Vec<AppliedEntry>,
     /// Digests of the resulting states.
