@@ -153,3 +153,33 @@ pub fn decode_membership(bytes: &[u8]) -> io::Result<Membership> {
     codec::decode(bytes)
         .map_err(|error| io::Error::new(io::ErrorKind::InvalidData, format!("invalid membership: {error}")))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::{BTreeMap, BTreeSet};
+
+    /// Logs, checkpoints and peers use openraft's own encoding of a membership, which an update must not change.
+    #[test]
+    fn membership_bytes_are_stable() {
+        let membership = |configs: &[&[NodeId]], nodes: &[(NodeId, &str)]| {
+            let configs = configs.iter().map(|voters| BTreeSet::from_iter(voters.iter().copied())).collect();
+            let nodes: BTreeMap<_, _> = nodes.iter().map(|&(id, address)| (id, BasicNode::new(address))).collect();
+            Membership::new(configs, nodes).expect("every voter is a node")
+        };
+        let cases: [(Membership, &[u8]); 3] = [
+            // The checkpoint of a replica that has applied nothing.
+            (Membership::default(), b"\x00\x00"),
+            (membership(&[&[1]], &[(1, "a:1")]), b"\x01\x01\x01\x01\x01\x03a:1"),
+            // A joint configuration with a learner.
+            (
+                membership(&[&[1, 2], &[2, 300]], &[(1, "a"), (2, "b"), (7, ""), (300, "c")]),
+                b"\x02\x02\x01\x02\x02\x02\xfb\x2c\x01\x04\x01\x01a\x02\x01b\x07\x00\xfb\x2c\x01\x01c",
+            ),
+        ];
+        for (membership, bytes) in cases {
+            assert_eq!(encode_membership(&membership), bytes);
+            assert_eq!(decode_membership(bytes).expect("stored memberships decode"), membership);
+        }
+    }
+}
