@@ -236,6 +236,8 @@ impl NodeConfig {
             heartbeat_interval: millis(self.timing.heartbeat),
             election_timeout_min: millis(self.timing.election_min),
             election_timeout_max: millis(self.timing.election_max),
+            // Each replica enables its elections once it may campaign.
+            enable_elect: false,
             enable_pre_vote: Some(true),
             enable_leader_restore: Some(false),
             // A follower may have truncated a torn log tail (decision 2). Without this setting its leader would stop,

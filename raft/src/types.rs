@@ -180,6 +180,10 @@ mod tests {
         for (membership, bytes) in cases {
             assert_eq!(encode_membership(&membership), bytes);
             assert_eq!(decode_membership(bytes).expect("stored memberships decode"), membership);
+            // A snapshot's header has the position of the entry before the membership.
+            let position = to_log_id(LogPosition { term: 4, node: 5, index: 6 });
+            let in_header = codec::encode(&StoredMembership::new(Some(position), membership));
+            assert_eq!(in_header, [b"\x01\x04\x05\x06", bytes].concat());
         }
     }
 }

@@ -30,7 +30,7 @@ use openraft::raft::AppendEntriesRequest;
 use openraft::{Instant as _, Raft, ReadPolicy, ServerState};
 use proposer::{BusyGroups, ProposerContext, run_proposer, run_ticker};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 use std::time::Duration;
 use tokio::sync::{oneshot, watch};
@@ -69,12 +69,19 @@ pub(crate) struct Group {
     pub(crate) log: WalGroup,
     proposals: Arc<ProposalQueue<Proposal>>,
     pub(crate) quiescence: Quiescence,
-    is_timer_running: AtomicBool,
+    timers: Mutex<TimerConditions>,
     leader_contact: LeaderContact,
     caught_up: Mutex<CatchUpTracker>,
     /// How many attempts of this node to form the group have started and were not refused.
     formation_attempts: AtomicUsize,
     removed: (watch::Sender<bool>, Stop),
+}
+
+/// The conditions that decide whether openraft's heartbeat timer and election timer run.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct TimerConditions {
+    is_quiescent: bool,
+    may_campaign: bool,
 }
 
 /// The groups with a replica on this node.
@@ -132,7 +139,7 @@ impl Group {
             log,
             proposals,
             quiescence,
-            is_timer_running: AtomicBool::new(true),
+            timers: Mutex::default(),
             leader_contact: received,
             caught_up,
             formation_attempts: forming,
@@ -342,13 +349,31 @@ impl Group {
         self.quiescence.may_stop_timer(now, &self.raft_state(), || self.election_rank())
     }
 
-    /// Stops the group's own timer while the group is quiescent, and starts it again after that.
+    /// Stops the group's own timers while the group is quiescent, and starts them again after that.
     pub(crate) fn update_timer(&self, now: Instant) {
-        let runs = !self.is_quiescent(now);
+        let is_quiescent = self.is_quiescent(now);
+        self.change_timers(|timers| timers.is_quiescent = is_quiescent);
+    }
+
+    /// Allows or forbids this replica to start elections. A new replica starts none.
+    pub(crate) fn set_may_campaign(&self, may_campaign: bool) {
+        self.change_timers(|timers| timers.may_campaign = may_campaign);
+    }
+
+    fn change_timers(&self, change: impl FnOnce(&mut TimerConditions)) {
+        let mut timers = self.timers.lock().expect("no holder of this lock panics");
+        let before = *timers;
+        change(&mut timers);
         // Skip redundant calls, because each one wakes an openraft task.
-        if self.is_timer_running.swap(runs, Ordering::Relaxed) != runs {
-            self.raft.runtime_config().tick(runs);
+        if *timers != before {
+            self.raft.runtime_config().tick(!timers.is_quiescent);
+            self.raft.runtime_config().elect(timers.may_campaign && !timers.is_quiescent);
         }
+    }
+
+    /// The vote that this replica has stored.
+    pub(crate) fn vote(&self) -> crate::types::Vote {
+        self.raft.metrics().borrow_watched().vote
     }
 
     /// Renews openraft's leader lease, which got no heartbeats while the group was quiescent. Call this before openraft

@@ -14,8 +14,8 @@ use openraft::network::{
     Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption, RaftNetworkFactory,
 };
 use openraft::raft::{
-    AppendEntriesRequest, SnapshotResponse, StreamAppendResult, TransferLeaderRequest, TransferLeaderResponse,
-    VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendResult, SnapshotResponse, TransferLeaderRequest, TransferLeaderResponse, VoteRequest,
+    VoteResponse,
 };
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -61,7 +61,7 @@ pub struct Peer {
 }
 
 impl Peer {
-    async fn open_append<S>(&self, input: S) -> Rpc<BoxStream<'static, Rpc<StreamAppendResult<TypeConfig>>>>
+    async fn open_append<S>(&self, input: S) -> Rpc<BoxStream<'static, Rpc<AppendResult<TypeConfig>>>>
     where
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
     {
@@ -140,7 +140,7 @@ struct AppendResponses {
 }
 
 impl AppendResponses {
-    async fn next(mut self) -> Option<(Rpc<StreamAppendResult<TypeConfig>>, Self)> {
+    async fn next(mut self) -> Option<(Rpc<AppendResult<TypeConfig>>, Self)> {
         if self.done {
             return None;
         }
@@ -183,12 +183,13 @@ impl NetStreamAppend<TypeConfig> for Peer {
     fn stream_append<'s, S>(
         &'s mut self,
         input: S,
-        _option: RPCOption,
-    ) -> BoxFuture<'s, Rpc<BoxStream<'s, Rpc<StreamAppendResult<TypeConfig>>>>>
+        option: RPCOption,
+    ) -> BoxFuture<'s, Rpc<BoxStream<'s, Rpc<AppendResult<TypeConfig>>>>>
     where
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
     {
-        Box::pin(async move {
+        let (is_heartbeat, to) = (input.size_hint() == (1, Some(1)), self.call.to);
+        let opening = async move {
             let opened = self.open_append(input).await;
             if opened.is_ok() {
                 self.open_failures = 0;
@@ -201,6 +202,16 @@ impl NetStreamAppend<TypeConfig> for Peer {
             }
             let answers = opened?;
             Ok(answers as BoxStream<'s, _>)
+        };
+        if !is_heartbeat {
+            return Box::pin(opening);
+        }
+        // openraft sends no heartbeat while the previous one is in flight, so a slow answer must not delay the next.
+        Box::pin(async move {
+            let limit = option.hard_ttl();
+            let answered = async { Ok(futures::stream::iter(opening.await?.next().await).boxed()) };
+            let late = |_| unreachable(format!("node {to} has not answered a heartbeat within {limit:?}"));
+            tokio::time::timeout(limit, answered).await.map_err(late)?
         })
     }
 }

@@ -200,7 +200,7 @@ impl Consensus for ConsensusService {
         if !request.leadership_transfer {
             group.renew_lease().await;
         }
-        let request = convert::vote_request_from_proto(request)?;
+        let request = convert::vote_request_from_proto(request, group.vote())?;
         let response = match self.replicas.vote_recovery.may_vote(group.id, request.last_log_id) {
             true => group.raft.vote(request).await.map_err(stopped_status)?,
             false => vote_recovery::deny_vote(&group),
@@ -213,7 +213,7 @@ impl Consensus for ConsensusService {
         let request = request.into_inner();
         let group = self.replicas.groups.get(GroupId(request.group))?;
         group.renew_lease().await;
-        let request = convert::vote_request_from_proto(request)?;
+        let request = convert::vote_request_from_proto(request, group.vote())?;
         let response = match self.replicas.vote_recovery.may_vote(group.id, request.last_log_id) {
             true => group.raft.pre_vote(request).await.map_err(stopped_status)?,
             false => vote_recovery::deny_vote(&group),

@@ -1,6 +1,6 @@
 //! Coalesced heartbeats: one call between two nodes covers all their idle (quiescent) groups.
 //!
-//! openraft runs a 20 ms timer for every replica and sends each heartbeat in a separate call, which is too costly for
+//! openraft runs timers for every replica and sends each heartbeat in a separate call, which is too costly for
 //! idle groups. Instead, each pair of nodes exchanges one call per heartbeat interval. Each node lists the shared idle
 //! groups that it leads, and agrees to the peer's heartbeats where both logs match. See [`crate::group::quiescence`]
 //! for the rules.

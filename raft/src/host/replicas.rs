@@ -187,10 +187,8 @@ impl Replicas {
         )
         .await
         .map_err(|error| StartError::Raft(error.to_string()))?;
-        if self.vote_recovery.is_recovering() {
-            raft.runtime_config().elect(false);
-        }
         let group = Group::start(id, raft, state, self.wal.group(id), &self.shared);
+        group.set_may_campaign(!self.vote_recovery.is_recovering());
         self.groups.insert(group.clone());
         let monitor = supervise_group(group, self.snapshot_entries, self.stop.clone(), self.shared.fail.clone());
         supervise(self.shared.fail.clone(), format!("monitor of {id}"), Box::pin(monitor));

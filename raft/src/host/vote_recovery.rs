@@ -110,7 +110,7 @@ impl VoteRecovery {
 
 /// Builds a response that denies a vote request.
 pub(crate) fn deny_vote(group: &Group) -> VoteResponse<TypeConfig> {
-    let vote = group.raft.metrics().borrow_watched().vote;
+    let vote = group.vote();
     VoteResponse { vote, vote_granted: false, last_log_id: group.log.last().map(to_log_id) }
 }
 
@@ -169,7 +169,7 @@ async fn poll_until_recovered(context: &RecoveryContext) {
     context.vote_recovery.wal.mark_recovered();
     // Enable elections twice, because a group may have started during the first pass.
     for _ in 0..2 {
-        context.groups.all().iter().for_each(|group| group.raft.runtime_config().elect(true));
+        context.groups.all().iter().for_each(|group| group.set_may_campaign(true));
         tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
@@ -189,7 +189,7 @@ fn is_complete(context: &RecoveryContext) -> bool {
 /// response is still missing.
 async fn poll_group(context: &RecoveryContext, group: &Group) -> BTreeSet<NodeId> {
     let applied = group.state.applied().0;
-    let vote = group.raft.metrics().borrow_watched().vote;
+    let vote = group.vote();
     let leads = group.is_leader() && applied.is_some_and(|applied| applied.leader_id == *vote.leader_id());
     let (is_caught_up, farthest) = {
         let mut cases = context.vote_recovery.recoveries();
@@ -197,14 +197,14 @@ async fn poll_group(context: &RecoveryContext, group: &Group) -> BTreeSet<NodeId
         case.is_caught_up |= leads || case.target_log_id.is_some() && applied >= case.target_log_id;
         (case.is_caught_up, case.longest_log_end)
     };
-    group.raft.runtime_config().elect(context.vote_recovery.may_campaign(group));
+    group.set_may_campaign(context.vote_recovery.may_campaign(group));
     if is_caught_up || farthest.is_some() {
         return BTreeSet::new();
     }
     let Some(others) = other_voters(context, group) else { return BTreeSet::new() };
     let known: BTreeSet<NodeId> =
         context.vote_recovery.recoveries().entry(group.id).or_default().answers.keys().copied().collect();
-    let question = VoteRequest { vote, last_log_id: group.log.last().map(to_log_id), leadership_transfer: false };
+    let question = VoteRequest { vote, last_log_id: group.log.last().map(to_log_id), leadership_transfer_from: None };
     let request =
         async |node: NodeId| Some((node, context.peers.query_vote_and_log_end(group.id, node, &question).await?));
     let asked = others.difference(&known).map(|node| request(*node));
@@ -250,6 +250,7 @@ async fn adopt_highest_vote(group: &Group, answers: impl Iterator<Item = &VoteRe
     // An uncommitted vote is enough: its candidate is still accepted as leader.
     let vote = Vote::new(highest.leader_id().term, highest.leader_id().node_id);
     let last_log_id = group.log.last().map(to_log_id);
-    let granted = group.raft.vote(VoteRequest { vote, last_log_id, leadership_transfer: true });
+    // As a leadership transfer, the request overrides the lease of the current leader.
+    let granted = group.raft.vote(VoteRequest { vote, last_log_id, leadership_transfer_from: Some(group.vote()) });
     matches!(tokio::time::timeout(VOTE_TIMEOUT, granted).await, Ok(Ok(answer)) if answer.vote >= vote)
 }

@@ -3,7 +3,7 @@
 use crate::types::{Batch, Entry, LogId, StoredMembership, TypeConfig, Vote, decode_membership, encode_membership};
 use openraft::impls::leader_id_adv::LeaderId;
 use openraft::raft::{
-    AppendEntriesRequest, StreamAppendError, StreamAppendResult, TransferLeaderRequest, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendError, AppendResult, TransferLeaderRequest, VoteRequest, VoteResponse,
 };
 use openraft::vote::RaftVote;
 use tonic::Status;
@@ -86,22 +86,22 @@ pub(crate) fn append_from_proto(request: v1::AppendRequest) -> Result<AppendEntr
     })
 }
 
-pub(crate) fn append_result_to_proto(result: &StreamAppendResult<TypeConfig>) -> v1::AppendResponse {
+pub(crate) fn append_result_to_proto(result: &AppendResult<TypeConfig>) -> v1::AppendResponse {
     use v1::append_response::Result as Wire;
     let result = match result {
         Ok(last) => Wire::Flushed(v1::Flushed { last: last.as_ref().map(log_id_to_proto) }),
-        Err(StreamAppendError::Conflict(at)) => Wire::Conflict(log_id_to_proto(at)),
-        Err(StreamAppendError::HigherVote(vote)) => Wire::HigherVote(vote_to_proto(vote)),
+        Err(AppendError::Conflict { log_id, hint: _ }) => Wire::Conflict(log_id_to_proto(log_id)),
+        Err(AppendError::HigherVote(vote)) => Wire::HigherVote(vote_to_proto(vote)),
     };
     v1::AppendResponse { result: Some(result) }
 }
 
-pub(crate) fn append_result_from_proto(response: v1::AppendResponse) -> Result<StreamAppendResult<TypeConfig>, Status> {
+pub(crate) fn append_result_from_proto(response: v1::AppendResponse) -> Result<AppendResult<TypeConfig>, Status> {
     use v1::append_response::Result as Wire;
     Ok(match response.result.ok_or_else(|| missing("a result"))? {
         Wire::Flushed(flushed) => Ok(optional_log_id_from_proto(flushed.last)?),
-        Wire::Conflict(at) => Err(StreamAppendError::Conflict(log_id_from_proto(at)?)),
-        Wire::HigherVote(vote) => Err(StreamAppendError::HigherVote(vote_from_proto(Some(vote))?)),
+        Wire::Conflict(at) => Err(AppendError::Conflict { log_id: log_id_from_proto(at)?, hint: None }),
+        Wire::HigherVote(vote) => Err(AppendError::HigherVote(vote_from_proto(Some(vote))?)),
     })
 }
 
@@ -110,15 +110,20 @@ pub(crate) fn vote_request_to_proto(group: GroupId, request: &VoteRequest<TypeCo
         group: group.0,
         vote: Some(vote_to_proto(&request.vote)),
         last: request.last_log_id.as_ref().map(log_id_to_proto),
-        leadership_transfer: request.leadership_transfer,
+        leadership_transfer: request.leadership_transfer_from.is_some(),
     }
 }
 
-pub(crate) fn vote_request_from_proto(request: v1::VoteRequest) -> Result<VoteRequest<TypeConfig>, Status> {
+/// The protocol does not say which leader began a leadership transfer, so the transfer overrides the lease of the leader
+/// in `own_vote`. This is safe because no read relies on a lease.
+pub(crate) fn vote_request_from_proto(
+    request: v1::VoteRequest,
+    own_vote: Vote,
+) -> Result<VoteRequest<TypeConfig>, Status> {
     Ok(VoteRequest {
         vote: vote_from_proto(request.vote)?,
         last_log_id: optional_log_id_from_proto(request.last)?,
-        leadership_transfer: request.leadership_transfer,
+        leadership_transfer_from: request.leadership_transfer.then_some(own_vote),
     })
 }
 
