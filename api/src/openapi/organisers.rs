@@ -1,6 +1,6 @@
 //! OpenAPI operations for organisers: venues, events, showtimes, queue control, box office and reports.
 
-use super::call::{Call, Group, JSON, call, file, number, one_of, text};
+use super::call::{Call, Group, JSON, call, file, flag, number, one_of, text};
 use super::schemas::Schemas;
 use crate::bodies::blocked::{
     AreaChange, AreaList, BlockInput, BlockList, CodeBody, CodeInput, SeatsNamed, UnblockInput,
@@ -385,6 +385,7 @@ fn reports() -> Vec<Call> {
         .errors(&[Code::Upgrading]),
         table(
             call("listGuests", "GET /showtimes/{showtime}/guests", "Returns the guest list, sorted by last name.")
+                .query("includeBlocks", flag(), "Adds a row for each named block of seats. Only for CSV and XLSX.")
                 .paged()
                 .returns::<GuestList<'_>>(200, "The guest list"),
         ),

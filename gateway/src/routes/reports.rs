@@ -212,10 +212,14 @@ pub(super) async fn guests(
     query: Query,
 ) -> Result<Response, Problem> {
     let kind = parse_format(&query)?;
+    let includes_blocks = query.parsed("includeBlocks")?.unwrap_or(false);
+    if includes_blocks && kind.is_none() {
+        return Err(Problem::malformed("includeBlocks needs format=csv or format=xlsx").with("field", "includeBlocks"));
+    }
     let guests = app.back_office.get_guest_list(caller, id).await?;
     if let Some(kind) = kind {
         let name = export_file_name(&app, "guests", language, &guests.showtime).await;
-        let (_, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
+        let blocks = if includes_blocks { app.inventory.list_seat_blocks(caller, id).await?.1 } else { Vec::new() };
         return export_response(&app, move || guests.table(blocks, language), kind, &name).await;
     }
     app.ctx.file_pool.run(move || guest_list_response(&guests, Page::of(&query))).await?

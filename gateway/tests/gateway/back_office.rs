@@ -60,7 +60,12 @@ async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() 
         &page.html,
         &["<b>Müller</b>", "Stalls B 1", "<b>Müller &amp; Söhne</b>", "Not yet booked", "Stalls B 2"],
     );
-    let file = office.open(&format!("/api/v1/showtimes/{showtime}/guests?format=csv")).await;
+    assert!(page.html.contains("guests?includeBlocks=true&amp;format=csv"), "{}", page.html);
+    let guests = format!("/api/v1/showtimes/{showtime}/guests");
+    assert_eq!(office.open(&format!("{guests}?includeBlocks=true")).await.status, 400);
+    let file = office.open(&format!("{guests}?format=csv")).await;
+    assert_eq!(file.html.lines().count(), 2, "a header and one order: {}", file.html);
+    let file = office.open(&format!("{guests}?includeBlocks=true&format=csv")).await;
     assert_in_order(&file.html, &["\"Eva Müller\"", "\"Müller & Söhne\",\"\",\"Stalls B 2"]);
 
     // The dashboard and the analytics both leave the holds out of the seats on sale.
