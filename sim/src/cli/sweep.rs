@@ -24,6 +24,9 @@ pub(crate) struct Args {
     /// The first seed. An existing results folder resumes from its own next seed.
     #[arg(long, default_value_t = 1)]
     first: u64,
+    /// Runs exactly these seeds, separated by commas.
+    #[arg(long, value_name = "SEEDS", value_delimiter = ',', conflicts_with_all = ["seeds", "seeds_max", "first", "minutes", "into"])]
+    list: Vec<u64>,
     /// Number of parallel runs.
     #[arg(long, default_value_t = 2)]
     jobs: usize,
@@ -81,12 +84,13 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     }
     let run = args.scenario.as_deref().map(|name| program.choose(&RunSelector::scenario(name))).transpose()?;
     let scenario = args.scenario.iter().flat_map(|name| ["--scenario".to_owned(), name.clone()]);
-    let mut seeds = args.first..args.first.saturating_add(args.seeds);
+    let (mut listed, count) = (args.list.iter().copied(), if args.list.is_empty() { args.seeds } else { 0 });
+    let mut seeds = args.first..args.first.saturating_add(count);
     let mut playing: Vec<(u64, RunProcess)> = Vec::new();
-    let mut totals = Totals::new(args.seeds);
+    let mut totals = Totals::new(count + args.list.len() as u64);
     loop {
         while playing.len() < args.jobs.max(1) && deadline.is_none_or(|deadline| now() < deadline) {
-            let Some(seed) = seeds.next() else { break };
+            let Some(seed) = listed.next().or_else(|| seeds.next()) else { break };
             let args =
                 ["run", "--stats", "--seed", &seed.to_string()].map(str::to_owned).into_iter().chain(scenario.clone());
             match process::self_command(args).and_then(RunProcess::begin) {
