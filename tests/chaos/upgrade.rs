@@ -27,18 +27,14 @@ enum ClusterProcess {
 }
 
 #[test]
-fn rolling_upgrade_from_the_first_release() {
-    upgrade_from(released::FIRST);
+fn rolling_upgrade_from_the_last_release() {
+    upgrade_from(released::LAST);
 }
 
 #[test]
-fn rolling_upgrade_from_the_second_release() {
-    upgrade_from(released::SECOND);
-}
-
-#[test]
-fn rolling_upgrade_from_the_third_release() {
-    upgrade_from(released::THIRD);
+#[ignore = "takes minutes for each release: just nightly"]
+fn nightly_rolling_upgrades_from_older_releases() {
+    released::OLDER.iter().copied().for_each(upgrade_from);
 }
 
 fn upgrade_from(release: released::Release) {
@@ -76,7 +72,7 @@ fn held_upgrade_can_be_rolled_back_until_it_is_finalised() {
         only.as_str()?.contains("finalize-upgrade").then_some(())
     });
 
-    restart(&mut cluster, 2, &old, &[]);
+    restart(&mut cluster, 2, &old, &hold);
     let (is_success, says) = cluster.try_ctl(&["finalize-upgrade", "--no-wait"]);
     assert!(!is_success && says.contains("node 2 runs an older version"), "{says}");
     restart(&mut cluster, 2, new, &hold);
@@ -85,7 +81,7 @@ fn held_upgrade_can_be_rolled_back_until_it_is_finalised() {
     // Both sides name an old process that is refused.
     let output = cluster.ctl_of(&old, &["status"]).output().expect("the program runs");
     let says = String::from_utf8_lossy(&output.stdout);
-    assert!(says.contains("this client supports only up to 3"), "{says}");
+    assert!(says.contains(&format!("this client supports only up to {}", LEVEL_MAX - 1)), "{says}");
     assert!(cluster.try_ctl(&["status"]).1.contains("a process at 127.0.0.1 is refused"));
     let log = std::fs::read_to_string(cluster.node_log(1)).expect("the node's log");
     assert!(log.contains("refusing a process of an older release"), "{log}");

@@ -10,7 +10,11 @@ use std::process::Command;
 /// The binary, started with a fully permissive `umask`.
 fn with_open_umask(args: &[&str]) -> Command {
     let mut command = Command::new("sh");
-    command.args(["-c", "umask 000; exec \"$@\"", "sh", PROGRAM]).args(args).env("VESTIBULE_LOG", "error,openraft=off");
+    command
+        .args(["-c", "umask 000; exec \"$@\"", "sh", PROGRAM])
+        .args(args)
+        .env("VESTIBULE_LOG", "error,openraft=off")
+        .stderr(std::process::Stdio::piped());
     command
 }
 

@@ -1,7 +1,7 @@
 //! Data written by released versions must work with the current version: it passes verification, gives the same
 //! responses before and after the level is raised, and its log replays to the same state.
 
-use crate::support::released::{FIRST, Release, SECOND, THIRD};
+use crate::support::released::{FIRST, FOURTH, Release, SECOND, THIRD};
 use crate::support::{Cluster, TIMEOUT, eventually, hex, http_request, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -143,6 +143,12 @@ fn differences(place: &str, then: &Value, today: &Value) -> Vec<String> {
             let items = then.iter().zip(today).enumerate();
             items.flat_map(|(index, (then, today))| differences(&format!("{place}.{index}"), then, today)).collect()
         }
+        // The address begins with that of the gateway that answered.
+        (Value::String(then), Value::String(today))
+            if place.ends_with(".guardUrl") && then.rsplit("/guard/").next() == today.rsplit("/guard/").next() =>
+        {
+            Vec::new()
+        }
         _ if then == today => Vec::new(),
         _ => vec![format!("{place} was {then} and is {today}")],
     }
@@ -180,8 +186,11 @@ fn check_answers(release: Release, world: &ReleasedCluster) {
         // Raising the group's level restarts the measurement of queue speed.
         then.as_object_mut().expect("an object").remove("rateAchieved");
         let mut today = get_json(world.http, &world.token, &path);
-        // The sequence number is per group, and the third release's other showtimes have advanced it.
-        if release == THIRD && path.ends_with("/seats") && today["sequence"].as_u64() > then["sequence"].as_u64() {
+        // The sequence number is per group, and the other showtimes of later releases have advanced it.
+        if ![FIRST, SECOND].contains(&release)
+            && path.ends_with("/seats")
+            && today["sequence"].as_u64() > then["sequence"].as_u64()
+        {
             today["sequence"] = then["sequence"].clone();
         }
         wrong.extend(differences(&path, &then, &today));
@@ -304,6 +313,11 @@ fn third_release_data_reads_and_replays_identically() {
 }
 
 #[test]
+fn fourth_release_data_reads_and_replays_identically() {
+    check_data(FOURTH);
+}
+
+#[test]
 fn first_release_backup_can_be_restored() {
     check_backup(FIRST);
 }
@@ -316,4 +330,9 @@ fn second_release_backup_can_be_restored() {
 #[test]
 fn third_release_backup_can_be_restored() {
     check_backup(THIRD);
+}
+
+#[test]
+fn fourth_release_backup_can_be_restored() {
+    check_backup(FOURTH);
 }

@@ -53,7 +53,7 @@ pub(crate) fn vestibule(args: &[&str]) -> Command {
 /// The binary of another version with the given arguments.
 pub(crate) fn vestibule_of(program: &Path, args: &[&str]) -> Command {
     let mut command = Command::new(program);
-    command.args(args).env("VESTIBULE_LOG", "error,openraft=off");
+    command.args(args).env("VESTIBULE_LOG", "error,openraft=off").stderr(Stdio::piped());
     command
 }
 
@@ -61,7 +61,7 @@ pub(crate) fn vestibule_of(program: &Path, args: &[&str]) -> Command {
 pub(crate) fn vestibule_in(namespace: &str, args: &[&str]) -> Command {
     let mut command = Command::new("ip");
     command.args(["netns", "exec", namespace, PROGRAM]).args(args);
-    command.env("VESTIBULE_LOG", "error,openraft=off");
+    command.env("VESTIBULE_LOG", "error,openraft=off").stderr(Stdio::piped());
     command
 }
 
@@ -71,7 +71,7 @@ pub(crate) fn vestibule_with_slow_disk(delay: Duration, args: &[&str]) -> Comman
     command.args(["-D", "-f", "--seccomp-bpf", "-qq", "-o", "/dev/null", "-e", "signal=none"]);
     command.args(["-e", "trace=fsync,fdatasync,sync_file_range", "-e"]);
     command.arg(format!("inject=fsync,fdatasync,sync_file_range:delay_enter={}", delay.as_micros()));
-    command.arg(PROGRAM).args(args).env("VESTIBULE_LOG", "error,openraft=off");
+    command.arg(PROGRAM).args(args).env("VESTIBULE_LOG", "error,openraft=off").stderr(Stdio::piped());
     command
 }
 
@@ -82,14 +82,19 @@ pub(crate) struct Process {
 }
 
 impl Process {
-    /// Starts the binary. Its standard output is read by the test, its standard error goes to the test's.
+    /// Starts the binary. The test reads its standard output. Its standard error is shown if the test fails.
     pub(crate) fn start(name: &str, args: &[&str]) -> Self {
         Self::spawn(name, vestibule(args))
     }
 
     /// Starts any command, with output handled as in [`Self::start`].
     pub(crate) fn spawn(name: &str, mut command: Command) -> Self {
-        let child = command.stdout(Stdio::piped()).spawn().expect("the binary starts");
+        let mut child = command.stdout(Stdio::piped()).spawn().expect("the binary starts");
+        if let Some(stderr) = child.stderr.take() {
+            // The test harness captures what a test's threads print, but not what its child processes write.
+            let (lines, name) = (BufReader::new(stderr).split(b'\n').map_while(Result::ok), name.to_owned());
+            std::thread::spawn(move || lines.for_each(|line| eprintln!("{name}: {}", String::from_utf8_lossy(&line))));
+        }
         Self { child, name: name.to_owned() }
     }
 
@@ -276,13 +281,19 @@ impl Cluster {
 
     /// Like [`Self::restore`], with extra options for `ctl restore`.
     pub(crate) fn restore_with(backup: &Path, name: &str, nodes: usize, more: &[&str]) -> Self {
+        Self::restore_version(Path::new(PROGRAM), backup, name, nodes, more)
+    }
+
+    /// Like [`Self::restore_with`], with another version's binary.
+    pub(crate) fn restore_version(program: &Path, backup: &Path, name: &str, nodes: usize, more: &[&str]) -> Self {
         let mut cluster = Self::prepare(nodes, 1);
+        cluster.program = program.into();
         cluster.name = name.to_owned();
         let peers = cluster.peers();
         for id in 1..=nodes {
             let (data, id) = (cluster.node_data(id), id.to_string());
             let args = ["ctl", "restore", "--from", text(backup), "--data", text(&data), "--id", &id];
-            let output = vestibule(&args)
+            let output = vestibule_of(program, &args)
                 .args(["--peers", &peers, "--cluster", name])
                 .args(more)
                 .output()

@@ -22,8 +22,12 @@ pub(crate) const FIRST: Release = Release("273088d");
 pub(crate) const SECOND: Release = Release("ccc2cee");
 /// A later release of version 0.2, at cluster level 3.
 pub(crate) const THIRD: Release = Release("4620d53");
-pub(crate) const LAST: Release = THIRD;
-pub(crate) const ALL: [Release; 3] = [FIRST, SECOND, THIRD];
+/// Version 0.4, at cluster level 4.
+pub(crate) const FOURTH: Release = Release("e017737");
+pub(crate) const ALL: [Release; 4] = [FIRST, SECOND, THIRD, FOURTH];
+pub(crate) const LAST: Release = ALL[ALL.len() - 1];
+/// The releases before the last, whose programs run only in `just nightly`.
+pub(crate) const OLDER: &[Release] = ALL.split_at(ALL.len() - 1).0;
 
 /// The first two releases store each response in its own file. This lists the files with their API paths. `SHOWTIME`
 /// stands for an id.
@@ -94,10 +98,10 @@ impl Release {
         assert_eq!(snapshot.symmetric_difference(lines).collect::<Vec<_>>(), [""; 0], "{name} of {}", self.0);
     }
 
-    /// Fails on any breaking change, except those that a later release made already: `known-changes.txt` lists them.
+    /// Fails on any breaking change, except corrected results and breaks that were released: see `known-changes.txt`.
     #[track_caller]
     pub(crate) fn assert_compatible(self, interface: &str, changes: Vec<String>) {
-        let known = if [FIRST, SECOND].contains(&self) { self.lines("known-changes") } else { BTreeSet::new() };
+        let known = if self.file("known-changes.txt").exists() { self.lines("known-changes") } else { BTreeSet::new() };
         let changes = changes.into_iter().map(|change| format!("{interface}: {change}"));
         let new: Vec<String> = changes.filter(|change| !known.contains(change)).collect();
         assert!(new.is_empty(), "this breaks programs written for {}:\n{}", self.0, new.join("\n"));

@@ -6,7 +6,7 @@ mod command_line;
 use std::path::Path;
 
 /// The releases with a snapshot. `UPDATE_EXPECT=1` writes a missing one from the current program.
-const RELEASES: [&str; 1] = ["4620d53"];
+const RELEASES: [&str; 2] = ["4620d53", "e017737"];
 
 #[test]
 fn released_flags_and_variables_are_unchanged() {

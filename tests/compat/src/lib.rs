@@ -12,6 +12,8 @@ mod release_4620d53;
 mod release_273088d;
 #[rustfmt::skip]
 mod release_ccc2cee;
+#[rustfmt::skip]
+mod release_e017737;
 
 /// Compiles only if the argument refers to a `T`. The raw pointer prevents deref coercion.
 fn is<T: ?Sized>(_: *const T) {}

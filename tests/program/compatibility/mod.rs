@@ -1,6 +1,7 @@
 //! Compares the program's interfaces with the snapshots of each release in `tests/released`. `docs/compatibility.md` has the
 //! rules. Exported Rust items are checked by the crate `tests/compat`.
 
+mod export_rows;
 mod openapi;
 
 use crate::support::relay::Relay;
@@ -11,12 +12,14 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 /// The exports, by name and path. `SHOWTIME` stands for an id.
-const EXPORTS: [(&str, &str); 5] = [
+const EXPORTS: [(&str, &str); 7] = [
     ("sales", "/showtimes/SHOWTIME/sales"),
     ("guests", "/showtimes/SHOWTIME/guests"),
     ("figures", "/showtimes/SHOWTIME/figures"),
     ("comparison", "/figures"),
     ("ledger", "/ledger"),
+    ("receipts", "/receipts"),
+    ("cash-up", "/cash-up"),
 ];
 
 #[test]

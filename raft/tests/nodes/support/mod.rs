@@ -101,7 +101,10 @@ impl TestCluster {
 
     async fn bootstrap_at_level(level: Level, count: u64, absent: &[u64], tune: fn(&mut NodeConfig)) -> Self {
         // `RUST_LOG=info cargo test …` shows the logs of the nodes.
-        let _ = tracing_subscriber::fmt().with_env_filter(tracing_subscriber::EnvFilter::from_default_env()).try_init();
+        let _ = tracing_subscriber::fmt()
+            .with_test_writer()
+            .with_env_filter(tracing_subscriber::EnvFilter::from_default_env())
+            .try_init();
         let mut world = Self {
             root: tempfile::tempdir().expect("a temporary directory"),
             addresses: BTreeMap::new(),
