@@ -1,5 +1,9 @@
 //! Names from earlier releases, kept so that existing programs still compile.
 
+#![allow(deprecated)]
+
+mod view;
+
 use crate::views::{
     About, AreaPlaces, AuditEntryRow, BlockedSeatsDetails, ClusterDetails, Comparison, ConsoleDetails, CurrentMember,
     DedicatedGroupView, DrawDetails, EnabledChannels, EntryRequirements, FormState, Forms, GuestListDetails,
@@ -8,17 +12,19 @@ use crate::views::{
     SavedField, SeatDetails, SeatQuestion, SeatsUndo, SessionDetails, ShowtimeListRow, ShowtimeStatsView,
     StatisticsDetails, TermsDetails, TicketDetails,
 };
-use crate::{Frame, RenderError, View, render_page, render_queue_banner};
+use crate::{Frame, RenderError, render_queue_banner};
 use serde::Serialize;
 use std::collections::BTreeMap;
+use view::{View, render_page};
 
 pub(crate) mod root {
-    #[allow(deprecated)]
+    pub use super::view::{View, render, render_page};
     pub use super::{render_turns, render_with};
     pub use crate::render_email as render_letter;
 }
 
 pub(crate) mod views {
+    pub use super::view::{RoomsPage, View};
     pub use super::{Details, OfficeDetails};
     pub use crate::views::{
         AdmissionChart as LetIn, AuditEntryRow as DeedRow, BlockRow as KeptBack, BlockedSeatsPage as KeptSeats,
@@ -38,7 +44,7 @@ pub(crate) mod views {
 }
 
 /// Like [`render_page`], but takes the legacy [`Details`].
-#[deprecated(note = "use `render_page`")]
+#[deprecated(note = "use `Page::render`")]
 pub fn render_with(view: &View, frame: &Frame, details: &Details) -> Result<String, RenderError> {
     render_page(view, frame, &page_details(details.clone()))
 }
@@ -295,7 +301,6 @@ fn page_details(old: Details) -> PageDetails {
 }
 
 #[cfg(test)]
-#[allow(deprecated)]
 mod tests {
     use super::*;
     use crate::{Language, samples};
@@ -368,7 +373,8 @@ mod tests {
 
     #[test]
     fn released_details_render_the_same_html() {
-        for samples::Sample { name, view, frame, mut details } in samples::all(Language::English) {
+        for samples::Sample { name, page, frame, mut details } in samples::all(Language::English) {
+            let view = view::tests::released_view(page, &mut details);
             // The released struct has no fields for these.
             (details.brand, details.is_branding_page) = Default::default();
             details.waitlist = Default::default();

@@ -1,4 +1,4 @@
-//! Template rendering: selects each view's template and defines the functions that templates can call.
+//! Template rendering: selects each page's template and defines the functions that templates can call.
 
 mod about;
 pub(crate) mod email;
@@ -7,7 +7,7 @@ mod seats;
 mod timeline;
 
 use crate::{
-    Frame, Language, View, assets_url, formats, phrases, qr,
+    Frame, Language, Page, assets_url, formats, phrases, qr,
     texts::{TextError, Texts},
     times::{self, Local},
     views::{Checkout, HoldItem, Moment, OrganiserDetails, PageDetails, PlanStep, Problem, QueueViewState, Seats},
@@ -32,18 +32,25 @@ pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'
 /// A page could not be rendered. This is always a bug, never caused by the visitor.
 #[derive(Debug, Clone, thiserror::Error)]
 #[error("failed to render page: {0}")]
-pub struct RenderError(String);
+pub struct RenderError(pub(crate) String);
 
-/// Renders a view as a complete HTML page.
-pub fn render(view: &View, frame: &Frame) -> Result<String, RenderError> {
-    render_page(view, frame, &PageDetails::default())
-}
-
-/// Like [`render`], with optional [`PageDetails`].
-pub fn render_page(view: &View, frame: &Frame, details: &PageDetails) -> Result<String, RenderError> {
-    let template =
-        environment_for(language_of(view, frame))?.get_template(template(view, details)).map_err(RenderError::new)?;
-    template.render(context(view, frame, details)).map_err(RenderError::new)
+impl Page {
+    /// Renders the page as a complete HTML document.
+    ///
+    /// ```
+    /// use vestibule_web::views::{Home, PageDetails};
+    /// use vestibule_web::{Frame, Language, Page};
+    ///
+    /// let frame = Frame::new(Language::English, "/", "form-key");
+    /// let html = Page::Home(Home::default()).render(&frame, &PageDetails::default())?;
+    /// assert!(html.ends_with("</html>"));
+    /// # Ok::<(), vestibule_web::RenderError>(())
+    /// ```
+    pub fn render(&self, frame: &Frame, details: &PageDetails) -> Result<String, RenderError> {
+        let template =
+            environment_for(language_of(self, frame))?.get_template(template(self)).map_err(RenderError::new)?;
+        template.render(context(self, frame, details)).map_err(RenderError::new)
+    }
 }
 
 /// Looks up a message without variables, such as a column header of an export.
@@ -65,61 +72,55 @@ struct Files;
 static ENVIRONMENTS: LazyLock<[(Language, Result<Environment<'static>, RenderError>); 2]> =
     LazyLock::new(|| Language::OFFERED.map(|language| (language, environment(language))));
 
-fn template(view: &View, details: &PageDetails) -> &'static str {
-    if let Some(page) = &details.waitlist.page {
-        return page.template();
-    }
-    if let Some(page) = &details.organiser.counter {
-        return page.template();
-    }
-    match view {
-        _ if details.room_exit.is_some() => "room-exit.html",
-        View::Home(_) => "home.html",
-        View::Event(_) => "event.html",
-        View::Line(_) => "queue.html",
-        View::Draw(_) => "draw.html",
-        View::Seats(_) => "seats.html",
-        View::Checkout(_) => "checkout.html",
-        View::Order(_) => "order.html",
-        View::Tickets(_) => "tickets.html",
-        View::Place(_) => details.ticket.passes.page.as_ref().map_or("device-transfer.html", |page| page.template()),
-        View::SignIn(_) => "organiser/sign-in.html",
-        View::Evenings(_) if details.rooms.as_ref().is_some_and(|page| page.setup.is_some()) => {
-            "organiser/rooms/room.html"
-        }
-        View::Evenings(_) if details.organiser.cash_up.is_some() => "organiser/finance/cash-up.html",
-        View::Evenings(_) if details.rooms.is_some() => "organiser/rooms/list.html",
-        View::Evenings(_) if details.organiser.statistics.showtime.is_some() => "organiser/statistics.html",
-        View::Evenings(_) if details.organiser.statistics.comparison.is_some() => "organiser/comparison.html",
-        View::Evenings(_) if details.organiser.check_in.arrivals.is_some() => "organiser/check-in.html",
-        View::Evenings(_) if details.organiser.check_in.scanner.is_some() => "scanner.html",
-        View::Evenings(_) => {
-            details.organiser.settings.as_ref().map_or("organiser/showtimes.html", |page| page.template())
-        }
-        View::Console(_) => "organiser/console.html",
-        View::FoundOrders(_) => "organiser/orders.html",
-        View::HouseOrder(_) => "organiser/order.html",
-        View::RefundQuestion(_) => "organiser/refund.html",
-        View::SalesReport(_) => "organiser/report.html",
-        View::GuestList(_) => "organiser/guests.html",
-        View::KeptSeats(_) => "organiser/blocked-seats.html",
-        View::SaleTerms(_) => "organiser/sale.html",
-        View::Problem(_) => "problem.html",
-        View::Cluster(_) => "cluster.html",
-        View::Api(_) => "api.html",
-        View::Canceled(_) => "canceled.html",
-        View::ChangeShow(_) => "organiser/change.html",
-        View::DescribeShow(_) if details.organiser.change.pricing.is_some() => "organiser/pricing.html",
-        View::DescribeShow(_) => "organiser/about.html",
-        View::Sandbox(_) => "sandbox.html",
-        View::PaidElsewhere(_) => "paid-elsewhere.html",
-        View::Money(_) => "organiser/finance/ledger.html",
-        View::Statement(_) => "organiser/finance/statement.html",
-        View::Payout(_) => "organiser/finance/payout.html",
-        View::Post(_) if details.is_branding_page => "organiser/branding.html",
-        View::Post(page) => page.template(),
-        View::People(page) => page.template(),
-        View::Planner(planner) => match planner.now {
+fn template(page: &Page) -> &'static str {
+    match page {
+        Page::Home(_) => "home.html",
+        Page::Event(_) => "event.html",
+        Page::Queue(_) => "queue.html",
+        Page::Draw(_) => "draw.html",
+        Page::Seats(_) => "seats.html",
+        Page::Checkout(_) => "checkout.html",
+        Page::Order(_) => "order.html",
+        Page::Tickets(_) => "tickets.html",
+        Page::DeviceTransfer(_) => "device-transfer.html",
+        Page::Pass(_, page) => page.template(),
+        Page::Waitlist(_, page) => page.template(),
+        Page::RoomExit(_) => "room-exit.html",
+        Page::SignIn(_) => "organiser/sign-in.html",
+        Page::ShowtimeList(_) => "organiser/showtimes.html",
+        Page::Statistics(_) => "organiser/statistics.html",
+        Page::Comparison(_) => "organiser/comparison.html",
+        Page::CheckIn(_) => "organiser/check-in.html",
+        Page::Scanner(_) => "scanner.html",
+        Page::Counter(page) => page.template(),
+        Page::CashUp(_) => "organiser/finance/cash-up.html",
+        Page::RoomList(_) => "organiser/rooms/list.html",
+        Page::Room(_) => "organiser/rooms/room.html",
+        Page::Settings(page) => page.template(),
+        Page::Console(_) => "organiser/console.html",
+        Page::OrderList(_) => "organiser/orders.html",
+        Page::OrganiserOrder(_) => "organiser/order.html",
+        Page::RefundConfirmation(_) => "organiser/refund.html",
+        Page::SalesReport(_) => "organiser/report.html",
+        Page::GuestList(_) => "organiser/guests.html",
+        Page::BlockedSeats(_) => "organiser/blocked-seats.html",
+        Page::SaleSettings(_) => "organiser/sale.html",
+        Page::Problem(_) => "problem.html",
+        Page::Cluster(_) => "cluster.html",
+        Page::ApiReference(_) => "api.html",
+        Page::Canceled(_) => "canceled.html",
+        Page::ChangeShowtime(_) => "organiser/change.html",
+        Page::Pricing(..) => "organiser/pricing.html",
+        Page::EventDetails(_) => "organiser/about.html",
+        Page::Sandbox(_) => "sandbox.html",
+        Page::PaymentReturn(_) => "paid-elsewhere.html",
+        Page::Finance(_) => "organiser/finance/ledger.html",
+        Page::Statement(_) => "organiser/finance/statement.html",
+        Page::Payout(_) => "organiser/finance/payout.html",
+        Page::Branding(_) => "organiser/branding.html",
+        Page::Notifications(page) => page.template(),
+        Page::Identity(page) => page.template(),
+        Page::Planner(planner) => match planner.now {
             PlanStep::Show(_) => "organiser/plan/show.html",
             PlanStep::House(_) => "organiser/plan/venue.html",
             PlanStep::Prices(_) => "organiser/plan/prices.html",
@@ -131,8 +132,8 @@ fn template(view: &View, details: &PageDetails) -> &'static str {
 }
 
 /// The API reference is always in English.
-fn language_of(view: &View, frame: &Frame) -> Language {
-    if matches!(view, View::Api(_)) { Language::English } else { frame.language }
+fn language_of(page: &Page, frame: &Frame) -> Language {
+    if matches!(page, Page::ApiReference(_)) { Language::English } else { frame.language }
 }
 
 fn environment_for(language: Language) -> Result<&'static Environment<'static>, RenderError> {
@@ -140,8 +141,8 @@ fn environment_for(language: Language) -> Result<&'static Environment<'static>, 
     pages.as_ref().map_err(Clone::clone)
 }
 
-/// Builds the template context: the values that all templates share, plus view-specific ones.
-fn context(view: &View, frame: &Frame, details: &PageDetails) -> Value {
+/// Builds the template context: the values that all templates share, plus page-specific ones.
+fn context(page: &Page, frame: &Frame, details: &PageDetails) -> Value {
     // Browsers interpret a path such as `//host` as a URL on another host.
     let path = match frame.path.as_bytes() {
         [b'/', b'/' | b'\\', ..] => "/",
@@ -149,107 +150,122 @@ fn context(view: &View, frame: &Frame, details: &PageDetails) -> Value {
         _ => "/",
     };
     let here = format!("{path}{}", if path.contains('?') { '&' } else { '?' });
-    let renew = (!frame.still).then(|| auto_refresh(view, frame, path)).flatten();
-    let held: &[HoldItem] = match view {
-        View::Seats(Seats { hold: Some(hold), .. }) | View::Checkout(Checkout { hold, .. }) => &hold.items,
+    let renew = (!frame.still).then(|| auto_refresh(page, frame, path)).flatten();
+    let held: &[HoldItem] = match page {
+        Page::Seats(Seats { hold: Some(hold), .. }) | Page::Checkout(Checkout { hold, .. }) => &hold.items,
         _ => &[],
     };
     let seller =
         details.about.seller.as_ref().map(|seller| Frame { house: Some(seller.name.clone()), ..frame.clone() });
+    let view = serialise_view(page);
     context! {
-        view => serialise_view(view),
         frame => Serde(seller.as_ref().unwrap_or(frame)),
         details => Serde(details),
-        page => organiser_page(view, &details.organiser),
+        page => page_data(page, &view, &details.organiser),
+        view,
         in_room => details.room.is_some(),
         path,
         here,
         renew,
         again => (!frame.still).then_some(path),
         quantity => quantity(held),
-        list => match view {
-            View::Seats(seats) => seats::context(seats, path),
-            View::HouseOrder(order) => Value::from(Serde(&timeline::entries(order, &details.organiser.order))),
+        list => match page {
+            Page::Seats(seats) => seats::context(seats, path),
+            Page::OrganiserOrder(order) => Value::from(Serde(&timeline::entries(order, &details.organiser.order))),
             _ => Value::UNDEFINED,
         },
     }
 }
 
-/// Serialises the details of the current organiser page only, so that other pages avoid the cost.
-fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
-    match view {
-        View::Console(_) => Serde(&details.console).into(),
-        View::SaleTerms(_) => Serde(&details.terms).into(),
-        View::KeptSeats(_) => Serde(&details.blocked_seats).into(),
-        View::FoundOrders(_) => Serde(&details.order_list).into(),
-        View::HouseOrder(_) => Serde(&details.order).into(),
-        View::Statement(_) => Serde(&details.statement).into(),
-        View::GuestList(_) => Serde(&details.guest_list).into(),
-        View::People(page) if matches!(page.topic, crate::views::Topic::Log { .. }) => Serde(&details.audit_log).into(),
-        View::SalesReport(_) => Serde(&details.report).into(),
-        View::Money(_) => Serde(&details.finance).into(),
-        View::Evenings(_) if details.cash_up.is_some() => Serde(&details.cash_up).into(),
-        View::Evenings(_) if details.counter.is_some() => Serde(&details.counter).into(),
-        View::Evenings(_) if details.check_in.arrivals.is_some() => Serde(&details.check_in.arrivals).into(),
-        View::Evenings(_) if details.check_in.scanner.is_some() => Serde(&details.check_in.scanner).into(),
-        View::Evenings(_) if details.settings.is_some() => Serde(&details.settings).into(),
-        View::Evenings(_) => Serde(&details.statistics).into(),
-        View::ChangeShow(_) => Serde(&details.change).into(),
-        View::DescribeShow(_) if details.change.pricing.is_some() => Serde(&details.change.pricing).into(),
-        View::Planner(_) => Serde(&details.planner).into(),
-        View::Post(crate::views::NotificationsPage::Messages { .. }) => {
+/// The template variable `page`. Only the current page's data is serialised, so that other pages avoid the cost.
+fn page_data(page: &Page, view: &Value, details: &OrganiserDetails) -> Value {
+    match page {
+        Page::Pass(_, page) => Serde(page).into(),
+        Page::Waitlist(_, page) => Serde(page).into(),
+        Page::Pricing(_, page) => Serde(page).into(),
+        Page::CheckIn(_) | Page::Scanner(_) | Page::Counter(_) | Page::CashUp(_) | Page::Settings(_) => view.clone(),
+        Page::Console(_) => Serde(&details.console).into(),
+        Page::SaleSettings(_) => Serde(&details.terms).into(),
+        Page::BlockedSeats(_) => Serde(&details.blocked_seats).into(),
+        Page::OrderList(_) => Serde(&details.order_list).into(),
+        Page::OrganiserOrder(_) => Serde(&details.order).into(),
+        Page::Statement(_) => Serde(&details.statement).into(),
+        Page::GuestList(_) => Serde(&details.guest_list).into(),
+        Page::Identity(page) if matches!(page.topic, crate::views::Topic::Log { .. }) => {
+            Serde(&details.audit_log).into()
+        }
+        Page::SalesReport(_) => Serde(&details.report).into(),
+        Page::Finance(_) => Serde(&details.finance).into(),
+        Page::Statistics(_) | Page::Comparison(_) => Serde(&details.statistics).into(),
+        Page::ChangeShowtime(_) => Serde(&details.change).into(),
+        Page::Planner(_) => Serde(&details.planner).into(),
+        Page::Notifications(crate::views::NotificationsPage::Messages { .. }) => {
             context! { recipients => Serde(&details.message_recipients) }
         }
         _ => Value::UNDEFINED,
     }
 }
 
-fn serialise_view(view: &View) -> Value {
-    match view {
-        View::Home(view) => Serde(view).into(),
-        View::Event(view) => Serde(view).into(),
-        View::Line(view) => Serde(view).into(),
-        View::Draw(view) => Serde(view).into(),
-        View::Seats(view) => Serde(view).into(),
-        View::Checkout(view) => Serde(view).into(),
-        View::Order(view) => Serde(view).into(),
-        View::Tickets(view) => Serde(view).into(),
-        View::Place(view) => Serde(view).into(),
-        View::SignIn(view) => Serde(view).into(),
-        View::Evenings(view) => Serde(view).into(),
-        View::Console(view) => Serde(view).into(),
-        View::FoundOrders(view) => Serde(view).into(),
-        View::HouseOrder(view) => Serde(view).into(),
-        View::RefundQuestion(view) => Serde(view).into(),
-        View::SalesReport(view) => Serde(view).into(),
-        View::GuestList(view) => Serde(view).into(),
-        View::KeptSeats(view) => Serde(view).into(),
-        View::SaleTerms(view) => Serde(view).into(),
-        View::Problem(view) => Serde(view).into(),
-        View::Cluster(view) => Serde(view).into(),
-        View::Api(view) => Serde(view).into(),
-        View::Canceled(view) => Serde(view).into(),
-        View::ChangeShow(view) => Serde(view).into(),
-        View::DescribeShow(view) => Serde(view).into(),
-        View::Planner(view) => Serde(view).into(),
-        View::Sandbox(view) => Serde(view).into(),
-        View::PaidElsewhere(view) => Serde(view).into(),
-        View::Money(view) => Serde(view).into(),
-        View::Statement(view) => Serde(view).into(),
-        View::Payout(view) => Serde(view).into(),
-        View::Post(view) => Serde(view).into(),
-        View::People(view) => Serde(view).into(),
+/// The template variable `view`.
+fn serialise_view(page: &Page) -> Value {
+    match page {
+        Page::Home(view) => Serde(view).into(),
+        Page::Event(view) => Serde(view).into(),
+        Page::Queue(view) => Serde(view).into(),
+        Page::Draw(view) => Serde(view).into(),
+        Page::Seats(view) => Serde(view).into(),
+        Page::Checkout(view) => Serde(view).into(),
+        Page::Order(view) => Serde(view).into(),
+        Page::Tickets(view) => Serde(view).into(),
+        Page::DeviceTransfer(view) => Serde(view).into(),
+        Page::Pass(show, _) => context! { show => Serde(show) },
+        Page::Waitlist(view, _) | Page::Pricing(view, _) => Serde(view).into(),
+        Page::RoomExit(view) => Serde(view).into(),
+        Page::Statistics(view) => Serde(view).into(),
+        Page::Comparison(view) => Serde(view).into(),
+        Page::CheckIn(view) => Serde(view).into(),
+        Page::Scanner(view) => Serde(view).into(),
+        Page::Counter(view) => Serde(view).into(),
+        Page::CashUp(view) => Serde(view).into(),
+        Page::RoomList(view) => Serde(view).into(),
+        Page::Room(view) => Serde(view).into(),
+        Page::Settings(view) => Serde(view).into(),
+        Page::Branding(view) => Serde(view).into(),
+        Page::SignIn(view) => Serde(view).into(),
+        Page::ShowtimeList(view) => Serde(view).into(),
+        Page::Console(view) => Serde(view).into(),
+        Page::OrderList(view) => Serde(view).into(),
+        Page::OrganiserOrder(view) => Serde(view).into(),
+        Page::RefundConfirmation(view) => Serde(view).into(),
+        Page::SalesReport(view) => Serde(view).into(),
+        Page::GuestList(view) => Serde(view).into(),
+        Page::BlockedSeats(view) => Serde(view).into(),
+        Page::SaleSettings(view) => Serde(view).into(),
+        Page::Problem(view) => Serde(view).into(),
+        Page::Cluster(view) => Serde(view).into(),
+        Page::ApiReference(view) => Serde(view).into(),
+        Page::Canceled(view) => Serde(view).into(),
+        Page::ChangeShowtime(view) => Serde(view).into(),
+        Page::EventDetails(view) => Serde(view).into(),
+        Page::Planner(view) => Serde(view).into(),
+        Page::Sandbox(view) => Serde(view).into(),
+        Page::PaymentReturn(view) => Serde(view).into(),
+        Page::Finance(view) => Serde(view).into(),
+        Page::Statement(view) => Serde(view).into(),
+        Page::Payout(view) => Serde(view).into(),
+        Page::Notifications(view) => Serde(view).into(),
+        Page::Identity(view) => Serde(view).into(),
     }
 }
 
 /// The delay and URL of a page's automatic refresh when scripts are disabled.
-fn auto_refresh(view: &View, frame: &Frame, path: &str) -> Option<Value> {
-    let (seconds, path) = match view {
-        View::Problem(Problem::PaymentUnknown { order_href, retry_after }) => (Some(*retry_after), order_href.as_str()),
-        View::Problem(Problem::TooMany { retry_after } | Problem::Unavailable { retry_after }) => {
+fn auto_refresh(page: &Page, frame: &Frame, path: &str) -> Option<Value> {
+    let (seconds, path) = match page {
+        Page::Problem(Problem::PaymentUnknown { order_href, retry_after }) => (Some(*retry_after), order_href.as_str()),
+        Page::Problem(Problem::TooMany { retry_after } | Problem::Unavailable { retry_after }) => {
             (Some(*retry_after), path)
         }
-        View::Line(line) => match line.stand {
+        Page::Queue(line) => match line.stand {
             QueueViewState::Lost { retry_after, .. } => (Some(retry_after), path),
             _ => (frame.renew_after, path),
         },

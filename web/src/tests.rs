@@ -1,23 +1,23 @@
 //! Tests for all pages: they render, all messages exist, and untrusted text is escaped (XSS).
 
 use crate::{
-    Frame, Language, View, render,
+    Frame, Language, Page,
     samples::{self, Sample},
     texts::{Texts, used},
     views::{
-        Awaited, ClusterIssue, ClusterRefusal, EventPage, OrderHistoryEvent, OrderState, PlanStep, QueueViewState,
-        Randomness, Seats, SoldBy, Undo, WaitlistPage,
+        Awaited, ClusterIssue, ClusterRefusal, CounterPage, EventPage, OrderHistoryEvent, OrderState, PlanStep,
+        QueueViewState, Randomness, Seats, SoldBy, Undo, WaitlistPage,
     },
 };
 use std::{io::Write, time::Instant};
 
 fn page(sample: &Sample) -> String {
-    crate::render_page(&sample.view, &sample.frame, &sample.details).expect("a page").replace("&#x2f;", "/")
+    sample.page.render(&sample.frame, &sample.details).expect("a page").replace("&#x2f;", "/")
 }
 
 /// Unescapes slashes, to keep URLs in assertions readable.
-fn html(view: &View, frame: &Frame) -> String {
-    render(view, frame).expect("a page").replace("&#x2f;", "/")
+fn html(page: &Page, frame: &Frame) -> String {
+    page.render(frame, &Default::default()).expect("a page").replace("&#x2f;", "/")
 }
 
 /// The text between two delimiters.
@@ -29,7 +29,7 @@ fn between<'a>(page: &'a str, from: &str, to: &str) -> &'a str {
 fn waiting(language: Language, stand: QueueViewState) -> String {
     let mut frame = Frame::new(language, "/showtimes/showtime_13", "key-1");
     frame.renew_after = Some(5);
-    html(&View::Line(samples::queue_page(stand)), &frame)
+    html(&Page::Queue(samples::queue_page(stand)), &frame)
 }
 
 #[test]
@@ -92,10 +92,10 @@ fn pages_comply_with_csp() {
 const XSS_PAYLOAD: &str = "\"'><script>alert(1)</script>&amp; \u{202e}{{ 7919*7919 }} { $seat } عرض</title>";
 
 /// Puts `text` into every field that holds untrusted input.
-fn with_texts(mut view: View, text: &str) -> View {
+fn with_texts(mut view: Page, text: &str) -> Page {
     let other = || text.to_owned();
     match &mut view {
-        View::Home(home) => {
+        Page::Home(home) => {
             home.filters.q = other();
             home.cities.iter_mut().for_each(|city| *city = other());
             for event in &mut home.events {
@@ -103,7 +103,7 @@ fn with_texts(mut view: View, text: &str) -> View {
                 event.city.iter_mut().chain(&mut event.category).for_each(|place| *place = other());
             }
         }
-        View::Event(EventPage { title, description, performers, category, showtimes, .. }) => {
+        Page::Event(EventPage { title, description, performers, category, showtimes, .. }) => {
             (*title, *description, *category) = (
                 other(),
                 format!(
@@ -118,20 +118,20 @@ fn with_texts(mut view: View, text: &str) -> View {
                 row.show.venue = Some(other());
             }
         }
-        View::Line(line) => {
+        Page::Queue(line) => {
             (line.show.title, line.show.venue) = (other(), Some(other()));
             line.prices.iter_mut().for_each(|group| group.name = other());
             if let Some(message) = &mut line.message {
                 message.text = other();
             }
         }
-        View::Draw(draw) => {
+        Page::Draw(draw) => {
             draw.show.title = other();
             if let Randomness::Other { source, .. } = &mut draw.randomness {
                 *source = other();
             }
         }
-        View::Seats(Seats { show, prices, sections, open, areas, .. }) => {
+        Page::Seats(Seats { show, prices, sections, open, areas, .. }) => {
             show.title = other();
             prices.iter_mut().for_each(|group| group.name = other());
             sections.iter_mut().for_each(|section| section.name = other());
@@ -144,23 +144,23 @@ fn with_texts(mut view: View, text: &str) -> View {
                 }
             }
         }
-        View::Checkout(checkout) => {
+        Page::Checkout(checkout) => {
             (checkout.show.title, checkout.pay.email.value, checkout.pay.name.value) = (other(), other(), other());
         }
-        View::Order(order) => {
+        Page::Order(order) => {
             (order.show.title, order.email, order.name) = (other(), other(), Some(other()));
             if let OrderState::Paid { passes } = &mut order.state {
                 let texts = passes.iter_mut().flat_map(|pass| pass.holder.iter_mut().chain(&mut pass.area));
                 texts.for_each(|place| *place = other());
             }
         }
-        View::Tickets(tickets) => tickets.orders.iter_mut().for_each(|order| order.show.title = other()),
-        View::Place(place) => place.show.title = other(),
-        View::Evenings(evenings) => {
+        Page::Tickets(tickets) => tickets.orders.iter_mut().for_each(|order| order.show.title = other()),
+        Page::DeviceTransfer(place) => place.show.title = other(),
+        Page::ShowtimeList(evenings) => {
             evenings.rows.iter_mut().for_each(|row| row.show.title = other());
             evenings.drafts.iter_mut().flatten().filter(|it| !it.title.is_empty()).for_each(|it| it.title = other());
         }
-        View::Planner(planner) => {
+        Page::Planner(planner) => {
             plan_with_texts(&mut planner.now, text);
             for field in
                 planner.theirs.iter_mut().flatten().filter(|it| it.field != "method" && it.field != "no-single")
@@ -169,13 +169,13 @@ fn with_texts(mut view: View, text: &str) -> View {
                 field.group.iter_mut().for_each(|group| *group = other());
             }
         }
-        View::Console(console) => {
+        Page::Console(console) => {
             (console.show.title, console.message) = (other(), other());
             if let Some(Undo::Message { text }) = &mut console.undo {
                 *text = other();
             }
         }
-        View::Cluster(cluster) => {
+        Page::Cluster(cluster) => {
             for node in &mut cluster.nodes {
                 node.address = other();
                 node.figures.iter_mut().for_each(|figures| figures.version = other());
@@ -189,7 +189,7 @@ fn with_texts(mut view: View, text: &str) -> View {
                 *why = other();
             }
         }
-        View::FoundOrders(found) => {
+        Page::OrderList(found) => {
             found.search.q = other();
             found.shows.iter_mut().for_each(|show| show.title = other());
             for row in &mut found.rows {
@@ -197,7 +197,7 @@ fn with_texts(mut view: View, text: &str) -> View {
                 row.places.iter_mut().for_each(|place| *place = other());
             }
         }
-        View::HouseOrder(order) => {
+        Page::OrganiserOrder(order) => {
             (order.show.title, order.address, order.email.value) = (other(), other(), other());
             (order.name, order.called.value) = (Some(other()), other());
             for happened in &mut order.history {
@@ -208,14 +208,14 @@ fn with_texts(mut view: View, text: &str) -> View {
                 }
             }
         }
-        View::RefundQuestion(question) => {
+        Page::RefundConfirmation(question) => {
             question.fields.iter_mut().for_each(|field| *field = (other(), other()));
             for row in &mut question.rows {
                 (row.show.title, row.email, row.name) = (other(), other(), Some(other()));
                 row.places.iter_mut().for_each(|place| *place = other());
             }
         }
-        View::SalesReport(report) => {
+        Page::SalesReport(report) => {
             report.show.title = other();
             for line in report.categories.iter_mut().chain(&mut report.channels) {
                 match &mut line.by {
@@ -224,7 +224,7 @@ fn with_texts(mut view: View, text: &str) -> View {
                 }
             }
         }
-        View::GuestList(list) => {
+        Page::GuestList(list) => {
             list.show.title = other();
             for guest in &mut list.rows {
                 (guest.email, guest.name) = (other(), Some(other()));
@@ -234,7 +234,7 @@ fn with_texts(mut view: View, text: &str) -> View {
                 plan.texts.iter_mut().for_each(|name| name.text = other());
             }
         }
-        View::KeptSeats(kept) => {
+        Page::BlockedSeats(kept) => {
             (kept.show.title, kept.typed.words, kept.typed.reason, kept.typed.channel) =
                 (other(), other(), other(), other());
             kept.typed.wrong.iter_mut().for_each(|line| *line = other());
@@ -244,19 +244,19 @@ fn with_texts(mut view: View, text: &str) -> View {
                 block.channel.iter_mut().chain(&mut block.places).for_each(|text| *text = other());
             }
         }
-        View::Canceled(show) => show.title = other(),
-        View::ChangeShow(change) => {
+        Page::Canceled(show) | Page::Scanner(show) | Page::Pass(show, _) => show.title = other(),
+        Page::ChangeShowtime(change) => {
             change.categories.fill(other());
             change.forms.values.values_mut().chain(change.forms.saved.values_mut()).for_each(|text| *text = other());
         }
-        View::DescribeShow(about) => {
+        Page::EventDetails(about) => {
             about.forms.values.values_mut().chain(about.forms.saved.values_mut()).for_each(|text| *text = other());
         }
-        View::SaleTerms(terms) => {
+        Page::SaleSettings(terms) => {
             (terms.show.title, terms.opens, terms.closes) = (other(), other(), other());
             (terms.seats, terms.minutes) = (other(), other());
         }
-        View::Api(api) => {
+        Page::ApiReference(api) => {
             api.version = other();
             api.rules.iter_mut().for_each(|rule| (rule.name, rule.about) = (other(), other()));
             for call in api.groups.iter_mut().flat_map(|group| &mut group.calls) {
@@ -264,8 +264,8 @@ fn with_texts(mut view: View, text: &str) -> View {
                 call.parameters.iter_mut().for_each(|member| (member.name, member.about) = (other(), other()));
             }
         }
-        View::Sandbox(sandbox) => (sandbox.notices, sandbox.refunds) = (other(), other()),
-        View::Money(books) => {
+        Page::Sandbox(sandbox) => (sandbox.notices, sandbox.refunds) = (other(), other()),
+        Page::Finance(books) => {
             books.forms.values.values_mut().for_each(|text| *text = other());
             books.owing.iter_mut().for_each(|row| row.email = other());
             books
@@ -274,15 +274,60 @@ fn with_texts(mut view: View, text: &str) -> View {
                 .flat_map(|ledger| &mut ledger.rows)
                 .for_each(|row| (row.way, row.reference) = (other(), other()));
         }
-        View::Statement(statement) => {
+        Page::Statement(statement) => {
             for row in &mut statement.rows {
                 (row.payer, row.text, row.carried, row.refused) = (other(), other(), other(), Some(other()));
             }
         }
-        View::Payout(payout) => payout.rows.iter_mut().for_each(|row| row.label = other()),
-        View::Post(page) => notifications_with_texts(page, text),
-        View::People(page) => identity_with_texts(page, text),
-        View::SignIn(_) | View::Problem(_) | View::PaidElsewhere(_) => {}
+        Page::Payout(payout) => payout.rows.iter_mut().for_each(|row| row.label = other()),
+        Page::Notifications(page) => notifications_with_texts(page, text),
+        Page::Identity(page) => identity_with_texts(page, text),
+        Page::Pricing(view, page) => {
+            view.forms.values.values_mut().chain(view.forms.saved.values_mut()).for_each(|text| *text = other());
+            page.bands.iter_mut().for_each(|band| band.0 = other());
+            page.types.iter_mut().for_each(|row| (row.name, row.condition) = (other(), other()));
+            page.codes.iter_mut().flat_map(|row| &mut row.unlocks).for_each(|name| *name = other());
+        }
+        Page::Waitlist(view, page) => {
+            view.forms.values.values_mut().chain(view.forms.saved.values_mut()).for_each(|text| *text = other());
+            match page {
+                WaitlistPage::Join { prices, .. } => prices.iter_mut().for_each(|group| group.name = other()),
+                WaitlistPage::Organiser { demand, .. } => {
+                    demand.iter_mut().for_each(|row| row.category = Some(other()))
+                }
+                _ => {}
+            }
+        }
+        Page::CheckIn(page) => {
+            page.doors.iter_mut().for_each(|row| row.door = other());
+            page.scanners.iter_mut().for_each(|row| row.door = other());
+            page.pairing.iter_mut().for_each(|(door, _)| *door = other());
+            for row in &mut page.conflicts {
+                (row.seat, row.scan.0) = (Some(other()), other());
+                row.earlier.iter_mut().for_each(|(door, _)| *door = other());
+            }
+        }
+        Page::Counter(CounterPage::Sale(form)) => {
+            form.fields.extend(["name", "email", "promo", "wanted", "last"].map(|name| (name.to_owned(), other())));
+            form.sources.iter_mut().for_each(|source| source.name = other());
+            form.types.iter_mut().for_each(|(_, name)| *name = other());
+            for line in form.basket.iter_mut().flat_map(|basket| &mut basket.lines) {
+                (line.block, line.ticket.seat, line.ticket.area) = (Some(other()), None, Some(other()));
+            }
+            form.result.iter_mut().for_each(|result| result.name = Some(other()));
+        }
+        Page::Branding(page) => page.forms.values.values_mut().for_each(|text| *text = other()),
+        Page::RoomExit(exit) => (exit.name, exit.url) = (other(), other()),
+        Page::RoomList(list) => list.rooms.iter_mut().for_each(|room| room.name = other()),
+        Page::Room(page) => page.room.name = other(),
+        Page::Statistics(stats) => stats.show.title = other(),
+        Page::Comparison(page) => page.shows.iter_mut().for_each(|stats| stats.show.title = other()),
+        Page::Counter(_)
+        | Page::CashUp(_)
+        | Page::Settings(_)
+        | Page::SignIn(_)
+        | Page::Problem(_)
+        | Page::PaymentReturn(_) => {}
     }
     view
 }
@@ -350,11 +395,6 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
     if let Some(seller) = &mut about.seller {
         (seller.name, seller.email, seller.returns) = (other(), Some(other()), Some(other()));
     }
-    if let Some(page) = &mut details.organiser.change.pricing {
-        page.bands.iter_mut().for_each(|band| band.0 = other());
-        page.types.iter_mut().for_each(|row| (row.name, row.condition) = (other(), other()));
-        page.codes.iter_mut().flat_map(|row| &mut row.unlocks).for_each(|name| *name = other());
-    }
     details.organiser.planner.ticket_types.iter_mut().for_each(|row| row.name = other());
     details.pay.email_form.rejected.iter_mut().for_each(|email| *email = other());
     details.ticket.wrong_code.iter_mut().for_each(|(code, _)| *code = other());
@@ -379,30 +419,6 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
         let cells = preview.headings.iter_mut().chain(preview.rows.iter_mut().flatten());
         let cells = cells.chain(preview.question.iter_mut().map(|it| &mut it.cell)).chain(preview.mapping.values_mut());
         cells.for_each(|cell| *cell = other());
-    }
-    match &mut details.waitlist.page {
-        Some(WaitlistPage::Join { prices, .. }) => prices.iter_mut().for_each(|group| group.name = other()),
-        Some(WaitlistPage::Organiser { demand, .. }) => demand.iter_mut().for_each(|row| row.category = Some(other())),
-        _ => {}
-    }
-    details.organiser.check_in.scanner.iter_mut().for_each(|show| show.title = other());
-    if let Some(page) = &mut details.organiser.check_in.arrivals {
-        page.doors.iter_mut().for_each(|row| row.door = other());
-        page.scanners.iter_mut().for_each(|row| row.door = other());
-        page.pairing.iter_mut().for_each(|(door, _)| *door = other());
-        for row in &mut page.conflicts {
-            (row.seat, row.scan.0) = (Some(other()), other());
-            row.earlier.iter_mut().for_each(|(door, _)| *door = other());
-        }
-    }
-    if let Some(crate::views::CounterPage::Sale(form)) = &mut details.organiser.counter {
-        form.fields.extend(["name", "email", "promo", "wanted", "last"].map(|name| (name.to_owned(), other())));
-        form.sources.iter_mut().for_each(|source| source.name = other());
-        form.types.iter_mut().for_each(|(_, name)| *name = other());
-        for line in form.basket.iter_mut().flat_map(|basket| &mut basket.lines) {
-            (line.block, line.ticket.seat, line.ticket.area) = (Some(other()), None, Some(other()));
-        }
-        form.result.iter_mut().for_each(|result| result.name = Some(other()));
     }
     details.areas.iter_mut().for_each(|area| area.name = other());
     for block in details.organiser.blocked_seats.undo.iter_mut().chain(&mut details.organiser.blocked_seats.overlaps) {
@@ -454,8 +470,8 @@ fn untrusted_text_is_escaped() {
         for sample in samples::all(language) {
             let [plain, evil] = ["plain", XSS_PAYLOAD].map(|text| {
                 let (view, details) =
-                    (with_texts(sample.view.clone(), text), details_with_texts(sample.details.clone(), text));
-                page(&Sample { view, details, ..sample.clone() })
+                    (with_texts(sample.page.clone(), text), details_with_texts(sample.details.clone(), text));
+                page(&Sample { page: view, details, ..sample.clone() })
             });
             assert!(!evil.contains("<script>"), "{}", sample.name);
             assert!(!evil.contains("62710561"), "{}: a text was run as a template", sample.name);
@@ -481,7 +497,7 @@ fn seat_map_tells_scripts_the_decimals_of_its_currency() {
     let mut sample =
         samples::all(Language::English).into_iter().find(|sample| sample.name == "seats").expect("a sample");
     for (currency, unit) in [("EUR", 100), ("JPY", 1), ("KWD", 1_000)] {
-        let View::Seats(seats) = &mut sample.view else { panic!("not a seat page") };
+        let Page::Seats(seats) = &mut sample.page else { panic!("not a seat page") };
         seats.prices.iter_mut().flat_map(|group| &mut group.price).for_each(|it| it.currency = currency.to_owned());
         assert!(page(&sample).contains(&format!(r#"data-currency="{currency}" data-unit="{unit}""#)), "{currency}");
     }
@@ -490,7 +506,7 @@ fn seat_map_tells_scripts_the_decimals_of_its_currency() {
 #[test]
 fn seat_map_links_to_standing_tickets() {
     let pages = samples::all(Language::English).into_iter().filter(|sample| {
-        matches!(&sample.view, View::Seats(seats) if seats.open.is_some() && !seats.areas.is_empty() && seats.max_seats > 0)
+        matches!(&sample.page, Page::Seats(seats) if seats.open.is_some() && !seats.areas.is_empty() && seats.max_seats > 0)
     });
     let pages: Vec<String> = pages.map(|sample| page(&sample)).collect();
     assert!(!pages.is_empty());
@@ -535,7 +551,7 @@ fn draw_page_shows_entry_closing_date() {
 fn queue_page_auto_refreshes_without_scripts_unless_disabled() {
     let mut frame = Frame::new(Language::English, "/showtimes/showtime_13?lang=en", "key-1");
     frame.renew_after = Some(5);
-    let view = View::Line(samples::queue_page(samples::waiting()));
+    let view = Page::Queue(samples::queue_page(samples::waiting()));
     let moving = html(&view, &frame);
     assert!(moving.contains(
         r#"<noscript><meta http-equiv="refresh" content="5;url=/showtimes/showtime_13?lang=en"></noscript>"#
@@ -575,7 +591,7 @@ fn page_path_cannot_link_to_another_host() {
     for path in ["//evil.example/", "/\\evil.example", "https://evil.example", "javascript:alert(1)", ""] {
         let mut frame = Frame::new(Language::English, path, "key-1");
         frame.renew_after = Some(5);
-        let page = html(&View::Line(samples::queue_page(samples::waiting())), &frame);
+        let page = html(&Page::Queue(samples::queue_page(samples::waiting())), &frame);
         assert!(page.contains(r#"content="5;url=/""#) && page.contains(r#"href="/?lang=de""#), "{path}");
         assert!(!page.contains("evil") && !page.contains("javascript:"), "{path}");
     }

@@ -8,8 +8,8 @@ use lru::LruCache;
 use parking_lot::Mutex;
 use std::num::NonZeroUsize;
 use std::sync::Arc;
-use vestibule_web::views::PageDetails;
-use vestibule_web::{Frame, RenderError, View};
+use vestibule_web::pages::PageDetails;
+use vestibule_web::{Frame, Page, RenderError};
 
 /// How many pages are kept.
 const PAGES_MAX: NonZeroUsize = NonZeroUsize::new(256).expect("the constant is not zero");
@@ -24,7 +24,7 @@ pub(crate) struct PageCache {
 }
 
 struct CachedPage {
-    view: View,
+    page: Page,
     frame: Frame,
     details: PageDetails,
     text: Text,
@@ -49,30 +49,30 @@ impl PageCache {
     }
 
     /// Renders a page, unless that was done before.
-    pub(crate) fn render(&self, view: &View, mut frame: Frame, details: &PageDetails) -> Result<PageBody, RenderError> {
+    pub(crate) fn render(&self, page: &Page, mut frame: Frame, details: &PageDetails) -> Result<PageBody, RenderError> {
         // The query string appears in the page's links, and may differ for each visitor.
-        if !is_cacheable(view, details) || frame.path.contains('?') {
-            return vestibule_web::render_page(view, &frame, details).map(PageBody::Private);
+        if !is_cacheable(page, details) || frame.path.contains('?') {
+            return page.render(&frame, details).map(PageBody::Private);
         }
         let key = std::mem::replace(&mut frame.key, self.placeholder.clone());
         let name = (frame.path.clone(), frame.language.code());
         let known = self.pages.lock().get(&name).cloned();
         if let Some(known) =
-            known.filter(|known| (&known.view, &known.frame, &known.details) == (view, &frame, details))
+            known.filter(|known| (&known.page, &known.frame, &known.details) == (page, &frame, details))
         {
             return Ok(known.text.with_key(&key));
         }
-        let page = vestibule_web::render_page(view, &frame, details)?;
-        let len = page.len() + frame.path.len();
-        let text = match page.contains(&self.placeholder) {
-            true => Text::AroundKeys(page.split(&self.placeholder).map(str::to_owned).collect()),
-            false => Text::Whole(SharedBody::new(page)),
+        let html = page.render(&frame, details)?;
+        let len = html.len() + frame.path.len();
+        let text = match html.contains(&self.placeholder) {
+            true => Text::AroundKeys(html.split(&self.placeholder).map(str::to_owned).collect()),
+            false => Text::Whole(SharedBody::new(html)),
         };
         let rendered = text.with_key(&key);
         if len <= LEN_MAX {
             self.pages
                 .lock()
-                .put(name, Arc::new(CachedPage { view: view.clone(), frame, details: details.clone(), text }));
+                .put(name, Arc::new(CachedPage { page: page.clone(), frame, details: details.clone(), text }));
         }
         Ok(rendered)
     }
@@ -88,10 +88,10 @@ impl Text {
 }
 
 /// Whether the page has no visitor-specific content.
-fn is_cacheable(view: &View, details: &PageDetails) -> bool {
-    let is_public = match view {
-        View::Home(_) | View::Event(_) | View::Canceled(_) => true,
-        View::Line(line) => line.ticket.is_none() && line.link.is_none() && details.waitlist.position.is_none(),
+fn is_cacheable(page: &Page, details: &PageDetails) -> bool {
+    let is_public = match page {
+        Page::Home(_) | Page::Event(_) | Page::Canceled(_) => true,
+        Page::Queue(queue) => queue.ticket.is_none() && queue.link.is_none() && details.waitlist.position.is_none(),
         _ => false,
     };
     is_public

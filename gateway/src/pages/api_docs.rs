@@ -18,13 +18,14 @@ use utoipa::openapi::schema::{
 use utoipa::openapi::{Content, OpenApi, RefOr, Required};
 use vestibule_api::Code;
 use vestibule_api::openapi::{COMMON, GENERAL, RULES, description, is_nullable, name_of};
-use vestibule_web::views::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule};
-use vestibule_web::{Frame, Language, View};
+use vestibule_web::views::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule, PageDetails};
+use vestibule_web::{Frame, Language, Page};
 
 /// The page is the same for everybody.
 static PAGE: LazyLock<Result<SharedBody, String>> = LazyLock::new(|| {
     let frame = Frame::new(Language::English, "/api/docs", "");
-    vestibule_web::render(&View::Api(page(&DOCUMENT)), &frame).map(SharedBody::new).map_err(|error| error.to_string())
+    let html = Page::ApiReference(page(&DOCUMENT)).render(&frame, &PageDetails::default());
+    html.map(SharedBody::new).map_err(|error| error.to_string())
 });
 
 /// `GET /api/docs`

@@ -17,7 +17,7 @@ use std::sync::LazyLock;
 use vestibule_api::time::{day_begins, day_ends};
 use vestibule_engine::{EventFilter, EventId, QueueState, ShowtimeRecord, Timestamp};
 use vestibule_web::views::{Card, CardDetails, EventPage, Filters, Home, KINDS, Money, ShowtimeRow, ShowtimeState};
-use vestibule_web::{Language, View, word};
+use vestibule_web::{Language, Page, word};
 
 /// The number of events on a page.
 const PAGE_LEN: u32 = 24;
@@ -75,7 +75,7 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
     cards.sort_by_key(|card| card.next_at.as_ref().map_or(i64::MAX, |at| at.millis));
     let view =
         Home { filters, cities, categories, events: cards, next: next.map(|next| next_page_url(&visit.path, next)) };
-    visit.render(StatusCode::OK, &View::Home(view), FrameSettings::default()).await
+    visit.render(StatusCode::OK, &Page::Home(view), FrameSettings::default()).await
 }
 
 /// Returns a page of events and the cursor of the next page. The text search does not cover categories, so a text that
@@ -234,7 +234,7 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
         performers: details.performers.clone(),
         showtimes,
     };
-    visit.render(StatusCode::OK, &View::Event(view), FrameSettings { notice, ..FrameSettings::default() }).await
+    visit.render(StatusCode::OK, &Page::Event(view), FrameSettings { notice, ..FrameSettings::default() }).await
 }
 
 /// Builds a showtime's row on the event page, and returns the status used for it. Without a status, the row omits the

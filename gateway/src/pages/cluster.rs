@@ -16,7 +16,7 @@ use vestibule_api::bodies::cluster::{ClusterBody, GroupBody, NodeBody, ReportBod
 use vestibule_cluster::admin::{HealthIssue as Fault, Overview};
 use vestibule_cluster::tls::CertificateStatus;
 use vestibule_engine::GroupId;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
     Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeAction, NodeChange,
     NodeState, NodeStatsView,
@@ -67,7 +67,7 @@ async fn render_page(
     // Do not auto-refresh while a confirmation prompt or an error is shown.
     let is_plain = cluster.to_remove.is_none() && cluster.refused.is_none();
     let settings = FrameSettings { refresh_secs: is_plain.then_some(REFRESH_SECS), ..FrameSettings::default() };
-    visit.render(status, &View::Cluster(cluster), settings).await
+    visit.render(status, &Page::Cluster(cluster), settings).await
 }
 
 /// `POST /cluster`

@@ -12,7 +12,7 @@ use crate::services::ContactMethods;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{ShowtimeId, TicketId};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{Forms, NotificationsPage};
 
 fn path(ticket: TicketId) -> String {
@@ -81,5 +81,5 @@ async fn render_page(
         forms,
     };
     let settings = FrameSettings { notice: problem.as_ref().and_then(error_notice), ..FrameSettings::default() };
-    visit.render(problem.map_or(usual, |problem| problem.status()), &View::Post(page), settings).await
+    visit.render(problem.map_or(usual, |problem| problem.status()), &Page::Notifications(page), settings).await
 }

@@ -17,7 +17,7 @@ use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{Millis, OrderId, ShowtimeId, Timestamp};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{PlaceLink, PlacePage};
 
 /// How long a link stays valid after the show starts.
@@ -53,7 +53,7 @@ pub(super) async fn show_link(Path(token): Path<String>, mut visit: Visit, query
         order: linked_order(&query, id).map(|order| order.to_string()),
     };
     visit.add_showtime_info(&showtime, cached_event.as_deref());
-    visit.render(StatusCode::OK, &View::Place(view), FrameSettings::default()).await
+    visit.render(StatusCode::OK, &Page::DeviceTransfer(view), FrameSettings::default()).await
 }
 
 /// `POST /place/{token}`

@@ -14,7 +14,7 @@ use vestibule_api::Code;
 use vestibule_api::bodies::draw::PublicDraw;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Method, ShowtimeId, TicketId, TicketView};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, Randomness};
 
 /// `GET /showtimes/{id}/draw`
@@ -54,7 +54,7 @@ pub(super) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
         show,
     };
     visit.add_showtime_info(&showtime, cached_event.as_deref());
-    visit.render(StatusCode::OK, &View::Draw(view), FrameSettings::default()).await
+    visit.render(StatusCode::OK, &Page::Draw(view), FrameSettings::default()).await
 }
 
 async fn ticket_of(visit: &Visit, showtime: &Arc<Showtime>) -> Result<Option<TicketView>, Problem> {

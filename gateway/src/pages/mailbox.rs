@@ -16,7 +16,7 @@ use http::{StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_notifications::{Email, Mailbox};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{MailRow, NotificationsPage};
 
 /// Extracts the mailbox only if the request names a loopback host and has no proxy headers.
@@ -83,5 +83,5 @@ async fn render_page(mailbox: &Mailbox, visit: Visit, open: Option<(String, Arc<
     };
     let open = open.map(|open| (row(&open), open.1.text.clone(), open.1.attachment_names()));
     let page = NotificationsPage::Mailbox { mails: mailbox.all().iter().map(row).collect(), open };
-    visit.render(StatusCode::OK, &View::Post(page), FrameSettings::default()).await
+    visit.render(StatusCode::OK, &Page::Notifications(page), FrameSettings::default()).await
 }

@@ -22,7 +22,7 @@ use vestibule_engine::{
     SEAT_WHEELCHAIR, Timestamp,
 };
 use vestibule_notifications::passes::OrderPass;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
     Awaited, HoldItem, Notice, Order, OrderState, Pass, PassState, Problem as Shown, RefundView,
 };
@@ -88,8 +88,8 @@ pub(super) async fn render_payment_unknown(
     status: StatusCode,
 ) -> Result<Response, Problem> {
     visit.path = order_path(id);
-    let view = View::Problem(Shown::PaymentUnknown { order_href: order_path(id), retry_after: REFRESH_SECS });
-    visit.render(status, &view, FrameSettings { refresh_secs: Some(REFRESH_SECS), ..FrameSettings::default() }).await
+    let page = Page::Problem(Shown::PaymentUnknown { order_href: order_path(id), retry_after: REFRESH_SECS });
+    visit.render(status, &page, FrameSettings { refresh_secs: Some(REFRESH_SECS), ..FrameSettings::default() }).await
 }
 
 /// Renders the order page after a rejected form.
@@ -219,7 +219,7 @@ pub(super) fn order_page<'a>(
             || notice == Some(Notice::PaymentInProgress);
         let renew_after = is_waiting.then_some(REFRESH_SECS).or(is_awaited.then_some(PROVIDER_REFRESH_SECS));
         visit
-            .render(status, &View::Order(view), FrameSettings { heading: None, refresh_secs: renew_after, notice })
+            .render(status, &Page::Order(view), FrameSettings { heading: None, refresh_secs: renew_after, notice })
             .await
     })
 }

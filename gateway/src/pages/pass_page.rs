@@ -17,8 +17,8 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::pass_id::PassId;
 use vestibule_notifications::links::received_pass_path;
-use vestibule_web::View;
-use vestibule_web::views::{PASS_REFUSALS, PassPage, PlacePage};
+use vestibule_web::Page;
+use vestibule_web::views::{PASS_REFUSALS, PassPage};
 
 /// A request from the holder of passes, who is identified by the path: an order, its ticket link, or a recipient's link.
 pub(super) struct HolderVisit {
@@ -78,10 +78,9 @@ impl HolderVisit {
             visit.add_showtime_info(showtime, cached_event.as_deref());
             visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
             add_ticket_info(&mut visit, here, cached_event.as_deref());
-            (visit.details.ticket.passes.base, visit.details.ticket.passes.page) = (Some(base), Some(page));
-            let show = show(showtime, cached_event.as_deref());
-            let view = View::Place(PlacePage { show, token: String::new(), place: None, ends_at: None, order: None });
-            visit.render(status, &view, FrameSettings::default()).await
+            visit.details.ticket.passes.base = Some(base);
+            let page = Page::Pass(show(showtime, cached_event.as_deref()), page);
+            visit.render(status, &page, FrameSettings::default()).await
         })
     }
 }

@@ -11,7 +11,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{OrderId, PaymentOutcome};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::PaidElsewhere;
 
 /// `GET /paid/{order}/{payment}`: redirects to the payment's return URL. Without one, the buyer's browser goes to the
@@ -45,6 +45,6 @@ pub(super) async fn handle_return(
         return visit.redirect(&format!("{url}{separator}orderId={id}&status={state}"), None, None);
     }
     visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    let view = View::PaidElsewhere(PaidElsewhere { number: order_number(id), state });
-    visit.render(StatusCode::OK, &view, FrameSettings::default()).await
+    let page = Page::PaymentReturn(PaidElsewhere { number: order_number(id), state });
+    visit.render(StatusCode::OK, &page, FrameSettings::default()).await
 }

@@ -12,7 +12,7 @@ use serde_json::Value;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_web::views::{Forms, IdentityPage, PageDetails, Problem as Shown, RefusalInfo, SignIn, Topic};
-use vestibule_web::{Frame, View};
+use vestibule_web::{Frame, Page};
 
 /// Path prefixes that always return JSON errors, regardless of the `Accept` header.
 const MACHINE_PATHS: [&str; 5] = ["/api", "/guard", "/health", "/metrics", "/.well-known"];
@@ -40,16 +40,16 @@ pub(crate) async fn render_error_page(
 ) -> Option<Response> {
     let site = app.ctx.site();
     let is_for_organisers = uri.path().starts_with("/organiser") || uri.path().starts_with("/cluster");
-    let view = match problem.status() {
-        StatusCode::UNAUTHORIZED if is_for_organisers => View::SignIn(SignIn { code: None, over: false }),
+    let page = match problem.status() {
+        StatusCode::UNAUTHORIZED if is_for_organisers => Page::SignIn(SignIn { code: None, over: false }),
         StatusCode::FORBIDDEN if problem.member("scope").is_some() => {
             let topic = Topic::Step { step: "no-scope" };
-            View::People(IdentityPage { topic, forms: Forms::default(), onward: String::new() })
+            Page::Identity(IdentityPage { topic, forms: Forms::default(), onward: String::new() })
         }
         StatusCode::FORBIDDEN if is_for_organisers && problem.code() == Code::WrongRole => {
-            View::SignIn(SignIn { code: None, over: false })
+            Page::SignIn(SignIn { code: None, over: false })
         }
-        _ => View::Problem(problem_view(problem, request_id)),
+        _ => Page::Problem(problem_view(problem, request_id)),
     };
     let query = uri.query().unwrap_or_default();
     let language = language::negotiate(query, headers, &site);
@@ -57,7 +57,7 @@ pub(crate) async fn render_error_page(
     let mut frame = Frame::new(language, language::without_settings(uri.path(), query), key);
     let mut details = PageDetails::default();
     // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
-    if !is_for_organisers && matches!(view, View::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
+    if !is_for_organisers && matches!(page, Page::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
     {
         let turns =
             load_queue_statuses(app, &Session::read(headers, &site), &read_queues_cookie(headers, &site), None).await;
@@ -70,13 +70,13 @@ pub(crate) async fn render_error_page(
         frame.house.clone_from(&details.brand.name);
     }
     details.site_url = site.url("");
-    match vestibule_web::render_page(&view, &frame, &details) {
-        Ok(page) => {
-            let mut response = html(problem.status(), page, site.is_https());
+    match page.render(&frame, &details) {
+        Ok(text) => {
+            let mut response = html(problem.status(), text, site.is_https());
             if let Some(secs) = problem.retry_after_secs() {
                 response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(secs));
             }
-            if matches!(view, View::SignIn(_))
+            if matches!(page, Page::SignIn(_))
                 && let Some(again) = same_site_refresh(uri, headers)
             {
                 response.headers_mut().insert(header::REFRESH, again);

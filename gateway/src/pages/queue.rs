@@ -16,7 +16,7 @@ use vestibule_api::pace::poll_after_secs;
 use vestibule_engine::{
     Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketId, TicketState, TicketView, Timestamp,
 };
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{Lots, Message, OtherShowtime, Place, QueuePage, QueuePageDetails, QueueViewState, Show};
 
 /// How often a page reloads while only the organiser can change something.
@@ -293,5 +293,5 @@ pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: 
         ticket: None,
     };
     let settings = FrameSettings { refresh_secs: Some(retry_after), ..FrameSettings::default() };
-    visit.render(StatusCode::SERVICE_UNAVAILABLE, &View::Line(view), settings).await
+    visit.render(StatusCode::SERVICE_UNAVAILABLE, &Page::Queue(view), settings).await
 }

@@ -15,8 +15,8 @@ use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use vestibule_engine::{RoomId, TicketId, TicketState, Timestamp};
 use vestibule_room_guard::{Failure, ReturnUrl, Session, State};
-use vestibule_web::View;
-use vestibule_web::views::{RoomExit, RoomExitKind, SignIn};
+use vestibule_web::Page;
+use vestibule_web::views::{RoomExit, RoomExitKind};
 
 /// A visitor who waits for longer returns to the room's first URL.
 const ENTRY_COOKIE_SECS: u64 = 7 * 24 * 60 * 60;
@@ -168,14 +168,12 @@ pub(super) async fn render_failure(
     render(visit, room, kind, url).await
 }
 
-async fn render(mut visit: Visit, room: &Room, kind: RoomExitKind, url: String) -> Result<Response, Problem> {
+async fn render(visit: Visit, room: &Room, kind: RoomExitKind, url: String) -> Result<Response, Problem> {
     let status = match kind {
         RoomExitKind::Admitted => StatusCode::OK,
         RoomExitKind::Ended => StatusCode::GONE,
         _ => StatusCode::BAD_REQUEST,
     };
-    visit.details.room_exit = Some(RoomExit::new(kind, room.record.settings.name.clone(), url));
-    // `room_exit` selects the template, which reads nothing from the view.
-    let view = View::SignIn(SignIn { code: None, over: false });
-    visit.render(status, &view, FrameSettings::default()).await
+    let page = Page::RoomExit(RoomExit::new(kind, room.record.settings.name.clone(), url));
+    visit.render(status, &page, FrameSettings::default()).await
 }

@@ -12,7 +12,7 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{QueueState, RoomId, TicketState};
-use vestibule_web::View;
+use vestibule_web::Page;
 
 /// Shows the queue, or sends an admitted visitor on to the site. `refused` is the error of the visitor's form.
 pub(super) async fn render(
@@ -66,5 +66,5 @@ pub(super) async fn render(
     view.prices.clear();
     visit.details.queue = queue::details(&context);
     let settings = FrameSettings { heading: None, refresh_secs, notice: refused.as_ref().and_then(error_notice) };
-    visit.render(refused.map_or(StatusCode::OK, |problem| problem.status()), &View::Line(view), settings).await
+    visit.render(refused.map_or(StatusCode::OK, |problem| problem.status()), &Page::Queue(view), settings).await
 }

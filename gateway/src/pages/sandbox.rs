@@ -10,7 +10,7 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_payments::Status;
 use vestibule_payments::sandbox::{Choice, PAGES};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::SandboxPage;
 
 /// `GET /sandbox/{reference}`
@@ -43,6 +43,6 @@ async fn render_page(reference: &str, visit: Visit, asked: Option<&Form>) -> Res
         _ => "over",
     };
     let (number, back_href) = (order_number(found.order), return_path(found.order, found.payment));
-    let view = View::Sandbox(SandboxPage { number, amount: money(found.amount), step, notices, refunds, back_href });
-    visit.render(StatusCode::OK, &view, FrameSettings::default()).await
+    let page = Page::Sandbox(SandboxPage { number, amount: money(found.amount), step, notices, refunds, back_href });
+    visit.render(StatusCode::OK, &page, FrameSettings::default()).await
 }

@@ -13,16 +13,14 @@ use http::{HeaderValue, StatusCode, header};
 use serde_json::json;
 use std::sync::Arc;
 use vestibule_engine::ShowtimeId;
-use vestibule_web::views::ShowtimeListPage;
-use vestibule_web::{CONTENT_SECURITY_POLICY, View, assets_url};
+use vestibule_web::{CONTENT_SECURITY_POLICY, Page, assets_url};
 
 /// `GET /door/{id}`
-pub(super) async fn show_page(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
+pub(super) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let showtime = with_retry(|| app.ctx.cache.showtime(id)).await?;
-    visit.details.organiser.check_in.scanner = Some(show(&showtime, load_event(&app, &showtime).await.as_deref()));
-    let view = View::Evenings(ShowtimeListPage::default());
-    let mut response = visit.render(StatusCode::OK, &view, FrameSettings::default()).await?;
+    let page = Page::Scanner(show(&showtime, load_event(&app, &showtime).await.as_deref()));
+    let mut response = visit.render(StatusCode::OK, &page, FrameSettings::default()).await?;
     // The vendored QR decoder starts its worker from a blob.
     let policy = format!("{CONTENT_SECURITY_POLICY}; manifest-src 'self'; worker-src 'self' blob:");
     let headers = response.headers_mut();

@@ -23,7 +23,7 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId, TicketId};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{Bought, Loss, Notice};
 
 /// Refresh interval of a page that shows a stale status and has no interval of its own.
@@ -95,7 +95,7 @@ fn render_page<'a>(
         if showtime.terms().cancellation.is_some() {
             visit.track_queue(id, false);
             let status = if refused.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
-            return visit.render(status, &View::Canceled(show), FrameSettings::default()).await;
+            return visit.render(status, &Page::Canceled(show), FrameSettings::default()).await;
         }
         let seen = async {
             let status = status?;
@@ -179,12 +179,12 @@ fn render_page<'a>(
                 if visit.details.waitlist.link_code.is_none() {
                     visit.path = pay_path_of(id);
                 }
-                (View::Checkout(checkout::checkout(&mut visit, &context, hold, typed).await), None)
+                (Page::Checkout(checkout::checkout(&mut visit, &context, hold, typed).await), None)
             }
             (_, Some((checkout, retake))) => {
                 visit.details.pay.until = of_checkout.and_then(|(form, _)| form.parsed("until")).unwrap_or_default();
                 visit.details.pay.retake = Some(retake);
-                (View::Checkout(checkout), None)
+                (Page::Checkout(checkout), None)
             }
             _ if held.is_some() || context.can_choose_seats() => {
                 visit.add_stage_layout(&context.showtime, context.cached_event.as_deref());
@@ -194,7 +194,7 @@ fn render_page<'a>(
                 visit.details.session.ticket =
                     ticket.map(|ticket| TicketId { showtime: id, number: ticket.number }.to_string());
                 visit.details.session.extension_seconds = context.status.view.sale.admission.session_ttl.0 / 1_000;
-                (View::Seats(seats::view(&app, &context, held, query, form).await?), None)
+                (Page::Seats(seats::view(&app, &context, held, query, form).await?), None)
             }
             _ => {
                 let (view, renew_after) = queue::view(&app, &context, visit.caller).await?;
@@ -206,7 +206,7 @@ fn render_page<'a>(
                 if let Some(path) = moved_to {
                     return visit.redirect(&path, None, None);
                 }
-                (View::Line(view), renew_after)
+                (Page::Queue(view), renew_after)
             }
         };
         let is_new = context.standing.ticket.is_none()
@@ -217,9 +217,9 @@ fn render_page<'a>(
         }
         visit.details.waitlist.position = context.standing.entry.as_ref().and_then(|it| Some(it.view.ahead? + 1));
         if held.is_none() {
-            visit.add_waitlist_invitation(id, &context.status.view, matches!(view, View::Seats(_))).await;
+            visit.add_waitlist_invitation(id, &context.status.view, matches!(view, Page::Seats(_))).await;
         }
-        if !matches!(view, View::Checkout(_)) {
+        if !matches!(view, Page::Checkout(_)) {
             visit.details.pay.unpaid = queue_banner::next_unpaid_order(&context.standing)
                 .map(|order| queue_banner::unpaid_order_view(order, &context.show, context.now));
         }
@@ -228,7 +228,7 @@ fn render_page<'a>(
         let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
         let notice = notice.or_else(|| {
             refused.as_ref().and_then(|RejectedForm { problem, .. }| match &view {
-                View::Checkout(checkout) => checkout::form_level_notice(&checkout.pay, problem),
+                Page::Checkout(checkout) => checkout::form_level_notice(&checkout.pay, problem),
                 _ => error_notice(problem),
             })
         });

@@ -14,7 +14,7 @@ use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
 use vestibule_engine::{BuyerHoldings, Money, OrderState, PassTransferState};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{MyTickets, Notice, OrderCard, ReceivedCard};
 
 /// The cookie that remembers the short links that were opened.
@@ -121,7 +121,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         visit.details.ticket.keep_seconds = 0;
     }
     let settings = FrameSettings { notice: (!is_complete).then_some(Notice::Incomplete), ..FrameSettings::default() };
-    visit.render(status, &View::Tickets(tickets), settings).await
+    visit.render(status, &Page::Tickets(tickets), settings).await
 }
 
 /// The codes of the links that this browser has opened.

@@ -26,8 +26,8 @@ use tokio::time::Instant;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Actor, GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
-use vestibule_web::views::{CurrentMember, Notice, PageDetails, Turn};
-use vestibule_web::{Frame, Language, View};
+use vestibule_web::views::{CurrentMember, Notice, NotificationsPage, PageDetails, Turn, WaitlistPage};
+use vestibule_web::{Frame, Language, Page};
 
 /// Lifetime of the flash message cookie.
 const CONFIRMATION_SECS: u64 = 60;
@@ -258,7 +258,7 @@ impl Visit {
     pub(super) fn render(
         mut self,
         status: StatusCode,
-        view: &View,
+        page: &Page,
         settings: FrameSettings,
     ) -> BoxFuture<'_, Result<Response, Problem>> {
         Box::pin(async move {
@@ -268,7 +268,7 @@ impl Visit {
                 // A flash message is shown only once.
                 self.cookies.push(session::set_cookie("said", "", 0, &site)?);
             }
-            if is_for_buyers(view) || matches!(view, View::People(_)) && self.staff_caller.is_none() {
+            if is_for_buyers(page) || matches!(page, Page::Identity(_)) && self.staff_caller.is_none() {
                 self.load_queue_banner().await?;
             }
             if let Some(caller) = self.staff_caller.filter(|caller| caller.session().is_ok()) {
@@ -281,7 +281,9 @@ impl Visit {
             if self.staff_caller.is_some() {
                 // The back office has the product's colours.
                 self.details.brand = Default::default();
-            } else if self.details.brand.name.is_none() && self.details.room.is_none() && !matches!(view, View::Api(_))
+            } else if self.details.brand.name.is_none()
+                && self.details.room.is_none()
+                && !matches!(page, Page::ApiReference(_))
             {
                 self.details.brand = self.app.catalogue.get_site_brand().await;
             }
@@ -289,21 +291,20 @@ impl Visit {
             frame.renew_after = settings.refresh_secs;
             frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
             frame.still = self.is_refresh_disabled;
-            let page = match view {
+            let rendered = match page {
                 // Render on the blocking pool: ten thousand rows would delay other requests.
-                View::GuestList(_) => {
-                    let view = view.clone();
-                    let render =
-                        move || vestibule_web::render_page(&view, &frame, &self.details).map(PageBody::Private);
+                Page::GuestList(_) => {
+                    let page = page.clone();
+                    let render = move || page.render(&frame, &self.details).map(PageBody::Private);
                     self.app.ctx.file_pool.run(render).await?
                 }
-                view => self.app.pages.render(view, frame, &self.details),
+                _ => self.app.pages.render(page, frame, &self.details),
             };
             // Among private pages, only seat selection is large enough to compress. Some of the others contain secrets,
             // which the compressed length could reveal (BREACH).
-            let (body, takes_gzip) = match page.map_err(Problem::internal)? {
+            let (body, takes_gzip) = match rendered.map_err(Problem::internal)? {
                 PageBody::Public(body) => (body, self.takes_gzip),
-                PageBody::Private(page) => (SharedBody::new(page), self.takes_gzip && matches!(view, View::Seats(_))),
+                PageBody::Private(text) => (SharedBody::new(text), self.takes_gzip && matches!(page, Page::Seats(_))),
             };
             let gzip = body.gzip_for(takes_gzip, &self.app.ctx.blocking_pool).await?;
             let is_gzip = gzip.is_some();
@@ -382,12 +383,23 @@ async fn staff_member_view(app: &AppState, caller: Caller) -> CurrentMember {
     colleague
 }
 
-fn is_for_buyers(view: &View) -> bool {
-    use View::{Checkout, Draw, Event, Home, Line, Order, Place, Problem, Seats, Tickets};
-    matches!(
-        view,
-        Home(_) | Event(_) | Line(_) | Draw(_) | Seats(_) | Checkout(_) | Order(_) | Tickets(_) | Place(_) | Problem(_)
-    ) || matches!(view, View::Post(vestibule_web::views::NotificationsPage::Contact { .. }))
+fn is_for_buyers(page: &Page) -> bool {
+    match page {
+        Page::Home(_)
+        | Page::Event(_)
+        | Page::Queue(_)
+        | Page::Draw(_)
+        | Page::Seats(_)
+        | Page::Checkout(_)
+        | Page::Order(_)
+        | Page::Tickets(_)
+        | Page::DeviceTransfer(_)
+        | Page::Problem(_)
+        | Page::Pass(..)
+        | Page::Notifications(NotificationsPage::Contact { .. }) => true,
+        Page::Waitlist(_, page) => !matches!(page, WaitlistPage::Organiser { .. }),
+        _ => false,
+    }
 }
 
 fn referring_showtime(headers: &HeaderMap) -> Option<ShowtimeId> {

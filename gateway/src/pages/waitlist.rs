@@ -15,8 +15,8 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{OfferId, QueueState, ShowtimeId, ShowtimeView, WaitlistEntry};
-use vestibule_web::View;
-use vestibule_web::views::{Forms, NotificationsPage, WaitlistPage};
+use vestibule_web::Page;
+use vestibule_web::views::{Forms, ShowtimeForm, WaitlistPage};
 
 const FIELDS: [&str; 5] = ["quantity", "category", "together", "email", "phone"];
 
@@ -119,12 +119,11 @@ async fn render_page(
     let cached_event = load_event(&app, &showtime).await;
     visit.add_showtime_info(&showtime, cached_event.as_deref());
     visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    visit.details.waitlist.page = Some(page);
     let show = show(&showtime, cached_event.as_deref());
-    let view = View::Post(NotificationsPage::Contact { show, ticket: String::new(), forms });
+    let page = Page::Waitlist(ShowtimeForm::from(show).with_forms(forms), page);
     let notice = problem.as_ref().filter(|_| !has_explanation).and_then(error_notice);
     let status = problem.map_or(StatusCode::OK, |problem| problem.status());
-    visit.render(status, &view, FrameSettings { notice, ..FrameSettings::default() }).await
+    visit.render(status, &page, FrameSettings { notice, ..FrameSettings::default() }).await
 }
 
 /// The form for joining, or the reason why nobody can join.

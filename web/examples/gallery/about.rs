@@ -2,7 +2,7 @@
 
 use super::details::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{About, Change, ChangeShow, DescribeShow, Forms, Picture, Repayment, Seller, ShowtimeState};
 
 fn fill_about(about: &mut About) {
@@ -46,10 +46,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let about = &mut add_variant(samples, "event", "told").about;
     fill_about(about);
     about.changes.extend([canceled("showtime_0"), moved("showtime_1")]);
-    if let View::Event(event) = &mut copy_sample(samples, "event-one", "event-sold-out").view {
+    if let Page::Event(event) = &mut copy_sample(samples, "event-one", "event-sold-out").page {
         event.showtimes[0].state = ShowtimeState::SoldOut;
     }
-    if let View::Event(event) = &mut copy_sample(samples, "event-one", "event-few-left").view {
+    if let Page::Event(event) = &mut copy_sample(samples, "event-one", "event-few-left").page {
         (event.showtimes[0].state, event.showtimes[0].left) = (ShowtimeState::Open, Some(12));
     }
 
@@ -73,7 +73,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_variant(samples, "tickets-none", "wrong").ticket.wrong_code = Some((code.to_owned(), false));
     add_variant(samples, "tickets-none", "replaced").ticket.wrong_code = Some((code.to_owned(), true));
     let sample = copy_sample(samples, "order-canceled-called-off", "called-off");
-    sample.view = View::Canceled(show());
+    sample.page = Page::Canceled(show());
     add_variant(samples, "checkout", "moved").about.changes.extend([moved(id)]);
     let sample = copy_sample(samples, "checkout-moved", "just-now");
     sample.frame.notice = Some(vestibule_web::views::Notice::HoldChanged);
@@ -95,7 +95,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
         let failures = (0..failed).map(|at| (format!("order_{at}"), format!("8-000{at}"), euros(95))).collect();
         let (returned, outstanding) = (euros(95 * refunded as i64), euros(95 * (waiting + under_way + failed) as i64));
         let by_hand = under_way == 1;
-        View::ChangeShow(ChangeShow {
+        Page::ChangeShowtime(ChangeShow {
             show: show(),
             sale_ends_at: Some(moment(SATURDAY)),
             forms: forms(
@@ -115,32 +115,32 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
     };
     let selling = [63, 0, 0, 0];
     for done in ["move", "prices", "asked"] {
-        copy_sample(samples, "event-bare", &format!("office-change-{done}")).view = change(selling, &[], Some(done));
+        copy_sample(samples, "event-bare", &format!("office-change-{done}")).page = change(selling, &[], Some(done));
     }
     for why in ["time", "same", "passed", "taken"] {
         let wrong = [("starts", why), ("price-1", "price"), ("reason", "needed")];
-        copy_sample(samples, "event-bare", &format!("office-change-{why}")).view = change(selling, &wrong, None);
+        copy_sample(samples, "event-bare", &format!("office-change-{why}")).page = change(selling, &wrong, None);
     }
     for (name, counts) in [("repaying", [8, 20, 2, 33]), ("repaid", [0, 0, 0, 63]), ("repaying-by-hand", [0, 1, 0, 0])]
     {
         let sample = copy_sample(samples, "event-bare", &format!("office-{name}"));
-        (sample.view, sample.frame.renew_after) = (change(counts, &[], None), (name == "repaying").then_some(5));
+        (sample.page, sample.frame.renew_after) = (change(counts, &[], None), (name == "repaying").then_some(5));
         sample.details.about.changes.extend([canceled(id)]);
     }
 
     let describe = |wrong: &[_], done| {
         let values = [("title", "The Tempest"), ("category", "Theatre"), ("venueId", "venue_1")];
-        View::DescribeShow(DescribeShow {
+        Page::EventDetails(DescribeShow {
             show: show(),
             forms: forms(&values, wrong, done),
             zones: vec!["Europe/Dublin".to_owned()],
         })
     };
     let sample = copy_sample(samples, "event-bare", "office-about-show");
-    sample.view = describe(&[], Some("show"));
+    sample.page = describe(&[], Some("show"));
     fill_about(&mut sample.details.about);
     for why in ["no-picture", "large", "small", "quota"] {
         let wrong = [("picture", why), ("ageMin", "number"), ("pictureText", "text")];
-        copy_sample(samples, "event-bare", &format!("office-about-{why}")).view = describe(&wrong, None);
+        copy_sample(samples, "event-bare", &format!("office-about-{why}")).page = describe(&wrong, None);
     }
 }

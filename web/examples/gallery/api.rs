@@ -2,11 +2,11 @@
 
 use super::Change;
 use vestibule_web::{
-    Frame, View,
+    Frame, Page,
     views::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule},
 };
 
-pub(super) fn all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
+pub(super) fn all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let here = |frame: &mut Frame| {
         frame.path = "/api/docs".to_owned();
         frame.house = None;
@@ -55,5 +55,5 @@ pub(super) fn all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         }],
         general: vec![problem(503, "overloaded")],
     };
-    add("api", View::Api(page), &here);
+    add("api", Page::ApiReference(page), &here);
 }

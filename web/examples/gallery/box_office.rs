@@ -2,7 +2,7 @@
 
 use super::{Change, DAY, HOUR, OPENING, SATURDAY, euros, hold, moment, show};
 use vestibule_web::{
-    Frame, View,
+    Frame, Page,
     views::{
         FieldProblem, FormField, FoundOrder, FoundOrders, HoldItem, OrderDone, OrderHistoryEntry, OrderHistoryEvent,
         OrderStatusView, OrganiserOrder, Outcome, RefundQuestion, RefundRow, Search, TicketLink,
@@ -19,9 +19,9 @@ const ORDER_STATUSES: [OrderStatusView; 7] = [
     OrderStatusView::Expired,
 ];
 
-pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
+pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let of_organisation = |frame: &mut Frame| frame.path = "/organiser/orders".to_owned();
-    add("office-orders", View::FoundOrders(orders()), &of_organisation);
+    add("office-orders", Page::OrderList(orders()), &of_organisation);
     let search = Search { showtime: "showtime_13".to_owned(), state: "completed".to_owned(), ..Search::default() };
     let outcome =
         |order: &str, problem: Option<&str>| Outcome { order: order.to_owned(), problem: problem.map(str::to_owned) };
@@ -33,24 +33,24 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     ];
     add(
         "office-orders-returned",
-        View::FoundOrders(FoundOrders { search, outcomes, next: None, ..orders() }),
+        Page::OrderList(FoundOrders { search, outcomes, next: None, ..orders() }),
         &of_organisation,
     );
-    add("office-orders-none", View::FoundOrders(FoundOrders { rows: Vec::new(), ..orders() }), &of_organisation);
+    add("office-orders-none", Page::OrderList(FoundOrders { rows: Vec::new(), ..orders() }), &of_organisation);
 
     let several = refund_confirmation(&[Some(190), None, Some(95)], false);
-    add("office-refund", View::RefundQuestion(several), &of_organisation);
-    add("office-refund-kept", View::RefundQuestion(refund_confirmation(&[Some(190)], true)), &of_organisation);
-    add("office-refund-nothing", View::RefundQuestion(refund_confirmation(&[None], false)), &of_organisation);
+    add("office-refund", Page::RefundConfirmation(several), &of_organisation);
+    add("office-refund-kept", Page::RefundConfirmation(refund_confirmation(&[Some(190)], true)), &of_organisation);
+    add("office-refund-nothing", Page::RefundConfirmation(refund_confirmation(&[None], false)), &of_organisation);
 
-    add("office-order", View::HouseOrder(order()), &of_organisation);
+    add("office-order", Page::OrganiserOrder(order()), &of_organisation);
     let link =
         Some(TicketLink { url: "https://tickets.example/place/abc.def".to_owned(), ends_at: moment(SATURDAY + DAY) });
     let done = Some(OrderDone::Refund);
     let (standing, left) = (OrderStatusView::PartBack, Some(euros(95)));
     add(
         "office-order-link",
-        View::HouseOrder(OrganiserOrder { link, done, standing, left, ..order() }),
+        Page::OrganiserOrder(OrganiserOrder { link, done, standing, left, ..order() }),
         &of_organisation,
     );
     let email = FormField { value: "ann.example.org".to_owned(), problem: Some(FieldProblem::NoAt) };
@@ -64,8 +64,8 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         done: Some(OrderDone::Address),
         ..order()
     };
-    add("office-order-over", View::HouseOrder(over.clone()), &of_organisation);
-    add("office-order-empty", View::HouseOrder(OrganiserOrder { items: Vec::new(), ..over }), &of_organisation);
+    add("office-order-over", Page::OrganiserOrder(over.clone()), &of_organisation);
+    add("office-order-empty", Page::OrganiserOrder(OrganiserOrder { items: Vec::new(), ..over }), &of_organisation);
 }
 
 fn refund_confirmation(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQuestion {

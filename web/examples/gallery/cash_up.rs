@@ -2,8 +2,8 @@
 
 use super::details::{add_variant, copy_sample};
 use super::{HOUR, OPENING, Sample, euros, moment};
-use vestibule_web::View;
-use vestibule_web::views::{BreakdownRow, CashUpPage, CashUpRow, CashUpSumRow, ShowtimeListPage};
+use vestibule_web::Page;
+use vestibule_web::views::{BreakdownRow, CashUpPage, CashUpRow, CashUpSumRow};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_cash_up(samples);
@@ -44,12 +44,11 @@ fn add_cash_up(samples: &mut Vec<Sample>) {
     full.count = 612;
     for (name, page) in [("office-cash-up", full), ("office-cash-up-empty", empty)] {
         let sample = copy_sample(samples, "office-report", name);
-        sample.view = View::Evenings(ShowtimeListPage::default());
+        sample.page = Page::CashUp(page);
         sample.frame.path = "/organiser/box-office/cash-up".to_owned();
-        sample.details.organiser.cash_up = Some(page);
     }
-    let ledger = samples.iter_mut().find_map(|sample| match &mut sample.view {
-        View::Money(page) => page.ledger.as_mut().filter(|ledger| !ledger.rows.is_empty()),
+    let ledger = samples.iter_mut().find_map(|sample| match &mut sample.page {
+        Page::Finance(page) => page.ledger.as_mut().filter(|ledger| !ledger.rows.is_empty()),
         _ => None,
     });
     ledger.expect("a sample has a ledger").ways.push("card terminal".to_owned());
@@ -71,7 +70,7 @@ fn add_orders(samples: &mut Vec<Sample>) {
     copy_sample(samples, &unpaid, "office-order-pro-forma").details.organiser.order.sale.shows_pro_forma = true;
 
     let sample = copy_sample(samples, "office-orders", "office-orders-counter");
-    let View::FoundOrders(found) = &mut sample.view else { panic!("the sample is an order list") };
+    let Page::OrderList(found) = &mut sample.page else { panic!("the sample is an order list") };
     (found.rows[0].name, found.rows[0].email) = (None, String::new());
     sample.details.organiser.order_list.summary.methods.insert(found.rows[0].order.clone(), "free".to_owned());
 }

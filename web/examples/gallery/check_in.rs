@@ -1,28 +1,25 @@
 //! Samples of the check-in page and the ticket scanner.
 
 use super::{SATURDAY, Sample, moment, show};
-use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, PageDetails, ScannerRow, ShowtimeListPage};
-use vestibule_web::{Frame, Language, View};
+use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, PageDetails, ScannerRow};
+use vestibule_web::{Frame, Language, Page};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
-    let mut add = |name: &str, path: &str, arrivals: Option<ArrivalsPage>| {
-        let (mut frame, mut details) = (Frame::new(language, path, "key-1"), PageDetails::default());
+    let mut add = |name: &str, path: &str, page: Page| {
+        let (mut frame, details) = (Frame::new(language, path, "key-1"), PageDetails::default());
         frame.house = Some("Theatre Royal".to_owned());
-        details.organiser.check_in.scanner = arrivals.is_none().then(show);
-        details.organiser.check_in.arrivals = arrivals;
-        let view = View::Evenings(ShowtimeListPage::default());
-        samples.push(Sample { name: name.to_owned(), view, frame, details });
+        samples.push(Sample { name: name.to_owned(), page, frame, details });
     };
     let path = "/organiser/showtimes/showtime_13/door";
-    add("scanner", "/door/showtime_13", None);
-    add("check-in", path, Some(arrivals()));
+    add("scanner", "/door/showtime_13", Page::Scanner(show()));
+    add("check-in", path, Page::CheckIn(arrivals()));
     let pairing = ("North".to_owned(), "https://tickets.example/door/showtime_13#key=vst_1&door=North".to_owned());
-    add("check-in-paired", path, Some(ArrivalsPage { pairing: Some(pairing), ..arrivals() }));
+    add("check-in-paired", path, Page::CheckIn(ArrivalsPage { pairing: Some(pairing), ..arrivals() }));
     for error in ["door", "scanners-full"] {
         let mut page = ArrivalsPage { doors: Vec::new(), conflicts: Vec::new(), scanners: Vec::new(), ..arrivals() };
         (page.arrived, page.inside) = (0, 0);
         page.forms.wrong.insert("door".to_owned(), error);
-        add(&format!("check-in-error-{error}"), path, Some(page));
+        add(&format!("check-in-error-{error}"), path, Page::CheckIn(page));
     }
 }
 

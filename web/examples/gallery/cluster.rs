@@ -2,7 +2,7 @@
 
 use super::Change;
 use vestibule_web::{
-    Frame, View,
+    Frame, Page,
     views::{
         Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, Moment, NodeAction,
         NodeChange, NodeState, NodeStatsView,
@@ -12,7 +12,7 @@ use vestibule_web::{
 /// 13 March 2027, 10:12:40.
 const NOW: i64 = 1_804_932_760_000;
 
-pub(super) fn all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
+pub(super) fn all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let here = |frame: &mut Frame| {
         frame.path = "/cluster".to_owned();
         frame.house = None;
@@ -22,7 +22,7 @@ pub(super) fn all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         here(frame);
         frame.still = true;
     };
-    add("cluster", View::Cluster(cluster()), &here);
+    add("cluster", Page::Cluster(cluster()), &here);
 
     let mut silent = cluster();
     silent.troubles = vec![ClusterIssue::Silent { nodes: vec!["2".to_owned()], stuck: 0 }];
@@ -31,14 +31,14 @@ pub(super) fn all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     for group in &mut silent.groups {
         group.parts = vec![GroupPart::Leads, GroupPart::Silent, GroupPart::Behind { entries: 14 }];
     }
-    add("cluster-silent", View::Cluster(silent.clone()), &here);
+    add("cluster-silent", Page::Cluster(silent.clone()), &here);
     let to_remove = Some(2);
-    add("cluster-remove", View::Cluster(Cluster { to_remove, ..silent.clone() }), &still);
+    add("cluster-remove", Page::Cluster(Cluster { to_remove, ..silent.clone() }), &still);
     silent.troubles = vec![
         ClusterIssue::Silent { nodes: vec!["2".to_owned(), "3".to_owned()], stuck: 9 },
         ClusterIssue::NoLeader { groups: 2 },
     ];
-    add("cluster-stuck", View::Cluster(Cluster { may_change: false, ..silent }), &here);
+    add("cluster-stuck", Page::Cluster(Cluster { may_change: false, ..silent }), &here);
 
     let mut drained = cluster();
     drained.troubles = vec![
@@ -58,23 +58,23 @@ pub(super) fn all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     let state = NodeState::Draining { left: 2 };
     drained.nodes[2] = ClusterNode { state, order: Some(NodeAction::Activate), ..drained.nodes[2].clone() };
     let done = |given: Option<NodeAction>| Some(NodeChange { given, back: given.and_then(NodeAction::back), node: 3 });
-    add("cluster-draining", View::Cluster(Cluster { done: done(Some(NodeAction::Drain)), ..drained.clone() }), &here);
+    add("cluster-draining", Page::Cluster(Cluster { done: done(Some(NodeAction::Drain)), ..drained.clone() }), &here);
     drained.troubles.clear();
     (drained.nodes[2].state, drained.nodes[2].may_go) = (NodeState::Drained, true);
-    add("cluster-drained", View::Cluster(Cluster { done: done(None), ..drained.clone() }), &here);
+    add("cluster-drained", Page::Cluster(Cluster { done: done(None), ..drained.clone() }), &here);
     (drained.nodes[2].state, drained.nodes[2].order) = (NodeState::Leaving { left: 1 }, None);
-    add("cluster-leaving", View::Cluster(Cluster { done: done(Some(NodeAction::Remove)), ..drained }), &here);
-    add("cluster-back", View::Cluster(Cluster { done: done(Some(NodeAction::Activate)), ..cluster() }), &here);
+    add("cluster-leaving", Page::Cluster(Cluster { done: done(Some(NodeAction::Remove)), ..drained }), &here);
+    add("cluster-back", Page::Cluster(Cluster { done: done(Some(NodeAction::Activate)), ..cluster() }), &here);
 
     for order in [NodeAction::Drain, NodeAction::Remove] {
         let refused = Some(ClusterRefusal::TooFew { order, node: 3, left: 2 });
         let name = format!("cluster-too-few-{}", order.as_str());
-        add(&name, View::Cluster(Cluster { refused, ..cluster() }), &here);
+        add(&name, Page::Cluster(Cluster { refused, ..cluster() }), &here);
     }
     let refused = Some(ClusterRefusal::Other { why: "there is no node 7".to_owned() });
-    add("cluster-refused", View::Cluster(Cluster { refused, ..cluster() }), &here);
+    add("cluster-refused", Page::Cluster(Cluster { refused, ..cluster() }), &here);
     let nobody = Cluster { troubles: vec![ClusterIssue::Nobody], nodes: Vec::new(), groups: Vec::new(), ..cluster() };
-    add("cluster-nobody", View::Cluster(nobody), &here);
+    add("cluster-nobody", Page::Cluster(nobody), &here);
 }
 
 /// Three nodes with nine groups, without any problem.

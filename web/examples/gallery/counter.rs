@@ -4,23 +4,21 @@ use super::office::copy_sample;
 use super::{SATURDAY, Sample, moment, show};
 use vestibule_web::views::{
     COUNTER_ERRORS, CounterBasket, CounterExchange, CounterForm, CounterLine, CounterPage, CounterPerformance,
-    CounterResult, CounterSource, CounterTicket, Money, PageDetails, SeatKind, SeatName, ShowtimeListPage,
+    CounterResult, CounterSource, CounterTicket, Money, PageDetails, SeatKind, SeatName,
 };
-use vestibule_web::{Frame, Language, View};
+use vestibule_web::{Frame, Language, Page};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
     let sale = copy_sample(samples, "office-order", "counter");
     (sale.details.organiser.order.can_exchange, sale.details.organiser.order.can_void) = (true, true);
-    if let View::HouseOrder(order) = &mut sale.view {
+    if let Page::OrganiserOrder(order) = &mut sale.page {
         (order.name, order.address) = (None, String::new());
     }
     let mut add = |name: &str, page: CounterPage| {
         let (mut frame, mut details) = (Frame::new(language, "/organiser/box-office", "key-1"), PageDetails::default());
         frame.house = Some("Theatre Royal".to_owned());
         details.channels.mail = true;
-        details.organiser.counter = Some(page);
-        let view = View::Evenings(ShowtimeListPage::default());
-        samples.push(Sample { name: format!("counter-{name}"), view, frame, details });
+        samples.push(Sample { name: format!("counter-{name}"), page: Page::Counter(page), frame, details });
     };
     let row = |is_today, left| CounterPerformance { show: show(), is_today, left };
     let rows = vec![row(true, Some(112)), row(false, Some(0)), row(false, None)];

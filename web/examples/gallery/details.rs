@@ -1,7 +1,7 @@
 //! Samples that copy another sample and add `PageDetails`.
 
 use super::{DAY, HOUR, OPENING, Sample, basic_console, euros, moment, sale_stats, show};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
     AreaPlaces, DedicatedGroupView, Lots, MovedDraw, Outstanding, PageDetails, RevenueRow, RevenueTables, SaleState,
     SavedField, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
@@ -23,7 +23,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for sample in samples.iter_mut() {
         sample.details.queue.draw = sample.name == "queue-not-yet";
         sample.details.queue.hold_seconds = 600;
-        if matches!(&sample.view, View::Seats(seats) if seats.session_left.is_some()) {
+        if matches!(&sample.page, Page::Seats(seats) if seats.session_left.is_some()) {
             (sample.details.session.ticket, sample.details.session.extension_seconds) =
                 (Some("ticket_13".to_owned()), 600);
         }
@@ -59,7 +59,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     (changed.organiser.console.admission_input, changed.form.version) =
         (Some(["30".to_owned(), "60".to_owned()]), "rate:0123abcd".to_owned());
     let replaced = copy_sample(samples, "organiser-live-early", "organiser-live-replaced");
-    replaced.view = View::Console(basic_console(sale_stats(SaleState::Closed, 12)));
+    replaced.page = Page::Console(basic_console(sale_stats(SaleState::Closed, 12)));
     replaced.details.organiser.console.successor = Some("showtime_14".to_owned());
     add_variant(samples, "organiser-terms", "theirs").form.conflicts =
         Some(vec![saved("opens", "2027-01-12 10:00"), saved("choose", "15")]);

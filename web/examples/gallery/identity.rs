@@ -2,7 +2,7 @@
 
 use super::details::{add_variant, copy_sample};
 use super::{DAY, OPENING, Sample, moment, show};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
     AccountView, AuditChange, AuditEntryRow, CurrentMember, EntryRequirements, Forms, IdentityPage, KeyRow, Listed,
     NewPasskey, OrderState, OrganisationRow, SignIn, Topic,
@@ -58,8 +58,8 @@ fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&s
         sample.details.member = Some(current_member("admin", &SCOPES[..10]));
     }
     (sample.details.channels.mail, sample.details.channels.mailbox) = (true, name == "mailed");
-    sample.view = View::People(IdentityPage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
-    let View::People(page) = &mut sample.view else { unreachable!("it was just set") };
+    sample.page = Page::Identity(IdentityPage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
+    let Page::Identity(page) = &mut sample.page else { unreachable!("it was just set") };
     &mut page.forms
 }
 
@@ -162,7 +162,7 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
     let unpaid = &mut samples.last_mut().expect("a sample was just added").details.ticket.paths;
     unpaid.insert("1-0013".to_owned(), "/orders/order_13".to_owned());
     let is_unpaid = |it: &&Sample| {
-        matches!(&it.view, View::Order(order) if matches!(order.state, OrderState::ToPay { .. }))
+        matches!(&it.page, Page::Order(order) if matches!(order.state, OrderState::ToPay { .. }))
             && it.details.pay.awaited.is_none()
     };
     let unpaid = samples.iter().find(is_unpaid).expect("an unpaid order").name.clone();
@@ -212,11 +212,11 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     add(samples, "organisations", Topic::Organisations { houses: organisations }, &[("id", "org_7")]);
     add(samples, "organisations-none", Topic::Organisations { houses: Vec::new() }, &[]);
     let operator = copy_sample(samples, "home", "identity-operator");
-    (operator.view, operator.frame.path) = (View::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
+    (operator.page, operator.frame.path) = (Page::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
     let order = add_variant(samples, "office-order", "box-office");
     (order.member, order.organiser.order.audit_entries) =
         (Some(current_member("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("deadline")]);
-    let list = samples.iter().find(|it| matches!(&it.view, View::Evenings(list) if !list.rows.is_empty()));
+    let list = samples.iter().find(|it| matches!(&it.page, Page::ShowtimeList(list) if !list.rows.is_empty()));
     let list = list.expect("a list of showtimes").name.clone();
     copy_sample(samples, &list, "identity-door").details.member = Some(current_member("door", &SCOPES[..2]));
 }

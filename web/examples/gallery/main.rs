@@ -22,7 +22,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         for sample in samples::all(language) {
             fs::write(
                 folder.join(code).join(format!("{}.html", sample.name)),
-                vestibule_web::render_page(&sample.view, &sample.frame, &sample.details)?,
+                sample.page.render(&sample.frame, &sample.details)?,
             )?;
             write!(index, "<li><a href=\"{code}/{0}.html\">{0}</a>", sample.name)?;
         }

@@ -2,7 +2,7 @@
 
 use super::office::copy_sample;
 use super::{DAY, HOUR, OPENING, Sample, euros, moment};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
     Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderFinances, OrderState, OrderStatusView,
     Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutPage, PayoutRow, SandboxPage, StatementPage,
@@ -21,13 +21,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
 /// The name of the first order sample whose state matches.
 fn find_order_sample(samples: &[Sample], is: fn(&OrderState) -> bool) -> String {
-    let found = samples.iter().find(|sample| matches!(&sample.view, View::Order(order) if is(&order.state)));
+    let found = samples.iter().find(|sample| matches!(&sample.page, Page::Order(order) if is(&order.state)));
     found.expect("a sample in this state").name.clone()
 }
 
-fn page(samples: &mut Vec<Sample>, base: &str, name: &str, path: &str, view: View) {
+fn page(samples: &mut Vec<Sample>, base: &str, name: &str, path: &str, view: Page) {
     let sample = copy_sample(samples, base, "");
-    (sample.name, sample.view, sample.frame.path) = (name.to_owned(), view, path.to_owned());
+    (sample.name, sample.page, sample.frame.path) = (name.to_owned(), view, path.to_owned());
 }
 
 fn order() -> (String, String) {
@@ -51,7 +51,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     ] {
         let sample = copy_sample(samples, "checkout", what);
         sample.details.pay.ways = Some(ways);
-        if let View::Checkout(checkout) = &mut sample.view {
+        if let Page::Checkout(checkout) = &mut sample.page {
             checkout.pay.cards.clear();
         }
     }
@@ -64,7 +64,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     for (what, notice) in notices {
         copy_sample(samples, &to_pay, what).frame.notice = Some(notice);
     }
-    if let View::Order(order) = &mut copy_sample(samples, &to_pay, "mismatch").view {
+    if let Page::Order(order) = &mut copy_sample(samples, &to_pay, "mismatch").page {
         order.back = vec![super::refund_view(19, false)];
     }
     let fields = [("accountHolder", "City Theatre"), ("iban", "DE89 3704 0044 0532 0130 00"), ("bic", "COBADEFFXXX")];
@@ -113,11 +113,11 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     for step in ["open", "bank", "over"] {
         let (notices, refunds, back_href) = ("late".to_owned(), "arrive".to_owned(), "/paid/order_1/pay_1".to_owned());
         let view =
-            View::Sandbox(SandboxPage { number: order().1, amount: euros(190), step, notices, refunds, back_href });
+            Page::Sandbox(SandboxPage { number: order().1, amount: euros(190), step, notices, refunds, back_href });
         page(samples, "checkout", &format!("sandbox-{step}"), "/sandbox/order_1-pay_1", view);
     }
     for state in ["paid", "pending", "unpaid"] {
-        let view = View::PaidElsewhere(PaidElsewhere { number: order().1, state });
+        let view = Page::PaymentReturn(PaidElsewhere { number: order().1, state });
         page(samples, "checkout", &format!("elsewhere-{state}"), "/paid/order_1/pay_1", view);
         copy_sample(samples, &format!("elsewhere-{state}"), "mailed").details.channels.mail = true;
     }
@@ -184,7 +184,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         all.push((why, MoneyPage { unreadable, ..empty.clone() }));
     }
     for (name, view) in all {
-        page(samples, "office-report", &format!("money-{name}"), "/organiser/money", View::Money(view));
+        page(samples, "office-report", &format!("money-{name}"), "/organiser/money", Page::Finance(view));
     }
     let finance = &mut copy_sample(samples, "money-books", "restored").details.organiser.finance;
     finance.are_refunds_paused = true;
@@ -198,7 +198,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
     let sample = copy_sample(samples, "money-books", "settings");
     let finance = &mut sample.details.organiser.finance;
     finance.outstanding = vec![Outstanding::new(euros(432), euros(72))];
-    if let View::Money(view) = &mut sample.view {
+    if let Page::Finance(view) = &mut sample.page {
         view.ledger.iter_mut().flat_map(|ledger| ledger.rows.first_mut()).for_each(|row| row.kind = "reversal");
     }
 
@@ -221,7 +221,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
             owes: Some((euros(72), state)),
             forms: forms(&values, wrong, Some(done)),
         });
-        if let (View::HouseOrder(order), "part") = (&mut sample.view, state) {
+        if let (Page::OrganiserOrder(order), "part") = (&mut sample.page, state) {
             (order.standing, order.left) = (OrderStatusView::ToPay, None);
             sample.details.organiser.order.payee =
                 vec![("accountHolder", "City Theatre".to_owned()), ("iban", "DE89 3704 0044 0532 0130 00".to_owned())];
@@ -261,7 +261,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
     for (name, view) in
         [("statement", loaded), ("statement-asked", asked), ("statement-empty", StatementPage::default())]
     {
-        page(samples, "office-report", name, "/organiser/money", View::Statement(view));
+        page(samples, "office-report", name, "/organiser/money", Page::Statement(view));
     }
     add_statement_steps(samples);
     let rows = ["differs", "unknown", "missing", "same", "account"].map(|result| PayoutRow {
@@ -273,7 +273,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
     });
     let view =
         PayoutPage { sums: vec![[48_210, 930, 47_280].map(euros)], differences: 3, rows: rows.into(), more: 312 };
-    page(samples, "office-report", "payout", "/organiser/money", View::Payout(view));
+    page(samples, "office-report", "payout", "/organiser/money", Page::Payout(view));
 }
 
 /// The preview with its questions, the result with its debits, and the undo.
@@ -310,8 +310,8 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
     for (name, preview) in [("preview", Some(preview)), ("booked", None)] {
         let sample = copy_sample(samples, "statement-empty", name);
         let rows = vec![row("doubtful", ""); notes.len()];
-        sample.view =
-            View::Statement(StatementPage { counts: vec![("doubtful", 7)], rows, ..StatementPage::default() });
+        sample.page =
+            Page::Statement(StatementPage { counts: vec![("doubtful", 7)], rows, ..StatementPage::default() });
         let details = &mut sample.details.organiser.statement;
         (details.preview, details.notes, details.booked) = (preview, notes.to_vec(), vec!["transfer".to_owned()]);
         details.debits = vec![row("reversible", "transfer"), row("refund", ""), row("unmatched", "")];

@@ -2,10 +2,10 @@
 
 use super::details::{add_variant, copy_sample};
 use super::{OPENING, Sample, moment, show};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
-    Awaited, DeliveryAttemptRow, EnabledChannels, EndpointRow, Forms, LaneRow, MailRow, NotificationsPage,
-    OrderNoteView, SinkRow,
+    Awaited, BrandingPage, DeliveryAttemptRow, EnabledChannels, EndpointRow, Forms, LaneRow, MailRow,
+    NotificationsPage, OrderNoteView, SinkRow,
 };
 
 const KINDS: [&str; 8] = ["turn", "transfer", "lapsed", "tickets", "reminder", "moved", "canceled", "refund"];
@@ -27,14 +27,14 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 /// Adds a page. A name ending in `-unsent` simulates having no relay.
 fn add(samples: &mut Vec<Sample>, name: &str, page: NotificationsPage) {
     let (sample, is_sent) = (copy_sample(samples, "home", &format!("post-{name}")), !name.ends_with("-unsent"));
-    (sample.view, sample.details.channels) = (View::Post(page), enabled_channels(is_sent, is_sent));
+    (sample.page, sample.details.channels) = (Page::Notifications(page), enabled_channels(is_sent, is_sent));
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let promises = |it: &&Sample| {
         let is_named = ["order-tickets-linked", "checkout"].contains(&&*it.name);
         is_named
-            || matches!(it.view, View::ChangeShow(_))
+            || matches!(it.page, Page::ChangeShowtime(_))
             || matches!(it.details.pay.awaited, Some(Awaited::Transfer { .. }))
     };
     for base in samples.iter().filter(promises).map(|it| it.name.clone()).collect::<Vec<_>>() {
@@ -46,7 +46,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_variant(samples, "organiser-evenings", "mail-stalled").channels.is_mail_stalled = true;
     let order = samples
         .iter()
-        .find(|it| matches!(&it.view, View::HouseOrder(order) if order.left.is_some()))
+        .find(|it| matches!(&it.page, Page::OrganiserOrder(order) if order.left.is_some()))
         .map(|it| it.name.clone());
     let details = add_variant(samples, &order.expect("an order has tickets"), "bounced");
     (details.channels, details.organiser.order.is_resent) = (enabled_channels(true, false), true);
@@ -92,10 +92,9 @@ fn add_email_pages(samples: &mut Vec<Sample>) {
         ("branding", icon.as_str(), &[][..], Some("branding")),
         ("branding-wrong", "", &[("logo", "small"), ("colour", "colour")], None),
     ] {
-        let forms = forms(&[("colour", "#7a1f3d"), ("logo", logo)], wrong, done);
-        let sample = copy_sample(samples, "post-mails-unsent", name);
-        sample.view = View::Post(NotificationsPage::Mails { forms, kinds: Vec::new() });
-        sample.details.is_branding_page = true;
+        let mut page = BrandingPage::default();
+        page.forms = forms(&[("colour", "#7a1f3d"), ("logo", logo)], wrong, done);
+        copy_sample(samples, "post-mails-unsent", name).page = Page::Branding(page);
     }
     let words = [("subject", "Your tickets for {show}"), ("text", "Hello {name},\n\nthe car park is closed.")];
     for (name, wrong, done) in [

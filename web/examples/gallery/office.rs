@@ -1,10 +1,10 @@
 //! Sample back office pages: statistics, guest list markers, order selection and order notes.
 
 use super::{DAY, HOUR, OPENING, SATURDAY, Sample, euros, moment, show};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
     AreaPlaces, Comparison, FunnelStep, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, OrganiserDetails,
-    SeatsDone, Show, ShowChoice, ShowtimeListPage, ShowtimeStatsView, StatisticsDetails,
+    SeatsDone, Show, ShowChoice, ShowtimeStatsView, StatisticsDetails,
 };
 
 /// Adds a copy of the sample named `base`.
@@ -19,9 +19,9 @@ fn add_variant<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'
 }
 
 /// Adds a statistics page at this path.
-fn page<'a>(samples: &'a mut Vec<Sample>, suffix: &str, path: &str) -> &'a mut StatisticsDetails {
+fn add_page<'a>(samples: &'a mut Vec<Sample>, suffix: &str, path: &str, page: Page) -> &'a mut StatisticsDetails {
     let sample = copy_sample(samples, "office-report", suffix);
-    (sample.view, sample.frame.path) = (View::Evenings(ShowtimeListPage::default()), path.to_owned());
+    (sample.page, sample.frame.path) = (page, path.to_owned());
     &mut sample.details.organiser.statistics
 }
 
@@ -108,16 +108,16 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         note("refunded", Some(euros(72)), "Child is ill"),
     ];
 
-    if let View::KeptSeats(kept) = &mut copy_sample(samples, "office-seats", "partly").view {
+    if let Page::BlockedSeats(kept) = &mut copy_sample(samples, "office-seats", "partly").page {
         (kept.done, kept.taken) = (Some(SeatsDone::Kept), vec!["Stalls A 3".to_owned()]);
     }
     add_variant(samples, "office-seats", "no-name").blocked_seats.lacks_name = true;
-    let typed = |sample: &&Sample| matches!(&sample.view, View::KeptSeats(kept) if kept.code.is_some());
+    let typed = |sample: &&Sample| matches!(&sample.page, Page::BlockedSeats(kept) if kept.code.is_some());
     let coded = samples.iter().find(typed).expect("a sample with a code").name.clone();
     let sponsor = copy_sample(samples, &coded, "sponsor");
     (sponsor.details.organiser.blocked_seats.code_channel, sponsor.details.areas) =
         ("City Bank".to_owned(), vec![area]);
-    if let View::KeptSeats(kept) = &mut sponsor.view {
+    if let Page::BlockedSeats(kept) = &mut sponsor.page {
         kept.typed.wrong = Some("Floor".to_owned());
         for block in kept.blocks.iter_mut().take(1) {
             (block.reason, block.channel) = ("City Bank".to_owned(), Some("City Bank".to_owned()));
@@ -126,7 +126,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
     let terms = copy_sample(samples, "organiser-terms", "all");
     (terms.details.organiser.terms.other_dates, terms.details.organiser.terms.is_for_all_dates) = (4, true);
-    if let View::SaleTerms(terms) = &mut terms.view {
+    if let Page::SaleSettings(terms) = &mut terms.page {
         terms.done = true;
     }
     let failed = add_variant(samples, "organiser-terms", "failed");
@@ -147,8 +147,8 @@ fn add_stats_pages(samples: &mut Vec<Sample>) {
     let unordered = showtime_stats(4, &[("ordered", 0, 0)], 0, 0);
     let all = [("selling", selling), ("over", over), ("direct", direct), ("ahead", ahead), ("unordered", unordered)];
     for (suffix, figures) in &all {
-        let details = page(samples, &format!("figures-{suffix}"), "/organiser/showtimes/showtime_13/figures");
-        details.showtime = Some(figures.clone());
+        let page = Page::Statistics(figures.clone());
+        let details = add_page(samples, &format!("figures-{suffix}"), "/organiser/showtimes/showtime_13/figures", page);
         details.dates = if *suffix == "direct" { Vec::new() } else { vec![show().showtime; 2] };
     }
     let shows: Vec<ShowtimeStatsView> = all.into_iter().take(4).map(|(_, figures)| figures).collect();
@@ -163,6 +163,6 @@ fn add_stats_pages(samples: &mut Vec<Sample>) {
     for (suffix, comparison) in
         [("compared", compared), ("compared-lacking", lacking), ("compared-none", Comparison::default())]
     {
-        page(samples, suffix, "/organiser/figures").comparison = Some(comparison);
+        add_page(samples, suffix, "/organiser/figures", Page::Comparison(comparison));
     }
 }

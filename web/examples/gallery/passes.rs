@@ -1,8 +1,8 @@
 //! Sample pages for transferring and returning tickets.
 
 use super::details::{add_variant, copy_sample};
-use super::{DAY, SATURDAY, Sample, euros, moment};
-use vestibule_web::View;
+use super::{DAY, SATURDAY, Sample, euros, moment, show};
+use vestibule_web::Page;
 use vestibule_web::views::{
     Forms, OrderNoteView, OrderState, PASS_CONFIRMATIONS, PASS_REFUSALS, PassDetails, PassPage, PassRow, PassState,
     ReceivedCard, SeatName,
@@ -40,6 +40,14 @@ fn add<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &str, rows: Vec<PassR
     passes
 }
 
+/// Adds a page about these tickets.
+fn add_page<'a>(samples: &'a mut Vec<Sample>, name: &str, rows: Vec<PassRow>, page: PassPage) -> &'a mut PassDetails {
+    add(samples, "place", name, rows);
+    let sample = samples.last_mut().expect("it was just added");
+    sample.page = Page::Pass(show(), page);
+    &mut sample.details.ticket.passes
+}
+
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for done in PASS_CONFIRMATIONS {
         add(samples, "order-tickets-linked", done, vec![row("7"), scanned("9")]).done = Some(done);
@@ -48,28 +56,32 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let mut erased = sent("9", false);
     erased.is_recipient_erased = true;
     add(samples, "order-tickets-linked", "all-sent", vec![sent("7", true), erased]);
-    if let Some(Sample { view: View::Order(order), .. }) = samples.last_mut()
+    if let Some(Sample { page: Page::Order(order), .. }) = samples.last_mut()
         && let OrderState::Paid { passes } = &mut order.state
     {
         passes.iter_mut().for_each(|pass| pass.state = PassState::Used);
     }
-    add(samples, "place", "send", vec![row("7")]).page = Some(PassPage::Send { forms: Forms::default() });
+    add_page(samples, "send", vec![row("7")], PassPage::Send { forms: Forms::default() });
     for refusal in PASS_REFUSALS {
-        let passes = add(samples, "place", refusal, vec![sent("7", false)]);
-        (passes.page, passes.refusal) = (Some(PassPage::Send { forms: Forms::default() }), Some(refusal));
+        let page = PassPage::Send { forms: Forms::default() };
+        add_page(samples, refusal, vec![sent("7", false)], page).refusal = Some(refusal);
     }
     for state in ["pending", "accepted", "forwarded", "taken-back", "void"] {
         let (row, code) = (if state == "forwarded" { sent("7", true) } else { row("7") }, Some("SAMPLE".to_owned()));
-        add(samples, "place", &format!("received-{state}"), vec![row]).page = Some(PassPage::Received { state, code });
+        add_page(samples, &format!("received-{state}"), vec![row], PassPage::Received { state, code });
     }
-    add(samples, "place", "return", vec![row("7"), sent("9", true), scanned("11")]).page = Some(PassPage::Return);
-    add(samples, "place", "return-nothing", Vec::new()).page = Some(PassPage::Return);
+    add_page(samples, "return", vec![row("7"), sent("9", true), scanned("11")], PassPage::Return);
+    add_page(samples, "return-nothing", Vec::new(), PassPage::Return);
     for (name, amount, is_manual) in [("card", 95, false), ("manual", 95, true), ("free", 0, false)] {
-        add(samples, "place", &format!("return-{name}"), vec![row("7")]).page =
-            Some(PassPage::ConfirmReturn { amount: euros(amount), is_manual });
+        add_page(
+            samples,
+            &format!("return-{name}"),
+            vec![row("7")],
+            PassPage::ConfirmReturn { amount: euros(amount), is_manual },
+        );
     }
     let list = copy_sample(samples, "tickets", "passes-received-list");
-    let View::Tickets(tickets) = &list.view else { unreachable!("the sample is a list of tickets") };
+    let Page::Tickets(tickets) = &list.page else { unreachable!("the sample is a list of tickets") };
     let card =
         |is_pending| ReceivedCard::new(tickets.orders[0].show.clone(), "/passes/pass_7/x".to_owned(), is_pending);
     list.details.ticket.passes.received = vec![card(true), card(false)];
@@ -95,7 +107,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "organiser-terms", "returns-on").organiser.terms.returns = Some(forms);
 
     add_variant(samples, "office-guests", "sent").organiser.guest_list.sent = vec![1];
-    let is_moved = |it: &&Sample| matches!(&it.view, View::ChangeShow(it) if it.forms.done.as_deref() == Some("move"));
+    let is_moved =
+        |it: &&Sample| matches!(&it.page, Page::ChangeShowtime(it) if it.forms.done.as_deref() == Some("move"));
     let moved = samples.iter().find(is_moved).expect("a sample moves a show").name.clone();
     add(samples, &moved, "move", Vec::new());
 }

@@ -3,7 +3,7 @@
 use super::{DAY, HOUR, OPENING, SATURDAY, euros, moment};
 use std::collections::BTreeMap;
 use vestibule_web::{
-    View,
+    Page,
     views::{
         ChosenVenue, CurrencyChoice, DraftRow, Drawing, LimitsStep, Missing, PlanNote, PlanStep, Planner,
         PlannerFieldError, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep,
@@ -15,12 +15,12 @@ fn words(words: &[&str]) -> Vec<String> {
     words.iter().map(|&word| word.to_owned()).collect()
 }
 
-pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
+pub(super) fn add_all(add: &mut dyn FnMut(&str, Page)) {
     let mut step = |name: &str, now: PlanStep, wrong: BTreeMap<String, PlannerFieldError>| {
         let draft = (name != "new").then(|| "showtime_21".to_owned());
         let saved_at = draft.as_ref().map(|_| moment(OPENING - DAY));
         let seen = draft.as_ref().map(|_| "7 title:0123abcd".to_owned()).unwrap_or_default();
-        add(&format!("plan-{name}"), View::Planner(Planner { draft, saved_at, wrong, now, seen, theirs: None }));
+        add(&format!("plan-{name}"), Page::Planner(Planner { draft, saved_at, wrong, now, seen, theirs: None }));
     };
     let none = BTreeMap::new;
     step("new", PlanStep::Show(ShowStep { dates: words(&["", ""]), ..ShowStep::default() }), none());
@@ -200,7 +200,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         let (draft, saved_at) = (Some("showtime_21".to_owned()), Some(moment(OPENING)));
         let now = PlanStep::Show(show.clone());
         let (seen, theirs, wrong) = ("8".to_owned(), Some(theirs), none());
-        add(&format!("plan-{name}"), View::Planner(Planner { draft, saved_at, wrong, now, seen, theirs }));
+        add(&format!("plan-{name}"), Page::Planner(Planner { draft, saved_at, wrong, now, seen, theirs }));
     }
 
     let row = |title: &str, starts_at, more| DraftRow {
@@ -216,6 +216,6 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         drafts: Some(drafts),
         ..ShowtimeListPage::default()
     };
-    add("organiser-drafts", View::Evenings(list(drafts)));
-    add("organiser-no-drafts", View::Evenings(list(Vec::new())));
+    add("organiser-drafts", Page::ShowtimeList(list(drafts)));
+    add("organiser-no-drafts", Page::ShowtimeList(list(Vec::new())));
 }

@@ -2,9 +2,9 @@
 
 use super::queue_banner::copy_sample;
 use super::{OPENING, Sample, euros, moment, show};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
-    DescribeShow, Forms, PageDetails, PlannedTypeRow, PricingPage, PromoCodeRow, TicketTypeRow,
+    Forms, PageDetails, PlannedTypeRow, PricingPage, PromoCodeRow, ShowtimeForm, TicketTypeRow,
 };
 
 fn full_page() -> PricingPage {
@@ -65,12 +65,12 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ),
     ];
     for (name, page, errors) in pages {
-        let (mut forms, mut details, mut frame) = (Forms::default(), PageDetails::default(), samples[0].frame.clone());
+        let (mut forms, details, mut frame) = (Forms::default(), PageDetails::default(), samples[0].frame.clone());
         forms.wrong.extend(errors.iter().map(|&(field, error)| (field.to_owned(), error)));
-        (forms.done, details.organiser.change.pricing) = (Some(name.to_owned()), Some(page));
+        forms.done = Some(name.to_owned());
         frame.path = format!("/organiser/showtimes/{}/pricing", show().showtime);
-        let view = View::DescribeShow(DescribeShow { show: show(), forms, zones: Vec::new() });
-        samples.push(Sample { name: format!("pricing-{name}"), view, frame, details });
+        let page = Page::Pricing(ShowtimeForm::from(show()).with_forms(forms), page);
+        samples.push(Sample { name: format!("pricing-{name}"), page, frame, details });
     }
     let row = |name: &str, price: &str| PlannedTypeRow { name: name.to_owned(), prices: vec![price.to_owned(); 3] };
     copy_sample(samples, "plan-prices-all", "types").details.organiser.planner.ticket_types =

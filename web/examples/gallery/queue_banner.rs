@@ -1,7 +1,7 @@
 //! Samples of the visitor's status banner, slow queues and checkout messages.
 
 use super::{DAY, OPENING, Sample, euros, moment, show};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::Retake::{Free, Outside, Taken};
 use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn, UnpaidOrder};
 
@@ -45,7 +45,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ),
         ("over", QueueViewState::Missed { rejoin: true, waiting: Some(0), left: Some(12) }),
     ] {
-        if let View::Line(line) = &mut copy_sample(samples, "queue-outside", suffix).view {
+        if let Page::Queue(line) = &mut copy_sample(samples, "queue-outside", suffix).page {
             line.stand = stand;
         }
     }

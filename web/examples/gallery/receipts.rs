@@ -2,6 +2,7 @@
 
 use super::details::{add_variant, copy_sample};
 use super::{OPENING, SATURDAY, Sample, euros, moment};
+use vestibule_web::Page;
 use vestibule_web::views::{Forms, OrderReceiptsView, ReceiptJournalView, ReceiptRow, SettingsPage};
 
 fn rows() -> Vec<ReceiptRow> {
@@ -42,7 +43,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         let behind = (behind_count > 0).then(|| ("The Tempest".to_owned(), moment(SATURDAY))).into_iter().collect();
         let sample = copy_sample(samples, "settings-seller", &format!("settings-{name}"));
         sample.frame.path = "/organiser/settings/tax".to_owned();
-        sample.details.organiser.settings = Some(SettingsPage::Tax { forms, is_supported, behind, behind_count });
+        sample.page = Page::Settings(SettingsPage::Tax { forms, is_supported, behind, behind_count });
     }
 
     let billing = ["Acme Ltd", "2 Mill Lane", "Cork"].map(str::to_owned);

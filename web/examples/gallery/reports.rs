@@ -2,23 +2,23 @@
 
 use super::{Change, DAY, OPENING, SATURDAY, euros, moment, show};
 use vestibule_web::{
-    Frame, View,
+    Frame, Page,
     views::{
         BlockRow, BlockedSeatsPage, ChannelCode, Guest, GuestList, PlanText, SalesReport, SeatsDone, SeatsTyped,
         SoldBy, SoldLine, VenuePlanView,
     },
 };
 
-pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
+pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let at =
         |part: &'static str| move |frame: &mut Frame| frame.path = format!("/organiser/showtimes/showtime_13/{part}");
-    add("office-report", View::SalesReport(report()), &at("report"));
+    add("office-report", Page::SalesReport(report()), &at("report"));
     let nothing = SalesReport { days: Vec::new(), channels: Vec::new(), quantity: 0, ..report() };
-    add("office-report-nothing", View::SalesReport(nothing), &at("report"));
-    add("office-guests", View::GuestList(guests()), &at("guests"));
+    add("office-report-nothing", Page::SalesReport(nothing), &at("report"));
+    add("office-guests", Page::GuestList(guests()), &at("guests"));
     let nobody = GuestList { plan: None, rows: Vec::new(), is_cut: true, ..guests() };
-    add("office-guests-none", View::GuestList(nobody), &at("guests"));
-    add("office-seats", View::KeptSeats(blocked_seats()), &at("seats"));
+    add("office-guests-none", Page::GuestList(nobody), &at("guests"));
+    add("office-seats", Page::BlockedSeats(blocked_seats()), &at("seats"));
     let typed = SeatsTyped {
         words: "Stalls Z 7".to_owned(),
         reason: "cameras".to_owned(),
@@ -33,16 +33,16 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     let done = Some(SeatsDone::Kept);
     add(
         "office-seats-wrong",
-        View::KeptSeats(BlockedSeatsPage { typed, code: Some(code), done, ..blocked_seats() }),
+        Page::BlockedSeats(BlockedSeatsPage { typed, code: Some(code), done, ..blocked_seats() }),
         &at("seats"),
     );
     let taken = vec!["Stalls A 1–4".to_owned()];
-    add("office-seats-taken", View::KeptSeats(BlockedSeatsPage { taken, ..blocked_seats() }), &at("seats"));
+    add("office-seats-taken", Page::BlockedSeats(BlockedSeatsPage { taken, ..blocked_seats() }), &at("seats"));
     let (taken, done) = (vec!["Stalls A 3".to_owned()], Some(SeatsDone::Kept));
-    add("office-seats-but", View::KeptSeats(BlockedSeatsPage { taken, done, ..blocked_seats() }), &at("seats"));
+    add("office-seats-but", Page::BlockedSeats(BlockedSeatsPage { taken, done, ..blocked_seats() }), &at("seats"));
     let nothing =
         BlockedSeatsPage { blocks: Vec::new(), has_seats: false, done: Some(SeatsDone::Released), ..blocked_seats() };
-    add("office-seats-none", View::KeptSeats(nothing), &at("seats"));
+    add("office-seats-none", Page::BlockedSeats(nothing), &at("seats"));
 }
 
 fn report() -> SalesReport {

@@ -1,8 +1,8 @@
 //! Samples of the page that leads to a room's site.
 
 use super::Sample;
-use vestibule_web::View;
-use vestibule_web::views::{PageDetails, RoomExit, RoomExitKind, SignIn};
+use vestibule_web::Page;
+use vestibule_web::views::{PageDetails, RoomExit, RoomExitKind};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for (name, kind) in [
@@ -12,10 +12,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("invalid-link", RoomExitKind::InvalidLink),
         ("ended", RoomExitKind::Ended),
     ] {
-        let (view, frame) = (View::SignIn(SignIn { code: None, over: false }), samples[0].frame.clone());
-        let mut sample = Sample { name: format!("room-exit-{name}"), view, frame, details: PageDetails::default() };
         let exit = RoomExit::new(kind, "Summer sale".to_owned(), "https://shop.example/".to_owned());
-        sample.details.room_exit = Some(exit);
-        samples.push(sample);
+        let (page, frame) = (Page::RoomExit(exit), samples[0].frame.clone());
+        samples.push(Sample { name: format!("room-exit-{name}"), page, frame, details: PageDetails::default() });
     }
 }

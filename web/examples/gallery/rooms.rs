@@ -2,9 +2,9 @@
 
 use super::queue_banner::copy_sample;
 use super::{OPENING, Sample, moment};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
-    Forms, Notice, PageDetails, QueueViewState, RoomSetup, RoomSummary, RoomsPage, Show, ShowtimeListPage,
+    Forms, Notice, PageDetails, QueueViewState, RoomListPage, RoomPage, RoomSetup, RoomSummary, Show,
 };
 
 const ROOM: &str = "room5f3a9c01d2e4b";
@@ -17,10 +17,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
 /// Repeats the queue, draw and dashboard samples for a room.
 fn add_queue_pages(samples: &mut Vec<Sample>) {
-    let applies = |sample: &&Sample| match &sample.view {
-        View::Line(line) => !matches!(line.stand, QueueViewState::SoldOut { .. } | QueueViewState::Returns { .. }),
-        View::Console(console) => console.figures.line.is_some(),
-        view => matches!(view, View::Draw(_)),
+    let applies = |sample: &&Sample| match &sample.page {
+        Page::Queue(line) => !matches!(line.stand, QueueViewState::SoldOut { .. } | QueueViewState::Returns { .. }),
+        Page::Console(console) => console.figures.line.is_some(),
+        view => matches!(view, Page::Draw(_)),
     };
     let bases: Vec<String> = samples.iter().filter(applies).map(|sample| sample.name.clone()).collect();
     let of_room =
@@ -28,23 +28,23 @@ fn add_queue_pages(samples: &mut Vec<Sample>) {
     for base in bases {
         let sample = copy_sample(samples, &base, "room");
         sample.details.room = Some(ROOM.to_owned());
-        match &mut sample.view {
-            View::Line(line) => {
+        match &mut sample.page {
+            Page::Queue(line) => {
                 of_room(&mut line.show);
                 line.prices.clear();
             }
-            View::Console(console) => {
+            Page::Console(console) => {
                 of_room(&mut console.show);
                 console.venue = None;
             }
-            View::Draw(draw) => of_room(&mut draw.show),
+            Page::Draw(draw) => of_room(&mut draw.show),
             _ => {}
         }
     }
-    let dashboards = samples.iter().filter(|it| it.details.room.is_some() && matches!(it.view, View::Console(_)));
+    let dashboards = samples.iter().filter(|it| it.details.room.is_some() && matches!(it.page, Page::Console(_)));
     let busy: Vec<String> = dashboards.map(|sample| sample.name.clone()).collect();
     for base in busy {
-        if let View::Console(console) = &mut copy_sample(samples, &base, "quiet").view
+        if let Page::Console(console) = &mut copy_sample(samples, &base, "quiet").page
             && let Some(line) = &mut console.figures.line
         {
             line.waiting = 0;
@@ -62,18 +62,14 @@ fn room(state: Option<&str>, has_ended: bool) -> RoomSummary {
 }
 
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
-    let mut add = |name: &str, rooms: Vec<RoomSummary>, setup: Option<RoomSetup>, forms: Forms| {
-        let (mut page, mut details, mut frame) =
-            (RoomsPage::default(), PageDetails::default(), samples[0].frame.clone());
-        frame.path = if setup.is_some() { format!("/organiser/rooms/{ROOM}") } else { "/organiser/rooms".to_owned() };
-        (page.rooms, page.setup, page.forms) = (rooms, setup, forms);
-        (details.rooms, details.site_url) = (Some(page), "https://tickets.example".to_owned());
-        samples.push(Sample {
-            name: name.to_owned(),
-            view: View::Evenings(ShowtimeListPage::default()),
-            frame,
-            details,
-        });
+    let mut add = |name: &str, page: Page| {
+        let (mut details, mut frame) = (PageDetails::default(), samples[0].frame.clone());
+        frame.path = match page {
+            Page::Room(_) => format!("/organiser/rooms/{ROOM}"),
+            _ => "/organiser/rooms".to_owned(),
+        };
+        details.site_url = "https://tickets.example".to_owned();
+        samples.push(Sample { name: name.to_owned(), page, frame, details });
     };
     let forms = |done: Option<&str>| {
         let values = [("name", NAME), ("urls", "https://shop.example.org/"), ("rate", "600"), ("idle", "5")];
@@ -83,18 +79,25 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         forms
     };
     let states = [Some("scheduled"), Some("open"), Some("paused"), Some("closed"), None];
-    add("rooms", states.map(|state| room(state, false)).to_vec(), None, forms(Some("room-deleted")));
-    add("rooms-none", Vec::new(), None, Forms::default());
+    let mut list = RoomListPage::default();
+    (list.rooms, list.forms) = (states.map(|state| room(state, false)).to_vec(), forms(Some("room-deleted")));
+    add("rooms", Page::RoomList(list));
+    add("rooms-none", Page::RoomList(RoomListPage::default()));
 
     let mut setup = RoomSetup::default();
     (setup.site_origin, setup.secret) = ("https://shop.example.org".to_owned(), "5f3a9c01d2e4b687".repeat(4));
     setup.previous_secret_until = Some(moment(OPENING));
+    let room_page = |room, forms| {
+        let mut page = RoomPage::default();
+        (page.room, page.setup, page.forms) = (room, setup.clone(), forms);
+        Page::Room(page)
+    };
     for done in ["room-created", "room-saved", "room-secret", "room-run"] {
-        add(done, vec![room(Some("open"), false)], Some(setup.clone()), forms(Some(done)));
+        add(done, room_page(room(Some("open"), false), forms(Some(done))));
     }
     let mut failing_open = forms(None);
     failing_open.saved.insert("room-fail-open".to_owned(), "1".to_owned());
-    add("room-ended-open", vec![room(Some("closed"), true)], Some(setup.clone()), failing_open);
+    add("room-ended-open", room_page(room(Some("closed"), true), failing_open));
     let mut refused = forms(None);
     let errors = [
         ("room-name", "room-name"),
@@ -105,5 +108,5 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         ("run-closes", "room-end"),
     ];
     refused.wrong.extend(errors.map(|(field, error)| (field.to_owned(), error)));
-    add("room-ended", vec![room(Some("closed"), true)], Some(setup), refused);
+    add("room-ended", room_page(room(Some("closed"), true), refused));
 }

@@ -50,7 +50,7 @@ mod ticket_choices;
 mod waitlist;
 
 use vestibule_web::{
-    Frame, Language, View,
+    Frame, Language, Page,
     views::{
         Area, BestForm, Card, Checkout, Code, Console, DrawPage, DrawState, Entrants, EventPage, FieldProblem, Filters,
         Fixed, FormField, Hold, HoldItem, Home, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection,
@@ -72,7 +72,7 @@ const OPENING: i64 = 1_799_661_600_000;
 #[derive(Clone)]
 pub(crate) struct Sample {
     pub(crate) name: String,
-    pub(crate) view: View,
+    pub(crate) page: Page,
     pub(crate) frame: Frame,
     pub(crate) details: PageDetails,
 }
@@ -80,29 +80,29 @@ pub(crate) struct Sample {
 /// Every page in every state.
 pub(crate) fn all(language: Language) -> Vec<Sample> {
     let mut samples = Vec::new();
-    let mut add = |name: &str, view: View, change: &dyn Fn(&mut Frame)| {
+    let mut add = |name: &str, page: Page, change: &dyn Fn(&mut Frame)| {
         let mut frame = Frame::new(language, "/showtimes/showtime_13", "key-1");
         frame.house = Some("Theatre Royal".to_owned());
         change(&mut frame);
-        samples.push(Sample { name: name.to_owned(), view, frame, details: PageDetails::default() });
+        samples.push(Sample { name: name.to_owned(), page, frame, details: PageDetails::default() });
     };
     let still = |_: &mut Frame| {};
     let renewing = |frame: &mut Frame| frame.renew_after = Some(5);
 
-    add("home", View::Home(home()), &|frame| frame.path = "/".to_owned());
-    add("home-typed", View::Home(Home { cities: Vec::new(), categories: Vec::new(), next: None, ..home() }), &still);
+    add("home", Page::Home(home()), &|frame| frame.path = "/".to_owned());
+    add("home-typed", Page::Home(Home { cities: Vec::new(), categories: Vec::new(), next: None, ..home() }), &still);
     let filters = Filters { q: "operetta".to_owned(), ..Filters::default() };
-    add("home-nothing", View::Home(Home { filters, events: Vec::new(), ..home() }), &still);
-    add("home-empty", View::Home(Home::default()), &|frame| frame.house = None);
-    add("event", View::Event(event()), &still);
+    add("home-nothing", Page::Home(Home { filters, events: Vec::new(), ..home() }), &still);
+    add("home-empty", Page::Home(Home::default()), &|frame| frame.house = None);
+    add("event", Page::Event(event()), &still);
     let only = event().showtimes.into_iter().take(1).collect();
-    add("event-one", View::Event(EventPage { showtimes: only, ..event() }), &still);
-    add("event-bare", View::Event(EventPage { showtimes: Vec::new(), ..event() }), &still);
+    add("event-one", Page::Event(EventPage { showtimes: only, ..event() }), &still);
+    add("event-bare", Page::Event(EventPage { showtimes: Vec::new(), ..event() }), &still);
 
     for (name, stand) in queue_states() {
-        add(&format!("queue-{name}"), View::Line(queue_page(stand)), &renewing);
+        add(&format!("queue-{name}"), Page::Queue(queue_page(stand)), &renewing);
     }
-    add("queue-waiting-still", View::Line(queue_page(waiting())), &|frame| {
+    add("queue-waiting-still", Page::Queue(queue_page(waiting())), &|frame| {
         frame.renew_after = Some(5);
         frame.still = true;
     });
@@ -110,54 +110,54 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     let full = |stand| {
         let mut view = queue_page(stand);
         view.prices.iter_mut().for_each(|group| group.left = Some(0));
-        View::Line(view)
+        Page::Queue(view)
     };
     add("queue-outside-full", full(queue_states().remove(0).1), &still);
     add("queue-waiting-full", full(waiting()), &renewing);
-    add("queue-waiting-bare", View::Line(bare), &|frame| frame.house = None);
+    add("queue-waiting-bare", Page::Queue(bare), &|frame| frame.house = None);
 
     for (name, view) in draws() {
-        add(&format!("draw-{name}"), View::Draw(view), &|frame| frame.path = "/showtimes/showtime_13/draw".to_owned());
+        add(&format!("draw-{name}"), Page::Draw(view), &|frame| frame.path = "/showtimes/showtime_13/draw".to_owned());
     }
 
-    add("seats", View::Seats(seats(Some(hold()))), &still);
-    add("seats-first", View::Seats(seats(None)), &still);
-    add("seats-arena", View::Seats(arena()), &still);
+    add("seats", Page::Seats(seats(Some(hold()))), &still);
+    add("seats-first", Page::Seats(seats(None)), &still);
+    add("seats-arena", Page::Seats(arena()), &still);
     let full = OpenSection::new("Balcony", 0, Vec::new());
-    add("seats-full", View::Seats(Seats { open: Some(full), ..seats(None) }), &still);
-    add("seats-free-choice", View::Seats(areas_only()), &still);
-    add("seats-standing", View::Seats(Seats { hold: None, code: Code::Wanted, ..areas_only() }), &still);
-    add("seats-taken", View::Seats(seats(Some(hold()))), &|frame| {
+    add("seats-full", Page::Seats(Seats { open: Some(full), ..seats(None) }), &still);
+    add("seats-free-choice", Page::Seats(areas_only()), &still);
+    add("seats-standing", Page::Seats(Seats { hold: None, code: Code::Wanted, ..areas_only() }), &still);
+    add("seats-taken", Page::Seats(seats(Some(hold()))), &|frame| {
         frame.notice = Some(Notice::SeatsTaken { seats: vec!["Stalls-H-11".to_owned(), "Stalls-H-13".to_owned()] });
     });
 
-    add("checkout", View::Checkout(checkout(hold(), pay("ann@example.org", None, None))), &still);
+    add("checkout", Page::Checkout(checkout(hold(), pay("ann@example.org", None, None))), &still);
     let free = Hold { total: euros(0), ..hold() };
-    add("checkout-free", View::Checkout(checkout(free, pay("ann@example.org", None, None))), &still);
+    add("checkout-free", Page::Checkout(checkout(free, pay("ann@example.org", None, None))), &still);
     let wrong = pay("ann.example.org", Some(FieldProblem::NoAt), Some(FieldProblem::Missing));
-    add("checkout-errors", View::Checkout(checkout(hold(), wrong)), &still);
+    add("checkout-errors", Page::Checkout(checkout(hold(), wrong)), &still);
     for problem in [FieldProblem::Missing, FieldProblem::Wrong, FieldProblem::TooLong] {
         let last_time = Hold { extend_seconds: None, ..hold() };
         let name = format!("checkout-{problem:?}").to_lowercase();
-        add(&name, View::Checkout(checkout(last_time, pay("", Some(problem), Some(problem)))), &still);
+        add(&name, Page::Checkout(checkout(last_time, pay("", Some(problem), Some(problem)))), &still);
     }
-    add("checkout-declined", View::Checkout(checkout(hold(), pay("ann@example.org", None, None))), &|frame| {
+    add("checkout-declined", Page::Checkout(checkout(hold(), pay("ann@example.org", None, None))), &|frame| {
         frame.notice = Some(Notice::CardDeclined);
     });
 
     for (name, state) in orders() {
-        add(&format!("order-{name}"), View::Order(order(state)), &|frame| {
+        add(&format!("order-{name}"), Page::Order(order(state)), &|frame| {
             frame.path = "/orders/order_8F3K22".to_owned()
         });
     }
     // The payment came too late or had the wrong amount, and is refunded.
     let late = Order { back: vec![refund_view(190, false)], ..order(OrderState::Expired) };
-    add("order-expired-late", View::Order(late), &|frame| frame.path = "/orders/order_8F3K22".to_owned());
-    add("tickets", View::Tickets(tickets()), &still);
-    add("tickets-none", View::Tickets(MyTickets::default()), &still);
-    add("place", View::Place(place_page()), &still);
+    add("order-expired-late", Page::Order(late), &|frame| frame.path = "/orders/order_8F3K22".to_owned());
+    add("tickets", Page::Tickets(tickets()), &still);
+    add("tickets-none", Page::Tickets(MyTickets::default()), &still);
+    add("place", Page::DeviceTransfer(place_page()), &still);
     let order = Some("order_8F3K22".to_owned());
-    add("place-tickets", View::Place(PlacePage { order, ..place_page() }), &still);
+    add("place-tickets", Page::DeviceTransfer(PlacePage { order, ..place_page() }), &still);
 
     add_organiser_pages(&mut add);
     cluster::all(&mut add);
@@ -166,12 +166,12 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     reports::add_all(&mut add);
 
     for (name, problem) in problems() {
-        add(&format!("problem-{name}"), View::Problem(problem), &still);
+        add(&format!("problem-{name}"), Page::Problem(problem), &still);
     }
     for notice in notices() {
         let name = format!("{notice:?}").to_lowercase();
         let name = name.split(' ').next().unwrap_or_default().to_owned();
-        add(&format!("notice-{name}"), View::Line(queue_page(waiting())), &move |frame| {
+        add(&format!("notice-{name}"), Page::Queue(queue_page(waiting())), &move |frame| {
             frame.notice = Some(notice.clone())
         });
     }
@@ -195,11 +195,11 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     settings::add_all(&mut samples);
     receipts::add_all(&mut samples);
     // Without a number, pages would show the order's id.
-    for Sample { view, details, .. } in &mut samples {
+    for Sample { page, details, .. } in &mut samples {
         if details.ticket.number.is_empty() {
             details.ticket.number = "1-0042".to_owned();
         }
-        if let View::FoundOrders(found) = view {
+        if let Page::OrderList(found) = page {
             let ids = found.rows.iter().map(|row| &row.order).chain(found.outcomes.iter().map(|it| &it.order));
             let numbers = ids.zip(40..).map(|(id, counter)| (id.clone(), format!("1-00{counter}")));
             details.organiser.order_list.summary.numbers.extend(numbers);
@@ -212,9 +212,9 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
 type Change<'a> = &'a dyn Fn(&mut Frame);
 
 /// Adds the organiser pages.
-fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
+fn add_organiser_pages(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let of_organisation = |frame: &mut Frame| frame.path = "/organiser".to_owned();
-    let sign_in = |code: Option<&str>, over| View::SignIn(SignIn { code: code.map(str::to_owned), over });
+    let sign_in = |code: Option<&str>, over| Page::SignIn(SignIn { code: code.map(str::to_owned), over });
     add("sign-in", sign_in(Some("0f3a"), false), &of_organisation);
     add("sign-in-over", sign_in(Some("0f3a"), true), &of_organisation);
     add("sign-in-none", sign_in(None, false), &of_organisation);
@@ -242,9 +242,9 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         drafts: None,
     };
     planner::add_all(&mut |name, view| add(name, view, &of_organisation));
-    add("organiser-evenings", View::Evenings(evenings(5, false)), &of_organisation);
-    add("organiser-none", View::Evenings(evenings(0, false)), &of_organisation);
-    add("organiser-none-past", View::Evenings(evenings(0, true)), &of_organisation);
+    add("organiser-evenings", Page::ShowtimeList(evenings(5, false)), &of_organisation);
+    add("organiser-none", Page::ShowtimeList(evenings(0, false)), &of_organisation);
+    add("organiser-none-past", Page::ShowtimeList(evenings(0, true)), &of_organisation);
 
     let console = |state, undo| {
         let message = "All eight evenings are on sale here today.".to_owned();
@@ -254,7 +254,7 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         if let Some(course) = &mut course {
             course.draw_let_in(OPENING, 60_000, &[40, 40, 39, 40, 40, 38, 40, 40, 31, 37, 40, 40], 40);
         }
-        View::Console(Console {
+        Page::Console(Console {
             show: show(),
             figures: sale_stats(state, 574),
             course,
@@ -286,28 +286,28 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     let of_free = |state, given: QueueAction| {
         let undo = Some(Undo::Order { given, back: given.back() });
         let figures = SaleStatsView { line: None, ..sale_stats(state, 12) };
-        View::Console(Console { undo, ..basic_console(figures) })
+        Page::Console(Console { undo, ..basic_console(figures) })
     };
     add("organiser-live-free", of_free(SaleState::Selling, QueueAction::Resume), &of_organisation);
     add("organiser-live-free-paused", of_free(SaleState::Paused, QueueAction::Pause), &of_organisation);
-    let plain = |figures| View::Console(basic_console(figures));
+    let plain = |figures| Page::Console(basic_console(figures));
     let by_hand = SaleStatsView { opens_at: None, ..sale_stats(SaleState::Soon, 0) };
     add("organiser-live-by-hand", plain(by_hand), &of_organisation);
     add(
         "organiser-live-new",
-        View::Console(Console { is_new: true, ..basic_console(sale_stats(SaleState::Soon, 0)) }),
+        Page::Console(Console { is_new: true, ..basic_console(sale_stats(SaleState::Soon, 0)) }),
         &of_organisation,
     );
     let drawn = Console { opens_for_good: true, ..basic_console(sale_stats(SaleState::Soon, 0)) };
-    add("organiser-live-drawn", View::Console(drawn), &of_organisation);
+    add("organiser-live-drawn", Page::Console(drawn), &of_organisation);
     let by_hand = SaleStatsView { opens_at: None, ..sale_stats(SaleState::Soon, 0) };
     add(
         "organiser-live-drawn-by-hand",
-        View::Console(Console { opens_for_good: true, ..basic_console(by_hand) }),
+        Page::Console(Console { opens_for_good: true, ..basic_console(by_hand) }),
         &of_organisation,
     );
     let open = Console { is_new: true, ..basic_console(sale_stats(SaleState::Selling, 0)) };
-    add("organiser-live-new-open", View::Console(open), &of_organisation);
+    add("organiser-live-new-open", Page::Console(open), &of_organisation);
     for (name, line) in
         [("organiser-live-early", sale_stats(SaleState::Selling, 3).line), ("organiser-live-free-early", None)]
     {
@@ -315,18 +315,18 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         let undo = Some(Undo::Order { given: QueueAction::Open, back: QueueAction::Wait });
         add(
             name,
-            View::Console(Console { early: Some(moment(OPENING)), undo, ..basic_console(figures) }),
+            Page::Console(Console { early: Some(moment(OPENING)), undo, ..basic_console(figures) }),
             &of_organisation,
         );
     }
     let undo = Some(Undo::Order { given: QueueAction::Wait, back: QueueAction::Open });
     add(
         "organiser-live-waits",
-        View::Console(Console { undo, ..basic_console(sale_stats(SaleState::Soon, 3)) }),
+        Page::Console(Console { undo, ..basic_console(sale_stats(SaleState::Soon, 3)) }),
         &of_organisation,
     );
 
-    add("organiser-terms", View::SaleTerms(terms()), &of_organisation);
+    add("organiser-terms", Page::SaleSettings(terms()), &of_organisation);
     let wrong = [
         ("opens", PlannerFieldError::Passed),
         ("closes", PlannerFieldError::Order),
@@ -334,11 +334,11 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         ("choose", PlannerFieldError::Needed),
     ];
     let wrong = wrong.map(|(field, wrong)| (field.to_owned(), wrong)).into();
-    add("organiser-terms-wrong", View::SaleTerms(SaleTerms { wrong, ..terms() }), &of_organisation);
+    add("organiser-terms-wrong", Page::SaleSettings(SaleTerms { wrong, ..terms() }), &of_organisation);
     let fixed = |at| Some(Fixed { at });
     let (opens_fixed, closes_fixed) = (fixed(Some(moment(OPENING))), fixed(None));
     let open = SaleTerms { opens_fixed, closes_fixed, choose: None, done: true, ..terms() };
-    add("organiser-terms-open", View::SaleTerms(open), &of_organisation);
+    add("organiser-terms-open", Page::SaleSettings(open), &of_organisation);
 }
 
 fn basic_console(figures: SaleStatsView) -> Console {

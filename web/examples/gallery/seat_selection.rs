@@ -1,13 +1,13 @@
 //! Samples of the seat selection page with offers, limits and an access code.
 
 use super::{Sample, euros, hold, seats};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{Code, OfferReason, SeatDetails, SeatKind, SeatOffer, Seats};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let base = samples.iter().find(|sample| sample.name == "seats").expect("a sample of the seats").clone();
     let mut add = |name: &str, view: Seats, change: &dyn Fn(&mut SeatDetails)| {
-        let mut sample = Sample { name: format!("seats-{name}"), view: View::Seats(view), ..base.clone() };
+        let mut sample = Sample { name: format!("seats-{name}"), page: Page::Seats(view), ..base.clone() };
         let details = &mut sample.details.seats;
         (details.hold_seconds, details.person_max) = (120, 6);
         let kinds = [("Stalls-H-7", SeatKind::Wheelchair), ("Stalls-H-9", SeatKind::Companion)];

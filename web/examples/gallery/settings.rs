@@ -3,15 +3,15 @@
 use super::details::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use std::collections::BTreeMap;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
-    Forms, NotificationsPage, PerformanceNav, PlanLabels, PlanStep, PlannerFieldError, SettingsPage, ShowtimeListPage,
-    VenueStep,
+    Forms, NotificationsPage, PerformanceNav, PlanLabels, PlanStep, PlannerFieldError, SettingsPage, VenueStep,
+    WaitlistPage,
 };
 
 fn venue_step(samples: &[Sample], name: &str) -> Box<VenueStep> {
-    let step = samples.iter().filter(|sample| sample.name == name).find_map(|sample| match &sample.view {
-        View::Planner(planner) => Some(planner.now.clone()),
+    let step = samples.iter().filter(|sample| sample.name == name).find_map(|sample| match &sample.page {
+        Page::Planner(planner) => Some(planner.now.clone()),
         _ => None,
     });
     let Some(PlanStep::House(step)) = step else { panic!("{name} is not a sample of the venue step") };
@@ -65,9 +65,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     ];
     for (name, path, page) in pages {
         let sample = copy_sample(samples, "organiser-no-drafts", &format!("settings-{name}"));
-        (sample.view, sample.frame.path) =
-            (View::Evenings(ShowtimeListPage::default()), format!("/organiser/settings{path}"));
-        sample.details.organiser.settings = Some(page);
+        (sample.page, sample.frame.path) = (Page::Settings(page), format!("/organiser/settings{path}"));
     }
     add_confirmations(samples);
     for sample in samples {
@@ -80,22 +78,24 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 /// The path of a sample's page, from which the back office's navigation finds the current item.
 fn back_office_path(sample: &Sample) -> Option<String> {
     let tab = |name: &str| format!("showtimes/{}/{name}", show().showtime);
-    let details = &sample.details.organiser;
-    let path = match &sample.view {
-        View::SaleTerms(_) => tab("sale"),
-        View::ChangeShow(_) => tab("change"),
-        View::DescribeShow(_) => tab("about"),
-        View::KeptSeats(_) => tab("seats"),
-        View::SalesReport(_) => tab("report"),
-        View::GuestList(_) => tab("guests"),
-        View::Post(NotificationsPage::Messages { .. }) => tab("messages"),
-        View::Evenings(_) if details.statistics.showtime.is_some() => tab("figures"),
-        View::Evenings(_) if details.check_in.arrivals.is_some() => tab("door"),
-        View::Evenings(_) if details.statistics.comparison.is_some() => "figures".to_owned(),
-        View::Post(NotificationsPage::Mails { .. } | NotificationsPage::Wording { .. }) => "mail".to_owned(),
-        View::Post(NotificationsPage::Endpoints { .. } | NotificationsPage::Endpoint { .. }) => "webhooks".to_owned(),
-        View::FoundOrders(_) | View::HouseOrder(_) | View::RefundQuestion(_) => "orders".to_owned(),
-        View::Money(_) | View::Statement(_) | View::Payout(_) => "money".to_owned(),
+    let path = match &sample.page {
+        Page::SaleSettings(_) => tab("sale"),
+        Page::ChangeShowtime(_) => tab("change"),
+        Page::EventDetails(_) | Page::Pricing(..) | Page::Waitlist(_, WaitlistPage::Organiser { .. }) => tab("about"),
+        Page::BlockedSeats(_) => tab("seats"),
+        Page::SalesReport(_) => tab("report"),
+        Page::GuestList(_) => tab("guests"),
+        Page::Notifications(NotificationsPage::Messages { .. }) => tab("messages"),
+        Page::Statistics(_) => tab("figures"),
+        Page::CheckIn(_) => tab("door"),
+        Page::Comparison(_) => "figures".to_owned(),
+        Page::Notifications(NotificationsPage::Mails { .. } | NotificationsPage::Wording { .. })
+        | Page::Branding(_) => "mail".to_owned(),
+        Page::Notifications(NotificationsPage::Endpoints { .. } | NotificationsPage::Endpoint { .. }) => {
+            "webhooks".to_owned()
+        }
+        Page::OrderList(_) | Page::OrganiserOrder(_) | Page::RefundConfirmation(_) => "orders".to_owned(),
+        Page::Finance(_) | Page::Statement(_) | Page::Payout(_) => "money".to_owned(),
         _ => return None,
     };
     Some(format!("/organiser/{path}"))

@@ -2,14 +2,14 @@
 
 use super::details::{add_variant, copy_sample};
 use super::{Sample, euros};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{HoldItem, PRICING_REFUSALS, PassRow, PlaceChoice, PricedItems, TicketChoices, TypeOption};
 
 const CONDITION: &str = "Student or pensioner ID";
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let sample = copy_sample(samples, "checkout", "checkout-types");
-    let View::Checkout(checkout) = &mut sample.view else { unreachable!("the sample is a checkout") };
+    let Page::Checkout(checkout) = &mut sample.page else { unreachable!("the sample is a checkout") };
     let options = vec![
         TypeOption::new(1, "Concession".to_owned(), CONDITION.to_owned(), euros(70)),
         TypeOption::new(2, "Child".to_owned(), String::new(), euros(40)),
@@ -50,7 +50,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_variant(samples, "order-tickets-used", "exchanged").ticket.passes.rows = vec![exchanged];
 
     let sample = copy_sample(samples, "event", "event-reduced");
-    let View::Event(event) = &sample.view else { unreachable!("the sample is an event") };
+    let Page::Event(event) = &sample.page else { unreachable!("the sample is an event") };
     sample.details.pay.reduced = event.showtimes.iter().map(|row| row.show.showtime.clone()).collect();
     let seats = add_variant(samples, "seats", "reduced");
     (seats.pay.reduced, seats.seats.hold_seconds) = (vec!["showtime_13".to_owned()], 600);

@@ -2,10 +2,9 @@
 
 use super::queue_banner::copy_sample;
 use super::{OPENING, Sample, moment, prices, show};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
-    AddressRecord, CategoryDemand, DescribeShow, Forms, Notice, NotificationsPage, PageDetails, ShowtimeState,
-    WaitlistOffer, WaitlistPage,
+    AddressRecord, CategoryDemand, Forms, Notice, PageDetails, ShowtimeForm, ShowtimeState, WaitlistOffer, WaitlistPage,
 };
 
 const ENTRY: &str = "offer_0008000000006";
@@ -17,13 +16,10 @@ fn forms(values: &[(&str, &str)]) -> Forms {
 }
 
 fn add(samples: &mut Vec<Sample>, name: &str, page: WaitlistPage, forms: Forms, has_channels: bool) {
-    let view = match page {
-        WaitlistPage::Organiser { .. } => View::DescribeShow(DescribeShow { show: show(), forms, zones: Vec::new() }),
-        _ => View::Post(NotificationsPage::Contact { show: show(), ticket: String::new(), forms }),
-    };
+    let page = Page::Waitlist(ShowtimeForm::from(show()).with_forms(forms), page);
     let mut details = PageDetails::default();
-    (details.channels.mail, details.channels.sms, details.waitlist.page) = (has_channels, has_channels, Some(page));
-    samples.push(Sample { name: format!("waitlist-{name}"), view, frame: samples[0].frame.clone(), details });
+    (details.channels.mail, details.channels.sms) = (has_channels, has_channels);
+    samples.push(Sample { name: format!("waitlist-{name}"), page, frame: samples[0].frame.clone(), details });
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -37,13 +33,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let seats = copy_sample(samples, "seats-first", "waitlist");
     (seats.frame.notice, seats.details.waitlist.invitations) = (Some(Notice::NoSeatsFit), vec![show().showtime]);
     let event = copy_sample(samples, "event-one", "waitlist");
-    if let View::Event(view) = &mut event.view {
+    if let Page::Event(view) = &mut event.page {
         view.showtimes[0].state = ShowtimeState::SoldOut;
         event.details.waitlist.invitations = vec![view.showtimes[0].show.showtime.clone()];
     }
     let checkout = copy_sample(samples, "checkout", "offer");
     checkout.details.waitlist.offer = Some(WaitlistOffer::new(ENTRY.to_owned(), moment(OPENING)));
-    if let View::Checkout(view) = &mut checkout.view {
+    if let Page::Checkout(view) = &mut checkout.page {
         (view.hold.left, view.hold.extend_seconds) = (43_080, None);
     }
     let erasure = samples.iter().find(|sample| sample.name.ends_with("privacy-asks")).expect("a sample").name.clone();

@@ -66,3 +66,27 @@ pub struct DescribeShow {
     /// The time zones to choose from.
     pub zones: Vec<String>,
 }
+
+/// The header and the form state of a page about one showtime.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct ShowtimeForm {
+    /// Event, time and venue.
+    pub show: Show,
+    /// The form fields.
+    pub forms: Forms,
+}
+
+impl From<Show> for ShowtimeForm {
+    fn from(show: Show) -> Self {
+        Self { show, forms: Forms::default() }
+    }
+}
+
+impl ShowtimeForm {
+    /// Sets the form fields.
+    #[must_use]
+    pub fn with_forms(self, forms: Forms) -> Self {
+        Self { forms, ..self }
+    }
+}

@@ -14,7 +14,7 @@ use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::{AuthLevel, GroupId};
 use vestibule_web::views::{Forms, IdentityPage, Topic};
-use vestibule_web::{Language, View};
+use vestibule_web::{Language, Page};
 
 pub(super) const ACCOUNT: &str = "/account";
 pub(super) const SIGN_IN: &str = "/account/sign-in";
@@ -228,7 +228,7 @@ impl Visit {
                 self.details.channels = self.app.notifications.cached_relay_capabilities(GroupId(1)).await;
             }
             let onward = next.map(|next| with_next_param("", next)).unwrap_or_default();
-            self.render(status, &View::People(IdentityPage { topic, forms, onward }), settings).await
+            self.render(status, &Page::Identity(IdentityPage { topic, forms, onward }), settings).await
         })
     }
 

@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_engine::{EventId, Profile, ProfileOf, ShowtimeId};
 use vestibule_picture::ImageError;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::DescribeShow;
 
 /// `GET /organiser/showtimes/{id}/about`
@@ -174,5 +174,5 @@ async fn render_page(
         zones: Vec::new(),
     };
     let (heading, notice) = (Some(cached_event.seller.clone()), problem.as_ref().and_then(error_notice));
-    visit.render(status, &View::DescribeShow(view), FrameSettings { heading, refresh_secs: None, notice }).await
+    visit.render(status, &Page::EventDetails(view), FrameSettings { heading, refresh_secs: None, notice }).await
 }

@@ -14,8 +14,8 @@ use vestibule_api::Code;
 use vestibule_api::bodies::check_in::ScanVerdictName;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{DoorCounts, ShowtimeId};
-use vestibule_web::View;
-use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, ScannerRow, ShowtimeListPage};
+use vestibule_web::Page;
+use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, ScannerRow};
 
 fn page_path(id: ShowtimeId) -> String {
     format!("/organiser/showtimes/{id}/door")
@@ -86,7 +86,7 @@ async fn render_page(
         expires_at: moment(expires_at, zone),
     };
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    visit.details.organiser.check_in.arrivals = Some(ArrivalsPage {
+    let page = Page::CheckIn(ArrivalsPage {
         show,
         sold: report.sold,
         arrived: report.arrived,
@@ -99,7 +99,7 @@ async fn render_page(
     });
     let heading = app.ctx.organisation_name(showtime.info.organisation).await;
     let settings = FrameSettings { heading, ..FrameSettings::default() };
-    visit.render(status, &View::Evenings(ShowtimeListPage::default()), settings).await
+    visit.render(status, &page, settings).await
 }
 
 fn conflict_row(OfflineConflict { scan, decision, .. }: OfflineConflict, zone: Option<&str>) -> ConflictRow {

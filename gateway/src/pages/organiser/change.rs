@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_engine::{Money, QueueState, ShowtimeId};
 use vestibule_web::views::{ChangeDetails, ChangeShow, Repayment};
-use vestibule_web::{View, minor_digits};
+use vestibule_web::{Page, minor_digits};
 
 /// How often the page reloads while refunds are under way.
 const REFRESH_SECS: u32 = 5;
@@ -249,5 +249,5 @@ async fn render_page(
     };
     let (heading, notice) = (Some(cached_event.seller.clone()), problem.as_ref().and_then(error_notice));
     let settings = FrameSettings { heading, refresh_secs: is_moving.then_some(REFRESH_SECS), notice };
-    visit.render(status, &View::ChangeShow(view), settings).await
+    visit.render(status, &Page::ChangeShowtime(view), settings).await
 }

@@ -17,7 +17,7 @@ use http::StatusCode;
 use vestibule_api::bodies::rooms::RoomInput;
 use vestibule_api::bodies::sale::AdmissionInput;
 use vestibule_engine::{Method, QueueState, SalePatch, ShowtimeId, ShowtimeView, Timestamp};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{Console, QueueAction, SavedField, Undo};
 
 /// The value of `?did=` after a sale was published.
@@ -109,7 +109,7 @@ async fn render_page(
     let (conflicts, form) = conflicts.unzip();
     let typed = |name: &str| form.filter(|form| form.has(name)).map(|form| form.text(name).to_owned());
     let successor = app.sales.get_showtime_replacements(id).await.ok().and_then(|(_, successor)| successor);
-    let view = View::Console(Console {
+    let page = Page::Console(Console {
         show: show(&showtime, cached_event.as_deref()),
         // In the first second after the opening, slightly more are admitted than the rate allows for a minute.
         let_in: figures.line.as_ref().map_or(0, |line| let_in.min(line.rate_max.into())),
@@ -143,7 +143,7 @@ async fn render_page(
         notice: refused.as_ref().and_then(error_notice),
         ..FrameSettings::default()
     };
-    visit.render(status, &view, settings).await
+    visit.render(status, &page, settings).await
 }
 
 /// If a sale was opened early and can return to waiting, returns its scheduled opening time. See [`AwaitOpening`].

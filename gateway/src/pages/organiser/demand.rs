@@ -11,8 +11,8 @@ use axum::response::Response;
 use futures::stream::{self, StreamExt};
 use http::StatusCode;
 use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, Timestamp};
-use vestibule_web::View;
-use vestibule_web::views::{Comparison, FunnelStep, ShowChoice, ShowtimeListPage, ShowtimeStatsView};
+use vestibule_web::Page;
+use vestibule_web::views::{Comparison, FunnelStep, ShowChoice, ShowtimeStatsView};
 
 /// Maximum numbers of events and showtimes offered for comparison. The showtimes nearest to today are offered.
 const EVENTS_MAX: u32 = 100;
@@ -29,9 +29,9 @@ pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: 
     let mut dates: Vec<_> = found.cached_event.on_offer().map(|other| (other.starts_at, other.showtime)).collect();
     dates.sort_by_key(|(at, _)| at.0.abs_diff(found.showtime.starts_at().0));
     visit.details.organiser.statistics.dates = dates.iter().take(COMPARED_MAX).map(|(_, id)| id.to_string()).collect();
-    visit.details.organiser.statistics.showtime = Some(demand_stats(&found).await);
+    let page = Page::Statistics(demand_stats(&found).await);
     visit.add_schedule_change(&found.showtime, Some(&found.cached_event));
-    render_page(visit, found.showtime.info.organisation).await
+    render_page(visit, found.showtime.info.organisation, &page).await
 }
 
 /// `GET /organiser/figures`, with one `show` parameter per showtime. If a showtime is unavailable, the page shows the
@@ -64,16 +64,14 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
     choices.sort_by_key(|(_, choice)| choice.starts_at.millis);
     let choices = choices.into_iter().map(|(id, choice)| ShowChoice { is_chosen: ids.contains(&id), ..choice });
     let max = COMPARED_MAX as u64;
-    visit.details.organiser.statistics.comparison =
-        Some(Comparison { shows, choices: choices.collect(), max, is_cut, is_incomplete });
-    render_page(visit, organisation).await
+    let page = Page::Comparison(Comparison { shows, choices: choices.collect(), max, is_cut, is_incomplete });
+    render_page(visit, organisation, &page).await
 }
 
-/// The template is selected by `visit.details`, not by the view.
-async fn render_page(visit: Visit, organisation: OrganisationId) -> Result<Response, Problem> {
+async fn render_page(visit: Visit, organisation: OrganisationId, page: &Page) -> Result<Response, Problem> {
     let settings =
         FrameSettings { heading: visit.app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
-    visit.render(StatusCode::OK, &View::Evenings(ShowtimeListPage::default()), settings).await
+    visit.render(StatusCode::OK, page, settings).await
 }
 
 /// Lists an organisation's past and upcoming showtimes, nearest to today first.

@@ -28,7 +28,7 @@ use vestibule_engine::{
     is_same_email,
 };
 use vestibule_notifications::passes::RETURN_REASON;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
     FieldProblem, FormField, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderNoteView, OrganiserOrder,
     SavedField, TicketLink,
@@ -380,7 +380,7 @@ pub(super) fn render_order(
             None => StatusCode::OK,
         };
         let settings = FrameSettings { heading, notice, ..FrameSettings::default() };
-        visit.render(status, &View::HouseOrder(view), settings).await
+        visit.render(status, &Page::OrganiserOrder(view), settings).await
     })
 }
 

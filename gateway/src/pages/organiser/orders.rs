@@ -23,7 +23,7 @@ use vestibule_api::Code;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_api::words::order_state;
 use vestibule_engine::{OrderId, OrderLines};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{FoundOrder, FoundOrders, OrderSelection, OrderStatusView, Outcome, Search};
 
 /// The number of orders on a page.
@@ -203,14 +203,14 @@ async fn render_page(
         next: next.clone().unwrap_or_default(),
     };
     let next = next.map(|cursor| filters.path(&cursor));
-    let view = View::FoundOrders(FoundOrders { search: filters.search, shows, rows, next, outcomes });
+    let page = Page::OrderList(FoundOrders { search: filters.search, shows, rows, next, outcomes });
     let status = if wanted.days.is_empty() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let status = refused.as_ref().map_or(status, Problem::status);
     let notice = refused.as_ref().and_then(error_notice);
     visit
         .render(
             status,
-            &view,
+            &page,
             FrameSettings {
                 heading: app.ctx.organisation_name(organisation).await,
                 notice,

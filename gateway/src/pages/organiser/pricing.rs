@@ -22,8 +22,8 @@ use vestibule_api::Code;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_cluster::CallError;
 use vestibule_engine::{Money, PromoCodeView, PromoEffect, ShowtimeId, TicketType, TicketTypeId};
-use vestibule_web::View;
-use vestibule_web::views::{DescribeShow, Forms, Moment, PricingPage, PromoCodeRow, TicketTypeRow};
+use vestibule_web::Page;
+use vestibule_web::views::{Forms, Moment, PricingPage, PromoCodeRow, ShowtimeForm, TicketTypeRow};
 
 /// The open form, and the result of the last submission.
 #[derive(Default)]
@@ -216,7 +216,7 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
         None => StatusCode::UNPROCESSABLE_ENTITY,
     };
     let names = showtime.layout.map.categories.iter().map(|category| category.name.clone());
-    visit.details.organiser.change.pricing = Some(PricingPage {
+    let page = PricingPage {
         bands: names.zip(showtime.terms().prices.iter().copied().map(money)).collect(),
         currency: currency.to_string(),
         version: options.version,
@@ -227,9 +227,9 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
         other_dates: other_dates(&app, id, &event).len() as u64,
         failed_dates: state.failed_dates,
         has_conflict,
-    });
+    };
     visit.add_showtime_info(&showtime, Some(&event));
     let notice = state.problem.as_ref().filter(|_| !has_conflict).and_then(error_notice);
-    let view = DescribeShow { show: show(&showtime, Some(&event)), forms, zones: Vec::new() };
-    visit.render(status, &View::DescribeShow(view), FrameSettings { notice, ..FrameSettings::default() }).await
+    let view = ShowtimeForm::from(show(&showtime, Some(&event))).with_forms(forms);
+    visit.render(status, &Page::Pricing(view, page), FrameSettings { notice, ..FrameSettings::default() }).await
 }

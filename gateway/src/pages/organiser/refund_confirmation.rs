@@ -11,7 +11,7 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::Places;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{Money, RefundQuestion, RefundRow};
 
 /// Shows what would be refunded. Confirming resubmits the same form with the field `sure`.
@@ -33,7 +33,7 @@ pub(super) async fn render_refund_confirmation(
         keeps_seats: !form.text("keep").is_empty() || form.text("part") == "amount",
     };
     visit
-        .render(StatusCode::OK, &View::RefundQuestion(view), FrameSettings { heading, ..FrameSettings::default() })
+        .render(StatusCode::OK, &Page::RefundConfirmation(view), FrameSettings { heading, ..FrameSettings::default() })
         .await
 }
 

@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{BlockView, Money, ShowtimeId, TicketTypeId, Timestamp, TypeSales};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
     BreakdownRow, BreakdownTables, Guest, GuestList, GuestMarks, HeldSeats, Moment, ReportDetails, RevenueRow,
     RevenueTables, SalesReport, SoldBy,
@@ -60,7 +60,7 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
         heading: app.ctx.organisation_name(showtime.info.organisation).await,
         ..FrameSettings::default()
     };
-    visit.render(StatusCode::OK, &View::SalesReport(view), settings).await
+    visit.render(StatusCode::OK, &Page::SalesReport(view), settings).await
 }
 
 fn revenue_tables(movements: &RevenueReport) -> ReportDetails {
@@ -150,7 +150,7 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
         with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
     visit.details.organiser.guest_list.replaced_showtimes =
         app.sales.get_showtime_replacements(id).await?.0.iter().map(ToString::to_string).collect();
-    visit.render(StatusCode::OK, &View::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
+    visit.render(StatusCode::OK, &Page::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
 fn guest_list(

@@ -11,8 +11,8 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{RoomId, Timestamp};
-use vestibule_web::View;
-use vestibule_web::views::{RoomSetup, RoomSummary, RoomsPage, ShowtimeListPage};
+use vestibule_web::Page;
+use vestibule_web::views::{Forms, RoomListPage, RoomPage, RoomSetup, RoomSummary};
 
 const LIST_PATH: &str = "/organiser/rooms";
 /// The values of `?done=`, which name the form that was saved.
@@ -121,25 +121,34 @@ async fn render(
     feedback: Feedback<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (mut page, now) = (RoomsPage::default(), app.ctx.clock.now());
-    let organisation = if let Some(id) = id {
+    let now = app.ctx.clock.now();
+    let (status, page, organisation) = if let Some(id) = id {
         let room = with_retry(|| app.rooms.get_room(caller, id)).await?;
-        (page.rooms, page.setup) = (vec![summary(&room, now)], Some(setup(&room, now)));
+        let mut page = RoomPage::default();
+        (page.room, page.setup) = (summary(&room, now), setup(&room, now));
         page.forms.saved = saved_values(&room);
         page.forms.values.clone_from(&page.forms.saved);
-        room.record.organisation
+        (apply_feedback(feedback, &mut page.forms), Page::Room(page), room.record.organisation)
     } else {
+        let mut page = RoomListPage::default();
         page.rooms = with_retry(|| app.rooms.list_rooms(caller)).await?.iter().map(|room| summary(room, now)).collect();
         page.forms.values = default_values();
-        caller.organiser()?.organisation()?
+        (apply_feedback(feedback, &mut page.forms), Page::RoomList(page), caller.organiser()?.organisation()?)
     };
-    let status = match feedback {
+    visit.path = id.map_or_else(|| LIST_PATH.to_owned(), path_of);
+    visit.details.site_url = app.ctx.site().origin.clone();
+    let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
+    visit.render(status, &page, settings).await
+}
+
+/// Shows the result of the last form in `forms`, and returns the page's status.
+fn apply_feedback(feedback: Feedback<'_>, forms: &mut Forms) -> StatusCode {
+    match feedback {
         Feedback::Saved(query) => {
-            page.forms.done = query.text("done").filter(|done| DONE.contains(done)).map(str::to_owned);
+            forms.done = query.text("done").filter(|done| DONE.contains(done)).map(str::to_owned);
             StatusCode::OK
         }
         Feedback::Rejected { form, prefix, errors } => {
-            let forms = &mut page.forms;
             forms.values.retain(|name, _| !name.starts_with(prefix));
             forms.values.extend(
                 form.fields_with_prefix(prefix).map(|(name, text)| (format!("{prefix}{name}"), text.to_owned())),
@@ -149,11 +158,7 @@ async fn render(
             forms.wrong = errors;
             StatusCode::UNPROCESSABLE_ENTITY
         }
-    };
-    visit.path = id.map_or_else(|| LIST_PATH.to_owned(), path_of);
-    (visit.details.rooms, visit.details.site_url) = (Some(page), app.ctx.site().origin.clone());
-    let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
-    visit.render(status, &View::Evenings(ShowtimeListPage::default()), settings).await
+    }
 }
 
 fn summary(room: &Room, now: Timestamp) -> RoomSummary {

@@ -19,7 +19,7 @@ use vestibule_api::Code;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{BlockView, SeatId, ShowtimeId};
 use vestibule_seatlist::whole_number;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{
     AreaPlaces, BlockRow, BlockedSeatsPage, ChannelCode, SavedField, SeatsDone, SeatsTyped, SeatsUndo,
 };
@@ -384,5 +384,5 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         notice,
         ..FrameSettings::default()
     };
-    visit.render(status, &View::KeptSeats(view), settings).await
+    visit.render(status, &Page::BlockedSeats(view), settings).await
 }

@@ -11,8 +11,8 @@ use crate::services::{ACCOUNTING_FIELDS, ProfileFieldKind, SELLER_PROFILE_FIELDS
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_web::View;
-use vestibule_web::views::{SettingsPage, ShowtimeListPage};
+use vestibule_web::Page;
+use vestibule_web::views::SettingsPage;
 
 const PATH: &str = "/organiser/settings";
 
@@ -74,9 +74,8 @@ pub(super) async fn render_settings_page(
     is_refused: bool,
     page: SettingsPage,
 ) -> Result<Response, Problem> {
-    (visit.path, visit.details.organiser.settings) = (path, Some(page));
+    visit.path = path;
     let heading = visit.app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
     let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    let view = View::Evenings(ShowtimeListPage::default());
-    visit.render(status, &view, FrameSettings { heading, ..FrameSettings::default() }).await
+    visit.render(status, &Page::Settings(page), FrameSettings { heading, ..FrameSettings::default() }).await
 }

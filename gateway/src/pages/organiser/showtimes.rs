@@ -15,7 +15,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{DraftRow, ShowtimeListPage, ShowtimeListRow};
 
 /// How many events are on a page of the list.
@@ -39,7 +39,7 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
         return visit
             .render(
                 StatusCode::OK,
-                &View::Evenings(ShowtimeListPage { draft_count, drafts, ..ShowtimeListPage::default() }),
+                &Page::ShowtimeList(ShowtimeListPage { draft_count, drafts, ..ShowtimeListPage::default() }),
                 settings,
             )
             .await;
@@ -79,7 +79,7 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     visit
         .render(
             StatusCode::OK,
-            &View::Evenings(ShowtimeListPage { rows, past, next, draft_count, drafts: None }),
+            &Page::ShowtimeList(ShowtimeListPage { rows, past, next, draft_count, drafts: None }),
             settings,
         )
         .await

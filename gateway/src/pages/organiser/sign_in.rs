@@ -12,19 +12,19 @@ use axum::response::Response;
 use http::StatusCode;
 use http::request::Parts;
 use vestibule_api::Code;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::SignIn;
 
 /// `GET /sign-in/{code}`
 pub(crate) async fn show(Path(code): Path<String>, visit: Visit) -> Result<Response, Problem> {
-    let view = View::SignIn(SignIn { code: Some(code), over: false });
-    visit.render(StatusCode::OK, &view, FrameSettings::default()).await
+    let page = Page::SignIn(SignIn { code: Some(code), over: false });
+    visit.render(StatusCode::OK, &page, FrameSettings::default()).await
 }
 
 /// `GET /sign-in`: explains how to get a link.
 pub(crate) async fn show_instructions(mut visit: Visit) -> Result<Response, Problem> {
     visit.details.site_url = visit.app.ctx.site().url("");
-    visit.render(StatusCode::OK, &View::SignIn(SignIn { code: None, over: false }), FrameSettings::default()).await
+    visit.render(StatusCode::OK, &Page::SignIn(SignIn { code: None, over: false }), FrameSettings::default()).await
 }
 
 /// `POST /sign-in/{code}`
@@ -37,9 +37,9 @@ pub(crate) async fn redeem_link(Path(code): Path<String>, mut visit: Visit, form
             visit.redirect(if caller.admin().is_ok() { "/cluster" } else { "/organiser" }, None, None)
         }
         Err(problem) if problem.code() == Code::NoSuchSignIn => {
-            let view = View::SignIn(SignIn { code: None, over: true });
+            let page = Page::SignIn(SignIn { code: None, over: true });
             visit.details.site_url = app.ctx.site().url("");
-            visit.render(StatusCode::GONE, &view, FrameSettings::default()).await
+            visit.render(StatusCode::GONE, &page, FrameSettings::default()).await
         }
         Err(problem) => Err(problem),
     }

@@ -26,7 +26,7 @@ use vestibule_api::time::Time;
 use vestibule_engine::{
     Method, Millis, QueueState, SEATS_PER_HOLD_MAX, Sale, SalePatch, ShowtimeId, Timestamp, TransferTerms,
 };
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{DedicatedGroupView, Fixed, Moment, PlannerFieldError, SaleTerms, SavedField};
 
 const MINUTE: u64 = 60_000;
@@ -473,6 +473,6 @@ async fn render_page(
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(error_notice);
     let heading = app.ctx.organisation_name(showtime.info.organisation).await;
     visit
-        .render(status_code, &View::SaleTerms(view), FrameSettings { heading, notice, ..FrameSettings::default() })
+        .render(status_code, &Page::SaleSettings(view), FrameSettings { heading, notice, ..FrameSettings::default() })
         .await
 }

@@ -12,8 +12,8 @@ use axum::response::Response;
 use http::StatusCode;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{SalePatch, ShowtimeId};
-use vestibule_web::View;
-use vestibule_web::views::{CategoryDemand, DescribeShow, Forms, WaitlistPage};
+use vestibule_web::Page;
+use vestibule_web::views::{CategoryDemand, Forms, ShowtimeForm, WaitlistPage};
 
 /// The offer times that the form suggests, in minutes.
 const OFFER_MINUTES: [u64; 11] = [15, 30, 60, 120, 240, 360, 720, 1_440, 2_880, 4_320, 10_080];
@@ -41,17 +41,17 @@ pub(crate) async fn show_page(
     ]);
     (forms.values, forms.done) = (forms.saved.clone(), query.text("done").map(str::to_owned));
     let choices: BTreeSet<u64> = OFFER_MINUTES.iter().map(|minutes| minutes * 60).chain([offer_secs]).collect();
-    visit.details.waitlist.page = Some(WaitlistPage::Organiser {
+    let page = WaitlistPage::Organiser {
         is_accepting: waitlist.status.is_accepting,
         waiting: waitlist.status.waiting,
         offered: waitlist.status.offered,
         demand: demand_by_category(&waitlist),
         offer_choices: choices.into_iter().collect(),
-    });
+    };
     visit.add_showtime_info(&showtime, Some(&cached_event));
     visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    let view = DescribeShow { show: show(&showtime, Some(&cached_event)), forms, zones: Vec::new() };
-    visit.render(StatusCode::OK, &View::DescribeShow(view), FrameSettings::default()).await
+    let view = ShowtimeForm::from(show(&showtime, Some(&cached_event))).with_forms(forms);
+    visit.render(StatusCode::OK, &Page::Waitlist(view, page), FrameSettings::default()).await
 }
 
 /// `POST /organiser/showtimes/{id}/waitlist`: saves only the edited fields, so that a colleague's change is kept.

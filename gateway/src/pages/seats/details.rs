@@ -7,21 +7,21 @@ use crate::pages::showtime_context::ShowtimeContext;
 use crate::pages::view_models::{items, seat_kinds, total};
 use crate::services::{AppState, SeatOfferReason, SeatPreferences, quantity};
 use vestibule_engine::{Places, SeatId};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{OfferReason, SeatDetails, SeatOffer, Seats};
 
 /// Builds the seat details of a showtime page. The checkout needs only the seat kinds.
 pub(in crate::pages) async fn details(
     app: &AppState,
     context: &ShowtimeContext,
-    view: &View,
+    page: &Page,
     query: &Query,
 ) -> Result<SeatDetails, Problem> {
     let (layout, sale) = (&context.showtime.layout, &context.status.view.sale);
     let mut details = SeatDetails::default();
     let held = context.current_hold();
     details.kinds = seat_kinds(layout, held.iter().flat_map(|hold| hold.places.seats.iter().copied()));
-    let View::Seats(view) = view else { return Ok(details) };
+    let Page::Seats(view) = page else { return Ok(details) };
 
     let is_listed = |seat: &SeatId| {
         let section = layout.index.row_of(*seat).and_then(|row| layout.map.sections.get(row.section as usize));

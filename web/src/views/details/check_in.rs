@@ -8,8 +8,10 @@ use serde::Serialize;
 #[non_exhaustive]
 pub struct CheckInDetails {
     /// The organiser's check-in page (`/organiser/showtimes/{showtime}/door`).
+    #[deprecated(note = "use `Page::CheckIn`")]
     pub arrivals: Option<ArrivalsPage>,
     /// The ticket scanner for this showtime (`/door/{showtime}`).
+    #[deprecated(note = "use `Page::Scanner`")]
     pub scanner: Option<Show>,
 }
 

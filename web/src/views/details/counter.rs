@@ -36,7 +36,7 @@ pub const COUNTER_ERRORS: &[&str] = &[
     "replaced",
 ];
 
-/// A page of the box office, which replaces the list of showtimes.
+/// A page of the box office.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 #[non_exhaustive]

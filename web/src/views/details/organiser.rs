@@ -33,12 +33,14 @@ pub struct OrganiserDetails {
     /// For the check-in page and the scanner.
     pub check_in: CheckInDetails,
     /// A page of the box office.
+    #[deprecated(note = "use `Page::Counter`")]
     pub counter: Option<super::CounterPage>,
     /// For the sales report.
     pub report: ReportDetails,
     /// For the finance page.
     pub finance: FinanceDetails,
     /// The cash-up, which replaces the list of showtimes.
+    #[deprecated(note = "use `Page::CashUp`")]
     pub cash_up: Option<super::CashUpPage>,
     /// For the statistics pages.
     pub statistics: StatisticsDetails,
@@ -47,6 +49,7 @@ pub struct OrganiserDetails {
     /// For the page that reschedules or reprices a showtime.
     pub change: ChangeDetails,
     /// A settings page, which replaces the list of showtimes.
+    #[deprecated(note = "use `Page::Settings`")]
     pub settings: Option<super::SettingsPage>,
 }
 
@@ -55,6 +58,7 @@ pub struct OrganiserDetails {
 #[non_exhaustive]
 pub struct ChangeDetails {
     /// The ticket types and promo codes, which replace the page with the event's details.
+    #[deprecated(note = "use `Page::Pricing`")]
     pub pricing: Option<super::PricingPage>,
     /// The new start.
     pub new_start: Option<Moment>,
@@ -265,10 +269,12 @@ pub struct UnmatchedPaymentRow {
 #[non_exhaustive]
 pub struct StatisticsDetails {
     /// The statistics of one showtime, shown instead of the showtime list.
+    #[deprecated(note = "use `Page::Statistics`")]
     pub showtime: Option<ShowtimeStatsView>,
     /// The ids of the event's showtimes, for comparison.
     pub dates: Vec<String>,
     /// The statistics of several showtimes, shown instead of the showtime list.
+    #[deprecated(note = "use `Page::Comparison`")]
     pub comparison: Option<Comparison>,
     /// The outstanding amounts of the compared showtimes, by id.
     pub outstanding: BTreeMap<String, Outstanding>,

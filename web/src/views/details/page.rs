@@ -10,7 +10,8 @@ use serde::Serialize;
 /// Optional page data, which templates read as `details`.
 ///
 /// Callers build views with struct literals, so views cannot gain fields. Add a new field to the non-exhaustive struct
-/// of its page, or here if several pages use it.
+/// of its page, or here if several pages use it. [`Page::render`](crate::Page::render) ignores the deprecated fields,
+/// which select a page only for the released `render_page`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct PageDetails {
@@ -20,6 +21,7 @@ pub struct PageDetails {
     pub brand: Brand,
     /// Whether the branding settings replace the list of email templates.
     #[serde(skip)]
+    #[deprecated(note = "use `Page::Branding`")]
     pub is_branding_page: bool,
     /// For the ticket pages.
     pub ticket: TicketDetails,
@@ -30,6 +32,7 @@ pub struct PageDetails {
     /// For the API key page: the ids of the keys that a restore has suspended.
     pub suspended_keys: Vec<String>,
     /// The page that leads to a room's site. If set, it is rendered whatever the view is.
+    #[deprecated(note = "use `Page::RoomExit`")]
     pub room_exit: Option<super::RoomExit>,
     /// For the draw page.
     pub draw: DrawDetails,
@@ -40,7 +43,8 @@ pub struct PageDetails {
     /// The room's id, if the page's showtime is a room's run. The page then prefers the `in-room-` variants of messages.
     pub room: Option<String>,
     /// The organiser's page about rooms, which replaces the list of showtimes.
-    pub rooms: Option<super::RoomsPage>,
+    #[deprecated(note = "use `Page::RoomList` or `Page::Room`")]
+    pub rooms: Option<crate::views::RoomsPage>,
     /// For the cluster status page.
     pub cluster: ClusterDetails,
     /// For the organiser pages. A template gets only the struct of its own page, as `page`.

@@ -38,6 +38,7 @@ pub struct PassDetails {
     /// Why a form was refused.
     pub refusal: Option<&'static str>,
     /// The page to show for [`View::Place`](crate::View::Place).
+    #[deprecated(note = "use `Page::Pass`")]
     pub page: Option<PassPage>,
     /// For the list of all tickets: those that others have sent to the visitor.
     pub received: Vec<ReceivedCard>,

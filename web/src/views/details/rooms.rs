@@ -3,14 +3,26 @@
 use crate::views::{Forms, Moment};
 use serde::Serialize;
 
-/// The list of rooms with the form for a new one or, if `setup` is set, the page of the only room in `rooms`.
+/// The list of rooms, with the form for a new one.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
-pub struct RoomsPage {
+pub struct RoomListPage {
     /// The rooms.
     pub rooms: Vec<RoomSummary>,
-    /// What the room's site needs.
-    pub setup: Option<RoomSetup>,
+    /// The new room's fields, whose names start with `room-`.
+    pub forms: Forms,
+    /// The number on the tab of drafts. Zero is not shown.
+    pub draft_count: u64,
+}
+
+/// The setup of one room.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RoomPage {
+    /// The room.
+    pub room: RoomSummary,
+    /// The values that the room's site needs.
+    pub setup: RoomSetup,
     /// The room's fields, whose names start with `room-`, and those of a new run, which start with `run-`.
     pub forms: Forms,
 }

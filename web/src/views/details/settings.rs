@@ -72,6 +72,14 @@ impl SettingsPage {
     }
 }
 
+/// The settings page for the logo and the colour.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct BrandingPage {
+    /// The form field `colour`, and the path of the saved logo as `logo`.
+    pub forms: Forms,
+}
+
 /// The labels of a [`Drawing`](crate::views::Drawing). Each position is in the drawing's units.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]

@@ -9,6 +9,7 @@ use serde::Serialize;
 pub struct WaitlistDetails {
     /// The waitlist page to render. [`View`](crate::View) cannot gain variants, so the view supplies only `show` and
     /// `forms`.
+    #[deprecated(note = "use `Page::Waitlist`")]
     pub page: Option<WaitlistPage>,
     /// The ids of the page's showtimes whose waitlists the visitor is invited to join.
     pub invitations: Vec<String>,
@@ -35,7 +36,7 @@ pub enum WaitlistPage {
         prices: Vec<PriceGroup>,
         /// The largest number of seats in one entry.
         quantity_max: u32,
-        /// How long an offer stands.
+        /// How long an offer is valid.
         offer_seconds: u64,
     },
     /// The visitor's entry. The form's values are its request and contact details.

@@ -18,10 +18,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{BlockView, HoldId, HoldView, OrderId, Quote, SeatId, TicketSelection, TicketType};
-use vestibule_web::views::{
-    COUNTER_ERRORS, CounterExchange, CounterForm, CounterPage, CounterSource, ShowtimeListPage,
-};
-use vestibule_web::{View, minor_digits};
+use vestibule_web::views::{COUNTER_ERRORS, CounterExchange, CounterForm, CounterPage, CounterSource};
+use vestibule_web::{Page, minor_digits};
 
 /// Renders the page. `refused` is the reason why the form's action failed.
 pub(super) fn render(
@@ -76,12 +74,12 @@ pub(super) fn render(
             result,
             error,
         };
-        visit.details.organiser.counter = Some(CounterPage::Sale(Box::new(form)));
+        let page = Page::Counter(CounterPage::Sale(Box::new(form)));
         let heading = app.ctx.organisation_name(showtime.info.organisation).await;
         let notice = refused.as_ref().filter(|_| error.is_none()).and_then(error_notice);
         let status = refused.as_ref().map_or(StatusCode::OK, Problem::status);
         let settings = FrameSettings { heading, notice, ..FrameSettings::default() };
-        visit.render(status, &View::Evenings(ShowtimeListPage::default()), settings).await
+        visit.render(status, &page, settings).await
     })
 }
 

@@ -11,8 +11,8 @@ use axum::response::Response;
 use futures::future::join_all;
 use http::StatusCode;
 use vestibule_engine::{EventFilter, EventId, ShowtimeId, Timestamp};
-use vestibule_web::View;
-use vestibule_web::views::{CounterPage, CounterPerformance, Show, ShowtimeListPage};
+use vestibule_web::Page;
+use vestibule_web::views::{CounterPage, CounterPerformance, Show};
 
 const EVENTS_MAX: u32 = 1_000;
 const PERFORMANCES_MAX: usize = 1_000;
@@ -24,7 +24,7 @@ const CONCURRENCY: usize = 8;
 const LONGEST_DAY_MILLIS: u64 = 25 * 60 * 60 * 1_000;
 
 /// `GET /organiser/box-office`
-pub(crate) async fn list(caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
+pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
     let is_upgrading = !with_retry(|| app.counter.is_supported()).await?;
     let from = Some(Timestamp(app.ctx.clock.now().0.saturating_sub(LONGEST_DAY_MILLIS)));
@@ -45,9 +45,9 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit) -> Result<Response, P
         Some(Availability::Left(left)) => Some(CounterPerformance { left: Some(left), ..row }),
         None => Some(row),
     });
-    visit.details.organiser.counter = Some(CounterPage::Performances { rows: rows.collect(), is_upgrading });
+    let page = Page::Counter(CounterPage::Performances { rows: rows.collect(), is_upgrading });
     let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
-    visit.render(StatusCode::OK, &View::Evenings(ShowtimeListPage::default()), settings).await
+    visit.render(StatusCode::OK, &page, settings).await
 }
 
 /// An event's performances from today on. The list is empty if the event cannot be read.

@@ -10,21 +10,21 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::cash_up::method_name;
-use vestibule_web::View;
-use vestibule_web::views::{CashUpPage, CashUpSumRow, ShowtimeListPage};
+use vestibule_web::Page;
+use vestibule_web::views::{CashUpPage, CashUpSumRow};
 
 /// Maximum number of entries shown. The export has them all.
 const ROWS_MAX: usize = 500;
 
 /// `GET /organiser/box-office/cash-up`
-pub(crate) async fn show_page(caller: Caller, mut visit: Visit, query: Query) -> Result<Response, Problem> {
+pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
     let (app, day) = (visit.app.clone(), query.day("day")?);
     let mut cash_up = with_retry(|| app.back_office.get_cash_up(caller, day)).await?;
     let heading = app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
     name_operator(&mut cash_up.clerks, heading.as_deref());
-    visit.details.organiser.cash_up = Some(app.ctx.file_pool.run(move || page_view(&cash_up)).await?);
+    let page = Page::CashUp(app.ctx.file_pool.run(move || page_view(&cash_up)).await?);
     let settings = FrameSettings { heading, ..FrameSettings::default() };
-    visit.render(StatusCode::OK, &View::Evenings(ShowtimeListPage::default()), settings).await
+    visit.render(StatusCode::OK, &page, settings).await
 }
 
 fn page_view(cash_up: &CashUp) -> CashUpPage {

@@ -23,7 +23,7 @@ use vestibule_api::Code;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{BY_TRANSFER, LedgerLine};
 use vestibule_payments::bank::statement::{BadFile, LINES_MAX};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{LedgerPart, MoneyPage, MoneyRow, OwingRow, UnmatchedPaymentRow, Unreadable};
 
 pub(super) const PATH: &str = "/organiser/money";
@@ -96,7 +96,7 @@ pub(super) async fn render_finance_page(
     caller: Caller,
     mut visit: Visit,
     status: StatusCode,
-    view: &View,
+    view: &Page,
 ) -> Result<Response, Problem> {
     if !visit.path.starts_with(&format!("{PATH}?")) {
         PATH.clone_into(&mut visit.path);
@@ -177,7 +177,7 @@ async fn render_ledger(
         caller,
         visit,
         if is_right { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY },
-        &View::Money(view),
+        &Page::Finance(view),
     )
     .await
 }

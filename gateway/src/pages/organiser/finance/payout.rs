@@ -12,7 +12,7 @@ use axum::extract::Request;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::LedgerLine;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{PayoutPage, PayoutRow};
 
 /// How many lines a page shows.
@@ -45,6 +45,6 @@ pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> R
         (rows.iter().filter(|row| !agrees(row)).count() as u64, rows.len().saturating_sub(ROWS_MAX) as u64);
     rows.truncate(ROWS_MAX);
     let sums = payout.sums().into_iter().map(|sums| sums.map(money)).collect();
-    render_finance_page(caller, visit, StatusCode::OK, &View::Payout(PayoutPage { sums, differences, rows, more }))
+    render_finance_page(caller, visit, StatusCode::OK, &Page::Payout(PayoutPage { sums, differences, rows, more }))
         .await
 }

@@ -22,7 +22,7 @@ use http::StatusCode;
 use std::io::Read;
 use vestibule_engine::Currency;
 use vestibule_payments::bank::statement::{BadFile, Expected, StatementError};
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{StatementPage, StatementPreview, StatementQuestion, StatementRow};
 
 /// `POST /organiser/money/statement`: an upload, a changed mapping, or the confirmation.
@@ -60,8 +60,8 @@ pub(crate) async fn load(caller: Caller, mut visit: Visit, request: Request) -> 
             };
             preview.question = Some(question);
             visit.details.organiser.statement.preview = Some(preview);
-            let view = View::Statement(StatementPage::default());
-            return render_finance_page(caller, visit, StatusCode::UNPROCESSABLE_ENTITY, &view).await;
+            let page = Page::Statement(StatementPage::default());
+            return render_finance_page(caller, visit, StatusCode::UNPROCESSABLE_ENTITY, &page).await;
         }
     };
     let matched = app.bank_transfers.match_statement(caller, parsed).await?;

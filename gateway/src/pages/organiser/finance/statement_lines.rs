@@ -25,7 +25,7 @@ use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::{Money, OrderId, PaymentId};
 use vestibule_payments::bank::statement::{Entry, LINES_MAX};
 use vestibule_web::views::{StatementPage, StatementRow, StatementRowNote};
-use vestibule_web::{View, minor_digits};
+use vestibule_web::{Page, minor_digits};
 
 /// Limits on the number of lines shown and the length of their texts, chosen so that all lines fit into one form.
 pub(super) const ROWS_MAX: usize = 300;
@@ -125,7 +125,7 @@ impl Results {
         let details = &mut visit.details.organiser.statement;
         (details.notes, details.booked) = (self.notes, self.booked);
         let view = StatementPage { counts: self.counts.into_iter().collect(), others: others as u64, ..self.page };
-        render_finance_page(caller, visit, status, &View::Statement(view)).await
+        render_finance_page(caller, visit, status, &Page::Statement(view)).await
     }
 }
 

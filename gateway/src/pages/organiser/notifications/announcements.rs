@@ -12,8 +12,8 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{MESSAGES_MAX, ShowtimeId};
 use vestibule_notifications::EmailTemplate;
-use vestibule_web::Words;
 use vestibule_web::views::{Forms, NotificationsPage};
+use vestibule_web::{Page, Words};
 
 fn path(id: ShowtimeId) -> String {
     format!("/organiser/showtimes/{id}/messages")
@@ -124,5 +124,5 @@ async fn render_page(
         sent,
         left,
     };
-    render_notifications_page(visit, &organisation, path(id), is_refused, view).await
+    render_notifications_page(visit, &organisation, path(id), is_refused, &Page::Notifications(view)).await
 }

@@ -15,7 +15,8 @@ use axum::extract::Request;
 use axum::response::Response;
 use bytes::Bytes;
 use vestibule_notifications::{colour_text, parse_colour};
-use vestibule_web::views::NotificationsPage;
+use vestibule_web::Page;
+use vestibule_web::views::BrandingPage;
 
 pub(super) const PATH: &str = "/organiser/settings/branding";
 
@@ -58,7 +59,7 @@ async fn store(
 
 async fn render_page(
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     refused: Option<(&Form, FieldErrors)>,
     written: Option<&str>,
 ) -> Result<Response, Problem> {
@@ -66,8 +67,7 @@ async fn render_page(
     let (form, wrong) = refused.unzip();
     let colour = colour_text(form.and_then(|form| parse_colour(form.text("colour"))).unwrap_or(organisation.colour));
     let logo = logo_name(&organisation.profile).map(|name| name.path(organisation.id, "small")).unwrap_or_default();
-    let forms = form_state([("colour", colour.as_str()), ("logo", logo.as_str())], wrong.unwrap_or_default(), written);
-    visit.details.is_branding_page = true;
-    let page = NotificationsPage::Mails { forms, kinds: Vec::new() };
-    render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), page).await
+    let mut page = BrandingPage::default();
+    page.forms = form_state([("colour", colour.as_str()), ("logo", logo.as_str())], wrong.unwrap_or_default(), written);
+    render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), &Page::Branding(page)).await
 }

@@ -13,8 +13,8 @@ use crate::services::validate_email_template;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_notifications::{EmailKind, EmailTemplate, OrganisationSettings, invalid_placeholder};
-use vestibule_web::View;
-use vestibule_web::views::{Forms, NotificationsPage};
+use vestibule_web::Page;
+use vestibule_web::views::Forms;
 
 /// Parses and validates the subject and text in a form.
 fn parse_template(form: &Form, kind: Option<EmailKind>) -> Result<EmailTemplate, FieldErrors> {
@@ -49,13 +49,13 @@ fn form_state<const N: usize>(values: [(&str, &str); N], wrong: FieldErrors, wri
     forms
 }
 
-/// Renders one of the notification pages.
+/// Renders a notification page or the branding page.
 async fn render_notifications_page(
     mut visit: Visit,
     organisation: &OrganisationSettings,
     path: String,
     is_refused: bool,
-    page: NotificationsPage,
+    page: &Page,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     (visit.path, visit.details.channels) = (
@@ -64,10 +64,6 @@ async fn render_notifications_page(
     );
     let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     visit
-        .render(
-            status,
-            &View::Post(page),
-            FrameSettings { heading: Some(organisation.name.clone()), ..FrameSettings::default() },
-        )
+        .render(status, page, FrameSettings { heading: Some(organisation.name.clone()), ..FrameSettings::default() })
         .await
 }

@@ -16,6 +16,7 @@ use axum::response::Response;
 use vestibule_api::events::published_event_types;
 use vestibule_engine::DeadLetterAction;
 use vestibule_notifications::{DisabledReason, ENDPOINTS_MAX, Endpoint, endpoint_name};
+use vestibule_web::Page;
 use vestibule_web::views::{DeliveryAttemptRow, EndpointRow, NotificationsPage};
 
 const PATH: &str = "/organiser/webhooks";
@@ -174,7 +175,7 @@ async fn render_list(caller: Caller, visit: Visit, extras: Extras<'_>) -> Result
         ),
         has_room: organisation.endpoints.len() < ENDPOINTS_MAX,
     };
-    render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), view).await
+    render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), &Page::Notifications(view)).await
 }
 
 async fn render_endpoint(
@@ -212,7 +213,7 @@ async fn render_endpoint(
         &organisation,
         format!("{PATH}/{}", endpoint_name(endpoint.id)),
         form.is_some(),
-        view,
+        &Page::Notifications(view),
     )
     .await
 }

@@ -11,7 +11,7 @@ use crate::pages::visit::{FrameSettings, Visit, error_notice};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_web::View;
+use vestibule_web::Page;
 use vestibule_web::views::{PlanStep, Planner, VenueStep};
 
 impl PlannerContext {
@@ -54,7 +54,7 @@ impl PlannerContext {
             }
             problem => (self.conflicts.take(), problem),
         };
-        let view = View::Planner(Planner {
+        let page = Page::Planner(Planner {
             draft: self.draft.as_ref().map(|draft| draft.id.to_string()),
             saved_at: self.draft.as_ref().map(|draft| moment(draft.changed_at, zone)),
             seen: changes::draft_fingerprint(&self, Step::of_view(&step_view)),
@@ -72,7 +72,7 @@ impl PlannerContext {
                 .and_then(error_notice),
             ..FrameSettings::default()
         };
-        let View::Planner(Planner { wrong, theirs, .. }) = &view else {
+        let Page::Planner(Planner { wrong, theirs, .. }) = &page else {
             return Err(Problem::internal("expected the planner view"));
         };
         let status = match problem {
@@ -81,7 +81,7 @@ impl PlannerContext {
             None if wrong.is_empty() => StatusCode::OK,
             None => StatusCode::UNPROCESSABLE_ENTITY,
         };
-        visit.render(status, &view, settings).await
+        visit.render(status, &page, settings).await
     }
 
     pub(super) fn view(&self, step: Step, form: Option<&Form>) -> PlanStep {
