@@ -26,10 +26,10 @@ fn between<'a>(page: &'a str, from: &str, to: &str) -> &'a str {
     rest.split_once(to).unwrap_or_else(|| panic!("no {to} after {from}")).0
 }
 
-fn waiting(language: Language, stand: QueueViewState) -> String {
+fn waiting(language: Language, state: QueueViewState) -> String {
     let mut frame = Frame::new(language, "/showtimes/showtime_13", "key-1");
     frame.renew_after = Some(5);
-    html(&Page::Queue(samples::queue_page(stand)), &frame)
+    html(&Page::Queue(samples::queue_page(state)), &frame)
 }
 
 #[test]

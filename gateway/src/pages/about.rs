@@ -97,16 +97,16 @@ pub(super) fn event_facts(cached_event: &CachedEvent) -> Facts {
 
 pub(super) fn venue_directions(cached_event: &CachedEvent, showtime: &Showtime) -> VenueAccess {
     let text = |name| cached_event.text(ProfileOf::Venue(showtime.info.venue), name).map(str::to_owned);
-    let mut way = VenueAccess::default();
-    (way.address, way.access) = (text("address"), text("access"));
-    way.map = way.address.as_ref().map(|address| {
+    let mut directions = VenueAccess::default();
+    (directions.address, directions.access) = (text("address"), text("access"));
+    directions.map = directions.address.as_ref().map(|address| {
         let place = format!("{address}, {}", showtime.schedule().venue.city);
         format!(
             "{MAP_SEARCH_URL}?{}",
             form_urlencoded::Serializer::new(String::new()).append_pair("query", &place).finish()
         )
     });
-    way
+    directions
 }
 
 /// `GET /pictures/{event}/{name}/{size}`: the image under a given name is immutable. Pages may briefly request the old

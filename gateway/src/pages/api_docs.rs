@@ -136,7 +136,7 @@ fn operation_title(id: &str) -> String {
 fn curl_example(path: &str, method: &str, operation: &Operation) -> String {
     let mut path = path.to_owned();
     let mut headers = String::new();
-    if operation.security.as_ref().is_some_and(|ways| !ways.is_empty()) {
+    if operation.security.as_ref().is_some_and(|schemes| !schemes.is_empty()) {
         headers.push_str(" \\\n  -H \"Authorization: Bearer $TOKEN\"");
     }
     for parameter in operation.parameters.iter().flatten() {

@@ -35,14 +35,14 @@ pub(super) async fn save(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Re
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime == id).ok_or_else(no_such_ticket)?;
     let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty() && !form.has("remove"));
-    let (ways, mut forms) =
+    let (methods, mut forms) =
         (ContactMethods { email: typed("email"), phone: typed("phone"), push: None }, Forms::default());
     forms.values = ["email", "phone"].map(|name| (name.to_owned(), form.text(name).to_owned())).into();
-    if ways.email.or(ways.phone).is_none() && !form.has("remove") {
+    if methods.email.or(methods.phone).is_none() && !form.has("remove") {
         forms.wrong.insert(if form.has("email") { "email" } else { "phone" }.to_owned(), "needed");
         return render_page(ticket, visit, forms, None).await;
     }
-    let problem = match with_retry(|| app.queue.set_queue_contact(caller, ticket, &form.key, ways, visit.language))
+    let problem = match with_retry(|| app.queue.set_queue_contact(caller, ticket, &form.key, methods, visit.language))
         .await
     {
         Ok(done) => return visit.redirect(&format!("{}&done=1", path(ticket)), Some((id.group(), done.index)), None),
@@ -64,8 +64,8 @@ async fn render_page(
 ) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let contact = with_retry(|| app.queue.get_queue_contact(caller, ticket)).await?;
-    let ways = contact.into_iter().flat_map(|contact| [("email", contact.email), ("phone", contact.phone)]);
-    forms.saved = ways.filter_map(|(name, way)| Some((name.to_owned(), way?))).collect();
+    let methods = contact.into_iter().flat_map(|contact| [("email", contact.email), ("phone", contact.phone)]);
+    forms.saved = methods.filter_map(|(name, address)| Some((name.to_owned(), address?))).collect();
     if forms.values.is_empty() {
         forms.values.clone_from(&forms.saved);
     }

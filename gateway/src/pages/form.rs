@@ -120,7 +120,7 @@ impl Form {
     /// The checkout's ticket types other than the full price, and its promo code.
     pub(super) fn ticket_selection(&self) -> TicketSelection {
         let parse =
-            |(spot, number): (&str, &str)| Some((SpotId(spot.parse().ok()?), TicketTypeId(number.parse().ok()?)));
+            |(line_id, number): (&str, &str)| Some((SpotId(line_id.parse().ok()?), TicketTypeId(number.parse().ok()?)));
         let types = self.fields_with_prefix("type-").filter_map(parse).filter(|it| it.1 != TicketTypeId::FULL_PRICE);
         // A code that is too long stays too long, so that it is refused as unknown.
         let code = self.text("promo").chars().filter(|letter| !letter.is_whitespace() && !letter.is_control());

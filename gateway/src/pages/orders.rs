@@ -172,7 +172,11 @@ pub(super) fn order_page<'a>(
                 let mut pay = pay_form(refused, Some(&order.email));
                 add_payment_methods(&mut visit, &mut pay, showtime, cached_event.as_deref()).await;
                 let details = &mut visit.details.pay;
-                details.ways.iter_mut().filter(|_| details.awaited.is_some()).for_each(|ways| ways.transfer_by = None);
+                details
+                    .ways
+                    .iter_mut()
+                    .filter(|_| details.awaited.is_some())
+                    .for_each(|options| options.transfer_by = None);
                 OrderState::ToPay { pay, left: secs_until(order.pay_by, app.ctx.clock.now()) }
             }
             State::Completed => {

@@ -17,9 +17,9 @@ pub(super) fn sort_passes(passes: &mut [OrderPass], layout: &Layout) {
     });
 }
 
-fn row(spot: Spot, line: Option<&OrderLine>, sent: Option<&PassTransfer>, layout: &Layout) -> PassRow {
+fn row(place: Spot, line: Option<&OrderLine>, sent: Option<&PassTransfer>, layout: &Layout) -> PassRow {
     let mut row = PassRow::default();
-    match spot {
+    match place {
         Spot::Seat(seat) => row.seat = seats::name_of(&layout.map, &layout.index, seat),
         Spot::InArea(area, _) => row.area = layout.map.area(area).map(|area| area.name.clone()),
     }

@@ -43,7 +43,7 @@ pub(super) async fn view(
 ) -> Result<(QueuePage, Option<u32>), Problem> {
     let status = &context.status.view;
     let ticket = context.standing.ticket.as_ref().filter(|ticket| is_in_queue(ticket));
-    let (stand, renew_after) = match (&context.standing.ticket, status.state) {
+    let (state, renew_after) = match (&context.standing.ticket, status.state) {
         _ if status.method() == Method::Reject => (NOT_YET, Some(IDLE_REFRESH_SECS)),
         (_, QueueState::Closed) => {
             let closed_at = status.sale.closes_at.filter(|at| *at <= context.now).map(|at| context.moment(at));
@@ -72,7 +72,7 @@ pub(super) async fn view(
     };
     let view = QueuePage {
         show: context.show.clone(),
-        stand,
+        stand: state,
         prices: price_groups(&status.availability),
         message: status.message.clone().map(|text| Message { text, at: None }),
         link,
@@ -170,15 +170,15 @@ fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) 
     if status.state == QueueState::Scheduled {
         let joins_at = sale.prequeue_at.or(sale.opens_at);
         let joins_in = joins_at.map(|at| secs_until(at, context.now));
-        let stand = QueueViewState::NotYet {
+        let state = QueueViewState::NotYet {
             joins_at: joins_at.map(|at| context.moment(at)),
             joins_in,
             opens_at: opens_at.map(|at| context.moment(at)),
         };
         let renew_after = joins_in.map_or(IDLE_REFRESH_SECS, |secs| clamped(secs, IDLE_REFRESH_SECS));
-        return (stand, Some(renew_after));
+        return (state, Some(renew_after));
     }
-    let stand = QueueViewState::Outside {
+    let state = QueueViewState::Outside {
         opens_at: opens_at.map(|at| context.moment(at)),
         opens_in: opens_at.map(|at| secs_until(at, context.now)),
         draw: status.method() == Method::Draw && !are_entrants_fixed(status),
@@ -186,7 +186,7 @@ fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) 
         paused: status.state == QueueState::Paused,
     };
     // Keep refreshing, so that visitors notice if the opening time changes.
-    (stand, opens_at.map(|_| IDLE_REFRESH_SECS))
+    (state, opens_at.map(|_| IDLE_REFRESH_SECS))
 }
 
 /// The page state for a visitor in the queue.
@@ -204,13 +204,13 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
     match (ticket.state, queue_position(ticket, status)) {
         (TicketState::Called, _) => {
             let claim_left = ticket.claim_by.map_or(0, |at| secs_until(at, context.now));
-            let stand = QueueViewState::Called {
+            let state = QueueViewState::Called {
                 claim_left,
                 session_seconds: secs(sale.admission.session_ttl),
                 max_seats: sale.seats_per_hold_max,
             };
             // The sale may end or sell out before the turn does.
-            (stand, Some(clamped(claim_left + 1, IDLE_REFRESH_SECS)))
+            (state, Some(clamped(claim_left + 1, IDLE_REFRESH_SECS)))
         }
         (TicketState::Waiting, Some(place)) if status.state == QueueState::Paused => {
             (QueueViewState::Paused { place }, Some(renew_after))
@@ -221,7 +221,7 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
         }
         _ => {
             let is_drawn = status.method() == Method::Draw;
-            let stand = QueueViewState::Before {
+            let state = QueueViewState::Before {
                 number: ticket.number.0,
                 opens_at: opens_at.map(|at| context.moment(at)),
                 opens_in: opens_at.map(|at| secs_until(at, context.now)),
@@ -233,7 +233,7 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
                 session_seconds: secs(sale.admission.session_ttl),
                 max_seats: sale.seats_per_hold_max,
             };
-            (stand, Some(renew_after))
+            (state, Some(renew_after))
         }
     }
 }

@@ -22,19 +22,19 @@ pub(super) async fn show_form(holder: HolderVisit) -> Result<Response, Problem> 
 /// `POST …/return`: shows the refund, and returns the tickets once the form confirms its `amount`.
 pub(super) async fn submit(mut holder: HolderVisit, form: Form) -> Result<Response, Problem> {
     let (app, confirmed) = (holder.visit.app.clone(), form.parsed::<i64>("amount"));
-    let Ok(spots) = parse_pass_ids(holder.access.order(), &form.all("pass")) else {
+    let Ok(line_ids) = parse_pass_ids(holder.access.order(), &form.all("pass")) else {
         let status = holder.explain(Problem::new(Code::NothingChosen, "no tickets were selected"))?;
         return render_form(holder, None, status).await;
     };
-    let problem = match with_retry(|| app.passes.quote_return(&holder.access, &spots)).await {
+    let problem = match with_retry(|| app.passes.quote_return(&holder.access, &line_ids)).await {
         Ok(quote) if confirmed != Some(quote.amount.amount) => {
             holder.visit.details.ticket.passes.refusal = confirmed.map(|_| "amount_changed");
             let status = if confirmed.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
-            return render_form(holder, Some((&spots, quote)), status).await;
+            return render_form(holder, Some((&line_ids, quote)), status).await;
         }
         // After a double click the tickets are void already, and the command replays its first response.
         Err(problem) if confirmed.is_none() || problem.code() != Code::PassNotValid => problem,
-        _ => match with_retry(|| app.passes.return_passes(&holder.access, &spots, &form.key)).await {
+        _ => match with_retry(|| app.passes.return_passes(&holder.access, &line_ids, &form.key)).await {
             Ok(written) => return holder.confirm("returned", written.index),
             Err(problem) => problem,
         },
@@ -54,7 +54,7 @@ async fn render_form(
     let (layout, cached_event) = (&here.showtime.layout, load_event(&app, &here.showtime).await);
     let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(here.showtime.info.venue));
     sort_passes(&mut found.passes, layout);
-    let is_listed = |spot| chosen.as_ref().is_none_or(|(spots, _)| spots.contains(&spot));
+    let is_listed = |line_id| chosen.as_ref().is_none_or(|(line_ids, _)| line_ids.contains(&line_id));
     let listed = found.passes.iter().filter(|it| it.line.is_some() && it.is_valid() && is_listed(it.pass.spot.id()));
     let details = &mut holder.visit.details.ticket.passes;
     details.rows = listed.map(|pass| return_row(pass, layout)).collect();

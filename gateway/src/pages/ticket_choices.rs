@@ -1,7 +1,7 @@
 //! The checkout's choice of ticket types and promo code. The choice is kept in the buyer's cookie, and is priced each
 //! time that the page is shown.
 
-use super::view_models::{money, priced_items, spot_item, spot_sort_key};
+use super::view_models::{line_item, line_sort_key, money, priced_items};
 use super::visit::Visit;
 use crate::cache::Showtime;
 use crate::http::problem::Problem;
@@ -49,8 +49,8 @@ pub(super) async fn add_choices(
     let options = visit.app.ctx.pricing_options(showtime).await.ok()?;
     let saved = visit.saved_buyer.as_ref().and_then(|saved| saved.selection.clone());
     let mut selection = saved.filter(|(id, _)| *id == showtime.id()).map(|(_, it)| it).unwrap_or_default();
-    let mut spots = hold.places.spots();
-    selection.types.retain(|(spot, _)| spots.contains(spot));
+    let mut line_ids = hold.places.spots();
+    selection.types.retain(|(line_id, _)| line_ids.contains(line_id));
 
     let mut choices = TicketChoices::default();
     choices.promo_code = selection.promo_code.clone().unwrap_or_default();
@@ -61,12 +61,13 @@ pub(super) async fn add_choices(
     choices.is_code_accepted = promo.is_some();
 
     let (layout, terms) = (&showtime.layout, showtime.terms());
-    let is_wheelchair = |spot: SpotId| spot.as_seat().is_some_and(|seat| layout.flags(seat) & SEAT_WHEELCHAIR != 0);
-    let has_wheelchair = spots.iter().copied().any(is_wheelchair);
-    let place_choice = |spot: SpotId| {
-        let category = match spot.as_seat() {
+    let is_wheelchair =
+        |line_id: SpotId| line_id.as_seat().is_some_and(|seat| layout.flags(seat) & SEAT_WHEELCHAIR != 0);
+    let has_wheelchair = line_ids.iter().copied().any(is_wheelchair);
+    let place_choice = |line_id: SpotId| {
+        let category = match line_id.as_seat() {
             Some(seat) => layout.index.category(seat)?,
-            None => layout.map.area(spot.as_standing()?.0)?.category,
+            None => layout.map.area(line_id.as_standing()?.0)?.category,
         };
         let full = *terms.prices_of(hold.hold).get(usize::from(category.0))?;
         let option = |(it, number): (&TicketType, u8)| {
@@ -75,19 +76,19 @@ pub(super) async fn add_choices(
                 TicketAudience::PromoCode => {
                     promo.is_some_and(|promo| promo.effect == PromoEffect::Unlock(TicketTypeId(number)))
                 }
-                TicketAudience::Companion => has_wheelchair && !is_wheelchair(spot),
+                TicketAudience::Companion => has_wheelchair && !is_wheelchair(line_id),
                 TicketAudience::Counter => false,
             };
             let amount = (*it.prices.get(usize::from(category.0))?).filter(|_| is_offered && !it.is_retired)?;
             Some(TypeOption::new(number, it.name.clone(), it.condition.clone(), money(Money { amount, ..full })))
         };
         let offered: Vec<TypeOption> = options.types.iter().zip(1..=u8::MAX).filter_map(option).collect();
-        let chosen = selection.types.iter().find(|it| it.0 == spot).map_or(0, |it| it.1.0);
-        let item = spot_item(layout, spot, full).filter(|_| !offered.is_empty())?;
-        Some(PlaceChoice::new(format!("type-{}", spot.0), item, offered, chosen))
+        let chosen = selection.types.iter().find(|it| it.0 == line_id).map_or(0, |it| it.1.0);
+        let item = line_item(layout, line_id, full).filter(|_| !offered.is_empty())?;
+        Some(PlaceChoice::new(format!("type-{}", line_id.0), item, offered, chosen))
     };
-    spots.sort_by_cached_key(|&spot| spot_sort_key(layout, spot));
-    choices.places = spots.into_iter().filter_map(place_choice).collect();
+    line_ids.sort_by_cached_key(|&line_id| line_sort_key(layout, line_id));
+    choices.places = line_ids.into_iter().filter_map(place_choice).collect();
     visit.details.pay.choices = Some(choices).filter(|it| *it != TicketChoices::default());
 
     let quote = quote?;

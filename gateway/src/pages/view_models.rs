@@ -102,8 +102,8 @@ pub(super) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) 
 /// Like [`items`], with the prices of an order's own lines.
 pub(super) fn line_items(places: &Places, all: &OrderLines, layout: &Layout) -> Vec<HoldItem> {
     let (mut lines, mut items) = (current_lines(places, all), Vec::new());
-    lines.sort_by_cached_key(|line| spot_sort_key(layout, line.spot));
-    for item in lines.iter().filter_map(|line| spot_item(layout, line.spot, line.price)) {
+    lines.sort_by_cached_key(|line| line_sort_key(layout, line.spot));
+    for item in lines.iter().filter_map(|line| line_item(layout, line.spot, line.price)) {
         match (items.last_mut(), item) {
             (Some(HoldItem::Places { area, quantity, price }), HoldItem::Places { area: other, price: more, .. })
                 if *area == other =>
@@ -118,18 +118,18 @@ pub(super) fn line_items(places: &Places, all: &OrderLines, layout: &Layout) -> 
 }
 
 /// The sort key of a seat or standing place in lists: seats come first.
-pub(super) fn spot_sort_key(layout: &Layout, spot: SpotId) -> impl Ord + use<> {
-    (spot.as_seat().is_none(), spot.as_seat().map(|seat| seat_sort_key(layout, seat)), spot)
+pub(super) fn line_sort_key(layout: &Layout, line_id: SpotId) -> impl Ord + use<> {
+    (line_id.as_seat().is_none(), line_id.as_seat().map(|seat| seat_sort_key(layout, seat)), line_id)
 }
 
 /// One seat or standing place at this price.
-pub(super) fn spot_item(layout: &Layout, spot: SpotId, price: vestibule_engine::Money) -> Option<HoldItem> {
+pub(super) fn line_item(layout: &Layout, line_id: SpotId, price: vestibule_engine::Money) -> Option<HoldItem> {
     let price = money(price);
-    Some(match spot.as_seat() {
+    Some(match line_id.as_seat() {
         Some(seat) => {
             HoldItem::Seat { id: layout.index.label(seat)?.to_owned(), name: seat_name(layout, seat)?, price }
         }
-        None => HoldItem::Places { area: layout.map.area(spot.as_standing()?.0)?.name.clone(), quantity: 1, price },
+        None => HoldItem::Places { area: layout.map.area(line_id.as_standing()?.0)?.name.clone(), quantity: 1, price },
     })
 }
 
@@ -158,10 +158,12 @@ pub(super) fn priced_items(
     discount: vestibule_engine::Money,
     promo_code: Option<String>,
 ) -> PricedItems {
-    lines.sort_by_cached_key(|line| spot_sort_key(layout, line.0));
+    lines.sort_by_cached_key(|line| line_sort_key(layout, line.0));
     let mut priced = PricedItems::default();
-    priced.lines =
-        lines.into_iter().filter_map(|(spot, price, name)| Some((spot_item(layout, spot, price)?, name))).collect();
+    priced.lines = lines
+        .into_iter()
+        .filter_map(|(line_id, price, name)| Some((line_item(layout, line_id, price)?, name)))
+        .collect();
     (priced.discount, priced.promo_code) = ((discount.amount > 0).then(|| money(discount)), promo_code);
     priced
 }

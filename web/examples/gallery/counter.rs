@@ -92,14 +92,14 @@ fn form() -> CounterForm {
 }
 
 /// The first ticket is a wheelchair space, the second a concession on a companion seat, and the third a standing place.
-fn ticket(spot: u32) -> CounterTicket {
-    let seat = SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: (spot + 1).to_string() };
-    let text = |text: &str| if spot == 1 { text.to_owned() } else { String::new() };
+fn ticket(line_id: u32) -> CounterTicket {
+    let seat = SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: (line_id + 1).to_string() };
+    let text = |text: &str| if line_id == 1 { text.to_owned() } else { String::new() };
     CounterTicket {
-        spot,
-        seat: (spot != 2).then_some(seat),
-        area: (spot == 2).then(|| "Floor".to_owned()),
-        kind: [SeatKind::Wheelchair, SeatKind::Companion].get(spot as usize).copied(),
+        spot: line_id,
+        seat: (line_id != 2).then_some(seat),
+        area: (line_id == 2).then(|| "Floor".to_owned()),
+        kind: [SeatKind::Wheelchair, SeatKind::Companion].get(line_id as usize).copied(),
         type_name: text("Concession"),
         condition: text("Student ID"),
         price: eur(3_000),
@@ -107,11 +107,11 @@ fn ticket(spot: u32) -> CounterTicket {
 }
 
 fn basket(count: u32) -> CounterBasket {
-    let line = |spot| CounterLine {
-        ticket: ticket(spot),
-        ticket_type: u8::from(spot == 1),
-        offered: if spot == 2 { Vec::new() } else { vec![1, 2] },
-        block: (spot == 1).then(|| "Press".to_owned()),
+    let line = |line_id| CounterLine {
+        ticket: ticket(line_id),
+        ticket_type: u8::from(line_id == 1),
+        offered: if line_id == 2 { Vec::new() } else { vec![1, 2] },
+        block: (line_id == 1).then(|| "Press".to_owned()),
     };
     CounterBasket {
         hold: "hold_3".to_owned(),
@@ -134,7 +134,7 @@ fn exchange(difference: Option<i64>) -> CounterExchange {
 
 fn result(kind: &'static str, method: &'static str, amount: i64) -> CounterResult {
     let has_tickets = kind != "void" && method != "invoice";
-    let printed = |spot| (ticket(spot), format!("1-0042-{}", spot + 1), format!("VST1:SAMPLE{spot}"));
+    let printed = |line_id| (ticket(line_id), format!("1-0042-{}", line_id + 1), format!("VST1:SAMPLE{line_id}"));
     CounterResult {
         order: ("order_8F3K22".to_owned(), "1-0042".to_owned()),
         kind,

@@ -64,9 +64,9 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "organiser-terms", "theirs").form.conflicts =
         Some(vec![saved("opens", "2027-01-12 10:00"), saved("choose", "15")]);
     add_variant(samples, "organiser-terms-open", "addresses").organiser.terms.has_email_limit = true;
-    for way in ["moves", "live", "not-selling", "other-plan", "none-left"] {
-        add_variant(samples, "organiser-terms", &format!("rush-{way}")).organiser.terms.dedicated_group =
-            Some(DedicatedGroupView { until: None, others: 3, way });
+    for placement in ["moves", "live", "not-selling", "other-plan", "none-left"] {
+        add_variant(samples, "organiser-terms", &format!("rush-{placement}")).organiser.terms.dedicated_group =
+            Some(DedicatedGroupView { until: None, others: 3, way: placement });
     }
     let moved = &mut add_variant(samples, "organiser-terms", "rush").organiser.terms;
     (moved.dedicated_group, moved.has_moved) =

@@ -128,9 +128,9 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
         let field = if why == "credentials" { "page" } else { "password" };
         add(samples, &format!("wrong-{why}"), sign_in(), &[ANN]).wrong.insert(field.to_owned(), why);
     }
-    for (way, name) in ["again", "password", "passkey", "app"].into_iter().enumerate() {
-        let challenge = (way > 1).then(|| "AAAA".to_owned());
-        let topic = Topic::Verify { has_factor: way > 1, has_app: way > 2, has_password: way > 0, challenge };
+    for (level, name) in ["again", "password", "passkey", "app"].into_iter().enumerate() {
+        let challenge = (level > 1).then(|| "AAAA".to_owned());
+        let topic = Topic::Verify { has_factor: level > 1, has_app: level > 2, has_password: level > 0, challenge };
         add(samples, &format!("verify-{name}"), topic, &[]);
     }
     let secret = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP".to_owned();

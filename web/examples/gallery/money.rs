@@ -43,14 +43,14 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 }
 
 fn add_buyer_pages(samples: &mut Vec<Sample>) {
-    let ways = PaymentOptions { has_page: true, is_test: false, transfer_by: Some(moment(OPENING + 7 * DAY)) };
-    for (what, ways) in [
-        ("ways", ways.clone()),
-        ("test", PaymentOptions { is_test: true, ..ways }),
+    let options = PaymentOptions { has_page: true, is_test: false, transfer_by: Some(moment(OPENING + 7 * DAY)) };
+    for (what, options) in [
+        ("ways", options.clone()),
+        ("test", PaymentOptions { is_test: true, ..options }),
         ("no-way", PaymentOptions::default()),
     ] {
         let sample = copy_sample(samples, "checkout", what);
-        sample.details.pay.ways = Some(ways);
+        sample.details.pay.ways = Some(options);
         if let Page::Checkout(checkout) = &mut sample.page {
             checkout.pay.cards.clear();
         }
@@ -134,17 +134,25 @@ fn rows() -> Vec<MoneyRow> {
         ("offset", "done", "offset", 20, ""),
         ("outsideRefund", "done", "stripe", -20, "re_3QxT7bLkdIwHu7ix"),
     ];
-    let row = |(kind, state, way, amount, reference): (_, _, &str, _, &str)| {
-        let (way, reference) = (way.to_owned(), reference.to_owned());
-        MoneyRow { at: moment(OPENING + HOUR), kind, state, way, amount: euros(amount), order: order(), reference }
+    let row = |(kind, state, method, amount, reference): (_, _, &str, _, &str)| {
+        let (method, reference) = (method.to_owned(), reference.to_owned());
+        MoneyRow {
+            at: moment(OPENING + HOUR),
+            kind,
+            state,
+            way: method,
+            amount: euros(amount),
+            order: order(),
+            reference,
+        }
     };
     all.map(row).into()
 }
 
 fn add_ledger_pages(samples: &mut Vec<Sample>) {
     let sums = [(Some("stripe"), [48_210, 912, 190]), (Some("transfer"), [3_620, 72, 0]), (None, [51_830, 984, 190])];
-    let sum = |(way, [paid, back, taken]): (Option<&str>, [i64; 3])| {
-        (way.map(str::to_owned), [paid, back, taken, paid - back - taken].map(euros))
+    let sum = |(method, [paid, back, taken]): (Option<&str>, [i64; 3])| {
+        (method.map(str::to_owned), [paid, back, taken, paid - back - taken].map(euros))
     };
     let ledger = LedgerPart {
         zone: "Europe/Vienna".to_owned(),

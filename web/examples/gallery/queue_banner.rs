@@ -38,7 +38,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     copy_sample(samples, "queue-waiting", "slow").details.queue.delay = Some(Delay::Slow { room: 3 });
     copy_sample(samples, "queue-waiting", "standstill").details.queue.delay = Some(Delay::Still);
     copy_sample(samples, "queue-before", "beacon").details.queue.has_beacon = true;
-    for (suffix, stand) in [
+    for (suffix, state) in [
         (
             "empty",
             QueueViewState::Outside { opens_at: None, opens_in: None, draw: false, waiting: Some(0), paused: false },
@@ -46,7 +46,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("over", QueueViewState::Missed { rejoin: true, waiting: Some(0), left: Some(12) }),
     ] {
         if let Page::Queue(line) = &mut copy_sample(samples, "queue-outside", suffix).page {
-            line.stand = stand;
+            line.stand = state;
         }
     }
     add_checkout_pages(samples);

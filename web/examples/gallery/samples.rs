@@ -99,16 +99,16 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     add("event-one", Page::Event(EventPage { showtimes: only, ..event() }), &still);
     add("event-bare", Page::Event(EventPage { showtimes: Vec::new(), ..event() }), &still);
 
-    for (name, stand) in queue_states() {
-        add(&format!("queue-{name}"), Page::Queue(queue_page(stand)), &renewing);
+    for (name, state) in queue_states() {
+        add(&format!("queue-{name}"), Page::Queue(queue_page(state)), &renewing);
     }
     add("queue-waiting-still", Page::Queue(queue_page(waiting())), &|frame| {
         frame.renew_after = Some(5);
         frame.still = true;
     });
     let bare = QueuePage { message: None, link: None, prices: Vec::new(), ..queue_page(waiting()) };
-    let full = |stand| {
-        let mut view = queue_page(stand);
+    let full = |state| {
+        let mut view = queue_page(state);
         view.prices.iter_mut().for_each(|group| group.left = Some(0));
         Page::Queue(view)
     };
@@ -466,12 +466,12 @@ fn prices() -> Vec<PriceGroup> {
     vec![group("Premium", 95, 9), group("Stalls", 72, 219), group("Circle", 54, 172), group("Balcony", 28, 162)]
 }
 
-pub(crate) fn queue_page(stand: QueueViewState) -> QueuePage {
+pub(crate) fn queue_page(state: QueueViewState) -> QueuePage {
     let token = "eyJhbGciOiJFZERTQSIsImtpZCI6IjEifQ.".to_owned() + &"eyJzdWIiOiJ1c2VyXzEi".repeat(12);
     let url = format!("https://tickets.example/place/{token}");
     QueuePage {
         show: show(),
-        stand,
+        stand: state,
         prices: prices(),
         message: Some(Message {
             text: "All eight evenings are on sale here today. If this one fills up, the Tuesday has the most room."

@@ -5,9 +5,9 @@ import { equal, test } from "./harness.js";
 
 const BASE45 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
 
-/** An unsigned code of one order. @param {number} spot @param {number} generation */
-function code(spot, generation) {
-  const words = Object.assign(new Array(44).fill(0), { 0: 0x100, 10: spot, 11: generation });
+/** An unsigned code of one order. @param {number} lineId @param {number} generation */
+function code(lineId, generation) {
+  const words = Object.assign(new Array(44).fill(0), { 0: 0x100, 10: lineId, 11: generation });
   return words.map((word) => BASE45[word % 45] + BASE45[Math.floor(word / 45) % 45] + BASE45[Math.floor(word / 2025)]).join("");
 }
 

@@ -6,7 +6,7 @@ const venue = stadium(1_000);
 const SIDE = 64;
 
 /** The pixels of the first seat at this size, as text. @param {number} state @param {number} flags @param {number} radius */
-function look(state, flags, radius) {
+function shape(state, flags, radius) {
   const painter = new SeatPainter(venue);
   // With one colour for everything, only shapes can differ.
   painter.setPalette({ background: [255, 255, 255], edge: [0, 0, 0], categories: [[0, 0, 0]], lit: [255, 200, 0], face: "sans-serif" });
@@ -21,13 +21,13 @@ function look(state, flags, radius) {
   return ctx.getImageData(0, 0, side, side).data.join();
 }
 
-const LOOKS = { free: [0, 0], held: [1, 0], sold: [2, 0], blocked: [3, 0], wheelchair: [0, 1], companion: [0, 2], restricted: [0, 4] };
+const SEAT_STATES = { free: [0, 0], held: [1, 0], sold: [2, 0], blocked: [3, 0], wheelchair: [0, 1], companion: [0, 2], restricted: [0, 4] };
 
 await test("each state of a seat has a shape of its own, from six pixels on", () => {
   for (const radius of [6, 9, 14, 20]) {
-    const looks = Object.values(LOOKS).map(([state, flags]) => look(state, flags, radius));
-    equal(new Set(looks).size, looks.length, `shapes at radius ${radius}`);
-    for (const pixels of looks) equal(/\b0,0,0,255\b/.test(pixels), true, "something is painted");
+    const shapes = Object.values(SEAT_STATES).map(([state, flags]) => shape(state, flags, radius));
+    equal(new Set(shapes).size, shapes.length, `shapes at radius ${radius}`);
+    for (const pixels of shapes) equal(/\b0,0,0,255\b/.test(pixels), true, "something is painted");
   }
 });
 

@@ -1,10 +1,10 @@
 import { equal, test, until } from "./harness.js";
 import { MockEventSource, respondWith, calls, captureDelays } from "./server.js";
 
-/** Builds a queue page. @param {string} stand @param {number} ahead @param {string} [message] */
-const page = (stand, ahead, message = "") => `<!doctype html><title>${stand}</title><body>
-  <main data-showtime="s" data-stand="${stand}" data-place="100" data-renew="1">
-  <h1 data-live="head">${stand === "waiting" ? `<b data-ahead>${ahead}</b> ${ahead === 1 ? "person" : "people"}` : stand}</h1>
+/** Builds a queue page. @param {string} state @param {number} ahead @param {string} [message] */
+const page = (state, ahead, message = "") => `<!doctype html><title>${state}</title><body>
+  <main data-showtime="s" data-stand="${state}" data-place="100" data-renew="1">
+  <h1 data-live="head">${state === "waiting" ? `<b data-ahead>${ahead}</b> ${ahead === 1 ? "person" : "people"}` : state}</h1>
   <p data-live="message">${message}</p><progress data-progress max="100"></progress><b data-available="Stalls">9</b>
   <p data-free>Soon</p><p data-full hidden>Nothing is free</p><details><summary>More</summary></details></main>
   <template id="lost"><p>No connection: <b data-left></b> <button data-retry>Now</button></p></template></body>`;

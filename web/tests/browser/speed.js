@@ -46,8 +46,8 @@ for (const pixels of [2.5, 5, 10, 20, 40]) {
   await settle();
   work = [];
   for (let step = 0; step < 240; step += 1) {
-    const way = step < 120 ? 1 : -1;
-    map.move(17 * way, 9 * way);
+    const direction = step < 120 ? 1 : -1;
+    map.move(17 * direction, 9 * direction);
     await frame();
   }
   say(`${String(pixels).padStart(4)} px from seat to seat: ${percentile(work, 0.5)} ms a frame, 95 of 100 within ${percentile(work, 0.95)} ms`);

@@ -2,7 +2,7 @@
 
 use super::order_transactions::order_id_and_number;
 use crate::cache::Layout;
-use crate::pages::view_models::{moment, money, spot_item};
+use crate::pages::view_models::{line_item, moment, money};
 use crate::services::{ClerkNames, OrderPaymentStatus, count_ticket_types, counter_payout_max, format_places};
 use crate::tokens::organiser_user_id;
 use std::collections::BTreeMap;
@@ -56,7 +56,7 @@ fn place_types(all: &OrderLines, layout: &Layout) -> BTreeMap<String, BTreeMap<S
     }
     for line in all.lines.iter().filter(|line| line.state != LineState::Void) {
         if let Some(HoldItem::Seat { id: place, .. } | HoldItem::Places { area: place, .. }) =
-            spot_item(layout, line.spot, line.price)
+            line_item(layout, line.spot, line.price)
         {
             *places.entry(place).or_default().entry(line.type_name.clone()).or_default() += 1;
         }

@@ -221,7 +221,7 @@ pub(crate) async fn set_dedicated_group(
 }
 
 fn dedicated_group_view(group: DedicatedGroupStatus, zone: Option<&str>) -> DedicatedGroupView {
-    let way = match group.placement {
+    let placement = match group.placement {
         Ok(DedicatedPlacement::Stays) => "stays",
         Ok(DedicatedPlacement::Moves) => "moves",
         Err(RelocationBlocker::Live) => "live",
@@ -229,7 +229,7 @@ fn dedicated_group_view(group: DedicatedGroupStatus, zone: Option<&str>) -> Dedi
         Err(RelocationBlocker::PlanChanged) => "other-plan",
         Err(RelocationBlocker::NoGroupAvailable) => "none-left",
     };
-    DedicatedGroupView { until: group.until.map(|until| moment(until, zone)), others: group.others, way }
+    DedicatedGroupView { until: group.until.map(|until| moment(until, zone)), others: group.others, way: placement }
 }
 
 /// `POST /organiser/showtimes/{id}/sale/transfers`: enables bank transfers, or disables them with `stop`.

@@ -13,12 +13,12 @@ const BANKNOTES: [i64; 5] = [5, 10, 20, 50, 100];
 const SUGGESTIONS_MAX: usize = 3;
 
 /// A place at the full price, before its type is filled in.
-pub(super) fn ticket(layout: &Layout, spot: SpotId, price: Money) -> CounterTicket {
+pub(super) fn ticket(layout: &Layout, line_id: SpotId, price: Money) -> CounterTicket {
     CounterTicket {
-        spot: spot.0,
-        seat: spot.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)),
-        area: spot.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.name.clone()),
-        kind: spot.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat)),
+        spot: line_id.0,
+        seat: line_id.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)),
+        area: line_id.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.name.clone()),
+        kind: line_id.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat)),
         type_name: String::new(),
         condition: String::new(),
         price: money(price),
@@ -26,10 +26,10 @@ pub(super) fn ticket(layout: &Layout, spot: SpotId, price: Money) -> CounterTick
 }
 
 /// The types on sale that have a price for a place.
-fn offered_types(layout: &Layout, types: &[TicketType], spot: SpotId) -> Vec<u8> {
-    let category = match spot.as_seat() {
+fn offered_types(layout: &Layout, types: &[TicketType], line_id: SpotId) -> Vec<u8> {
+    let category = match line_id.as_seat() {
         Some(seat) => layout.index.category(seat),
-        None => spot.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.category),
+        None => line_id.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.category),
     };
     let has_price = |it: &TicketType| category.and_then(|id| *it.prices.get(usize::from(id.0))?).is_some();
     types.iter().zip(1..=u8::MAX).filter(|&(it, _)| !it.is_retired && has_price(it)).map(|(_, id)| id).collect()
@@ -44,11 +44,12 @@ pub(super) fn choose_types(
     fields: &Fields,
     replaced: &[TicketTypeId],
 ) -> Vec<(SpotId, TicketTypeId)> {
-    let choose = |(index, spot): (usize, SpotId)| {
-        let offered = offered_types(layout, types, spot);
-        let wishes = [fields.parsed("all").map(TicketTypeId), fields.ticket_type(spot), replaced.get(index).copied()];
+    let choose = |(index, line_id): (usize, SpotId)| {
+        let offered = offered_types(layout, types, line_id);
+        let wishes =
+            [fields.parsed("all").map(TicketTypeId), fields.ticket_type(line_id), replaced.get(index).copied()];
         let chosen = wishes.into_iter().flatten().find(|it| *it == TicketTypeId::FULL_PRICE || offered.contains(&it.0));
-        (spot, chosen.unwrap_or_default())
+        (line_id, chosen.unwrap_or_default())
     };
     hold.places.spots().into_iter().enumerate().map(choose).collect()
 }

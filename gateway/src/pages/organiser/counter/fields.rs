@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::str::FromStr;
 use vestibule_engine::{SEATS_PER_HOLD_MAX, ShowtimeId, SpotId, TicketSelection, TicketTypeId};
 
-/// `type-{spot}` is the ticket type of a place in the basket.
+/// `type-{line_id}` is the ticket type of a place in the basket.
 const TYPE_PREFIX: &str = "type-";
-/// `old-{spot}` marks a ticket to be exchanged.
+/// `old-{line_id}` marks a ticket to be exchanged.
 const OLD_PREFIX: &str = "old-";
 /// The other fields that the page's URL keeps. Personal data stays out of it.
 const IN_URL: [&str; 10] = ["hold", "order", "chosen", "sold", "paid", "only", "last", "promo", "from", "channel"];
@@ -53,19 +53,19 @@ impl Fields {
         self.0.retain(|name, _| names.contains(&name.as_str()));
     }
 
-    pub(super) fn ticket_type(&self, spot: SpotId) -> Option<TicketTypeId> {
-        self.parsed(&type_field(spot)).map(TicketTypeId)
+    pub(super) fn ticket_type(&self, line_id: SpotId) -> Option<TicketTypeId> {
+        self.parsed(&type_field(line_id)).map(TicketTypeId)
     }
 
     /// Replaces the types of all places.
     pub(super) fn set_types(&mut self, types: &[(SpotId, TicketTypeId)]) {
         self.0.retain(|name, _| !name.starts_with(TYPE_PREFIX));
-        self.0.extend(types.iter().map(|&(spot, chosen)| (type_field(spot), chosen.0.to_string())));
+        self.0.extend(types.iter().map(|&(line_id, chosen)| (type_field(line_id), chosen.0.to_string())));
     }
 
     /// Gives each standing place after a released one the type that it had, since their numbers move up.
-    pub(super) fn remove_standing_type(&mut self, spot: SpotId) {
-        let Some((area, first)) = spot.as_standing() else { return };
+    pub(super) fn remove_standing_type(&mut self, line_id: SpotId) {
+        let Some((area, first)) = line_id.as_standing() else { return };
         for index in first..SEATS_PER_HOLD_MAX as u16 {
             let name = type_field(SpotId::standing(area, index));
             match self.ticket_type(SpotId::standing(area, index + 1)) {
@@ -76,22 +76,23 @@ impl Fields {
     }
 
     pub(super) fn selection(&self) -> TicketSelection {
-        let types = self.spots(TYPE_PREFIX).into_iter().filter_map(|spot| Some((spot, self.ticket_type(spot)?)));
+        let types =
+            self.line_ids(TYPE_PREFIX).into_iter().filter_map(|line_id| Some((line_id, self.ticket_type(line_id)?)));
         TicketSelection { types: types.collect(), promo_code: self.get("promo").map(str::to_owned) }
     }
 
     /// The tickets to be exchanged.
-    pub(super) fn old_spots(&self) -> Vec<SpotId> {
-        self.spots(OLD_PREFIX)
+    pub(super) fn old_line_ids(&self) -> Vec<SpotId> {
+        self.line_ids(OLD_PREFIX)
     }
 
-    fn spots(&self, prefix: &str) -> Vec<SpotId> {
+    fn line_ids(&self, prefix: &str) -> Vec<SpotId> {
         self.0.keys().filter_map(|name| name.strip_prefix(prefix)?.parse().ok().map(SpotId)).collect()
     }
 }
 
-fn type_field(spot: SpotId) -> String {
-    format!("{TYPE_PREFIX}{}", spot.0)
+fn type_field(line_id: SpotId) -> String {
+    format!("{TYPE_PREFIX}{}", line_id.0)
 }
 
 fn is_in_url(name: &str) -> bool {
@@ -99,6 +100,6 @@ fn is_in_url(name: &str) -> bool {
 }
 
 /// Parses the numbers of places, separated by commas.
-pub(super) fn parse_spots(list: &str) -> Vec<SpotId> {
-    list.split(',').filter_map(|spot| spot.parse().ok().map(SpotId)).collect()
+pub(super) fn parse_line_ids(list: &str) -> Vec<SpotId> {
+    list.split(',').filter_map(|line_id| line_id.parse().ok().map(SpotId)).collect()
 }

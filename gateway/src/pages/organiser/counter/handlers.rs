@@ -1,7 +1,7 @@
 //! The actions of the box office form. A change of the basket renders the page again. A sale, void or exchange redirects
 //! to its result.
 
-use super::fields::{Fields, parse_spots};
+use super::fields::{Fields, parse_line_ids};
 use super::page::render;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_order, out_of_bounds};
@@ -131,7 +131,8 @@ impl Submission {
         match verb {
             "best" => self.add(self.best(argument.parse().unwrap_or(1))).await,
             "add" => {
-                let seats: Vec<SeatId> = parse_spots(argument).into_iter().filter_map(|spot| spot.as_seat()).collect();
+                let seats: Vec<SeatId> =
+                    parse_line_ids(argument).into_iter().filter_map(|line_id| line_id.as_seat()).collect();
                 self.add(self.named(&seats)).await
             }
             "remove" => self.remove(argument).await,
@@ -212,12 +213,13 @@ impl Submission {
 
     /// Releases seats, or one standing place.
     async fn remove(&mut self, list: &str) -> Result<(), Problem> {
-        let (hold, spots) = (self.hold()?, parse_spots(list));
-        let standing =
-            spots.iter().find_map(|&spot| Some((spot, self.showtime.layout.map.area(spot.as_standing()?.0)?)));
+        let (hold, line_ids) = (self.hold()?, parse_line_ids(list));
+        let standing = line_ids
+            .iter()
+            .find_map(|&line_id| Some((line_id, self.showtime.layout.map.area(line_id.as_standing()?.0)?)));
         let (standing, wanted) = match standing {
-            Some((spot, area)) => (Some(spot), SeatRequest::Area { area: area.name.clone(), quantity: 1 }),
-            None => (None, self.named(&spots.iter().filter_map(|spot| spot.as_seat()).collect::<Vec<_>>())),
+            Some((line_id, area)) => (Some(line_id), SeatRequest::Area { area: area.name.clone(), quantity: 1 }),
+            None => (None, self.named(&line_ids.iter().filter_map(|line_id| line_id.as_seat()).collect::<Vec<_>>())),
         };
         let change = CounterHoldChange { remove: Some(wanted), ..CounterHoldChange::default() };
         let was_last = with_retry(|| async {
@@ -230,8 +232,8 @@ impl Submission {
             }
         })
         .await?;
-        if let Some(spot) = standing {
-            self.fields.remove_standing_type(spot);
+        if let Some(line_id) = standing {
+            self.fields.remove_standing_type(line_id);
         }
         if was_last { self.release().await } else { Ok(()) }
     }
@@ -320,13 +322,13 @@ impl Submission {
             _ => Settlement::Refund,
         };
         let wanted = ExchangeRequest {
-            spots: self.fields.old_spots(),
+            spots: self.fields.old_line_ids(),
             hold: self.hold()?,
             types: self.fields.selection().types,
         };
         let terms = (self.expected_amount()?, settlement);
         with_retry(|| self.app.counter.exchange_seats(self.caller, &order, wanted.clone(), terms, &self.key)).await?;
-        let added: Vec<String> = wanted.types.iter().map(|(spot, _)| spot.0.to_string()).collect();
+        let added: Vec<String> = wanted.types.iter().map(|(line_id, _)| line_id.0.to_string()).collect();
         self.fields.set("only", added.join(","));
         Ok(order.order.order)
     }

@@ -1,7 +1,7 @@
 //! An order at the box office: the result of its sale, void or exchange, or the tickets that it can exchange.
 
 use super::basket::ticket;
-use super::fields::{Fields, parse_spots};
+use super::fields::{Fields, parse_line_ids};
 use crate::cache::Layout;
 use crate::common::error::ServiceError;
 use crate::pages::pass_rows::{can_exchange, sort_passes};
@@ -22,7 +22,7 @@ fn line_ticket(layout: &Layout, line: &OrderLine) -> CounterTicket {
 
 /// The lines to be exchanged. Until the clerk has chosen, these are all that can be.
 pub(super) fn chosen_lines<'a>(lines: &'a OrderLines, fields: &Fields) -> Vec<&'a OrderLine> {
-    let (has_chosen, chosen) = (fields.get("chosen").is_some(), fields.old_spots());
+    let (has_chosen, chosen) = (fields.get("chosen").is_some(), fields.old_line_ids());
     lines.lines.iter().filter(|line| can_exchange(line) && (!has_chosen || chosen.contains(&line.spot))).collect()
 }
 
@@ -81,7 +81,7 @@ pub(super) async fn load_result(
         refund_due: money(order.refund_due),
         name,
         email: contact_email(&order).to_owned(),
-        tickets: printable_tickets(passes, &showtime.layout, fields.get("only").map(parse_spots)),
+        tickets: printable_tickets(passes, &showtime.layout, fields.get("only").map(parse_line_ids)),
         can_void: lines.counter.voidable_until.is_some(),
         has_receipts,
     }))
@@ -95,7 +95,7 @@ fn printable_tickets(
     only: Option<Vec<SpotId>>,
 ) -> Vec<(CounterTicket, String, String)> {
     sort_passes(&mut passes, layout);
-    let place = |spot: SpotId| spot.as_standing().map_or(spot, |(area, _)| SpotId::standing(area, 0));
+    let place = |line_id: SpotId| line_id.as_standing().map_or(line_id, |(area, _)| SpotId::standing(area, 0));
     let printable = |pass: OrderPass| {
         let line = pass.line.filter(|line| only.as_ref().is_none_or(|only| only.contains(&place(line.spot))))?;
         Some((line_ticket(layout, &line), pass.number, pass.pass.code?))

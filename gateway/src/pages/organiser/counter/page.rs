@@ -139,8 +139,8 @@ async fn load_basket(
         None => None,
     };
     let chosen = order.as_ref().map(|(_, lines)| chosen_lines(lines, fields)).unwrap_or_default();
-    let (spots, replaced): (Vec<_>, Vec<_>) = chosen.iter().map(|line| (line.spot, line.ticket_type)).unzip();
-    let mut exchange = order.as_ref().map(|(order, lines)| exchange_view(order, lines, &spots));
+    let (line_ids, replaced): (Vec<_>, Vec<_>) = chosen.iter().map(|line| (line.spot, line.ticket_type)).unzip();
+    let mut exchange = order.as_ref().map(|(order, lines)| exchange_view(order, lines, &line_ids));
     let Some(hold_id) = fields.parsed::<HoldId>("hold") else { return Ok((None, exchange)) };
     let hold = match with_retry(|| app.counter.get_hold(caller, hold_id)).await {
         Ok(found) => found.hold,
@@ -171,8 +171,8 @@ async fn load_basket(
         quoted => quoted?,
     };
     fields.set_types(&selection.types);
-    if let (Some((order, _)), Some(view), false) = (&order, &mut exchange, spots.is_empty()) {
-        let wanted = ExchangeRequest { spots, hold: hold_id, types: selection.types };
+    if let (Some((order, _)), Some(view), false) = (&order, &mut exchange, line_ids.is_empty()) {
+        let wanted = ExchangeRequest { spots: line_ids, hold: hold_id, types: selection.types };
         match with_retry(|| app.counter.quote_exchange(caller, order, wanted.clone())).await {
             Ok(quoted) => (view.quote, quote) = (Some((money(quoted.old), money(quoted.difference))), quoted.new),
             Err(problem) => *refused = Some(problem),

@@ -95,7 +95,7 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
         Err(fields) => wrong = fields,
         Ok(moved) => {
             let back_by =
-                [BY_CASH, BY_TERMINAL].into_iter().find(|way| *way == form.text("way")).unwrap_or(BY_TRANSFER);
+                [BY_CASH, BY_TERMINAL].into_iter().find(|method| *method == form.text("way")).unwrap_or(BY_TRANSFER);
             let sent = match kind {
                 BookingKind::Transfer => {
                     with_retry(|| app.bank_transfers.confirm_transfer(caller, id, (moved.clone(), None), &form.key))

@@ -182,14 +182,14 @@ async fn render_ledger(
     .await
 }
 
-fn ledger_view(ledger: &Ledger, way: Option<&str>, account: Option<&str>) -> LedgerPart {
+fn ledger_view(ledger: &Ledger, method: Option<&str>, account: Option<&str>) -> LedgerPart {
     let mut sums: Vec<_> = ledger.sums().into_iter().collect();
-    sums.sort_by_key(|&((currency, way), _)| (currency, way.is_none()));
-    let ways = sums.iter().filter_map(|((_, way), _)| *way).chain(way).chain(account).chain([BY_TRANSFER]);
-    let ways = ways.collect::<BTreeSet<_>>().into_iter().map(str::to_owned).collect();
+    sums.sort_by_key(|&((currency, method), _)| (currency, method.is_none()));
+    let methods = sums.iter().filter_map(|((_, method), _)| *method).chain(method).chain(account).chain([BY_TRANSFER]);
+    let methods = methods.collect::<BTreeSet<_>>().into_iter().map(str::to_owned).collect();
     let mut query = form_urlencoded::Serializer::new(String::new());
     query.extend_pairs([("from", ledger.from.to_string()), ("to", ledger.to.to_string())]);
-    query.extend_pairs(way.map(|way| ("way", way)));
+    query.extend_pairs(method.map(|method| ("way", method)));
     let row = |line: &LedgerLine| MoneyRow {
         at: moment(line.at, Some(&ledger.zone)),
         kind: ledger_line_kind(line),
@@ -199,12 +199,12 @@ fn ledger_view(ledger: &Ledger, way: Option<&str>, account: Option<&str>) -> Led
         order: order_id_and_number(line.order),
         reference: ledger_line_reference(line),
     };
-    let sums = sums.into_iter().map(|((_, way), sums)| (way.map(str::to_owned), sums.map(money)));
+    let sums = sums.into_iter().map(|((_, method), sums)| (method.map(str::to_owned), sums.map(money)));
     LedgerPart {
         zone: ledger.zone.clone(),
         query: query.finish(),
         sums: sums.collect(),
-        ways,
+        ways: methods,
         rows: ledger.lines.iter().rev().take(ROWS_MAX).map(row).collect(),
         count: ledger.lines.len() as u64,
     }

@@ -75,14 +75,14 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
     wrong: &mut FieldErrors,
 ) -> Result<Option<ParsedVenue>, Problem> {
     details.standing_capacity = form.text("standing").to_owned();
-    let way = match form.text("house") {
+    let source = match form.text("house") {
         // Filling in one of the options selects it.
         "" if !file.is_empty() => "file",
         "" if !form.text("seats").is_empty() || !details.standing_capacity.is_empty() => "made",
-        way => way,
+        source => source,
     };
     let pool = &app.ctx.file_pool;
-    let made = match way {
+    let made = match source {
         "file" if form.has("carried") => {
             let (carried, answers) = (form.text("carried").to_owned(), questions::parse_answers(form));
             pool.run(move || inspect_upload(&questions::decode_file(&carried)?, &answers)).await??
