@@ -17,7 +17,7 @@ use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_engine::{PROMO_CODE_LEN_MAX, Role, SEATS_PER_HOLD_MAX, SpotId, TicketSelection, TicketTypeId, UserId};
+use vestibule_engine::{LineId, PROMO_CODE_LEN_MAX, Role, SEATS_PER_HOLD_MAX, TicketSelection, TicketTypeId, UserId};
 
 /// Maximum form size in bytes; enough for a thousand seats with long names.
 const LEN_MAX: usize = 256 << 10;
@@ -120,7 +120,7 @@ impl Form {
     /// The checkout's ticket types other than the full price, and its promo code.
     pub(super) fn ticket_selection(&self) -> TicketSelection {
         let parse =
-            |(line_id, number): (&str, &str)| Some((SpotId(line_id.parse().ok()?), TicketTypeId(number.parse().ok()?)));
+            |(line_id, number): (&str, &str)| Some((LineId(line_id.parse().ok()?), TicketTypeId(number.parse().ok()?)));
         let types = self.fields_with_prefix("type-").filter_map(parse).filter(|it| it.1 != TicketTypeId::FULL_PRICE);
         // A code that is too long stays too long, so that it is refused as unknown.
         let code = self.text("promo").chars().filter(|letter| !letter.is_whitespace() && !letter.is_control());

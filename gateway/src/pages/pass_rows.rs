@@ -5,7 +5,7 @@ use crate::cache::Layout;
 use crate::http::extract::Query;
 use vestibule_api::Code;
 use vestibule_engine::{ERASED_ADDRESS, OrderLine, OrderLines, PassHolder, PassTransfer, PassTransferState};
-use vestibule_notifications::passes::{OrderPass, Spot};
+use vestibule_notifications::passes::{OrderPass, PassPlace};
 use vestibule_notifications::seats;
 use vestibule_web::views::{PASS_CONFIRMATIONS, PassRow};
 
@@ -17,11 +17,11 @@ pub(super) fn sort_passes(passes: &mut [OrderPass], layout: &Layout) {
     });
 }
 
-fn row(place: Spot, line: Option<&OrderLine>, sent: Option<&PassTransfer>, layout: &Layout) -> PassRow {
+fn row(place: PassPlace, line: Option<&OrderLine>, sent: Option<&PassTransfer>, layout: &Layout) -> PassRow {
     let mut row = PassRow::default();
     match place {
-        Spot::Seat(seat) => row.seat = seats::name_of(&layout.map, &layout.index, seat),
-        Spot::InArea(area, _) => row.area = layout.map.area(area).map(|area| area.name.clone()),
+        PassPlace::Seat(seat) => row.seat = seats::name_of(&layout.map, &layout.index, seat),
+        PassPlace::InArea(area, _) => row.area = layout.map.area(area).map(|area| area.name.clone()),
     }
     let Some(line) = line else { return row };
     (row.is_valid, row.is_used) = (line.state.is_valid(), line.is_used);

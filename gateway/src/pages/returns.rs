@@ -11,7 +11,7 @@ use crate::services::{ReturnQuote, parse_pass_ids};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_engine::SpotId;
+use vestibule_engine::LineId;
 use vestibule_web::views::PassPage;
 
 /// `GET …/return`
@@ -46,7 +46,7 @@ pub(super) async fn submit(mut holder: HolderVisit, form: Form) -> Result<Respon
 /// Renders the choice of tickets, or with `chosen` the confirmation.
 async fn render_form(
     mut holder: HolderVisit,
-    chosen: Option<(&[SpotId], ReturnQuote)>,
+    chosen: Option<(&[LineId], ReturnQuote)>,
     status: StatusCode,
 ) -> Result<Response, Problem> {
     let app = holder.visit.app.clone();

@@ -8,7 +8,7 @@ use crate::http::problem::Problem;
 use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_engine::{
-    HoldView, Money, PromoEffect, Quote, QuotedLine, SEAT_WHEELCHAIR, SpotId, TicketAudience, TicketSelection,
+    HoldView, LineId, Money, PromoEffect, Quote, QuotedLine, SEAT_WHEELCHAIR, TicketAudience, TicketSelection,
     TicketType, TicketTypeId,
 };
 use vestibule_web::views::{PRICING_REFUSALS, PlaceChoice, TicketChoices, TypeOption};
@@ -49,7 +49,7 @@ pub(super) async fn add_choices(
     let options = visit.app.ctx.pricing_options(showtime).await.ok()?;
     let saved = visit.saved_buyer.as_ref().and_then(|saved| saved.selection.clone());
     let mut selection = saved.filter(|(id, _)| *id == showtime.id()).map(|(_, it)| it).unwrap_or_default();
-    let mut line_ids = hold.places.spots();
+    let mut line_ids = hold.places.line_ids();
     selection.types.retain(|(line_id, _)| line_ids.contains(line_id));
 
     let mut choices = TicketChoices::default();
@@ -62,9 +62,9 @@ pub(super) async fn add_choices(
 
     let (layout, terms) = (&showtime.layout, showtime.terms());
     let is_wheelchair =
-        |line_id: SpotId| line_id.as_seat().is_some_and(|seat| layout.flags(seat) & SEAT_WHEELCHAIR != 0);
+        |line_id: LineId| line_id.as_seat().is_some_and(|seat| layout.flags(seat) & SEAT_WHEELCHAIR != 0);
     let has_wheelchair = line_ids.iter().copied().any(is_wheelchair);
-    let place_choice = |line_id: SpotId| {
+    let place_choice = |line_id: LineId| {
         let category = match line_id.as_seat() {
             Some(seat) => layout.index.category(seat)?,
             None => layout.map.area(line_id.as_standing()?.0)?.category,

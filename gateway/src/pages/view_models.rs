@@ -4,8 +4,8 @@ use crate::cache::{CachedEvent, Layout, Showtime};
 pub(super) use crate::common::validation::order_number;
 use crate::services::{OrderWithShowtime, current_lines};
 use std::collections::BTreeMap;
-use vestibule_engine::{CategoryCounts, HoldId, OrderLines, Places, SeatId, SpotId, Timestamp};
-use vestibule_notifications::passes::{OrderPass, Spot};
+use vestibule_engine::{CategoryCounts, HoldId, LineId, OrderLines, Places, SeatId, Timestamp};
+use vestibule_notifications::passes::{OrderPass, PassPlace};
 use vestibule_notifications::seats;
 use vestibule_web::views::{
     HoldItem, Moment, Money, Pass, PassState, PriceGroup, PricedItems, SeatKind, SeatName, Show,
@@ -118,12 +118,12 @@ pub(super) fn line_items(places: &Places, all: &OrderLines, layout: &Layout) -> 
 }
 
 /// The sort key of a seat or standing place in lists: seats come first.
-pub(super) fn line_sort_key(layout: &Layout, line_id: SpotId) -> impl Ord + use<> {
+pub(super) fn line_sort_key(layout: &Layout, line_id: LineId) -> impl Ord + use<> {
     (line_id.as_seat().is_none(), line_id.as_seat().map(|seat| seat_sort_key(layout, seat)), line_id)
 }
 
 /// One seat or standing place at this price.
-pub(super) fn line_item(layout: &Layout, line_id: SpotId, price: vestibule_engine::Money) -> Option<HoldItem> {
+pub(super) fn line_item(layout: &Layout, line_id: LineId, price: vestibule_engine::Money) -> Option<HoldItem> {
     let price = money(price);
     Some(match line_id.as_seat() {
         Some(seat) => {
@@ -154,7 +154,7 @@ pub(super) fn priced_order(layout: &Layout, order: &vestibule_engine::OrderView,
 /// The summary of a quote or an order. Each line has a place, its price before the discount and its type's name.
 pub(super) fn priced_items(
     layout: &Layout,
-    mut lines: Vec<(SpotId, vestibule_engine::Money, String)>,
+    mut lines: Vec<(LineId, vestibule_engine::Money, String)>,
     discount: vestibule_engine::Money,
     promo_code: Option<String>,
 ) -> PricedItems {
@@ -176,8 +176,8 @@ pub(super) fn pass(pass: OrderPass, OrderWithShowtime { order, name, showtime }:
     let (layout, terms) = (&showtime.layout, showtime.terms());
     let prices = terms.prices_of(order.hold);
     let (seat, area, category) = match pass.spot {
-        Spot::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),
-        Spot::InArea(id, _) => {
+        PassPlace::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),
+        PassPlace::InArea(id, _) => {
             let area = layout.map.area(id);
             (None, area.map(|area| area.name.clone()), area.map(|area| area.category))
         }

@@ -195,7 +195,7 @@ fn parse_exchange(
     tickets: &[TicketChoice],
 ) -> Result<ExchangeRequest, Problem> {
     Ok(ExchangeRequest {
-        spots: parse_pass_ids(order.order.order, pass_ids)?,
+        line_ids: parse_pass_ids(order.order.order, pass_ids)?,
         hold: parse_hold_id(hold)?,
         types: ticket_types_by_line(tickets, &order.showtime.layout)?,
     })

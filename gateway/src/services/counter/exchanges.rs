@@ -15,7 +15,7 @@ use vestibule_engine::{
 /// The lines of an order to void, and the counter hold whose places replace them.
 #[derive(Debug, Clone)]
 pub(crate) struct ExchangeRequest {
-    pub(crate) spots: Vec<LineId>,
+    pub(crate) line_ids: Vec<LineId>,
     pub(crate) hold: HoldId,
     pub(crate) types: Vec<(LineId, TicketTypeId)>,
 }
@@ -74,7 +74,7 @@ impl CounterService {
         &self,
         caller: Caller,
         order: &OrderWithShowtime,
-        ExchangeRequest { spots: line_ids, hold, types }: ExchangeRequest,
+        ExchangeRequest { line_ids, hold, types }: ExchangeRequest,
     ) -> Result<Exchange, ServiceError> {
         let (customer, _) = self.get_customer(caller, hold, Some(order.order.showtime)).await?;
         Ok(Exchange { order: order.order.order, spots: line_ids, hold, customer, types })

@@ -3,7 +3,7 @@
 use super::fields::Fields;
 use crate::cache::Layout;
 use crate::pages::view_models::{moment, money, seat_sort_key};
-use vestibule_engine::{BlockView, HoldView, Money, Quote, QuotedLine, SpotId, TicketType, TicketTypeId};
+use vestibule_engine::{BlockView, HoldView, LineId, Money, Quote, QuotedLine, TicketType, TicketTypeId};
 use vestibule_notifications::seats;
 use vestibule_web::minor_digits;
 use vestibule_web::views::{CounterBasket, CounterLine, CounterTicket};
@@ -13,7 +13,7 @@ const BANKNOTES: [i64; 5] = [5, 10, 20, 50, 100];
 const SUGGESTIONS_MAX: usize = 3;
 
 /// A place at the full price, before its type is filled in.
-pub(super) fn ticket(layout: &Layout, line_id: SpotId, price: Money) -> CounterTicket {
+pub(super) fn ticket(layout: &Layout, line_id: LineId, price: Money) -> CounterTicket {
     CounterTicket {
         spot: line_id.0,
         seat: line_id.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)),
@@ -26,7 +26,7 @@ pub(super) fn ticket(layout: &Layout, line_id: SpotId, price: Money) -> CounterT
 }
 
 /// The types on sale that have a price for a place.
-fn offered_types(layout: &Layout, types: &[TicketType], line_id: SpotId) -> Vec<u8> {
+fn offered_types(layout: &Layout, types: &[TicketType], line_id: LineId) -> Vec<u8> {
     let category = match line_id.as_seat() {
         Some(seat) => layout.index.category(seat),
         None => line_id.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.category),
@@ -43,15 +43,15 @@ pub(super) fn choose_types(
     hold: &HoldView,
     fields: &Fields,
     replaced: &[TicketTypeId],
-) -> Vec<(SpotId, TicketTypeId)> {
-    let choose = |(index, line_id): (usize, SpotId)| {
+) -> Vec<(LineId, TicketTypeId)> {
+    let choose = |(index, line_id): (usize, LineId)| {
         let offered = offered_types(layout, types, line_id);
         let wishes =
             [fields.parsed("all").map(TicketTypeId), fields.ticket_type(line_id), replaced.get(index).copied()];
         let chosen = wishes.into_iter().flatten().find(|it| *it == TicketTypeId::FULL_PRICE || offered.contains(&it.0));
         (line_id, chosen.unwrap_or_default())
     };
-    hold.places.spots().into_iter().enumerate().map(choose).collect()
+    hold.places.line_ids().into_iter().enumerate().map(choose).collect()
 }
 
 pub(super) fn basket_view(

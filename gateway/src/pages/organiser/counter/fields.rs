@@ -3,7 +3,7 @@
 use crate::pages::form::Form;
 use std::collections::BTreeMap;
 use std::str::FromStr;
-use vestibule_engine::{SEATS_PER_HOLD_MAX, ShowtimeId, SpotId, TicketSelection, TicketTypeId};
+use vestibule_engine::{LineId, SEATS_PER_HOLD_MAX, ShowtimeId, TicketSelection, TicketTypeId};
 
 /// `type-{line_id}` is the ticket type of a place in the basket.
 const TYPE_PREFIX: &str = "type-";
@@ -53,22 +53,22 @@ impl Fields {
         self.0.retain(|name, _| names.contains(&name.as_str()));
     }
 
-    pub(super) fn ticket_type(&self, line_id: SpotId) -> Option<TicketTypeId> {
+    pub(super) fn ticket_type(&self, line_id: LineId) -> Option<TicketTypeId> {
         self.parsed(&type_field(line_id)).map(TicketTypeId)
     }
 
     /// Replaces the types of all places.
-    pub(super) fn set_types(&mut self, types: &[(SpotId, TicketTypeId)]) {
+    pub(super) fn set_types(&mut self, types: &[(LineId, TicketTypeId)]) {
         self.0.retain(|name, _| !name.starts_with(TYPE_PREFIX));
         self.0.extend(types.iter().map(|&(line_id, chosen)| (type_field(line_id), chosen.0.to_string())));
     }
 
     /// Gives each standing place after a released one the type that it had, since their numbers move up.
-    pub(super) fn remove_standing_type(&mut self, line_id: SpotId) {
+    pub(super) fn remove_standing_type(&mut self, line_id: LineId) {
         let Some((area, first)) = line_id.as_standing() else { return };
         for index in first..SEATS_PER_HOLD_MAX as u16 {
-            let name = type_field(SpotId::standing(area, index));
-            match self.ticket_type(SpotId::standing(area, index + 1)) {
+            let name = type_field(LineId::standing(area, index));
+            match self.ticket_type(LineId::standing(area, index + 1)) {
                 Some(next) => self.set(&name, next.0),
                 None => self.remove(&name),
             }
@@ -82,16 +82,16 @@ impl Fields {
     }
 
     /// The tickets to be exchanged.
-    pub(super) fn old_line_ids(&self) -> Vec<SpotId> {
+    pub(super) fn old_line_ids(&self) -> Vec<LineId> {
         self.line_ids(OLD_PREFIX)
     }
 
-    fn line_ids(&self, prefix: &str) -> Vec<SpotId> {
-        self.0.keys().filter_map(|name| name.strip_prefix(prefix)?.parse().ok().map(SpotId)).collect()
+    fn line_ids(&self, prefix: &str) -> Vec<LineId> {
+        self.0.keys().filter_map(|name| name.strip_prefix(prefix)?.parse().ok().map(LineId)).collect()
     }
 }
 
-fn type_field(line_id: SpotId) -> String {
+fn type_field(line_id: LineId) -> String {
     format!("{TYPE_PREFIX}{}", line_id.0)
 }
 
@@ -100,6 +100,6 @@ fn is_in_url(name: &str) -> bool {
 }
 
 /// Parses the numbers of places, separated by commas.
-pub(super) fn parse_line_ids(list: &str) -> Vec<SpotId> {
-    list.split(',').filter_map(|line_id| line_id.parse().ok().map(SpotId)).collect()
+pub(super) fn parse_line_ids(list: &str) -> Vec<LineId> {
+    list.split(',').filter_map(|line_id| line_id.parse().ok().map(LineId)).collect()
 }

@@ -322,7 +322,7 @@ impl Submission {
             _ => Settlement::Refund,
         };
         let wanted = ExchangeRequest {
-            spots: self.fields.old_line_ids(),
+            line_ids: self.fields.old_line_ids(),
             hold: self.hold()?,
             types: self.fields.selection().types,
         };

@@ -10,7 +10,7 @@ use crate::services::{AppState, OrderWithShowtime};
 use crate::tokens::Caller;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::{
-    CounterEntryKind, CounterMethod, Money, OrderId, OrderLine, OrderLines, OrderState, ShowtimeId, SpotId, Tender,
+    CounterEntryKind, CounterMethod, LineId, Money, OrderId, OrderLine, OrderLines, OrderState, ShowtimeId, Tender,
 };
 use vestibule_notifications::passes::OrderPass;
 use vestibule_web::views::{CounterExchange, CounterResult, CounterTicket};
@@ -29,7 +29,7 @@ pub(super) fn chosen_lines<'a>(lines: &'a OrderLines, fields: &Fields) -> Vec<&'
 pub(super) fn exchange_view(
     OrderWithShowtime { order, name, showtime, .. }: &OrderWithShowtime,
     lines: &OrderLines,
-    chosen: &[SpotId],
+    chosen: &[LineId],
 ) -> CounterExchange {
     let row = |line: &OrderLine| {
         (line_ticket(&showtime.layout, line), can_exchange(line).then(|| chosen.contains(&line.spot)))
@@ -92,10 +92,10 @@ pub(super) async fn load_result(
 fn printable_tickets(
     mut passes: Vec<OrderPass>,
     layout: &Layout,
-    only: Option<Vec<SpotId>>,
+    only: Option<Vec<LineId>>,
 ) -> Vec<(CounterTicket, String, String)> {
     sort_passes(&mut passes, layout);
-    let place = |line_id: SpotId| line_id.as_standing().map_or(line_id, |(area, _)| SpotId::standing(area, 0));
+    let place = |line_id: LineId| line_id.as_standing().map_or(line_id, |(area, _)| LineId::standing(area, 0));
     let printable = |pass: OrderPass| {
         let line = pass.line.filter(|line| only.as_ref().is_none_or(|only| only.contains(&place(line.spot))))?;
         Some((line_ticket(layout, &line), pass.number, pass.pass.code?))

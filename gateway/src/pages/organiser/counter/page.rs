@@ -172,7 +172,7 @@ async fn load_basket(
     };
     fields.set_types(&selection.types);
     if let (Some((order, _)), Some(view), false) = (&order, &mut exchange, line_ids.is_empty()) {
-        let wanted = ExchangeRequest { spots: line_ids, hold: hold_id, types: selection.types };
+        let wanted = ExchangeRequest { line_ids, hold: hold_id, types: selection.types };
         match with_retry(|| app.counter.quote_exchange(caller, order, wanted.clone())).await {
             Ok(quoted) => (view.quote, quote) = (Some((money(quoted.old), money(quoted.difference))), quoted.new),
             Err(problem) => *refused = Some(problem),
