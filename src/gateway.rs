@@ -95,7 +95,7 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     let config = GatewayConfig { guests: !args.no_guests, connections_max, drain_timeout, head_timeout, ..defaults };
     let cluster = security::cluster(&args.nodes)?;
     cluster.identify_as("gateway", SystemIds.draw() as u32, VERSION);
-    cluster.log_reachability();
+    cluster.enable_reachability_log();
     cluster.shuffle(SystemIds.draw() as u64);
     // The port stays open while the gateway is rebuilt for a restored cluster, so that no buyer is refused.
     let mut kept_socket = None;

@@ -89,7 +89,7 @@ fn build(cluster: &Arc<GrpcCluster>, args: &RelayArgs) -> anyhow::Result<Arc<Run
 pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
     let (cluster, running) = prepare(&args)?;
     cluster.identify_as("relay", SystemIds.draw() as u32, crate::cli::VERSION);
-    cluster.log_reachability();
+    cluster.enable_reachability_log();
     cluster.shuffle(SystemIds.draw() as u64);
     let mut first = Some(running);
     let run_once = async |stop: BoxFuture<'static, _>| {

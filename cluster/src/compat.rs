@@ -81,8 +81,8 @@ impl crate::ClusterCalls {
 
 impl crate::GrpcCluster {
     #[doc(hidden)]
-    #[deprecated(note = "renamed to `log_reachability`")]
+    #[deprecated(note = "renamed to `enable_reachability_log`")]
     pub fn tell_of_isolation(&self) {
-        self.log_reachability()
+        self.enable_reachability_log()
     }
 }

@@ -47,7 +47,7 @@ pub(crate) struct IsolationLog {
 
 impl GrpcCluster {
     /// Enables logging when nodes become unreachable or reachable again.
-    pub fn log_reachability(&self) {
+    pub fn enable_reachability_log(&self) {
         self.logs_reachability.store(true, Ordering::Relaxed);
     }
 

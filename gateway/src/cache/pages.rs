@@ -8,7 +8,7 @@ use lru::LruCache;
 use parking_lot::Mutex;
 use std::num::NonZeroUsize;
 use std::sync::Arc;
-use vestibule_web::pages::PageDetails;
+use vestibule_web::views::PageDetails;
 use vestibule_web::{Frame, Page, RenderError};
 
 /// How many pages are kept.

@@ -10,7 +10,7 @@ pub(crate) const HSTS: &str = "max-age=63072000";
 
 /// Marks a response as an already rendered page. It displays its own errors, whatever its status.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Page;
+pub(crate) struct RenderedPage;
 
 /// Builds an HTML response. Pages are specific to one visitor, so caching is disabled.
 pub(super) fn html(status: StatusCode, page: impl Into<Body>, is_https: bool) -> Response {
@@ -25,5 +25,5 @@ pub(super) fn html(status: StatusCode, page: impl Into<Body>, is_https: bool) ->
     if is_https {
         set(header::STRICT_TRANSPORT_SECURITY, HSTS);
     }
-    (status, headers, Extension(Page), page.into()).into_response()
+    (status, headers, Extension(RenderedPage), page.into()).into_response()
 }

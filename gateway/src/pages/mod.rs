@@ -80,7 +80,7 @@ mod waitlist_offer;
 
 use crate::http::table::table;
 use axum::response::{IntoResponse, Redirect, Response};
-pub(crate) use html::{HSTS, Page};
+pub(crate) use html::{HSTS, RenderedPage};
 use http::{HeaderMap, Method, Uri};
 pub(crate) use queue_forms::ADMISSION_COOKIE;
 pub(crate) use queue_it::{QUEUE_IT, queue_it_routes};

@@ -202,7 +202,7 @@ async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Respo
 fn ensure_problem(response: Response) -> Response {
     let status = response.status();
     let extensions = response.extensions();
-    let is_problem = extensions.get::<Problem>().is_some() || extensions.get::<pages::Page>().is_some();
+    let is_problem = extensions.get::<Problem>().is_some() || extensions.get::<pages::RenderedPage>().is_some();
     if is_problem || !(status.is_client_error() || status.is_server_error()) || extensions.get::<OwnBody>().is_some() {
         return response;
     }

@@ -36,7 +36,7 @@ impl Composer {
             Event::TicketsRequested { .. } | Event::BuyerInformed { news: News::Reminder | News::Message(_), .. } => {
                 PaymentHistory::default()
             }
-            _ => self.cluster().money(id).await?.map(|view| view.dealings).unwrap_or_default(),
+            _ => self.cluster().order_payments(id).await?.map(|view| view.dealings).unwrap_or_default(),
         };
         // Most unpaid orders and card refunds need no email, so return before loading more data.
         let has_paid = order.payments.iter().any(|it| it.outcome == PaymentOutcome::Succeeded && it.at <= record.at);

@@ -221,7 +221,7 @@ pub async fn stored_pass_keys(
 }
 
 /// Iterates over the individual seats and standing places.
-fn line_ids(places: &Places) -> impl Iterator<Item = PassPlace> {
+fn pass_places(places: &Places) -> impl Iterator<Item = PassPlace> {
     let in_area =
         |&(area, count): &(AreaId, u32)| (0..count).map(move |pass_place| PassPlace::InArea(area, pass_place as u16));
     places.seats.iter().copied().map(PassPlace::Seat).chain(places.areas.iter().flat_map(in_area))

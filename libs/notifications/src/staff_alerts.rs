@@ -16,7 +16,7 @@ impl Composer {
         id: OrderId,
         event: &Event,
     ) -> Result<Option<Email>, ComposeError> {
-        let Some(view) = self.cluster().money(id).await? else { return Ok(None) };
+        let Some(view) = self.cluster().order_payments(id).await? else { return Ok(None) };
         let (text, amount, reason) = match *event {
             Event::WithdrawalNoted { kind: TransactionKind::Dispute, state, amount, .. } => match state {
                 TransactionState::Ended => ("email-dispute-won", amount, ""),

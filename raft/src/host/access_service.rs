@@ -357,7 +357,7 @@ impl AccessService {
             applied_index: progress.next_index.saturating_sub(1),
             last_sequence: progress.last_sequence,
             voters: membership.voter_ids().collect(),
-            learners: membership.learner_ids().collect(),
+            learners: membership.non_write_voter_ids().collect(),
             purged_index: metrics.purged.map_or(0, |purged| purged.index),
             checkpointed_index: self.checkpoints.saved_next_index(group.id).saturating_sub(1),
             is_formed: group.is_forming() || group.is_formed(),

@@ -278,7 +278,7 @@ mod tests {
         };
         let learners = || {
             let metrics = directory.raft.metrics().borrow_watched().clone();
-            metrics.membership_config.membership().learner_ids().collect::<Vec<_>>()
+            metrics.membership_config.membership().non_write_voter_ids().collect::<Vec<_>>()
         };
         add(to_log_id(LogPosition { term: 1, node: 1, index: 99 }))
             .await

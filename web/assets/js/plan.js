@@ -14,9 +14,9 @@ if (zone && !zone.value) {
 }
 
 // Choosing a file or entering a number of seats selects that option.
-for (const [field, way] of [["#file", "file"], ["#seats", "made"], ["#rows", "made"]]) {
+for (const [field, source] of [["#file", "file"], ["#seats", "made"], ["#rows", "made"]]) {
   one(`form[enctype] ${field}`)?.addEventListener("input", () => {
-    const choice = /** @type {HTMLInputElement | null} */ (one(`[name=house][value=${way}]`));
+    const choice = /** @type {HTMLInputElement | null} */ (one(`[name=house][value=${source}]`));
     if (choice) choice.checked = true;
   });
 }

@@ -29,9 +29,9 @@ let failures = 0;
 /** The data of the page. `renew` is 0 if it must not reload. */
 function queueState() {
   const main = one("main[data-showtime]");
-  const { showtime = "", stand = "", place, renew: refresh } = main?.dataset ?? {};
+  const { showtime = "", stand: phase = "", place, renew: refresh } = main?.dataset ?? {};
   const isStill = new URLSearchParams(location.search).has("still");
-  return { showtime, stand, place: Number(place ?? 0), renew: isStill ? 0 : Number(refresh ?? 0) };
+  return { showtime, phase, place: Number(place ?? 0), renew: isStill ? 0 : Number(refresh ?? 0) };
 }
 
 /** Schedules a refresh, unless an earlier one is already scheduled. @param {number} seconds */
@@ -45,17 +45,17 @@ function scheduleRefresh(seconds) {
 let plannedAt = 0;
 
 /** Whether it is our turn, and the page does not say so yet. @param {ReturnType<typeof queueState>} now */
-function isDue({ stand, place }) {
-  return ["waiting", "returns"].includes(stand) && place > 0 && Boolean(lastStatus) && place <= lastStatus.cursor;
+function isDue({ phase, place }) {
+  return ["waiting", "returns"].includes(phase) && place > 0 && Boolean(lastStatus) && place <= lastStatus.cursor;
 }
 
 /** Returns the regular refresh interval in seconds. @param {ReturnType<typeof queueState>} now */
 function refreshInterval(now) {
   if (isDue(now)) return REFRESH_WHEN_DUE;
   // A buyer who missed a call is called next, but has no queue position to compare with the feed's cursor.
-  const isNext = now.stand === "waiting" && !now.place;
+  const isNext = now.phase === "waiting" && !now.place;
   // The feed does not report when the last held tickets are sold, which the first in the queue should see promptly.
-  const maySellOut = hasNoTickets(lastStatus) && now.stand === "waiting" && now.place - lastStatus.cursor <= NEAR_POSITIONS;
+  const maySellOut = hasNoTickets(lastStatus) && now.phase === "waiting" && now.place - lastStatus.cursor <= NEAR_POSITIONS;
   return feed?.flows && !isNext && !maySellOut ? Math.max(REFRESH_WITH_FEED, now.renew) : now.renew;
 }
 
@@ -82,13 +82,13 @@ async function refresh() {
   failures = response.ok ? 0 : failures + 1;
   hideOffline();
   // The join button may have been shown for an opening time that has since changed.
-  const isSame = fresh.dataset.stand === before.stand && !joins;
+  const isSame = fresh.dataset.stand === before.phase && !joins;
   [joins, isMoved] = [false, false];
   if (isSame) {
     replaceLiveParts(response.page);
     Object.assign(/** @type {HTMLElement} */ (one("main")).dataset, fresh.dataset);
   } else {
-    if (fresh.dataset.stand === "called" || before.stand === "before") chime();
+    if (fresh.dataset.stand === "called" || before.phase === "before") chime();
     replacePage(response.page, response.url);
     for (const box of all("[data-sound]")) /** @type {HTMLInputElement} */ (box).checked = sound !== undefined;
     showSwitches();
@@ -125,7 +125,7 @@ function follow(status) {
     if (!before || place > before.cursor) scheduleRefresh(0);
   } else if (!before) {
     // The sale may have ended between the page and the feed's first status.
-    if (status.state === "closed" && now.stand !== "closed") scheduleRefresh(Math.random() * jitterWindow(status));
+    if (status.state === "closed" && now.phase !== "closed") scheduleRefresh(Math.random() * jitterWindow(status));
   } else if (before.state === "scheduled" && status.state === "prequeue" && showJoining()) {
     return;
   } else if (status.prequeueAt !== before.prequeueAt || status.opensAt !== before.opensAt) {
@@ -219,7 +219,7 @@ function chime(loudness = 1) {
 
 // ------------------------------------------------------------------------------------------------------------------
 
-const { showtime, stand, renew: first } = queueState();
+const { showtime, phase, renew: first } = queueState();
 showSwitches();
 // A room's visitor has already asked for the site, so they need not ask for a place in the queue as well.
 // A browser without cookies comes back from the form to this same page, and must not join again in a loop.
@@ -231,8 +231,8 @@ if (emptyQueue && arrival?.type === "navigate" && document.referrer.split("?")[0
   emptyQueue.querySelector("button")?.click();
 }
 // Other tabs show this queue in their banner. They ignore the message if nothing changed, as after a reload.
-const isIn = ["before", "waiting", "paused", "called"].includes(stand) || queueState().place > 0;
-if (stand !== "lost") new BroadcastChannel("queues").postMessage({ showtime, isIn });
+const isIn = ["before", "waiting", "paused", "called"].includes(phase) || queueState().place > 0;
+if (phase !== "lost") new BroadcastChannel("queues").postMessage({ showtime, isIn });
 if (first) {
   feed = new SharedFeed(showtime, follow, (connected) => connected || scheduleRefresh(0));
   scheduleRefresh(first);

@@ -69,6 +69,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_operator_pages(samples);
 }
 
+#[allow(clippy::field_reassign_with_default, reason = "as an example, this file cannot use struct literals")]
 fn add_email_pages(samples: &mut Vec<Sample>) {
     let contact = |forms| NotificationsPage::Contact { show: show(), ticket: "ticket_13".to_owned(), forms };
     add(samples, "contact", contact(forms(&[], &[], Some("1"))));

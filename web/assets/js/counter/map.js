@@ -26,9 +26,9 @@ export class CounterMap {
     this.load(0);
   }
 
-  /** Marks the basket's seats, and brings new ones into view. @param {number[]} spots standing places are ignored */
-  select(spots) {
-    const seats = spots.filter((spot) => spot < 2 ** 31);
+  /** Marks the basket's seats, and brings new ones into view. @param {number[]} lineIds standing places are ignored */
+  select(lineIds) {
+    const seats = lineIds.filter((lineId) => lineId < 2 ** 31);
     const added = seats.filter((seat) => !this.selected.has(seat));
     this.selected.clear();
     for (const seat of seats) this.selected.add(seat);
