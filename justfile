@@ -7,18 +7,38 @@ default:
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
 ci $VESTIBULE_SERVERS="required":
-    {{just_executable()}} fmt-check clippy types unused features proto-check deny package test integration browser brokers graphql deploy long sim kiosk loom
+    {{just_executable()}} fmt-check clippy check-shipped check-fuzz types unused features proto-check deny package test integration browser brokers graphql deploy long sim kiosk loom
     {{just_executable()}} guard --strict
 
-# What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size. A skip fails.
-nightly $VESTIBULE_SERVERS="required" $VESTIBULE_SCHEMATHESIS="full":
-    cargo test --locked --no-fail-fast --tests -- --ignored nightly_
+# What does not fit into CI, in independent parts. All of them run even if one fails. `just nightly engine` runs one.
+nightly *parts="tests engine upgrades chaos chart openapi":
+    #!/usr/bin/env bash
+    export VESTIBULE_SERVERS=required
+    failed=()
+    for part in {{parts}}; do {{just_executable()}} "nightly-$part" || failed+=("$part"); done
+    ((${#failed[@]} == 0)) || { echo "FAILED: ${failed[*]}" && exit 1; }
+
+[private]
+nightly-tests:
+    cargo test --locked --no-fail-fast --tests -- --ignored nightly_ --skip openapi_fuzz:: --skip compatibility::
+
+[private]
+nightly-engine: && (loom "3") (fuzz "60")
     cargo test --locked --no-fail-fast --test engine -- --ignored long_
-    just deploy --pattern nightly_chart_lifecycle.py
-    just sim 300
-    just loom 3
-    just fuzz 60
-    just chaos
+
+[private]
+nightly-upgrades:
+    cargo test --locked --no-fail-fast --features full --test program --test chaos -- --ignored compatibility:: upgrade::
+
+[private]
+nightly-chaos: chaos
+
+[private]
+nightly-chart: (deploy "--pattern" "nightly_chart_lifecycle.py")
+
+[private]
+nightly-openapi:
+    VESTIBULE_SCHEMATHESIS=full {{just_executable()}} openapi-fuzz
 
 # Formats the code.
 fmt:
@@ -31,12 +51,20 @@ fmt-check:
 # Checks the types of the pages' scripts and of the Python tools. Needs `tsc` and `mypy`.
 types:
     tsc --noEmit --project web
-    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py docs/pictures/*.py
+    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py sim/seeds/*.py docs/pictures/*.py
     mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports benches/*.py
 
-# Lints everything; a warning is a failure. It also compiles `tests/compat`, which checks the exported Rust items.
+# Lints everything; a warning is a failure. It also checks that released Rust items compile, and that new public types can grow.
 clippy:
-    cargo clippy --workspace --all-targets --test chaos --test browser --features full --locked -- -D warnings
+    tests/compat/closed_types.py cargo clippy --workspace --all-targets --test chaos --test browser --features full --locked -- -D warnings
+
+# Checks the program with the features that are shipped. Every other build adds those of the tests.
+check-shipped:
+    cargo check --locked -p vestibule --features full
+
+# Checks the fuzz targets, which are a workspace of their own.
+check-fuzz:
+    cargo check --locked --manifest-path engine/fuzz/Cargo.toml --target-dir {{target}}
 
 # Fails if a crate names a dependency that it does not use.
 unused:
@@ -61,9 +89,13 @@ proto-check:
 build:
     cargo test --locked --no-run
 
-# The test command of the README: what everybody runs before a commit.
+# The test command of the README. It also fails if passing tests print errors, which would hide the ones that matter.
 test:
-    cargo test --locked --no-fail-fast
+    #!/usr/bin/env bash
+    set -euo pipefail
+    mkdir -p "{{target}}"
+    cargo test --locked --no-fail-fast 2>&1 | tee "{{target}}/test.log"
+    if grep -a ERROR "{{target}}/test.log"; then echo "Passing tests printed these lines: capture that output." && exit 1; fi
 
 # The tests that need more than Rust: mail servers, PDF readers, HAProxy, an OpenID Connect provider, root.
 integration:
@@ -90,7 +122,8 @@ graphql:
 
 # The Helm chart, the package, the alerts and the traces, with real processes. `just deploy -k chart` runs some of the tests.
 deploy *options:
-    cargo build --locked --features full --bin vestibule
+    @# Building a test also builds the program, with the features that `brokers`, `graphql` and `long` use.
+    cargo test --locked --features full --test graphql --no-run
     VESTIBULE_BIN={{target}}/debug/vestibule {{env("VESTIBULE_PYTHON", "python3")}} -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
 
 # Four clusters at once can starve each other of processor time on two cores, hence two threads.
@@ -108,12 +141,14 @@ openapi-fuzz $VESTIBULE_CALLER="":
 optimised:
     cargo build --profile checks --locked -q -p vestibule-sim -p vestibule-guard --bins
 
-# The first seed depends on the commit, so each commit tries other seeds. Seeds from 1,000,000 on all add groups, and are left out.
-[doc("Simulated clusters: a determinism check, seeds with faults, and all scenarios.")]
-sim seeds="60" twice="2": optimised
-    {{target}}/checks/vestibule-sim determinism --seeds {{twice}}
-    {{target}}/checks/vestibule-sim sweep --first $((0x$(git rev-parse --short=8 HEAD) % 900000 + 1)) --seeds {{seeds}} --seeds-max 400 --jobs 2 --seed-seconds 900
-    ls sim/scenarios/*.txt | xargs -n 1 -P 2 {{target}}/checks/vestibule-sim run --scenario
+# Simulated clusters: a determinism check, the seeds of sim/seeds/ci.txt, and all scenarios.
+sim: optimised
+    {{target}}/checks/vestibule-sim determinism --seeds 2
+    sim/seeds/run.py {{target}}/checks/vestibule-sim
+
+# Runs seeds that nobody has run, advances sim/seeds/next.txt, and saves each failure as a scenario. Not part of `ci`.
+explore seeds="200": optimised
+    sim/seeds/run.py {{target}}/checks/vestibule-sim --explore {{seeds}}
 
 # The simulator's extension example, without and with its bug. Building only the example would compile its dependencies again.
 kiosk: build

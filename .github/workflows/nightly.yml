@@ -10,14 +10,13 @@ permissions:
 
 jobs:
   suite:
+    strategy:
+      fail-fast: false
+      matrix:
+        recipe: [nightly-tests, nightly-engine, nightly-upgrades, nightly-chaos, nightly-chart, nightly-openapi, mutants, advisories]
     uses: ./.github/workflows/suite.yml
     with:
-      recipes: nightly
-
-  mutants:
-    uses: ./.github/workflows/suite.yml
-    with:
-      recipes: mutants
+      recipes: ${{ matrix.recipe }}
 
   sweep:
     runs-on: ubuntu-24.04
@@ -31,7 +30,7 @@ jobs:
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           cargo build --release --locked -p vestibule-sim
-      # The seeds depend on the run's number, so they change even if the code does not. They stay below 1,000,000, as in `just sim`.
+      # The seeds depend on the run's number, so they change even if the code does not. They stay below those of `just explore`.
       - name: Run seeds for up to two hours
         run: >-
           target/release/vestibule-sim sweep --first $((GITHUB_RUN_NUMBER % 400 * 2000 + 1)) --seeds 2000

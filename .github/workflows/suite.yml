@@ -26,6 +26,8 @@ jobs:
         - /usr/local/lib/android:/unused/android
         - /usr/share/dotnet:/unused/dotnet
     env:
+      # The saved cache has only dependencies, so incremental data would be of no use.
+      CARGO_INCREMENTAL: 0
       VESTIBULE_CI_CACHE: /cache
       VESTIBULE_SHARED: /released
     defaults:
@@ -88,7 +90,7 @@ jobs:
 
       # Only CI on the default branch saves, because every branch can read that cache, and the quota is small.
       - id: prune
-        name: Remove the project's own build products, which .ci/run always rebuilds
+        name: Remove the project's own build products, which do not fit into the quota
         if: inputs.recipes == '' && github.ref_name == github.event.repository.default_branch && steps.dependencies.outputs.cache-hit != 'true'
         run: find /cache/vestibule-ci/target -type f \( -name 'libvestibule*' -o -executable -size +20M ! -name '*.so' \) -delete
       - if: steps.prune.outcome == 'success'

@@ -8,7 +8,7 @@ import yaml
 from support import ROOT, run, tool
 
 WORKFLOWS = sorted((ROOT / ".github/workflows").glob("*.yml"))
-SCRIPTS = [".ci/kind", ".ci/released", "deploy/licenses", "deploy/debian/build"]
+SCRIPTS = [".ci/run", ".ci/kind", ".ci/released", "deploy/licenses", "deploy/debian/build"]
 
 
 class WorkflowTest(unittest.TestCase):
@@ -26,6 +26,14 @@ class WorkflowTest(unittest.TestCase):
                 if "permissions" in job:
                     writers.append(f"{path.name}: {name}")
         self.assertEqual(writers, ["release.yml: publish"])
+
+    def test_nightly_workflow_runs_every_part_and_the_advisories(self):
+        justfile = (ROOT / "justfile").read_text()
+        parts = re.findall(r"^nightly-(\w+):", justfile, re.MULTILINE)
+        self.assertIn(f'nightly *parts="{" ".join(parts)}":', justfile)
+        strategy = yaml.safe_load((ROOT / ".github/workflows/nightly.yml").read_text())["jobs"]["suite"]["strategy"]
+        self.assertEqual(strategy["matrix"]["recipe"], [f"nightly-{part}" for part in parts] + ["mutants", "advisories"])
+        self.assertFalse(strategy["fail-fast"])
 
     def test_workflows_use_the_compiler_of_the_instruction_baseline(self):
         used = {version for path in WORKFLOWS for version in re.findall(r"rust:([\d.]+)", path.read_text())}

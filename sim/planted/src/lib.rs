@@ -8,7 +8,7 @@
 //!
 //! ```text
 //! refund-twice: An order's refund is due twice.
-//! engine/src/shard/commands/refund_order.rs in fn refund_part
+//! engine/src/shard/payments/refund_order.rs in fn refund_part
 //! - order.refund_due.amount += amount.amount;
 //! + order.refund_due.amount += 2 * amount.amount;
 //! ```
