@@ -17,6 +17,7 @@ pub use crate::compat::controller::*;
 
 use crate::group::Group;
 use crate::group::Groups;
+use crate::group::leadership::LeadershipWatch;
 use crate::host::access_service::ControllerStatus;
 use crate::host::desired_placement::{query_local_directory, read_desired_placement, read_group_plan};
 use crate::peers::Peers;
@@ -65,7 +66,6 @@ const FINISH_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The settings of a controller.
 pub(crate) struct Settings {
-    pub(crate) node: NodeId,
     /// The nodes that form a new cluster together.
     pub(crate) founders: BTreeSet<NodeId>,
     /// The number of shard groups of a new cluster.
@@ -142,12 +142,9 @@ impl Controller {
         let directory = self.groups.get(GroupId::DIRECTORY).ok();
         let Some(directory) = directory else { return tokio::time::sleep(pause).await };
         if self.leading_since.is_none() {
-            let mut leadership = directory.raft.server_metrics();
+            let mut leadership = LeadershipWatch::new(&directory);
             drop(directory);
-            if leadership.borrow_and_update().current_leader != Some(self.settings.node) {
-                // An error means that the directory has stopped.
-                let _ = tokio::time::timeout(FOLLOWER_PAUSE, leadership.changed()).await;
-            }
+            let _ = tokio::time::timeout(FOLLOWER_PAUSE, leadership.changed_from(false)).await;
             return tokio::time::sleep(pause).await;
         }
         let mut progress = directory.state.watch();

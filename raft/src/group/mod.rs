@@ -3,6 +3,7 @@
 mod commit_notices;
 pub(crate) mod contradiction;
 mod freshness;
+pub(crate) mod leadership;
 pub mod log_store;
 pub mod network;
 mod proposal;
@@ -30,7 +31,7 @@ use openraft::raft::AppendEntriesRequest;
 use openraft::{Instant as _, Raft, ReadPolicy, ServerState};
 use proposer::{BusyGroups, ProposerContext, run_proposer, run_ticker};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 use std::time::Duration;
 use tokio::sync::{oneshot, watch};
@@ -69,6 +70,8 @@ pub(crate) struct Group {
     pub(crate) log: WalGroup,
     proposals: Arc<ProposalQueue<Proposal>>,
     pub(crate) quiescence: Quiescence,
+    /// Whether this node has asked Raft to stop.
+    is_shut_down: AtomicBool,
     timers: Mutex<TimerConditions>,
     leader_contact: LeaderContact,
     caught_up: Mutex<CatchUpTracker>,
@@ -139,6 +142,7 @@ impl Group {
             log,
             proposals,
             quiescence,
+            is_shut_down: AtomicBool::new(false),
             timers: Mutex::default(),
             leader_contact: received,
             caught_up,
@@ -269,6 +273,16 @@ impl Group {
     /// alive.
     pub(crate) fn announce_removal(&self) {
         self.removed.0.send_replace(true);
+    }
+
+    /// Stops Raft on purpose. openraft reports this and the death of its state machine's task in the same way.
+    pub(crate) async fn shutdown(&self) -> Result<(), openraft::alias::JoinErrorOf<TypeConfig>> {
+        self.is_shut_down.store(true, Ordering::SeqCst);
+        self.raft.shutdown().await
+    }
+
+    pub(crate) fn is_shut_down(&self) -> bool {
+        self.is_shut_down.load(Ordering::SeqCst)
     }
 
     /// A signal that fires when the replica is removed.

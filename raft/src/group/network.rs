@@ -48,7 +48,7 @@ impl RaftNetworkFactory<TypeConfig> for GroupNetwork {
     type Network = Peer;
 
     async fn new_client(&mut self, target: NodeId, node: &BasicNode) -> Peer {
-        Peer { call: self.peers.call(target, node.addr.clone()), group: self.group, open_failures: 0 }
+        Peer { call: self.peers.call(target, node.addr.clone()), group: self.group }
     }
 }
 
@@ -56,8 +56,6 @@ impl RaftNetworkFactory<TypeConfig> for GroupNetwork {
 pub struct Peer {
     call: Call,
     group: GroupId,
-    /// How many append streams in a row could not be opened.
-    open_failures: usize,
 }
 
 impl Peer {
@@ -188,28 +186,23 @@ impl NetStreamAppend<TypeConfig> for Peer {
     where
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
     {
-        let (is_heartbeat, to) = (input.size_hint() == (1, Some(1)), self.call.to);
-        let opening = async move {
-            let opened = self.open_append(input).await;
-            if opened.is_ok() {
-                self.open_failures = 0;
-            } else {
-                // openraft pauses between requests, but not after a stream that could not be opened. If connections are
-                // refused at once, it would try again as fast as it can.
-                let pause = BACKOFF[self.open_failures.min(BACKOFF.len() - 1)];
-                self.open_failures += 1;
-                tokio::time::sleep(pause).await;
-            }
-            let answers = opened?;
-            Ok(answers as BoxStream<'s, _>)
-        };
-        if !is_heartbeat {
-            return Box::pin(opening);
-        }
-        // openraft sends no heartbeat while the previous one is in flight, so a slow answer must not delay the next.
         Box::pin(async move {
-            let limit = option.hard_ttl();
-            let answered = async { Ok(futures::stream::iter(opening.await?.next().await).boxed()) };
+            // Only a heartbeat's input has a known length: one request.
+            if input.size_hint() != (1, Some(1)) {
+                return Ok(self.open_append(input).await? as BoxStream<'s, _>);
+            }
+            // openraft sends no heartbeat while the previous one is in flight, so a slow answer must not delay the next.
+            let answered = async {
+                match self.open_append(input).await {
+                    Ok(mut answers) => Ok(futures::stream::iter(answers.next().await).boxed()),
+                    Err(error) => {
+                        // Every read triggers a heartbeat, which would otherwise retry a refused connection at once.
+                        tokio::time::sleep(BACKOFF[1]).await;
+                        Err(error)
+                    }
+                }
+            };
+            let (to, limit) = (self.call.to, option.hard_ttl());
             let late = |_| unreachable(format!("node {to} has not answered a heartbeat within {limit:?}"));
             tokio::time::timeout(limit, answered).await.map_err(late)?
         })

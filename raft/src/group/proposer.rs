@@ -1,5 +1,6 @@
 //! A group's proposer: batches all commands that arrive during earlier writes into the next log entry.
 
+use crate::group::leadership::LeadershipWatch;
 use crate::group::proposal::{Proposal, ProposalError, ProposalResult};
 use crate::group::{Group, MachineStore};
 use crate::instruments::Instruments;
@@ -160,13 +161,13 @@ fn reject_proposals(proposals: Vec<Proposal>, why: &ProposalError) {
 pub(super) async fn run_ticker(group: std::sync::Weak<Group>, clock: Arc<dyn Clock>) {
     let Some(strong) = group.upgrade() else { return };
     let mut earlier_deadline = strong.state.watch_earlier_deadline();
-    let mut leadership = strong.raft.server_metrics();
+    let mut leadership = LeadershipWatch::new(&strong);
     drop(strong);
     loop {
         let Some(strong) = group.upgrade() else { return };
         earlier_deadline.mark_unchanged();
         let due = strong.state.await_next_due();
-        let is_leader = WatchReceiver::borrow_and_update(&mut leadership).current_leader == Some(strong.node);
+        let is_leader = leadership.is_leader();
         let wait = due.filter(|_| is_leader).map(|due| Duration::from_millis((due - clock.now()).0));
         let arrived = async {
             match wait {
@@ -182,7 +183,7 @@ pub(super) async fn run_ticker(group: std::sync::Weak<Group>, clock: Arc<dyn Clo
                     return;
                 }
             }
-            changed = WatchReceiver::changed(&mut leadership) => if changed.is_err() { return },
+            changed = leadership.changed_from(is_leader) => if changed.is_none() { return },
             () = arrived => {
                 let Some(strong) = group.upgrade() else { return };
                 // Nothing wakes this task when the awaited deadline is met or withdrawn.

@@ -132,7 +132,8 @@ pub(crate) async fn supervise_group(
         let purged = {
             let metrics = metrics.borrow_watched();
             match &metrics.running_state {
-                Err(Fatal::Stopped) => return,
+                Err(Fatal::Stopped) if group.is_shut_down() => return,
+                Err(Fatal::Stopped) => break "its state machine panicked".to_owned(),
                 Err(fatal) => break fatal.to_string(),
                 // Raft ended without reporting an error, so it must have panicked.
                 Ok(()) if is_gone => break "it panicked".to_owned(),

@@ -42,7 +42,7 @@ pub(super) async fn continue_alone(replicas: Replicas, group: Arc<Group>) {
     replicas.groups.remove(id);
     group.announce_removal();
     let restarted = async {
-        group.raft.shutdown().await.map_err(io::Error::other)?;
+        group.shutdown().await.map_err(io::Error::other)?;
         append_membership(&group, replicas.shared.roster.address(group.node).unwrap_or_default()).await?;
         replicas.start_group(group.state.clone()).await.map_err(io::Error::other)
     };

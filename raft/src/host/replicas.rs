@@ -302,7 +302,7 @@ impl Replicas {
     async fn delete_replica_data(&self, group: &Group, seen: LogId) -> Result<(), String> {
         self.groups.remove(group.id);
         group.announce_removal();
-        group.raft.shutdown().await.map_err(|error| error.to_string())?;
+        group.shutdown().await.map_err(|error| error.to_string())?;
         // The replica accepted entries until it stopped.
         if let Err(reason) = check_no_newer_membership(&group.state, &group.log, seen).await {
             self.start_group(group.state.clone()).await.map_err(|error| error.to_string())?;
@@ -368,7 +368,7 @@ impl Replicas {
     pub(crate) async fn close(&self) -> Closed {
         let stops = self.groups.all().into_iter().map(|group| async move {
             // The group's task may wait for a disk that hangs.
-            match tokio::time::timeout(CLOSE_TIMEOUT, group.raft.shutdown()).await {
+            match tokio::time::timeout(CLOSE_TIMEOUT, group.shutdown()).await {
                 Ok(Ok(())) => {}
                 Ok(Err(error)) => tracing::warn!(
                     event = "group_stop_failed",

@@ -82,7 +82,7 @@ impl Node {
     pub async fn fall_silent(self) {
         for group in self.replicas.groups.all() {
             // An error means that the group has ended already.
-            let _ = group.raft.shutdown().await;
+            let _ = group.shutdown().await;
         }
         // Nothing may write to the files any more, because another node may be started on them.
         self.replicas.wal.close().await;

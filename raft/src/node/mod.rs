@@ -364,7 +364,6 @@ fn spawn_tasks(
         sent_responses: Mutex::default(),
     });
     let settings = Settings {
-        node,
         founders: founders.clone(),
         group_count: config.groups,
         showtime_timeout: config.showtime_patience,

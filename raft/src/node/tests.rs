@@ -61,6 +61,19 @@ async fn a_group_whose_raft_panics_ends_the_node() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn panic_in_a_state_machine_ends_the_node() {
+    let directory = tempfile::tempdir().expect("a temporary directory");
+    let (node, _data) = start_single_node(directory.path()).await;
+    let directory = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node hosts the directory");
+    // Raft notices the panic at the latest when it has the next request for the state machine.
+    for _ in 0..2 {
+        let _ = directory.raft.with_state_machine::<_, ()>(|_| panic!("planted")).await;
+    }
+    let reason = tokio::time::timeout(Duration::from_secs(60), node.failed()).await.expect("the node ends");
+    assert!(reason.starts_with("g0 stopped"), "{reason}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn panic_in_a_proposer_ends_the_node() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let (node, _data) = start_single_node(directory.path()).await;
