@@ -9,7 +9,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-# `.ci/run` works in a copy, but the counter and new scenarios belong into the checkout.
+# `.ci/run` works in a copy, but the counter and new scenarios belong in the checkout.
 ROOT = Path(os.environ.get("VESTIBULE_CHECKOUT") or Path(__file__).resolve().parents[2])
 SEEDS = ROOT / "sim/seeds"
 SCENARIOS = ROOT / "sim/scenarios"
@@ -30,11 +30,14 @@ def current(name: str) -> dict[str, str]:
     return entries((SEEDS / name).read_text())
 
 
+def git_log(*arguments: str) -> str:
+    command = ["git", "log", "--no-color", "--format=", *arguments]
+    return subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, check=True).stdout
+
+
 def ever_listed(name: str) -> set[str]:
-    """The keys of all committed versions of a file."""
-    command = ["git", "log", "--patch", "--no-color", "--format=", "--", f"sim/seeds/{name}"]
-    log = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, check=True).stdout
-    return set(re.findall(r"^\+(\d+)", log, re.MULTILINE))
+    """The numbers in all committed versions of a file."""
+    return set(re.findall(r"^\+(\d+)", git_log("--patch", "--", f"sim/seeds/{name}"), re.MULTILINE))
 
 
 def next_seed() -> int:
@@ -49,14 +52,22 @@ def next_seed() -> int:
 
 
 def listed_seeds() -> list[str]:
-    """Reads CI's seeds, and refuses a list that has lost one without a reason."""
+    """Reads CI's seeds, and refuses a list that has lost one."""
     listed = current("ci.txt")
-    for seed, note in listed.items():
-        if not re.fullmatch(r"[1-9]\d*", seed) or not re.fullmatch(r"(retired because \S.*)?", note):
-            sys.exit(f"sim/seeds/ci.txt: expected `SEED` or `SEED: retired because …`, found {seed}: {note}")
+    for seed in listed:
+        if not re.fullmatch(r"[1-9]\d*", seed):
+            sys.exit(f"sim/seeds/ci.txt: expected a seed, found {seed}")
     if removed := ever_listed("ci.txt") - listed.keys():
         sys.exit(f"sim/seeds/ci.txt has lost the seeds {', '.join(sorted(removed))}: put them back")
-    return [seed for seed, note in listed.items() if not note]
+    return list(listed)
+
+
+def all_scenarios() -> list[str]:
+    """Lists the scenarios, and refuses a folder that has lost the scenario of a failed seed."""
+    for path in git_log("--name-only", "--no-renames", "--", "sim/scenarios/seed-*.txt").split():
+        if not (ROOT / path).exists():
+            sys.exit(f"{path} records a failed seed: put it back")
+    return sorted(file.stem for file in SCENARIOS.glob("*.txt"))
 
 
 def run_one(simulator: str, name: str, expected: str | None) -> tuple[bool, str]:
@@ -79,7 +90,7 @@ def check(simulator: str) -> bool:
     """Runs every listed seed and every scenario."""
     next_seed()
     seeds, expected = listed_seeds(), current("expected-failures.txt")
-    scenarios = sorted(file.stem for file in SCENARIOS.glob("*.txt"))
+    scenarios = all_scenarios()
     for name, message in expected.items():
         if name not in seeds + scenarios or not message:
             sys.exit(f"sim/seeds/expected-failures.txt: {name} must be a listed seed or a scenario, with its message")
@@ -118,14 +129,15 @@ def save_scenario(simulator: str, seed: str, message: str) -> None:
         subprocess.run(command, capture_output=True, timeout=RUN_SECONDS_MAX)
     except subprocess.TimeoutExpired:
         print(f"Seed {seed} has no result after {RUN_SECONDS_MAX} s.")
-    if file.exists():
+    if file.exists() and run_one(simulator, file.stem, message.strip())[0]:
         steps = re.sub(r"\A(#.*\n|\n)*", "", file.read_text())
         file.write_text(f"# Seed {seed} failed with {message.strip()}\n\n{steps}")
         print(f"Saved {file}. Fix the fault, or list it in sim/seeds/expected-failures.txt.", flush=True)
     else:
+        file.unlink(missing_ok=True)
         with (SEEDS / "ci.txt").open("a") as listed:
             listed.write(f"{seed}\n")
-        print(f"Seed {seed} wrote no scenario, so it was added to sim/seeds/ci.txt.", flush=True)
+        print(f"No scenario reproduces seed {seed}, so the seed was added to sim/seeds/ci.txt.", flush=True)
 
 
 def main() -> None:

@@ -49,6 +49,8 @@ def declaration(span: Any) -> tuple[str, str]:
 
 
 def main() -> None:
+    if "--" not in sys.argv:
+        sys.exit(__doc__)
     split = sys.argv.index("--")
     command = [*sys.argv[1:split], "--message-format=json", *sys.argv[split:], *(f"--force-warn={lint}" for lint in LINTS)]
     closed: dict[tuple[str, Path, str], set[str]] = defaultdict(set)

@@ -1,7 +1,7 @@
 //! The shard state machine, which holds all state of the showtimes assigned to one Raft group.
 //!
-//! [`dispatch`] routes each command to the module of its feature, which has the same name as the module of `protocol`
-//! that defines the command. The features share [`showtime`] (settings and seat map), [`seating`] (seat states and
+//! [`dispatch`] routes each command to the module of its feature.
+//! The features share [`showtime`] (settings and seat map), [`seating`] (seat states and
 //! best-seat caches), [`queue`] (cursor and queue tickets) and [`deadlines`]. [`rows`] lists the stored tables,
 //! [`compression`] compresses old data, and [`purge`] deletes temporary showtimes.
 //!

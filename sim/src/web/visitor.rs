@@ -344,7 +344,7 @@ impl Visitor<'_> {
     /// Simulates a double click or two tabs: two concurrent payments with different idempotency keys. If neither is
     /// known to have succeeded, some visitors pay again.
     async fn pay_twice(&mut self, access: &Token, order: OrderId) {
-        let ways = [self.browser.random_gateway_choice(), self.browser.random_gateway_choice()];
+        let gateways = [self.browser.random_gateway_choice(), self.browser.random_gateway_choice()];
         let keys = [(); 2].map(|()| self.browser.client(GatewayChoice::Any).new_key());
         let (browser, order_id) = (&self.browser, &vestibule_client::OrderId(order.to_string()));
         let pay = |via, key| async move {
@@ -353,7 +353,7 @@ impl Visitor<'_> {
                 (HttpAction::Pay(order, "tok_ok".to_owned()), client.pay(access, order_id, "tok_ok", key));
             browser.record_call(via, Some(key), action, asked, |paid| browser.read_payment(paid)).await.0
         };
-        let (one, other) = futures::join!(pay(ways[0], &keys[0]), pay(ways[1], &keys[1]));
+        let (one, other) = futures::join!(pay(gateways[0], &keys[0]), pay(gateways[1], &keys[1]));
         if !self.record_paid(&one) && !self.record_paid(&other) && self.percent(50) {
             self.pay_once(access, order, "tok_ok").await;
         }

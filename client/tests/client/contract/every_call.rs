@@ -484,7 +484,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         from: Some(text()),
         to: Some(text()),
         time_zone: Some(text()),
-        payment_method: Some(text()),
+        way: Some(text()),
         limit: Some(1),
         cursor: Some(text()),
     );
