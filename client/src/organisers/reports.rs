@@ -79,6 +79,17 @@ impl<C: Connector> Client<C> {
         Ok(self.send(file_call(segments!["showtimes", showtime, "guests"], format).token(token)).await?.body)
     }
 
+    /// Like [`guests_file`](Self::guests_file), with a further row for each named block of seats.
+    pub async fn guests_file_with_blocks(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        format: FileFormat,
+    ) -> Result<Bytes, Error> {
+        let call = file_call(segments!["showtimes", showtime, "guests"], format).query("includeBlocks", Some("true"));
+        Ok(self.send(call.token(token)).await?.body)
+    }
+
     /// A page of [`sales`](Self::sales).
     pub async fn sales_page(
         &self,

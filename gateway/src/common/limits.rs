@@ -124,7 +124,9 @@ mod tests {
     #[test]
     fn every_limit_of_the_engine_is_temporary_or_has_a_number_and_a_remedy() {
         let engine = Path::new(env!("CARGO_MANIFEST_DIR")).join("../engine/src");
-        let names = ["directory", "identity", "shard"].map(|folder| limit_names(&engine.join(folder))).concat();
+        let names = ["directory", "identity_store", "protocol/identity", "shard"]
+            .map(|folder| limit_names(&engine.join(folder)))
+            .concat();
         assert!(names.len() > 40, "{names:?}");
         for what in names.into_iter().chain(MESSAGES.iter().map(|(name, _)| (*name).to_owned())) {
             let limit = FixedLimit::of(&Refusal::AtCapacity { what: what.clone() });

@@ -291,7 +291,7 @@ async fn sales_are_reported_by_category_day_and_channel() {
     let cells = csv.trim_start_matches('\u{feff}').split(['\n', ',']).map(|cell| cell.trim_start_matches('"'));
     assert!(cells.clone().all(|cell| !cell.starts_with(['=', '+', '-', '@'])), "{csv}");
     assert!(csv.contains("'=cmd|") && csv.contains(r#""'+49@example.org","Stalls B 1",1,"order_"#), "{csv}");
-    let xlsx = file(&world, &own, &format!("/showtimes/{showtime}/guests?format=xlsx")).await;
+    let xlsx = file(&world, &own, &format!("/showtimes/{showtime}/guests?includeBlocks=true&format=xlsx")).await;
     let mut book: calamine::Xlsx<_> = calamine::open_workbook_from_rs(std::io::Cursor::new(xlsx)).unwrap();
     let sheet = calamine::Reader::worksheet_range_at(&mut book, 0).unwrap().unwrap();
     let first: Vec<_> = sheet.rows().skip(1).take(2).map(|row| row[1].clone()).collect();

@@ -26,7 +26,6 @@ use crate::types::NodeId;
 use decide::{Decision, Step};
 use futures::future::join_all;
 use liveness::Liveness;
-use openraft::async_runtime::WatchReceiver;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -11,7 +11,6 @@ use crate::state::machine;
 use crate::types::{Batch, TypeConfig};
 use bytes::Bytes;
 use futures::{FutureExt, StreamExt};
-use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, ForwardReason, RaftError};
 use openraft::{Raft, ReadPolicy};
 use std::sync::Arc;

@@ -438,6 +438,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         figures_file(token, std::slice::from_ref(showtime), FileFormat::Csv);
         guests(token, showtime);
         guests_file(token, showtime, FileFormat::Xlsx);
+        guests_file_with_blocks(token, showtime, FileFormat::Csv);
     }
 
     let scan = NewScan::new(text(), text(), text());
