@@ -24,22 +24,22 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     });
     assert!(cluster.ctl(&["status"]).output().expect("the command runs").status.success());
 
-    // Restart with a memory limit below the process's baseline usage.
+    // The limit is far below what an idle node uses, which can be as little as 13 MiB.
     cluster.stop_node(3);
-    cluster.start_node_with(3, &["--memory-mib", "20"]);
+    cluster.start_node_with(3, &["--memory-mib", "2"]);
     let status = eventually("the status reports the memory shortage", || {
         let output = cluster.ctl(&["status"]).output().expect("the command runs");
         let status = text(&output);
-        (status.contains("of 20 MiB of memory") && !output.status.success()).then_some(status)
+        (status.contains("of 2 MiB of memory") && !output.status.success()).then_some(status)
     });
     assert!(status.contains("! node 3 uses ") && status.contains("no new venues, drafts and shows"), "{status}");
     let node = cluster.status().into_iter().find(|node| node["node"] == 3).expect("node 3 answers");
-    assert_eq!(node["memoryLimitBytes"], 20 << 20);
-    assert!(node["memoryUsedBytes"].as_u64().is_some_and(|used| used > 20 << 20), "{node}");
+    assert_eq!(node["memoryLimitBytes"], 2 << 20);
+    assert!(node["memoryUsedBytes"].as_u64().is_some_and(|used| used > 2 << 20), "{node}");
     let metrics = http_request(cluster.metrics_address(3), "GET /metrics HTTP/1.1", "");
     assert!(metrics.contains("\nvestibule_node_memory_short 1\n"), "{metrics}");
     let log = std::fs::read_to_string(cluster.node_log(3)).expect("the node's log is readable");
-    let reported: Vec<&str> = log.lines().filter(|line| line.contains(r#""limit_mib":20"#)).collect();
+    let reported: Vec<&str> = log.lines().filter(|line| line.contains(r#""limit_mib":2}"#)).collect();
     assert!(reported.len() == 1 && reported[0].contains("memory_critical"), "{reported:?}");
 
     // An organiser gets an immediate refusal with the reason.
