@@ -89,13 +89,18 @@ proto-check:
 build:
     cargo test --locked --no-run
 
-# The test command of the README. It also fails if passing tests print errors, which would hide the ones that matter.
+# The test command of the README. It also fails if passing tests print errors, or if they leave out a mutating route.
 test:
     #!/usr/bin/env bash
     set -euo pipefail
     mkdir -p "{{target}}"
+    export VESTIBULE_ROUTES_LOG="$(realpath "{{target}}")/routes.log"
+    : >"$VESTIBULE_ROUTES_LOG"
     cargo test --locked --no-fail-fast 2>&1 | tee "{{target}}/test.log"
     if grep -a ERROR "{{target}}/test.log"; then echo "Passing tests printed these lines: capture that output." && exit 1; fi
+    routes() { sed -n "s/^$1 //p" "$VESTIBULE_ROUTES_LOG" | sort -u; }
+    grep -q '^exists' "$VESTIBULE_ROUTES_LOG"
+    if comm -23 <(routes exists) <(routes succeeded) | grep .; then echo "No gateway test succeeds with these routes." && exit 1; fi
 
 # The tests that need more than Rust: mail servers, PDF readers, HAProxy, an OpenID Connect provider, root.
 integration:

@@ -9,9 +9,9 @@ use crate::{Cluster, Consistency, QueryError};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
-    AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, BlockSeats, BlockView, CloseQueue, Directory, DirectoryAnswer,
-    DirectoryQuery, Envelope, GroupId, Outcome, PLAN_BLOCK_REASON, Refusal, SeatId, SeatMap, Shard, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeId, SizeArea,
+    AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, BlockView, CloseQueue, Directory, DirectoryAnswer, DirectoryQuery,
+    Envelope, GroupId, OCCUPIED_BLOCK_REASON, Outcome, PLAN_BLOCK_REASON, Refusal, SeatId, SeatMap, Shard, ShardAnswer,
+    ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId,
 };
 
 /// The block reason for seats that were sold in the replaced sale.
@@ -98,7 +98,9 @@ async fn inherit_from_original(
             _ => {}
         }
     }
-    inheritance.blocks.retain(|block| ![SOLD_BEFORE, PLAN_BLOCK_REASON].contains(&&*block.reason));
+    inheritance
+        .blocks
+        .retain(|block| ![SOLD_BEFORE, PLAN_BLOCK_REASON, OCCUPIED_BLOCK_REASON].contains(&&*block.reason));
     let mut earlier = query_origins(cluster, id, timeout).await?.0;
     while let Some(old) = earlier.pop().filter(|_| !inheritance.sizes.is_empty()) {
         if let (ShardAnswer::Seats(Some(seats)), _) = request(old.group(), ShardQuery::Seats(old)).await? {
@@ -169,27 +171,24 @@ impl Inheritance {
     /// The commands that block seats and standing places in the new showtime. Apply them in order before the sale
     /// opens. `map` is the venue's layout.
     pub fn blocks(&self, showtime: ShowtimeId, map: &SeatMap) -> impl Iterator<Item = ShardCommand> {
+        self.changes(map).into_iter().filter_map(move |change| change.to_command(showtime))
+    }
+
+    /// Like [`blocks`](Self::blocks), as the changes of a job.
+    pub fn changes(&self, map: &SeatMap) -> Vec<ShowtimeChange> {
         let sizes = self.sizes.iter().zip(&map.areas).zip(0..);
         let changed = sizes.filter(|((size, area), _)| size.capacity != area.capacity || size.kept_back > 0);
-        let sizes: Vec<ShardCommand> = changed
-            .map(|((size, _), area)| {
-                let capacity = size.capacity.saturating_sub(self.areas.get(usize::from(area)).copied().unwrap_or(0));
-                let blocked = Some(size.kept_back.min(capacity));
-                ShardCommand::SizeArea(SizeArea {
-                    showtime,
-                    area: AreaId(area),
-                    capacity: Some(capacity),
-                    kept_back: blocked,
-                })
-            })
-            .collect();
-        let blocks = self.blocks.iter().flat_map(move |block| {
-            block.seats.chunks(SEATS_MAX).map(move |seats| {
+        let sizes = changed.map(|((size, _), area)| {
+            let capacity = size.capacity.saturating_sub(self.areas.get(usize::from(area)).copied().unwrap_or(0));
+            ShowtimeChange::AreaSize(AreaId(area), AreaSize { capacity, kept_back: size.kept_back.min(capacity) })
+        });
+        let blocks = self.blocks.iter().flat_map(|block| {
+            block.seats.chunks(SEATS_MAX).map(|seats| {
                 let (reason, channel) = (block.reason.clone(), block.channel.clone());
-                ShardCommand::BlockSeats(BlockSeats { showtime, seats: seats.to_vec(), reason, channel })
+                ShowtimeChange::Block(BlockView { seats: seats.to_vec(), reason, channel })
             })
         });
-        blocks.chain(sizes).collect::<Vec<_>>().into_iter()
+        blocks.chain(sizes).collect()
     }
 }
 

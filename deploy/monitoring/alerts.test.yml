@@ -299,6 +299,21 @@ tests:
       - alertname: VestibuleCertificateExpiring
         eval_time: 1h
         exp_alerts: []
+  - name: a job is stuck
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_oldest_job_age_seconds{job="vestibule-gateway",instance="g1"}', values: 0+60x20}
+    alert_rule_test:
+      - alertname: VestibuleJobStuck
+        eval_time: 8m
+        exp_alerts: []
+      - alertname: VestibuleJobStuck
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A change to a sale, or an erasure, has been unfinished for ten minutes.
+              runbook_url: docs/operations/troubleshooting.md#a-job-is-stuck
   - name: there is no backup
     interval: 1m
     input_series:

@@ -83,6 +83,8 @@ pub(crate) struct Bounds {
     pub(crate) showtimes_max: usize,
     /// The number of showtimes scanned for one page of start times.
     pub(crate) starts_scanned_max: usize,
+    /// Unfinished jobs of one organisation.
+    pub(crate) jobs_max: usize,
     /// The maximum number of drafts per organisation.
     pub(crate) drafts_max: usize,
     /// The maximum number of rooms.
@@ -137,6 +139,7 @@ impl Bounds {
         events_max: 1_000_000,
         showtimes_max: 1_000_000,
         starts_scanned_max: 4_096,
+        jobs_max: 256,
         drafts_max: 200,
         rooms_max: 10_000,
         organisation_rooms_max: 50,
@@ -183,6 +186,7 @@ impl Bounds {
         events_max: 8,
         showtimes_max: 12,
         starts_scanned_max: 3,
+        jobs_max: 3,
         drafts_max: 4,
         rooms_max: 3,
         organisation_rooms_max: 2,

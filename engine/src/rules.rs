@@ -134,6 +134,18 @@ pub struct Rules {
     pub counts_message_recipients: bool,
     /// The limit per email address also applies when the address of an unpaid order changes.
     pub limits_changed_addresses: bool,
+    /// A change that needs several commands is stored as a [`Job`](crate::Job).
+    pub stores_jobs: bool,
+    /// A sale that is reopened after its closing time closes when the show starts.
+    pub reopens_until_start: bool,
+    /// Presence, head counts and conflicts follow the times of the scans, and not the order in which they were synced.
+    pub orders_scans_by_time: bool,
+    /// A seat that an order loses while its guest is inside is blocked.
+    pub blocks_occupied_seats: bool,
+    /// After a restore, order numbers and the generations of entry codes skip ahead by a random amount.
+    pub skips_after_restores: bool,
+    /// Buyers on the waitlist are told of a new date or a cancellation, which also ends their offers.
+    pub informs_waitlists: bool,
 }
 
 impl Rules {
@@ -142,6 +154,7 @@ impl Rules {
         let is_second = level >= 2;
         let is_third = level >= 3;
         let is_fourth = level >= 4;
+        let is_fifth = level >= 5;
         Self {
             may_rejoin: is_second,
             keeps_refunded: is_second,
@@ -186,6 +199,12 @@ impl Rules {
             emails_unpaid_transfers: is_fourth,
             counts_message_recipients: is_fourth,
             limits_changed_addresses: is_fourth,
+            stores_jobs: is_fifth,
+            reopens_until_start: is_fifth,
+            orders_scans_by_time: is_fifth,
+            blocks_occupied_seats: is_fifth,
+            skips_after_restores: is_fifth,
+            informs_waitlists: is_fifth,
         }
     }
 

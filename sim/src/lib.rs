@@ -64,6 +64,7 @@
 //! in `.cargo/config.toml`. Your code must take time from `tokio::time` and sockets from [`turmoil::net`], and start no
 //! threads. `determinism --seeds 3` runs seeds twice and reports where they differ.
 
+mod back_office;
 mod browsers;
 pub mod checkers;
 mod cli;

@@ -60,6 +60,8 @@ pub(crate) struct Plan {
     pub(crate) browsers: usize,
     /// Whether background clients edit the catalogue, change retention limits and read the event feeds.
     pub(crate) has_staff: bool,
+    /// Whether the run ends with the [back office](crate::back_office).
+    pub(crate) has_back_office: bool,
 }
 
 impl Plan {
@@ -74,6 +76,7 @@ impl Plan {
             adapter: seed.and_then(adapter_of_seed),
             browsers: seed.map_or(0, browsers_of_seed),
             has_staff: true,
+            has_back_office: seed.is_some_and(|seed| seed % 5 == 4),
             options,
             steps: Vec::new(),
             lull,

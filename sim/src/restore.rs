@@ -36,7 +36,7 @@ const PAUSE: Duration = Duration::from_millis(50);
 const TIMEOUT: Duration = Duration::from_secs(20);
 const NODES: NodeId = 3;
 
-type Outcome<T> = Result<T, Box<dyn Error>>;
+pub(crate) type Outcome<T> = Result<T, Box<dyn Error>>;
 
 /// The backup of a run, and the check of its restore.
 pub(crate) struct Restore {
@@ -60,6 +60,48 @@ async fn until(condition: impl Fn() -> bool) {
     while !condition() {
         sleep(PAUSE).await;
     }
+}
+
+pub(crate) async fn take_backup(trace: &Trace, cluster: &GrpcCluster, admin: &Admin) -> Outcome<Vec<u8>> {
+    let (begun_at, groups) = (SimClock::new(trace.clone()).now(), admin.group_plan().await?.count);
+    let mut writer = BackupWriter::new(Vec::new(), &BackupHead { cluster: "sim".into(), begun_at, groups })?;
+    for group in (0..=groups).map(GroupId) {
+        let mut taken = cluster.backup(group).await?;
+        writer.begin_group(&GroupHead { group, last: taken.last })?;
+        while let Some(rows) = taken.rows().await? {
+            writer.rows(&rows)?;
+        }
+        writer.end_group()?;
+    }
+    Ok(writer.finish()?)
+}
+
+/// Starts a node on a new disk, from a backup if there is one.
+pub(crate) async fn start_node(
+    trace: &Trace,
+    mut dice: Dice,
+    mut config: NodeConfig,
+    file: Option<&[u8]>,
+) -> Outcome<Node> {
+    (config.wal.segment_len, config.wal.ballast_len) = (1 << 20, 0);
+    let (power, tally) = (Power::of_machine(), Tally::default());
+    let (disk, clock) =
+        (SimDisk::of_machine(dice.number(), power.clone(), tally.clone()), SimClock::new(trace.clone()));
+    let owner = Owner { cluster: 0x52, node: config.id, incarnation: dice.wide() };
+    Wal::create(&disk, owner).await?;
+    let seams = NodeSeams {
+        clock: Arc::new(clock.clone()),
+        connector: Arc::new(SimConnector::new(trace.clone())),
+        spawner: Arc::new(TaskSpawner),
+        disk: Arc::new(disk),
+        store: Arc::new(SimStore::of_machine(dice.number(), power, tally.clone())),
+        owner,
+    };
+    if let Some(file) = file {
+        backup::restore(file, &backup::verify(file)?, &config, seams.clone()).await?;
+    }
+    let incoming = net::listen(PORT, trace.clone(), Certificate::new(clock, tally)).await?;
+    Ok(Node::start(config, seams, incoming).await?)
 }
 
 impl Restore {
@@ -123,7 +165,7 @@ impl Restore {
         until(|| self.has_begun.get()).await;
         let (cluster, admin) = self.client(seeds);
         while self.file.borrow().is_none() {
-            match self.take_backup(&cluster, &admin).await {
+            match take_backup(&self.trace, &cluster, &admin).await {
                 Ok(file) => drop(self.file.replace(Some(file))),
                 Err(error) => self.trace.note("backup", format!("the backup failed, and is repeated: {error}")),
             }
@@ -134,20 +176,6 @@ impl Restore {
         until(|| self.is_restoring.get()).await;
         let verdict = self.check().await.map_err(|error| error.to_string());
         self.verdict.borrow_mut().get_or_insert(verdict);
-    }
-
-    async fn take_backup(&self, cluster: &GrpcCluster, admin: &Admin) -> Outcome<Vec<u8>> {
-        let (begun_at, groups) = (SimClock::new(self.trace.clone()).now(), admin.group_plan().await?.count);
-        let mut writer = BackupWriter::new(Vec::new(), &BackupHead { cluster: "sim".into(), begun_at, groups })?;
-        for group in (0..=groups).map(GroupId) {
-            let mut taken = cluster.backup(group).await?;
-            writer.begin_group(&GroupHead { group, last: taken.last })?;
-            while let Some(rows) = taken.rows().await? {
-                writer.rows(&rows)?;
-            }
-            writer.end_group()?;
-        }
-        Ok(writer.finish()?)
     }
 
     async fn run_node(self: Rc<Self>, id: NodeId) {
@@ -161,26 +189,9 @@ impl Restore {
 
     async fn start_node(&self, id: NodeId) -> Outcome<Node> {
         let file = self.file.borrow().clone().unwrap_or_default();
-        let verified = backup::verify(&file[..])?;
         let peers = (1..=NODES).map(|node| (node, address(node))).collect();
-        let mut config = NodeConfig::new(id, "restored", peers, verified.head.groups);
-        (config.wal.segment_len, config.wal.ballast_len) = (1 << 20, 0);
-        let (mut dice, power, tally) = (Dice::new(self.seed, &address(id)), Power::of_machine(), Tally::default());
-        let (disk, clock) =
-            (SimDisk::of_machine(dice.number(), power.clone(), tally.clone()), SimClock::new(self.trace.clone()));
-        let owner = Owner { cluster: 0x52, node: id, incarnation: dice.wide() };
-        Wal::create(&disk, owner).await?;
-        let seams = NodeSeams {
-            clock: Arc::new(clock.clone()),
-            connector: Arc::new(SimConnector::new(self.trace.clone())),
-            spawner: Arc::new(TaskSpawner),
-            disk: Arc::new(disk),
-            store: Arc::new(SimStore::of_machine(dice.number(), power, tally.clone())),
-            owner,
-        };
-        backup::restore(&file[..], &verified, &config, seams.clone()).await?;
-        let incoming = net::listen(PORT, self.trace.clone(), Certificate::new(clock, tally)).await?;
-        Ok(Node::start(config, seams, incoming).await?)
+        let config = NodeConfig::new(id, "restored", peers, backup::verify(&file[..])?.head.groups);
+        start_node(&self.trace, Dice::new(self.seed, &address(id)), config, Some(&file)).await
     }
 
     async fn check(&self) -> Outcome<()> {

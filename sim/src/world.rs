@@ -22,6 +22,7 @@ mod summary;
 
 pub use summary::Summary;
 
+use crate::back_office;
 use crate::checkers::replica::Running;
 use crate::checkers::timely::{Timely, time_of};
 use crate::checkers::{self, Observation, Panel, Violation};
@@ -209,6 +210,13 @@ impl World {
         checkers::finish(&mut self.checkers, &last)?;
         self.director.finish(&self.plant)?;
         self.restore_backup(&last)?;
+        if self.plan.has_back_office {
+            self.begin("back office", "the sale is over, and staff work on a new cluster");
+            let trace = self.trace.clone();
+            back_office::run(&self.plan.options, &mut self.plant, &trace)
+                .map_err(Failure::Panic)?
+                .map_err(|what| Violation { checker: "back office", what })?;
+        }
         self.summary.elapsed = self.plant.elapsed();
         self.summary.faults = self.plant.tally.counts();
         self.summary.passed = self.plant.passed();

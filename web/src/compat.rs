@@ -219,6 +219,7 @@ fn page_details(old: Details) -> PageDetails {
         session: SessionDetails { ticket: old.session, extension_seconds: old.session_seconds },
         form: FormState { version: old.seen, conflicts: old.theirs },
         organiser: OrganiserDetails {
+            jobs: Vec::new(),
             console: ConsoleDetails {
                 admission_input: old.pace,
                 successor: old.successor,

@@ -5,7 +5,7 @@ use crate::serde_helpers::each_once;
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::RefundProgress;
+use vestibule_engine::{RefundProgress, ShowtimeId, Timestamp};
 
 /// The body of `POST /showtimes/{id}/cancel`.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -16,7 +16,7 @@ pub struct CancelInput {
     pub reason: String,
 }
 
-/// The body of `POST /showtimes/{id}/move`.
+/// [`RescheduleInput`] without its later fields.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct MoveInput {
@@ -28,6 +28,25 @@ pub struct MoveInput {
     /// Allows the showtime to start within an hour of another showtime at the same venue.
     #[serde(default)]
     pub alongside: bool,
+}
+
+/// The body of `POST /showtimes/{id}/move`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schema(as = MoveInput)]
+#[non_exhaustive]
+pub struct RescheduleInput {
+    pub starts_at: Time,
+    /// The reason, shown to buyers.
+    #[serde(default)]
+    #[schema(max_length = 200)]
+    pub reason: String,
+    /// Allows the showtime to start within an hour of another showtime at the same venue.
+    #[serde(default)]
+    pub alongside: bool,
+    /// Whether tickets that were scanned admit again. By default they do if the new start is more than six hours after
+    /// both the old start and the present.
+    pub reset_check_ins: Option<bool>,
 }
 
 /// The body of `PATCH /showtimes/{id}/prices`.
@@ -91,5 +110,34 @@ impl RepaymentBody {
         let failures = failures.iter().map(|&(id, due)| FailedRefundBody { order_id: id.to_string(), due: due.into() });
         let (returned, outstanding) = (returned.into(), outstanding.into());
         Self { waiting, under_way, failed, refunded, returned, outstanding, failures: failures.collect() }
+    }
+}
+
+/// The response to `GET /jobs`.
+#[derive(Debug, Default, Serialize, ToSchema)]
+pub struct JobList {
+    /// The oldest first.
+    items: Vec<JobBody>,
+}
+
+/// A change that is stored, but not yet fully applied.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct JobBody {
+    /// `publish`, `reschedule`, `cancel`, `relocate`, `tax`, `statement`, `erase` or `other`.
+    kind: &'static str,
+    created_at: Time,
+    /// Empty if the job concerns the whole organisation.
+    showtime_ids: Vec<String>,
+}
+
+impl JobList {
+    /// Appends a job.
+    pub fn add(&mut self, kind: &'static str, created_at: Timestamp, showtimes: &[ShowtimeId]) {
+        self.items.push(JobBody {
+            kind,
+            created_at: Time(created_at),
+            showtime_ids: showtimes.iter().map(ToString::to_string).collect(),
+        });
     }
 }

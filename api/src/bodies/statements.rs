@@ -47,6 +47,8 @@ pub struct StatementCreditBody {
     pub order_ids: Vec<String>,
     /// The transfers that this import recorded. Reverse them to undo it.
     pub transfers: Vec<StatementTransferBody>,
+    /// The transfers that earlier attempts to import this statement booked. To undo the import, reverse these too.
+    pub earlier_transfers: Vec<StatementTransferBody>,
 }
 
 /// A transfer recorded from a statement line.
@@ -79,11 +81,30 @@ impl StatementCreditBody {
     /// Creates a line whose other fields are empty.
     pub fn new(day: String, amount: MoneyBody, result: &'static str) -> Self {
         let (line_id, split_id, payer, payer_iban, text, reason, order_id, order_ids, transfers) = Default::default();
-        Self { line_id, split_id, day, amount, payer, payer_iban, text, result, reason, order_id, order_ids, transfers }
+        Self {
+            line_id,
+            split_id,
+            day,
+            amount,
+            payer,
+            payer_iban,
+            text,
+            result,
+            reason,
+            order_id,
+            order_ids,
+            transfers,
+            earlier_transfers: Vec::new(),
+        }
     }
 
     pub fn add_transfer(&mut self, order_id: String, payment_id: String, amount: MoneyBody) {
         self.transfers.push(StatementTransferBody { order_id, payment_id, amount });
+    }
+
+    /// Adds a transfer of an earlier attempt.
+    pub fn add_earlier_transfer(&mut self, order_id: String, payment_id: String, amount: MoneyBody) {
+        self.earlier_transfers.push(StatementTransferBody { order_id, payment_id, amount });
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::call::{Call, Group, call, file};
 use crate::bodies::about::{AboutBody, FactsInput, SellerInput, VenuePatch};
-use crate::bodies::amend::{CancelInput, MoveInput, PricesInput, RepaymentBody};
+use crate::bodies::amend::{CancelInput, JobList, PricesInput, RepaymentBody, RescheduleInput};
 use crate::bodies::passes::ShortLinkBody;
 use crate::bodies::showtimes::ShowtimeBody;
 use crate::code::Code;
@@ -18,15 +18,18 @@ fn corrections() -> Vec<Call> {
     vec![
         call("moveShowtime", "POST /showtimes/{showtime}/move", "Reschedules a showtime.")
             .about(
-                "Tickets stay valid. The closing time of a running sale and its last date for transfers shift by the \
-                 same amount, and the deadlines of unpaid transfers follow. \
+                "Tickets stay valid. The closing time and the last dates for transfers and returns shift by the \
+                 same amount, and unpaid transfers and scanner keys follow. \
                  Any showtimes replaced by this one are also rescheduled.",
             )
             .takes_idempotency_key()
             .takes_if_match()
-            .takes::<MoveInput>(json!({"startsAt": "2027-04-10T18:30:00Z", "reason": "The singer is ill."}))
+            .takes::<RescheduleInput>(json!({"startsAt": "2027-04-10T18:30:00Z", "reason": "The singer is ill."}))
             .returns::<ShowtimeBody>(200, "The updated showtime")
             .errors(&[Code::OutOfBounds, Code::VenueTaken, Code::ShowtimeCanceled, Code::Replaced, Code::InUse]),
+        call("listJobs", "GET /jobs", "Lists your organisation's unfinished changes.")
+            .about("A change that was interrupted after its first step is finished automatically.")
+            .returns::<JobList>(200, "The jobs"),
         call("changePrices", "PATCH /showtimes/{showtime}/prices", "Changes prices, up to 100 times.")
             .about("Existing holds and orders keep their original prices, also for refunds.")
             .takes_idempotency_key()

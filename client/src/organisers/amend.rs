@@ -3,8 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    About, Client, Error, EventId, Facts, IdempotencyKey, Money, NewStart, OrderId, Repayment, SellerChange, ShortLink,
-    Showtime, ShowtimeId, Token, VenueChange, VenueId,
+    About, Client, Error, EventId, Facts, IdempotencyKey, JobList, Money, NewStart, OrderId, Repayment, SellerChange,
+    ShortLink, Showtime, ShowtimeId, Token, VenueChange, VenueId,
 };
 use bytes::Bytes;
 use http::Method;
@@ -22,6 +22,11 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Showtime, Error> {
         self.fetch_json(Call::post(segments!["showtimes", showtime, "move"]).token(token).key(key).json(start)).await
+    }
+
+    /// Lists the changes that were interrupted or are in progress. They finish automatically.
+    pub async fn jobs(&self, token: &Token) -> Result<JobList, Error> {
+        self.fetch_json(Call::get("/jobs").token(token)).await
     }
 
     /// Changes the prices of these categories. Existing holds and orders keep their original prices.

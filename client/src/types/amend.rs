@@ -1,6 +1,7 @@
 //! Amendments to published showtimes, and public event information.
 
 use super::{Money, OrderId, VenueId};
+use crate::ShowtimeId;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
@@ -18,12 +19,15 @@ pub struct NewStart {
     /// Allows a start within an hour of another showtime at the same venue.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub alongside: bool,
+    /// Whether tickets that were scanned admit again. By default they do after a postponement of more than six hours.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reset_check_ins: Option<bool>,
 }
 
 impl NewStart {
     /// Creates a request with only the required fields.
     pub fn new(starts_at: OffsetDateTime) -> Self {
-        Self { starts_at, reason: None, alongside: false }
+        Self { starts_at, reason: None, alongside: false, reset_check_ins: None }
     }
 }
 
@@ -258,4 +262,26 @@ pub struct ShortLink {
     pub url: String,
     /// The last part of the link, short enough to read aloud.
     pub code: String,
+}
+
+/// An organisation's unfinished changes.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct JobList {
+    /// The oldest first.
+    pub items: Vec<Job>,
+}
+
+/// A change that is stored, but not yet fully applied.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Job {
+    /// What it does, such as `publish` or `cancel`.
+    pub kind: String,
+    /// When it began.
+    #[serde(with = "time::serde::rfc3339")]
+    pub created_at: OffsetDateTime,
+    /// Empty if it concerns the whole organisation.
+    pub showtime_ids: Vec<ShowtimeId>,
 }

@@ -86,6 +86,9 @@ pub struct StatementLine {
     /// The transfers that this import recorded.
     #[serde(default)]
     pub transfers: Vec<StatementTransfer>,
+    /// The transfers that earlier attempts to import this statement recorded.
+    #[serde(default)]
+    pub earlier_transfers: Vec<StatementTransfer>,
 }
 
 /// A transfer recorded from a statement line.

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use vestibule_engine::{
     Addressee, Contact, DeliveryAttempt, Directory, DirectoryAnswer, DirectoryQuery, GroupId, HolderMessage, Lane,
     LaneFilter, LaneView, OrderId, OrganisationId, ParkedView, Reachable, Setting, Shard, ShardAnswer, ShardQuery,
-    ShowtimeId, SinksView, StaffAnswer, StaffQuery, Starts, Suppression, TicketId, TicketView, Timestamp,
+    ShowtimeId, SinksView, StaffAnswer, StaffQuery, Starts, Suppression, TicketId, TicketView, Timestamp, UserId,
 };
 
 impl ClusterCalls {
@@ -98,6 +98,14 @@ impl ClusterCalls {
         let answer =
             self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
         Ok(if let Some(DirectoryAnswer::Settings(settings)) = answer { settings } else { BTreeMap::new() })
+    }
+
+    /// The contact of a buyer who is queued, or was on a cancelled showtime's waitlist.
+    pub async fn buyer_contact(&self, id: ShowtimeId, user: UserId) -> Result<Option<Contact>, CallError> {
+        let answer = self
+            .query_if_supported::<Shard>(id.group(), &ShardQuery::BuyerContact(id, user), Consistency::Linearizable)
+            .await?;
+        Ok(if let Some(ShardAnswer::BuyerContact(Some(contact))) = answer { Some(*contact) } else { None })
     }
 
     /// Whether the suppression list has this entry. Older nodes have no such list.

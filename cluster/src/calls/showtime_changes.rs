@@ -7,7 +7,7 @@ use crate::Consistency;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryQuery, EventId, GroupId, Level, Money, OrderId, OrganisationId, Picture,
+    Directory, DirectoryAnswer, DirectoryQuery, EventId, GroupId, Job, Level, Money, OrderId, OrganisationId, Picture,
     Profile, ProfileOf, RefundProgress, SalesView, Shard, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeSchedule,
     ShowtimeTerms, Timestamp,
 };
@@ -33,6 +33,14 @@ impl ClusterCalls {
             Consistency::AppliedMin(0),
         );
         Ok(if let Some(DirectoryAnswer::Level(level)) = asked.await? { Some(level) } else { None })
+    }
+
+    /// The jobs of the first organisation from this one on that has any. Older nodes have none.
+    pub async fn jobs_from(&self, from: OrganisationId, consistency: Consistency) -> Result<Vec<Job>, CallError> {
+        let answer = self
+            .query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::JobsFrom(from), consistency)
+            .await?;
+        Ok(if let Some(DirectoryAnswer::Jobs(jobs)) = answer { jobs } else { Vec::new() })
     }
 
     /// The requested profiles, omitting empty ones.

@@ -2,7 +2,7 @@
 //!
 //! There is one file per topic: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`]
 //! (scheduling conflicts), [`accessible`], [`amend`] (rescheduling and profiles), [`room`], [`settings`], [`user`], [`sign_in`],
-//! [`staff`], [`node`] (nodes and placement), [`groups`], [`keys`] and [`restore`]. Secondary indexes are in [`index`].
+//! [`staff`], [`node`] (nodes and placement), [`groups`], [`jobs`], [`keys`] and [`restore`]. Secondary indexes are in [`index`].
 
 mod accessible;
 mod amend;
@@ -14,6 +14,7 @@ mod draft;
 mod event;
 mod groups;
 mod index;
+mod jobs;
 pub(crate) mod keys;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
@@ -109,6 +110,9 @@ pub struct Directory {
     settings: StoredMap<OrganisationId, BTreeMap<String, crate::Setting>>,
     /// Rooms by id.
     rooms: StoredMap<[u64; 1], crate::RoomRecord>,
+    /// Unfinished jobs by organisation and number.
+    jobs: StoredMap<[u64; 2], crate::Job>,
+    last_job: OptionalField<u64>,
     roster: crate::identity_store::roster::Roster,
     /// Secondary indexes, derived from the records.
     index: Index,
@@ -161,6 +165,10 @@ fn encode_request_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
             encode_planned_body(&args.planned, bytes);
         }
         DirectoryCommand::ChangeRoom(args) => room::encode_request_body(args, bytes),
+        DirectoryCommand::BeginJob(args) => match &args.first {
+            Some(first) => encode_request_body(&first.to_command(), bytes),
+            None => codec::encode_into(command, bytes),
+        },
         command => codec::encode_into(command, bytes),
     }
 }
@@ -208,6 +216,8 @@ impl Directory {
             profiles: Profiles::default(),
             settings: StoredMap::default(),
             rooms: Default::default(),
+            jobs: StoredMap::default(),
+            last_job: OptionalField::default(),
             roster: Default::default(),
             index: Index::default(),
             search_texts: BTreeMap::new(),
@@ -292,6 +302,8 @@ impl Directory {
             DirectoryCommand::PlanGroups(args) => self.plan_groups(args),
             DirectoryCommand::KeepGroup(args) => self.keep_group(args),
             DirectoryCommand::ChangeRoom(args) => self.change_room(args),
+            DirectoryCommand::BeginJob(args) => self.begin_job(args, events),
+            DirectoryCommand::FinishJob(args) => Ok(self.finish_job(args)),
             DirectoryCommand::Staff(args) => self.change_staff(args, events),
         }
     }

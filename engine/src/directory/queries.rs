@@ -82,6 +82,7 @@ impl Directory {
             }
             &DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.list_start_times(from, after)),
             DirectoryQuery::Staff(query) => DirectoryAnswer::Staff(self.answer_staff(query)),
+            DirectoryQuery::JobsFrom(id) => DirectoryAnswer::Jobs(self.jobs_from(*id)),
             DirectoryQuery::NodeNames => DirectoryAnswer::NodeNames((*self.node_names).clone()),
             DirectoryQuery::Room(id) => self.room_answer([id]),
             DirectoryQuery::RoomOfRun(id) => self.room_answer(self.index.runs.get(id)),
@@ -157,7 +158,8 @@ impl Directory {
             cost::COPY,
             |directory, after| {
                 let ids = directory.index.provisioning.range(range_after(after));
-                Box::new(ids.filter_map(|id| Some((*id, directory.showtimes.get(id)?.clone()))))
+                let records = ids.filter_map(|id| directory.showtimes.get(id)).filter(|it| !directory.has_job(it));
+                Box::new(records.map(|record| (record.showtime, record.clone())))
             },
             DirectoryAnswer::Showtimes,
         )

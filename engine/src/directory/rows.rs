@@ -48,6 +48,8 @@ const TABLES: Schema<Directory> = Schema(&[
     table!(0x72, rooms),
     table!(0x84, roster.suppressions.bounces),
     table!(0x85, roster.suppressions.unsubscribed),
+    table!(0xb0, jobs),
+    table!(0xb1, last_job),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE.and(&group_state::TABLES).and(&TABLES);

@@ -13,6 +13,7 @@ mod group;
 mod growth;
 mod identity;
 mod incremental;
+mod jobs;
 mod overlap;
 pub(crate) mod precedence;
 mod rooms;

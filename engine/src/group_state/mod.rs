@@ -189,6 +189,11 @@ impl GroupState {
         self.raised.as_ref().map(|raised| raised.histories.clone()).unwrap_or_default()
     }
 
+    /// The first event after the latest restore, if there was one.
+    pub(crate) fn restored_at(&self) -> Option<Sequence> {
+        self.raised.as_ref()?.histories.last().map(|(from, _)| *from).filter(|from| *from > 1)
+    }
+
     /// The retention limits of the idempotency cache at the current time.
     fn request_retention(&self) -> Retention {
         let limits = &self.limits;

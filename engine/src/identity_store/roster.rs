@@ -79,6 +79,20 @@ fn check_operator(private: &TokenKey, public: &OperatorKey) -> Result<(), Refusa
 }
 
 impl Roster {
+    /// Sets when an API key expires, unless it has expired or is gone.
+    pub(crate) fn set_key_expiry(
+        &mut self,
+        organisation: OrganisationId,
+        key: u64,
+        ends_at: Timestamp,
+        now: Timestamp,
+    ) {
+        let key = self.teams.get_mut([organisation.0]).and_then(|team| team.keys.get_mut(&key));
+        if let Some(key) = key.filter(|key| now < key.ends_at) {
+            key.ends_at = ends_at;
+        }
+    }
+
     fn common(&self) -> Common {
         self.common.get(&[]).cloned().unwrap_or_default()
     }

@@ -3,6 +3,8 @@
 
 pub(crate) mod buyers;
 pub(crate) mod catalogue;
+pub(crate) mod changes;
+pub(crate) mod checkout;
 pub(crate) mod cluster;
 pub mod command;
 pub(crate) mod contact;
@@ -13,6 +15,7 @@ pub mod event;
 pub(crate) mod group;
 pub(crate) mod holds;
 pub mod identity;
+pub(crate) mod jobs;
 pub(crate) mod keys;
 pub(crate) mod notifications;
 pub(crate) mod orders;

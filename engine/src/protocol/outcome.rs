@@ -180,4 +180,9 @@ pub enum Outcome {
         /// The transfer in its current state.
         transfer: Box<crate::PassTransfer>,
     },
+    /// A job's changes are applied, except for the refused ones.
+    ChangesApplied {
+        /// The index of each refused change, with the reason.
+        refused: Vec<(u32, crate::Refusal)>,
+    },
 }

@@ -19,6 +19,9 @@ pub const DOORS_MAX: usize = 200;
 /// How often one pass can be sent, including transfers that were taken back.
 pub const TRANSFERS_PER_PASS_MAX: usize = 10;
 
+/// The reason of the block on a seat that its order lost while the guest was inside.
+pub const OCCUPIED_BLOCK_REASON: &str = "its guest was inside when the ticket became void";
+
 /// Whether a line admits its holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LineState {
@@ -260,7 +263,7 @@ pub struct Arrivals {
     pub sold: u64,
     /// Passes that have admitted somebody.
     pub arrived: u64,
-    /// Passes whose holder is inside.
+    /// The people inside, including those whom an offline door admitted with a used or void pass.
     pub inside: u64,
     /// The doors, in the order of their first scan.
     pub doors: Vec<DoorCounts>,

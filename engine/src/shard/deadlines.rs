@@ -41,6 +41,8 @@ pub(crate) enum Due {
     Purge(ShowtimeId),
     /// The retention period of an invoice's address ends.
     Invoice(OrderId),
+    /// The next batch of a waitlist is told of a new date or a cancellation.
+    WaitlistNotice(ShowtimeId),
 }
 
 /// The ordered set of deadlines. Derived from the rest of the state, and rebuilt at load.

@@ -110,6 +110,11 @@ impl Shard {
             ShardCommand::ExchangeSeats(args) => self.exchange_seats(args, events),
             ShardCommand::SetTaxTerms(args) => self.set_tax_terms(args, events),
             ShardCommand::SetBillingAddress(args) => self.set_billing_address(args),
+            ShardCommand::ApplyChanges(args) => self.apply_changes(args, events),
+            ShardCommand::CreateOrder(args) => self.create_order(args, events),
+            ShardCommand::CorrectEmail(args) => self.correct_email(args, events),
+            ShardCommand::BookStatementLine(args) => self.book_statement_line(args, events),
+            ShardCommand::FenceBookings(args) => Ok(self.fence_bookings(args)),
         }
     }
 }

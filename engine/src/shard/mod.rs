@@ -8,6 +8,7 @@
 //! All due deadlines are processed in time order before and after each command. The result therefore depends only on
 //! the commands and their timestamps, not on how they were batched.
 
+mod attributes;
 mod audit;
 mod best;
 mod compressed_showtime;
@@ -17,6 +18,7 @@ mod deadlines;
 mod dispatch;
 mod holds;
 pub(crate) mod identity;
+mod jobs;
 mod layouts;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
@@ -35,6 +37,7 @@ mod ranks;
 mod rehearsal;
 mod relays;
 mod reports;
+mod restore;
 mod rooms;
 mod rows;
 mod sales;
@@ -54,6 +57,8 @@ mod tests;
 use crate::bounds::Bounds;
 use crate::group_state::{Events, GroupState, ReplyLookup};
 use crate::row::{RowWriter, digest_rows};
+use crate::storage::optional_field::OptionalField;
+use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
     DirtyRows, DueRefund, Envelope, EventRecord, GroupId, Growth, HoldId, Holder, Level, Loader, Needs, OrderView,
@@ -114,6 +119,10 @@ pub struct Shard {
     purges: purge::Purges,
     shops: shops::ShopRecords,
     changes: shops::order_changes::ChangeTracker,
+    attributes: StoredMap<ShowtimeId, attributes::ShowtimeAttributes>,
+    /// The latest job of each organisation whose bookings are refused.
+    booking_fences: StoredMap<crate::OrganisationId, u64>,
+    epoch: OptionalField<restore::RestoreEpoch>,
     counters: Counters,
     counters_dirty: bool,
     /// The pending deadlines, derived from the rest of the state.
@@ -137,16 +146,6 @@ struct Counters {
 }
 
 impl Shard {
-    /// Skips `count` order numbers in a group restored from a backup. The old cluster may have issued them after the
-    /// backup, and ticket codes are derived from the order number. This is not a replicated command.
-    pub fn skip_orders(&mut self, count: u64) {
-        // A group in which nothing has ever happened has no rows.
-        if self.state.level() > 1 || self.state.journal.last_sequence() > 0 {
-            self.counters.order += count;
-            self.counters_dirty = true;
-        }
-    }
-
     /// The empty state of a group, with these bounds.
     pub(crate) fn with_bounds(group: GroupId, bounds: Bounds) -> Self {
         Self {
@@ -179,6 +178,9 @@ impl Shard {
             purges: purge::Purges::default(),
             shops: shops::ShopRecords::default(),
             changes: shops::order_changes::ChangeTracker::default(),
+            attributes: StoredMap::default(),
+            booking_fences: StoredMap::default(),
+            epoch: OptionalField::default(),
             counters: Counters::default(),
             counters_dirty: false,
             deadlines: Deadlines::default(),
@@ -192,7 +194,9 @@ impl Shard {
     fn apply_one(&mut self, envelope: &Envelope<ShardCommand>) -> Reply {
         self.run_due();
         let command = &envelope.command;
-        let reply = match self.state.look_up_reply(envelope.request, |bytes| codec::encode_into(command, bytes)) {
+        let encode =
+            |bytes: &mut _| codec::encode_into(command.fingerprinted_part().as_ref().unwrap_or(command), bytes);
+        let reply = match self.state.look_up_reply(envelope.request, encode) {
             ReplyLookup::Answered(reply) => reply,
             ReplyLookup::New(request) => {
                 let result = self.execute(command);
@@ -289,6 +293,7 @@ impl Shard {
                 Due::Unfreeze(showtime) => self.end_freeze(showtime),
                 Due::RefundBatch(showtime) => self.refund_next_batch(showtime, &mut events),
                 Due::TransferReminder(order) => self.remind_of_transfer(order, &mut events),
+                Due::WaitlistNotice(showtime) => self.inform_waitlist_batch(showtime, &mut events),
                 Due::Invoice(order) => self.expire_invoice(order),
                 Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),

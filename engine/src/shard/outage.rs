@@ -84,7 +84,8 @@ impl Shard {
             | Due::Opening(_)
             | Due::Closing(_)
             | Due::TransferReminder(_)
-            | Due::Invoice(_) => None,
+            | Due::Invoice(_)
+            | Due::WaitlistNotice(_) => None,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,
             Due::Purge(_) => None,
         }
@@ -110,7 +111,8 @@ impl Shard {
             | Due::Opening(_)
             | Due::Closing(_)
             | Due::TransferReminder(_)
-            | Due::Invoice(_) => return,
+            | Due::Invoice(_)
+            | Due::WaitlistNotice(_) => return,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;
             }

@@ -61,6 +61,9 @@ impl Shard {
                 ShardAnswer::Tries(self.relays.attempts_of(sink, *receiver).to_vec())
             }
             &ShardQuery::Reachable { showtime, from, to } => return self.reachable(showtime, from, to),
+            &ShardQuery::BuyerContact(id, user) => {
+                ShardAnswer::BuyerContact(self.buyer_contact(id, user).cloned().map(Box::new))
+            }
             &ShardQuery::Contact { showtime, number } => {
                 ShardAnswer::Contact(self.contact_of(showtime, number).map(Box::new))
             }

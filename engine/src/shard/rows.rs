@@ -66,6 +66,10 @@ const TABLES: Schema<Shard> = Schema(&[
     table!(0xa4, receipts.invoices),
     table!(0xa5, receipts.series),
     table!(0xa6, counter.records),
+    table!(0xb0, attributes),
+    table!(0xb1, passes.attributes),
+    table!(0xb2, booking_fences),
+    table!(0xb3, epoch),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE
@@ -243,7 +247,7 @@ impl Shard {
         self.load_addresses();
         self.load_order_keys().and_then(|()| self.load_change_index()).map_err(corrupt_state)?;
         self.deadlines = self.compute_deadlines();
-        self.audit_holds().map_err(corrupt_state)?;
+        self.audit_holds().and_then(|()| self.audit_attributes()).map_err(corrupt_state)?;
         self.audit_passes().and_then(|()| self.audit_waitlist_records()).map_err(corrupt_state)?;
         self.audit_pricing().and_then(|()| self.audit_receipts()).map_err(corrupt_state)?;
         self.load_counter_index().map_err(corrupt_state)?;
@@ -252,7 +256,8 @@ impl Shard {
 
     /// Computes all deadlines from the state.
     pub(super) fn compute_deadlines(&self) -> Deadlines {
-        let stored = self.notifications.deadlines().chain(self.purges.deadlines());
+        let stored =
+            self.notifications.deadlines().chain(self.purges.deadlines()).chain(self.waitlist_notice_deadlines());
         let mut deadlines = Deadlines::from_all(stored.chain(self.receipts.deadlines(self.state.group)).collect());
         for (counter, &at) in self.transactions.reminders.iter() {
             deadlines.insert(at, Due::TransferReminder(OrderId::new(self.state.group, counter)));

@@ -1,5 +1,6 @@
 //! The containers of the state machines: they track their changes, and write and load themselves as rows.
 
+pub(crate) mod attributes;
 pub(crate) mod compression;
 pub(crate) mod lookup;
 pub(crate) mod optional_field;

@@ -53,6 +53,15 @@ impl<K: RowKey, T> StoredMap<K, T> {
         self.values.get_mut(&key).inspect(|_| _ = self.dirty.insert(key))
     }
 
+    /// Like [`get_mut`](Self::get_mut), but inserts a missing value.
+    pub(crate) fn get_or_default(&mut self, key: K) -> &mut T
+    where
+        T: Default,
+    {
+        self.dirty.insert(key);
+        self.values.entry(key).or_default()
+    }
+
     #[cfg(test)]
     pub(crate) fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
         self.dirty.extend(self.values.keys());

@@ -106,6 +106,8 @@ fn variants_are_numbered_as_in_version_1() {
         listed(numbered::<DirectoryCommand>()),
         numbered::<DirectoryQuery>(),
         numbered::<Event>(),
+        numbered::<crate::FirstCommand>(),
+        numbered::<crate::ShowtimeChange>(),
         numbered::<HoldAnswer>(),
         numbered::<KeyAlgorithm>(),
         numbered::<Method>(),

@@ -146,10 +146,15 @@ pub(crate) enum ServiceError {
     VenueTaken(Vec<(ShowtimeId, Timestamp)>),
     #[error("these seats were sold in {old}, which this showtime has replaced: refund them there")]
     SoldBefore { old: ShowtimeId, seats: Vec<String> },
-    #[error("{successor} has taken the place of this showtime, and sells its seats")]
+    #[error(
+        "{successor} has taken the place of this showtime, and sells its seats: \
+         to exchange a ticket, sell the new seat there and refund the old one"
+    )]
     Replaced { successor: ShowtimeId },
     #[error("this showtime cannot have a dedicated group: {0}")]
     CannotMove(&'static str),
+    #[error("another request is booking bank statement lines: try again in a moment")]
+    StatementInProgress,
 
     /// No relay has ever delivered this kind of message for the cluster.
     #[error("{0} is not set up here: the operator has to start a relay that sends it")]
@@ -299,6 +304,7 @@ impl ServiceError {
             Self::SoldBefore { .. } => Code::SeatsUnavailable,
             Self::Replaced { .. } => Code::Replaced,
             Self::CannotMove(_) => Code::CannotMove,
+            Self::StatementInProgress => Code::Overloaded,
             Self::NotRelayed(_) => Code::NotRelayed,
             Self::NoSuchEndpoint => Code::NoSuchEndpoint,
             Self::NoSuchRoom => Code::NoSuchRoom,

@@ -43,6 +43,8 @@ struct Counters {
     streams_ended: Family<StreamEndLabels, Counter>,
     reconciled: Family<ReconciledLabels, Counter>,
     refunds_due: Gauge,
+    jobs_unfinished: Gauge,
+    oldest_job_age: Gauge,
     provider_errors: Family<AccountLabels, Counter>,
     provider_webhooks: Family<AccountLabels, Counter>,
     unmatched_payments: Family<[(&'static str, String); 1], Counter>,
@@ -227,6 +229,17 @@ impl Metrics {
             "Payment provider webhooks, by `account` and `outcome`. `refused` may mean a wrong secret",
             notices.clone(),
         );
+        let (jobs_unfinished, oldest_job_age) = (Gauge::default(), Gauge::default());
+        registry.register(
+            "jobs_unfinished",
+            "Unfinished jobs and erasures in the whole cluster",
+            jobs_unfinished.clone(),
+        );
+        registry.register(
+            "oldest_job_age_seconds",
+            "Age of the oldest unfinished job or erasure",
+            oldest_job_age.clone(),
+        );
         let unmatched_payments = Family::default();
         let help = "Payments that a provider took although no order has a record of them, by `account`";
         registry.register("unmatched_payments", help, unmatched_payments.clone());
@@ -255,6 +268,8 @@ impl Metrics {
             refunds_due,
             provider_errors,
             provider_webhooks: notices,
+            jobs_unfinished,
+            oldest_job_age,
             unmatched_payments,
             certificates,
         }))
@@ -320,6 +335,11 @@ impl Metrics {
             drop(self.0.provider_webhooks.get_or_create(&labels(outcome)));
         }
         drop(self.0.unmatched_payments.get_or_create(&[("account", account.to_owned())]));
+    }
+
+    pub(crate) fn set_unfinished_jobs(&self, count: usize, oldest_age: Duration) {
+        self.0.jobs_unfinished.set(count as i64);
+        self.0.oldest_job_age.set(oldest_age.as_secs() as i64);
     }
 
     pub(crate) fn record_unmatched_payment(&self, account: &str) {

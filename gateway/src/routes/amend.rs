@@ -11,7 +11,7 @@ use axum::extract::State;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use std::sync::Arc;
-use vestibule_api::bodies::amend::{CancelInput, MoveInput, PricesInput, RepaymentBody};
+use vestibule_api::bodies::amend::{CancelInput, JobList, PricesInput, RepaymentBody, RescheduleInput};
 use vestibule_api::money::amounts;
 use vestibule_engine::ShowtimeId;
 
@@ -44,10 +44,16 @@ pub(super) async fn reschedule(
     caller: Caller,
     key: IdempotencyKey,
     headers: HeaderMap,
-    Body(MoveInput { starts_at, reason, alongside }): Body<MoveInput>,
+    Body(RescheduleInput { starts_at, reason, alongside, reset_check_ins, .. }): Body<RescheduleInput>,
 ) -> Result<Response, Problem> {
     let precondition = precondition(&app, caller, id, &headers).await?;
-    let start = RescheduleRequest { starts_at: starts_at.0, reason: reason.trim().to_owned(), alongside, precondition };
+    let start = RescheduleRequest {
+        starts_at: starts_at.0,
+        reason: reason.trim().to_owned(),
+        alongside,
+        resets_check_ins: reset_check_ins,
+        precondition,
+    };
     let written = app.sales.move_showtime(caller, id, &key, start).await?;
     Ok(replayed(versioned_response(&app, caller, id).await?, written.replayed))
 }
@@ -64,4 +70,13 @@ pub(super) async fn change_prices(
     let precondition = precondition(&app, caller, id, &headers).await?;
     let written = app.sales.update_prices(caller, id, &key, amounts(input.prices), precondition).await?;
     Ok(replayed(versioned_response(&app, caller, id).await?, written.replayed))
+}
+
+/// `GET /jobs`
+pub(super) async fn list_jobs(State(app): State<Arc<AppState>>, caller: Caller) -> Result<Response, Problem> {
+    let mut body = JobList::default();
+    for job in app.jobs.list_jobs(caller).await? {
+        body.add(job.kind, job.begun_at, &job.showtimes);
+    }
+    json(StatusCode::OK, &body)
 }

@@ -156,6 +156,7 @@ table! {
     PATCH "/showtimes/{showtime}/prices" Organisation(Sales, "prices") => amend::change_prices;
     POST "/showtimes/{showtime}/cancel" Organisation(Sales, "cancel-show") => amend::cancel;
     GET "/showtimes/{showtime}/repayment" Organisation(Reports) => amend::repayment;
+    GET "/jobs" Organisation(Shows) => amend::list_jobs;
     GET "/drafts" Organisation(Sales) => drafts::list;
     GET "/showtimes/{showtime}/sale" Organisation(Sales) => showtimes::show_sale;
     PATCH "/showtimes/{showtime}/sale" Organisation(Sales, "sale") => showtimes::update_sale;

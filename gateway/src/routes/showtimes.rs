@@ -204,7 +204,11 @@ pub(super) async fn publish(
     let seen = draft.as_ref().map(|draft| expected_version(&headers, draft.version)).transpose()?;
     // If the opening time was already past when the draft was saved, the organiser intends to open immediately.
     let is_meant = |draft: &Draft| draft.outline.sale.opens_at.is_some_and(|at| at <= draft.changed_at);
-    let answers = PublishOptions { opens_now: input.open_now || draft.as_ref().is_some_and(is_meant), overlaps: named };
+    let answers = PublishOptions {
+        opens_now: input.open_now || draft.as_ref().is_some_and(is_meant),
+        overlaps: named,
+        offers_transfers: false,
+    };
     let written = app.sales.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
     Ok(replayed(showtime_response(&app, written.value).await?, written.replayed))
 }

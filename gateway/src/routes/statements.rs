@@ -36,10 +36,10 @@ pub(super) async fn import(
     let usual = app.ctx.organisation_currency(caller.organiser()?.organisation()?).await?.unwrap_or(Currency(*b"EUR"));
     let file = app.bank_transfers.read_statement(caller, file, usual, choose_mapping).await?;
     let parsed = file.parsed.map_err(ServiceError::BadStatement)?;
-    let mut statement = app.bank_transfers.match_statement(caller, parsed).await?;
-    if !is_dry_run {
-        statement = app.bank_transfers.book_statement(caller, statement).await?;
-    }
+    let statement = match is_dry_run {
+        true => app.bank_transfers.match_statement(caller, parsed).await?,
+        false => app.bank_transfers.book_statement(caller, parsed).await?,
+    };
     let mut body = StatementImportBody::default();
     body.items = statement.lines.into_iter().map(credit_body).collect();
     body.debits = statement.debits.into_iter().map(debit_body).collect();
@@ -47,13 +47,16 @@ pub(super) async fn import(
     json(StatusCode::OK, &body)
 }
 
-fn credit_body(StatementLine { id, entry, status, orders, shares }: StatementLine) -> StatementCreditBody {
+fn credit_body(StatementLine { id, entry, status, orders, shares, earlier }: StatementLine) -> StatementCreditBody {
     let mut body = StatementCreditBody::new(entry.day.to_string(), entry.amount.into(), status.as_str());
     body.split_id = split_id(&id, entry.amount);
     body.line_id = if entry.orders.len() > 1 { body.split_id.clone() } else { id };
     (body.payer, body.payer_iban, body.text, body.reason) = (entry.payer, entry.iban, entry.text, status.reason());
     body.order_ids = orders.iter().map(ToString::to_string).collect();
     body.order_id = body.order_ids.first().filter(|_| status.as_str() != "unknown").cloned();
+    for it in earlier {
+        body.add_earlier_transfer(it.order.to_string(), it.payment.to_string(), it.amount.into());
+    }
     for share in shares {
         body.add_transfer(share.order.to_string(), share.payment.to_string(), share.amount.into());
     }

@@ -1,6 +1,7 @@
 //! The outermost middleware, which handles every request and response.
 
 use super::cors::{Cors, CorsDecision};
+use super::detach::DetachedWrites;
 use super::header_limits::{head_too_large, is_head_too_large};
 use super::load_shed::Slots;
 use super::rate_limit::{AddressLimits, Charges, SubjectLimits, peer_of};
@@ -44,6 +45,7 @@ pub(super) struct Edge {
     /// Limits the number of in-flight requests.
     slots: Arc<Slots>,
     reserve: ReservedSlots,
+    pub(super) detached: DetachedWrites,
     /// The CORS allowlist, if configured.
     pub(super) cors: OnceLock<Cors>,
     pub(super) ids: RequestIds,
@@ -60,6 +62,7 @@ impl Edge {
             subjects: SubjectLimits::default(),
             slots: Slots::new(app.ctx.config.requests_max),
             reserve: ReservedSlots::new(app.ctx.config.requests_max),
+            detached: DetachedWrites::default(),
             cors: OnceLock::new(),
             ids: RequestIds::new(RawSecret::new(app.ctx.ids.draw())),
             fast_path_metrics: OnceLock::new(),

@@ -264,10 +264,15 @@ impl Gateway {
         self.app.queue.run_presence_reporter().await;
     }
 
-    /// Finishes interrupted moves of showtimes to dedicated groups. Never returns. [`serve`](crate::serve) runs this
-    /// task; callers that serve the [`router`](Self::router) themselves should run it too.
+    /// Finishes interrupted changes, such as publications, new dates, relocations and erasures. Never returns.
+    /// [`serve`](crate::serve) runs this task; callers that serve the [`router`](Self::router) themselves must run it too.
+    pub async fn finish_jobs(&self) {
+        self.app.jobs.run_recovery().await;
+    }
+
+    /// The same as [`finish_jobs`](Self::finish_jobs).
     pub async fn finish_relocations(&self) {
-        self.app.sales.run_relocation_recovery().await;
+        self.finish_jobs().await;
     }
 
     /// Starts to load the token keys, so that the first request need not wait for them. Retries until they are loaded.

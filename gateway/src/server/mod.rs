@@ -9,6 +9,7 @@
 mod connection;
 mod cors;
 mod credential;
+mod detach;
 mod edge;
 mod fast_path;
 mod gateway;

@@ -43,6 +43,6 @@ pub(super) fn router(edge: Arc<Edge>) -> Router {
             let problem = || Problem::new(Code::MethodNotAllowed, detail).into_response();
             pages::redirect_to_form_page(&method, &uri, &headers).unwrap_or_else(problem)
         })
-        .layer(axum::middleware::from_fn_with_state(edge, edge_middleware))
+        .layer((edge.detached.clone(), axum::middleware::from_fn_with_state(edge, edge_middleware)))
         .with_state(app)
 }

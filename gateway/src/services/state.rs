@@ -9,6 +9,7 @@ use super::checkout::CheckoutService;
 use super::context::Context;
 use super::counter::CounterService;
 use super::inventory::InventoryService;
+use super::jobs::JobService;
 use super::notifications::NotificationService;
 use super::operations::OperationsService;
 use super::organisations::OrganisationService;
@@ -52,6 +53,7 @@ pub(crate) struct AppState {
     pub(crate) back_office: Arc<BackOfficeService>,
     pub(crate) check_in: Arc<CheckInService>,
     pub(crate) receipts: Arc<ReceiptService>,
+    pub(crate) jobs: JobService,
     pub(crate) pages: PageCache,
     pub(crate) streams: Streams,
     /// Computes `Retry-After` for rejected requests.
@@ -88,6 +90,13 @@ impl AppState {
         let check_in = CheckInService::new(&ctx, &organisations);
         let receipts = ReceiptService::new(&ctx, &notifications, &back_office);
         Self {
+            jobs: JobService {
+                ctx: Arc::clone(&ctx),
+                accounts: Arc::clone(&accounts),
+                sales: Arc::clone(&sales),
+                bank_transfers: Arc::clone(&bank_transfers),
+                receipts: Arc::clone(&receipts),
+            },
             pages: PageCache::new(ctx.ids.draw()),
             streams: Streams::new(&ctx.config, ctx.metrics.clone()),
             retry_after: RetrySchedule::default(),

@@ -2,9 +2,10 @@
 
 use crate::support::browser::{Browser, Page, signed_in};
 use crate::support::shop::{ORGANISATION, Order, Shop, lines, text};
-use crate::support::{World, eur};
+use crate::support::{InjectedFault, World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
+use std::time::Duration;
 
 const PAGE: &str = "/organiser/money/statement";
 const HEAD: &str = "Date;Name;Text;Amount\n";
@@ -211,4 +212,35 @@ async fn order_page_names_the_payers_iban_for_a_refund() {
         .await;
     let mut staff = signed_in(&shop.world, ORGANISATION).await;
     assert_text(staff.open(&format!("/organiser/orders/{}", order.id)).await, "DE02 1203 0000 0000 2020 51");
+}
+
+#[tokio::test(start_paused = true)]
+async fn line_pays_once_when_two_people_assign_it_at_the_same_time() {
+    let (shop, [(ann, _), (bob, _)]) = shop().await;
+    let line = import(&shop, "", &format!("{HEAD}20.11.2026;Ann;Tickets;50,00\n")).await["items"][0]["lineId"].take();
+    *shop.world.cluster.latency.lock() = Duration::from_millis(20);
+    let (other, body) = (shop.through(shop.world.another_gateway()), json!({"amount": eur(5_000), "lineId": line}));
+    let (first, second) = tokio::join!(shop.book(&ann, "transfers", body.clone()), other.book(&bob, "transfers", body));
+    assert_eq!([first.status.is_success(), second.status.is_success()].iter().filter(|it| **it).count(), 1);
+    assert_eq!(shop.read("/ledger").await["sums"][0]["net"], eur(5_000));
+}
+
+#[tokio::test(start_paused = true)]
+async fn undo_covers_every_attempt_of_an_interrupted_import() {
+    for commands in 0..4 {
+        let (shop, [(ann, first), (bob, second)]) = shop().await;
+        let file = format!("{HEAD}20.11.2026;Ann;{first};50,00\n20.11.2026;Bob;{second};50,00\n");
+        *shop.world.cluster.injected_fault.lock() = Some((commands, InjectedFault::Crash));
+        shop.staff("POST", "/statements", file.clone().into()).await;
+        assert!(shop.world.cluster.injected_fault.lock().is_none());
+        crate::jobs::recover(&shop.world).await;
+
+        let mut staff = preview(&shop, &file).await;
+        staff.submit(PAGE, &[("action", "book")]).await;
+        assert_eq!([state(&shop, &ann).await, state(&shop, &bob).await], ["completed"; 2]);
+        let overlapping = import(&shop, "", &format!("{file}20.11.2026;Cy;Rent;9,00\n")).await;
+        assert_eq!(overlapping["items"][0]["earlierTransfers"], json!([]), "another statement's undo leaves them");
+        staff.submit("/organiser/money/undo", &[]).await;
+        assert_eq!([state(&shop, &ann).await, state(&shop, &bob).await], ["pendingPayment"; 2], "after {commands}");
+    }
 }

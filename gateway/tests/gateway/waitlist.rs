@@ -250,3 +250,28 @@ async fn waitlist_is_unavailable_until_the_cluster_is_upgraded() {
     world.api(&guest, &format!("POST {path}/waitlist"), json!({"quantity": 1})).await.expect_problem(503, "upgrading");
     assert_eq!(Browser::new(&world).open(&path).await.status, 200);
 }
+
+#[tokio::test(start_paused = true)]
+async fn waitlist_hears_of_a_new_date_and_a_cancellation() {
+    let fixture = RelayFixture::open().await;
+    let order = sell_stalls(&fixture).await;
+    let (token, offer) = join(&fixture, json!({"quantity": 6, "email": BOB})).await;
+    join(&fixture, json!({"quantity": 1, "email": "cy@example.org"})).await;
+    fixture.refund(&order, json!({})).await;
+    offer_to(&fixture, BOB).await;
+    for (action, body, subject) in [
+        ("move", json!({"startsAt": "2027-01-24T19:30:00Z", "reason": "Illness"}), "New date for"),
+        ("cancel", json!({"reason": "Storm"}), "Cancelled:"),
+    ] {
+        let reason = text(&body["reason"]);
+        fixture.staff("POST", &format!("/showtimes/{}/{action}", fixture.showtime), body).await.expect(StatusCode::OK);
+        for address in [BOB, "cy@example.org"] {
+            let find = || {
+                fixture.mailbox.all().into_iter().find(|(_, it)| it.to == address && it.subject.starts_with(subject))
+            };
+            fixture.until("the news is emailed", async || find().is_some()).await;
+            assert_contains_all(&find().unwrap().1.text, &["waiting list", "24 January", &reason]);
+        }
+    }
+    assert_eq!(fixture.world.get(&offer).token(&token).send().await.status, StatusCode::NOT_FOUND);
+}

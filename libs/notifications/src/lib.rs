@@ -45,6 +45,7 @@ pub mod seats;
 mod setting;
 mod staff_alerts;
 mod suppression;
+mod waitlist_news;
 mod waitlist_offer;
 mod webhook_endpoint;
 mod webhook_flow;

@@ -16,7 +16,7 @@ use vestibule_web::views::EmailView;
 /// The length of the truncated HMAC, in bytes.
 const MAC_LEN: usize = 14;
 /// The longest title in an SMS or push notification, in characters.
-const SHORT_TITLE_LEN: usize = 40;
+pub(crate) const SHORT_TITLE_LEN: usize = 40;
 
 /// The contents of the link to an offer. It names the buyer, because entry and hold ids can repeat after a backup is
 /// restored.

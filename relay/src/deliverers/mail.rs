@@ -130,7 +130,7 @@ impl MailDeliverer {
                 match turns::compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
                     Some(email) if self.quota.allows(&email.to, id) => Some(email),
                     // Unlike a turn in the queue, an offer usually outlasts the quota's hour.
-                    Some(_) if matches!(event, Event::WaitlistOffered { .. }) => {
+                    Some(_) if matches!(event, Event::WaitlistOffered { .. } | Event::WaitlistInformed { .. }) => {
                         return Err(Failure::Later("the address has reached its hourly limit".to_owned()));
                     }
                     _ => None,

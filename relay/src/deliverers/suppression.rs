@@ -13,6 +13,7 @@ fn is_suppressible(event: &Event) -> bool {
         | Event::QueueAdmitted { .. }
         | Event::QueueRecalled { .. }
         | Event::WaitlistOffered { .. }
+        | Event::WaitlistInformed { .. }
         | Event::TicketsWithdrawn { .. }
         | Event::SaleVoided { .. }
         | Event::TransferredPassVoided { .. }

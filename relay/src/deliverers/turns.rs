@@ -8,13 +8,13 @@ use vestibule_notifications::{ComposeError, Composer, TurnNotification};
 /// Added to an entry's counter, so that its lane differs from that of every queue ticket.
 const OFFER_LANES: u64 = 1 << 52;
 
-/// Returns the lane of an offer, or a lane for each queue ticket that the event calls, whose part number is the ticket
+/// Returns the lane of a waitlist entry, or a lane for each queue ticket that the event calls, whose part number is the ticket
 /// number.
 pub(super) async fn route(cluster: &ClusterCalls, record: &EventRecord) -> Result<Vec<(Lane, u64)>, CallError> {
     let Some(showtime) = record.showtime else { return Ok(Vec::new()) };
     let mut called = Vec::new();
     match &record.event {
-        Event::WaitlistOffered { entry, .. } => {
+        Event::WaitlistOffered { entry, .. } | Event::WaitlistInformed { entry, .. } => {
             return Ok(vec![(Lane { receiver: 0, showtime: record.showtime, key: OFFER_LANES + entry.counter() }, 0)]);
         }
         Event::QueueRecalled { tickets, .. } => called.clone_from(tickets),
@@ -42,6 +42,7 @@ pub(super) async fn compose(
 ) -> Result<Option<TurnNotification>, ComposeError> {
     match (&delivery.parcel.record.event, lane.showtime) {
         (Event::WaitlistOffered { entry, .. }, _) => composer.waitlist_offer(*entry).await,
+        (Event::WaitlistInformed { .. }, _) => composer.waitlist_news(&delivery.parcel.record).await,
         (_, Some(showtime)) => composer.turn(TicketId { showtime, number: TicketNumber(lane.key) }).await,
         (_, None) => Ok(None),
     }

@@ -89,6 +89,7 @@ pub(super) fn ordered_hold(command: &ShardCommand) -> Option<(HoldId, UserId)> {
         ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
             Some((request.hold, request.user))
         }
+        ShardCommand::CreateOrder(request) => Some((request.order.hold, request.order.user)),
         ShardCommand::PlacePricedOrder(request) => Some((request.order.hold, request.order.user)),
         ShardCommand::SellAtCounter(request) => Some((request.hold, request.customer)),
         _ => None,

@@ -29,9 +29,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ChangeHold, GroupId, HoldAnswer, HoldId, HoldView, LeaveQueue, LeaveWaitlist, OfferId, OrderId, OrderState,
-    Outcome, RecordPayment, RecordTransfer, Refusal, Reply, RequestId, SeatChoice, SeatId, ShardAnswer, ShardCommand,
-    ShowtimeId, Timestamp, UserId,
+    ChangeHold, Event, GroupId, HoldAnswer, HoldId, HoldView, LeaveQueue, LeaveWaitlist, OCCUPIED_BLOCK_REASON,
+    OfferId, OrderId, OrderState, Outcome, RecordPayment, RecordTransfer, Refusal, Reply, RequestId, SeatChoice,
+    SeatId, ShardAnswer, ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
 /// The search gives up after this many states.
@@ -124,6 +124,8 @@ pub struct Linearizable {
     reapplied: BTreeSet<(GroupId, RequestId)>,
     /// The counter holds in replies, including those of reapplied requests. An exchange's reply does not list its hold.
     counter_holds: Vec<HoldView>,
+    /// The seats that were blocked because their guests were inside, which no reply tells.
+    occupied: Vec<(ShowtimeId, Vec<SeatId>)>,
 }
 
 /// Everything that may have happened to a seat.
@@ -338,7 +340,10 @@ impl Linearizable {
                     put(hold.showtime, &mut hold.places.seats.iter().copied(), certain(Effect::See(hold.hold)));
                 }
                 (
-                    ShardCommand::PlaceOrder(_) | ShardCommand::PlaceNamedOrder(_) | ShardCommand::PlacePricedOrder(_),
+                    ShardCommand::PlaceOrder(_)
+                    | ShardCommand::PlaceNamedOrder(_)
+                    | ShardCommand::PlacePricedOrder(_)
+                    | ShardCommand::CreateOrder(_),
                     Some(Ok(Outcome::Ordered { order })),
                 ) => {
                     put(order.showtime, &mut order.places.seats.iter().copied(), certain(Effect::See(order.hold)));
@@ -452,6 +457,10 @@ impl Linearizable {
                 _ => {}
             }
         }
+        for (showtime, seats) in &self.occupied {
+            let block = Operation { effect: Effect::Block, called: 0, returned: usize::MAX, is_optional: true };
+            put(*showtime, &mut seats.iter().copied(), block);
+        }
         for (&id, hold) in &holds {
             let over =
                 Operation { effect: Effect::Free(id), called: hold.over_from, returned: usize::MAX, is_optional: true };
@@ -487,6 +496,13 @@ impl Checker for Linearizable {
     }
 
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
+        for record in observation.played.iter().flat_map(|played| played.events()) {
+            if let (Event::SeatsBlocked { seats, reason }, Some(showtime)) = (&record.event, record.showtime)
+                && reason == OCCUPIED_BLOCK_REASON
+            {
+                self.occupied.push((showtime, seats.clone()));
+            }
+        }
         for happening in &observation.happenings {
             let now = self.times.len();
             match happening {

@@ -27,21 +27,33 @@ struct Pass {
     undone: BTreeSet<u64>,
     /// The nonces of offline check-ins that would have been refused.
     conflicts: BTreeSet<u64>,
+    has_offline_scan: bool,
+    /// Whether a check-out or an undo was sent.
+    has_exit: bool,
 }
 
 impl Pass {
+    /// Whether presence depends on the times of the scans. The comparison with the model checks it for such a pass.
+    const fn is_reordered(&self) -> bool {
+        self.has_offline_scan && self.has_exit
+    }
+
     /// Whether the buyer still has the pass, unused.
     fn is_returnable(&self) -> bool {
-        self.check_ins == 0 && self.conflicts.is_empty() && !(self.is_pending || self.is_given_away || self.is_void)
+        (self.is_reordered() || self.check_ins == 0 && self.conflicts.is_empty())
+            && !(self.is_pending || self.is_given_away || self.is_void)
     }
 
     fn record(&mut self, scan: &Scan) -> Result<(), &'static str> {
+        if self.is_reordered() && scan.action != ScanAction::In {
+            return Ok(());
+        }
         if scan.generation.is_some_and(|generation| generation != self.renewals + 1) || self.is_pending {
             return Err("a code that is not the newest was accepted");
         }
         match scan.action {
             ScanAction::In if self.is_void => return Err("a refunded pass was admitted"),
-            ScanAction::In if self.is_inside => return Err("a second person was admitted"),
+            ScanAction::In if self.is_inside && !self.is_reordered() => return Err("a second person was admitted"),
             ScanAction::In if !self.nonces.insert(scan.nonce) => return Err("a repeated scan was recorded again"),
             ScanAction::In => (self.check_ins, self.latest_nonce) = (self.check_ins + 1, scan.nonce),
             _ if !self.is_inside => return Err("a check-in that does not exist was ended"),
@@ -69,6 +81,11 @@ impl Passes {
             return Ok(());
         }
         let scans = if let ShardCommand::RecordScans(request) = &**command { &request.scans[..] } else { &[] };
+        for scan in scans {
+            let pass = self.passes.entry((scan.order, scan.spot)).or_default();
+            pass.has_offline_scan |= scan.offline_at.is_some();
+            pass.has_exit |= scan.action != ScanAction::In;
+        }
         for record in &reported.events {
             self.event(&record.event, scans).map_err(|what| format!("event {}: {what}", record.sequence))?;
         }
@@ -78,7 +95,10 @@ impl Passes {
                     let pass = self.passes.entry((scan.order, scan.spot)).or_default();
                     pass.conflicts.retain(|nonce| scan.action != ScanAction::Undo(Some(*nonce)));
                     let is_in_effect = pass.nonces.contains(&scan.nonce) && !pass.undone.contains(&scan.nonce);
-                    if scan.action == ScanAction::In && (result.verdict == ScanVerdict::Valid) != is_in_effect {
+                    if scan.action == ScanAction::In
+                        && !pass.is_reordered()
+                        && (result.verdict == ScanVerdict::Valid) != is_in_effect
+                    {
                         return Err(format!("the verdict {:?} on {scan:?} contradicts the log", result.verdict));
                     }
                 }
@@ -115,7 +135,7 @@ impl Passes {
                 if is_sent == pass.is_pending {
                     return Err("a pass was sent twice at once, or its transfer ended twice");
                 }
-                if is_sent && (pass.check_ins > 0 || pass.is_void) {
+                if is_sent && (pass.check_ins > 0 && !pass.is_reordered() || pass.is_void) {
                     return Err("a used or refunded pass was transferred");
                 }
                 (pass.is_pending, pass.renewals) = (is_sent, pass.renewals + u16::from(is_sent));

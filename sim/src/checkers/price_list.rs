@@ -6,8 +6,8 @@ use crate::player::CommandResult;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    CounterPayment, Event, HoldId, LineId, Money, Places, PromoCode, PromoEffect, ShardCommand, ShowtimeId,
-    TicketAudience, TicketSelection, TicketType, TicketTypeId,
+    CounterPayment, Event, HoldId, LineId, Money, OrderOption, Places, PromoCode, PromoEffect, ShardCommand,
+    ShowtimeId, TicketAudience, TicketSelection, TicketType, TicketTypeId,
 };
 
 /// The price of one place, in minor units.
@@ -42,6 +42,10 @@ pub(super) fn spread(lines: &mut Lines, discount: i64) {
 /// The selection of a command that places an order with ticket types or a promo code.
 pub(super) fn selection_of(command: &ShardCommand) -> Option<&TicketSelection> {
     match command {
+        ShardCommand::CreateOrder(request) => request
+            .options
+            .iter()
+            .find_map(|it| if let OrderOption::Priced(selection, _) = it { Some(selection) } else { None }),
         ShardCommand::PlacePricedOrder(request) => Some(&request.selection),
         ShardCommand::SellAtCounter(request) => Some(&request.selection),
         _ => None,

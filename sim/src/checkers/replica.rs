@@ -99,6 +99,7 @@ fn contains_record(answer: &DirectoryAnswer) -> bool {
         | DirectoryAnswer::LastBackup(_)
         | DirectoryAnswer::NodeNames(_)
         | DirectoryAnswer::Rooms(_)
+        | DirectoryAnswer::Jobs(_)
         | DirectoryAnswer::Starts(_)
         | DirectoryAnswer::Staff(_)
         | DirectoryAnswer::Showtimes(_)

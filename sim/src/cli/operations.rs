@@ -30,6 +30,14 @@ const BY_OTHERS: &[&str] = &[
     // Sent by gateways for shops that use the API.
     "PlaceReferencedOrder",
     "SetReturnUrl",
+    // Sent by gateways for orders, and for the changes of the back office.
+    "CreateOrder",
+    "CorrectEmail",
+    "BeginJob",
+    "FinishJob",
+    "ApplyChanges",
+    "BookStatementLine",
+    "FenceBookings",
     // Sent by nodes as time passes.
     "Tick",
     // Sent by `ctl backup`.

@@ -71,6 +71,7 @@ fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
         ("upgrade", "no", options.upgrade.is_some()),
         ("clocks", "right", options.base_skew_ms.iter().any(|skew| *skew != 0)),
         ("organiser", "idle", !plan.is_organiser_idle),
+        ("back-office", "no", plan.has_back_office),
         ("staff", "no", plan.has_staff),
         ("adapter", "simulated", plan.adapter.is_some()),
         ("provider", "reliable", is_unset("provider")),

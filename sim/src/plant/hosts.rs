@@ -6,6 +6,20 @@ use crate::pause::Pauser;
 use crate::trace::{self, Annotation};
 
 impl Plant {
+    /// Ends the nodes, the gateways and the added hosts for good.
+    pub(crate) fn kill_all(&mut self) {
+        self.members().into_iter().for_each(|node| self.kill(node));
+        let gateways = self.gateways.iter().map(|gateway| crate::names::gateway_name(gateway.number));
+        gateways.chain(self.added.clone()).for_each(|host| self.sim.crash(host));
+        trace::leave_host();
+    }
+
+    /// Kills an added host, and starts its software again.
+    pub(crate) fn bounce_host(&mut self, name: &str) {
+        self.sim.bounce(name);
+        trace::leave_host();
+    }
+
     /// Adds a host that runs `software` on every start. Faults may kill the host if `is_service` is set.
     pub(crate) fn add_host<F: Future<Output = ()> + 'static>(
         &mut self,

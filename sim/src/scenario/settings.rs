@@ -74,6 +74,12 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("backup", "", "when a backup begins; it is restored and checked after the run", |plan, value| {
         plan.backup_at = Some(read_span(value)?)
     }),
+    setting!(
+        "back-office",
+        "no",
+        "whether staff then work on a new cluster, through lost gateways and two restores",
+        |plan, value| { plan.has_back_office = choice(value, YES)? }
+    ),
     setting!("gateways", "1", "1 to 4", |plan, value| plan.options.gateways = number(value, 1..=4)? as usize),
     setting!("buyers", "3", "unnamed buyers per gateway, which call the cluster directly", |plan, value| {
         plan.options.buyers = number(value, 0..=50)? as usize

@@ -46,7 +46,12 @@ impl Request {
 
     /// Sends the request to a gateway. Returns `None` if no complete response arrives in time.
     pub(crate) async fn fetch(&self, gateway: usize, trace: &Trace) -> Option<Response> {
-        let answer = tokio::time::timeout(TIMEOUT, self.exchange(&gateway_name(gateway), trace)).await;
+        self.fetch_within(&gateway_name(gateway), TIMEOUT, trace).await
+    }
+
+    /// Like [`fetch`](Self::fetch), but closes the connection after `timeout`.
+    pub(crate) async fn fetch_within(&self, host: &str, timeout: Duration, trace: &Trace) -> Option<Response> {
+        let answer = tokio::time::timeout(timeout, self.exchange(host, trace)).await;
         Response::parse(&answer.ok()?.ok()?)
     }
 

@@ -126,5 +126,5 @@ counter-error-name = Geben Sie einen Namen mit bis zu 100 Zeichen ein, oder lass
 counter-error-reason = Geben Sie einen Grund für die Freikarten ein.
 counter-error-tendered = Der erhaltene Betrag muss mindestens die Summe decken.
 counter-error-settlement = Zu dieser Bestellung gibt es eine Rückbuchung oder eine externe Erstattung. Zahlen Sie nichts aus. Erstatten Sie wie bezahlt, oder tauschen Sie ohne Ausgleich.
-counter-error-replaced = Ein anderer Verkauf hat diesen ersetzt. Verkaufen Sie die Plätze dort.
+counter-error-replaced = Ein anderer Verkauf hat diesen ersetzt. Verkaufen Sie die Plätze dort. Für einen Umtausch verkaufen Sie dort den neuen Platz und erstatten die alte Karte.
 counter-error-spots = Wählen Sie die Karten, die Sie zurücknehmen.

@@ -145,3 +145,5 @@ form-error-large = Das Bild ist größer als 5 MB oder 25 Megapixel.
 form-error-small = Das Bild ist zu klein. Jede Seite braucht mindestens 100 Pixel.
 form-error-quota = Ihr Bildspeicher ist voll. Bitte entfernen Sie zuerst die Bilder früherer Veranstaltungen.
 form-error-same = Das ist der bisherige Termin. Bitte geben Sie einen anderen ein.
+confirm-move-reset = Alle erneut einlassen
+confirm-move-reset-help = Bereits gescannte Karten gelten wieder, und die Einlasszahlen beginnen bei null. Wählen Sie dies nicht, wenn Ihre Gäste im Haus warten.

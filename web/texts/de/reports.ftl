@@ -185,3 +185,4 @@ stats-days = { $count ->
 }
 stats-how-fast = Sperrungen und erstattete Karten zählen nicht als verkauft. Zeiten sind aufgerundet.
 stats-dash = Ein Strich bedeutet, dass ein Wert noch nicht erreicht ist oder nicht zutrifft.
+blocked-occupied = Karte storniert, während der Gast im Haus war

@@ -126,5 +126,5 @@ counter-error-name = Enter a name of up to 100 characters, or leave it empty.
 counter-error-reason = Enter a reason for the complimentary tickets.
 counter-error-tendered = The cash received must be at least the total.
 counter-error-settlement = This order has a dispute or an external refund, so don’t pay anything out. Refund as paid, or waive the difference.
-counter-error-replaced = Another sale has replaced this one. Sell the seats there.
+counter-error-replaced = Another sale has replaced this one. Sell the seats there. To exchange a ticket, sell the new seat there and refund the old ticket.
 counter-error-spots = Choose the tickets to take back.

@@ -145,3 +145,5 @@ form-error-large = This image is larger than 5 MB or 25 megapixels.
 form-error-small = This image is too small. Each side needs at least 100 pixels.
 form-error-quota = Your image storage is full. Remove the images of past events first.
 form-error-same = This is the current date and time. Enter a different one.
+confirm-move-reset = Admit everybody again
+confirm-move-reset-help = Tickets that were already scanned become valid again, and the arrival counts restart at zero. Leave this off if your guests are waiting inside.

@@ -185,3 +185,4 @@ stats-days = { $count ->
 }
 stats-how-fast = Holds and refunded tickets don’t count as sold. Times are rounded up.
 stats-dash = A dash means not reached yet, or not applicable.
+blocked-occupied = Ticket cancelled while its guest was inside

@@ -592,6 +592,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         transfer_leader(token, 1, 4);
         move_showtime(token, showtime, &NewStart::new(time), key);
         move_showtime(token, showtime, &with!(NewStart::new(time), reason: Some(text()), alongside: true), key);
+        move_showtime(token, showtime, &with!(NewStart::new(time), reset_check_ins: Some(true)), key);
+        jobs(token);
         change_prices(token, showtime, &BTreeMap::from([(text(), money())]), key);
         cancel_showtime(token, showtime, "Storm", key);
         repayment(token, showtime);

@@ -41,7 +41,7 @@ impl Model {
         }
         for id in (0..=self.organisations.len() as u64 + 1).map(OrganisationId) {
             questions.extend([DirectoryQuery::Drafts(id), DirectoryQuery::Venues(id), DirectoryQuery::Settings(id)]);
-            questions.push(DirectoryQuery::Rooms(id));
+            questions.extend([DirectoryQuery::Rooms(id), DirectoryQuery::JobsFrom(id)]);
         }
         for id in (0..=self.last_event_number + 1).map(EventId) {
             questions.extend([DirectoryQuery::Event(id), DirectoryQuery::Showtimes(id)]);
@@ -108,6 +108,12 @@ impl Model {
             DirectoryQuery::Provisioning => {
                 let mut found = self.showtimes.clone();
                 found.retain(|record| record.state == ShowtimeState::Provisioning);
+                found.retain(|it| {
+                    !self
+                        .jobs
+                        .iter()
+                        .any(|job| job.organisation == it.organisation && job.showtimes.contains(&it.showtime))
+                });
                 found.sort_by_key(|record| record.showtime);
                 DirectoryAnswer::Showtimes(found)
             }
@@ -157,6 +163,7 @@ impl Model {
             },
             DirectoryQuery::Settings(id) => DirectoryAnswer::Settings(self.settings(*id)),
             DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(*from, *after)),
+            DirectoryQuery::JobsFrom(id) => DirectoryAnswer::Jobs(self.jobs_from(*id)),
             DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.backups.iter().max().copied()),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
             DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),

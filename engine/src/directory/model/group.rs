@@ -44,7 +44,11 @@ fn unwrap_planned(planned: &Planned) -> DirectoryCommand {
 
 /// Whether two commands count as the same request: random values, and versions that were read, may differ.
 fn is_same_request(one: &DirectoryCommand, other: &DirectoryCommand) -> bool {
-    match (one, other) {
+    let first = |command: &DirectoryCommand| match command {
+        DirectoryCommand::BeginJob(args) => args.first.as_ref().map_or(command.clone(), FirstCommand::to_command),
+        _ => command.clone(),
+    };
+    match (&first(one), &first(other)) {
         (DirectoryCommand::ScheduleShowtime(one), DirectoryCommand::ScheduleShowtime(other)) => {
             let ScheduleShowtime { seat_map_version, draw_secret, .. } = other.clone();
             ScheduleShowtime { seat_map_version, draw_secret, ..one.clone() } == *other

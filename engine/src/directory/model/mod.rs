@@ -17,6 +17,7 @@ mod cluster;
 mod drafts;
 mod group;
 mod identity;
+mod jobs;
 mod overlap;
 #[cfg(test)]
 mod random;
@@ -120,6 +121,8 @@ pub struct Model {
     pub(crate) level: Level,
     /// The history id, or 0 if unset.
     pub(crate) history: u64,
+    pub(crate) jobs: Vec<Job>,
+    last_job: u64,
 }
 
 fn bounds(field: &str, reason: impl Into<String>) -> Refusal {
@@ -207,6 +210,8 @@ impl Model {
             forgotten: 0,
             level: 1,
             history: 0,
+            jobs: Vec::new(),
+            last_job: 0,
         }
     }
 
@@ -227,7 +232,7 @@ impl Model {
         self.prune_events();
     }
 
-    fn execute(&mut self, command: &DirectoryCommand) -> Result<Outcome, Refusal> {
+    pub(super) fn execute(&mut self, command: &DirectoryCommand) -> Result<Outcome, Refusal> {
         let topics = [
             Self::execute_group,
             Self::execute_cluster,
@@ -241,6 +246,7 @@ impl Model {
             Self::execute_groups,
             Self::execute_staff,
             Self::execute_rooms,
+            Self::execute_jobs,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -247,6 +247,7 @@ fn show(answer: &DirectoryAnswer) -> String {
             format!("{} {email}|{name}|{password_hash}{}{out} v{version}", user_name(*user), roles.concat())
         }),
         DirectoryAnswer::NodeNames(names) => show_list(&Vec::from_iter(names), |(node, name)| format!("{node} {name}")),
+DirectoryAnswer::Jobs(jobs) => show_list(jobs, |job| format!("{} {}", job.number, job.payload)),
         DirectoryAnswer::Rooms(rooms) => show_list(rooms, |room| {
             let (name, run, version) = (&room.settings.name, room.run, room.version);
             let previous = room.previous_secret.map(|(secret, _)| format!(" after {}", secret.0[0])).unwrap_or_default();
@@ -384,6 +385,7 @@ impl World {
             "passkeys" => DirectoryQuery::PassKeys,
             "organisations" => DirectoryQuery::Organisations,
             "nodes" => DirectoryQuery::Nodes,
+            "jobs" => DirectoryQuery::JobsFrom(words.organisation()),
             "rooms" => DirectoryQuery::Rooms(words.organisation()),
             "names" => DirectoryQuery::NodeNames,
             "placements" => DirectoryQuery::Placements,

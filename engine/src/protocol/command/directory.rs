@@ -110,6 +110,10 @@ pub enum DirectoryCommand {
     AmendVenue(crate::AmendVenue),
     /// See [`ChangeRoom`](crate::ChangeRoom).
     ChangeRoom(Box<crate::ChangeRoom>),
+    /// See [`BeginJob`](crate::BeginJob).
+    BeginJob(Box<crate::BeginJob>),
+    /// See [`FinishJob`](crate::FinishJob).
+    FinishJob(crate::FinishJob),
 }
 
 impl DirectoryCommand {
@@ -133,6 +137,7 @@ impl DirectoryCommand {
             Self::UpdateVenue(args) => args.map.is_some(),
             Self::PutDraft(args) => args.draft.is_none(),
             Self::ChangeRoom(args) => matches!(args.change, crate::RoomChange::Create { .. }),
+            Self::BeginJob(args) => return args.first.as_ref()?.to_command().growth(),
             _ => false,
         };
         adds.then_some(Growth::Catalogue)
@@ -201,6 +206,7 @@ impl DirectoryCommand {
             | Self::PutSetting(_)
             | Self::KeepGroup(_) => (Sender::Any, Needs::level(3)),
             Self::MoveShowtimeFrom(_) | Self::AmendVenue(_) | Self::ChangeRoom(_) => (Sender::Any, Needs::level(4)),
+            Self::BeginJob(_) | Self::FinishJob(_) => (Sender::Any, Needs::level(5)),
         }
     }
 }

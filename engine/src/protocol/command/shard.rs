@@ -228,6 +228,16 @@ pub enum ShardCommand {
     HoldWithLatestTicket(crate::HoldWithLatestTicket),
     /// See [`PutRehearsal`](crate::PutRehearsal).
     PutRehearsal(Box<crate::PutRehearsal>),
+    /// See [`ApplyChanges`](crate::ApplyChanges).
+    ApplyChanges(crate::ApplyChanges),
+    /// See [`CreateOrder`](crate::CreateOrder).
+    CreateOrder(crate::CreateOrder),
+    /// See [`CorrectEmail`](crate::CorrectEmail).
+    CorrectEmail(crate::CorrectEmail),
+    /// See [`BookStatementLine`](crate::BookStatementLine).
+    BookStatementLine(Box<crate::BookStatementLine>),
+    /// See [`FenceBookings`](crate::FenceBookings).
+    FenceBookings(crate::FenceBookings),
 }
 
 impl ShardCommand {
@@ -251,6 +261,15 @@ impl ShardCommand {
     /// The minimum rules level that the command requires.
     pub fn needs(&self) -> Needs {
         self.requirements().1
+    }
+
+    /// The part of the command by which a retry is recognised, unless that is all of it.
+    pub(crate) fn fingerprinted_part(&self) -> Option<Self> {
+        match self {
+            Self::CreateOrder(args) => Some(args.placement()),
+            Self::BookStatementLine(args) => Some(Self::RecordTransfer(args.transfer.clone())),
+            _ => None,
+        }
     }
 
     /// Who may send the command, and from which level. There is no wildcard arm, so a new command must state both.
@@ -358,6 +377,11 @@ impl ShardCommand {
             | Self::SetBillingAddress(_)
             | Self::HoldWithLatestTicket(_)
             | Self::RefundPasses(_) => (Sender::Any, Needs::level(4)),
+            Self::ApplyChanges(_)
+            | Self::CreateOrder(_)
+            | Self::CorrectEmail(_)
+            | Self::BookStatementLine(_)
+            | Self::FenceBookings(_) => (Sender::Any, Needs::level(5)),
         }
     }
 }

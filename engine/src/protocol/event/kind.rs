@@ -108,6 +108,7 @@ impl Event {
             Self::PricingChanged => "showtimes.pricing.changed",
             Self::SaleVoided { .. } => "orders.voided",
             Self::SeatsExchanged { .. } => "orders.exchanged",
+            Self::WaitlistInformed { .. } => "waitlist.news",
             Self::AccountNotified { .. } => "accounts.notified",
         }
     }

@@ -692,4 +692,13 @@ pub enum Event {
         /// Positive if the buyer paid it, negative if it is refunded, and zero if it was waived.
         difference: Money,
     },
+    /// A buyer on the waitlist is told of a new date or a cancellation.
+    WaitlistInformed {
+        /// The entry. After a cancellation it is gone, and its contact is stored like that of a queued buyer.
+        entry: OfferId,
+        /// The buyer.
+        user: UserId,
+        /// What has happened.
+        news: crate::News,
+    },
 }

@@ -26,6 +26,7 @@ pub enum DirectoryQuery {
     /// The showtimes of an event, by start: [`DirectoryAnswer::Showtimes`].
     Showtimes(EventId),
     /// Showtimes that are still provisioning, in order of id: [`DirectoryAnswer::Showtimes`].
+    /// Those of a [job](crate::Job) are left out, because only a gateway can give them their settings.
     Provisioning,
     /// The shard groups: [`DirectoryAnswer::Groups`].
     Groups,
@@ -119,6 +120,8 @@ pub enum DirectoryQuery {
     RoomOfRun(ShowtimeId),
     /// The rooms of an organisation, in order of id: [`DirectoryAnswer::Rooms`].
     Rooms(OrganisationId),
+    /// The jobs of the first organisation from this one on that has any, oldest first.
+    JobsFrom(OrganisationId),
 }
 
 impl DirectoryQuery {
@@ -219,4 +222,6 @@ pub enum DirectoryAnswer {
     NodeNames(std::collections::BTreeMap<crate::NodeNumber, String>),
     /// The answer to [`DirectoryQuery::Room`], [`DirectoryQuery::RoomOfRun`] and [`DirectoryQuery::Rooms`].
     Rooms(Vec<crate::RoomRecord>),
+    /// The answer to [`DirectoryQuery::JobsFrom`].
+    Jobs(Vec<crate::Job>),
 }

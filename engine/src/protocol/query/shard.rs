@@ -298,6 +298,8 @@ pub enum ShardQuery {
     OrderReceipts(OrderId),
     /// One page of an organisation's receipts and credit notes: [`ShardAnswer::Receipts`].
     Receipts(crate::ReceiptFilter),
+    /// The contact of a buyer who is queued, or was on a cancelled showtime's waitlist: [`ShardAnswer::BuyerContact`].
+    BuyerContact(ShowtimeId, UserId),
 }
 
 /// The answer of a shard. Missing entities are `None`.
@@ -482,4 +484,6 @@ pub enum ShardAnswer {
     OrderReceipts(Option<Box<crate::OrderReceipts>>),
     /// The answer to [`ShardQuery::Receipts`].
     Receipts(crate::ReceiptPage),
+    /// The answer to [`ShardQuery::BuyerContact`].
+    BuyerContact(Option<Box<Contact>>),
 }

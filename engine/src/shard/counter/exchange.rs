@@ -86,6 +86,7 @@ impl Shard {
             return Err(Refusal::AtCapacity { what: "lines of the order".into() });
         }
         self.check_entry_limit(id)?;
+        self.check_generations_left(id)?;
 
         let (showtime, credited) = (order.showtime, old_price.amount.min(net_captured(order)));
         let voided: Vec<LineId> = old.iter().map(|it| it.0).collect();
@@ -108,6 +109,7 @@ impl Shard {
     /// Sells the quoted places, which are free, to an order, and takes back the lines `voided`. Returns the new lines.
     fn swap_places(&mut self, id: OrderId, voided: &[LineId], new: &Quote, events: &mut Events) -> Vec<LineId> {
         let added = self.add_exchanged_lines(id, voided, &new.lines);
+        added.iter().for_each(|&line_id| self.skip_lost_generations(id, line_id));
         let places: Places = added.iter().copied().collect();
         let order = self.order_mut(id);
         order.places = apply_place_changes(&order.places, &places, &Places::default());

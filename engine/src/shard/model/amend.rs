@@ -37,13 +37,14 @@ impl Model {
             return Err(Refusal::NoSuchShowtime);
         }
         if self.show(id)?.cancellation.is_none() {
-            if self.shows[&id].state != QueueState::Closed {
-                self.close(id);
-            }
             let left = self.orders.iter().filter(|order| order.showtime == id).map(|order| order.order).collect();
             let reported = Cancellation { at: now, reason: args.reason.clone() };
             self.show_mut(id).cancellation =
                 Some(ModelCancellation { details: reported, remaining_orders: left, step_at: now });
+            if self.shows[&id].state != QueueState::Closed {
+                self.close(id);
+            }
+            self.begin_waitlist_notice(id);
             self.emit_for(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
         }
         Ok(Outcome::Done)

@@ -415,7 +415,11 @@ impl Model {
         self.emit_for(order.showtime, Event::SeatsPurchased { order: id, places });
         self.passes.named = Some(voided.clone());
         self.note_refunded_places(id, &back);
-        self.emit_for(order.showtime, Event::SeatsReleased { places: back, reason: "the seats were exchanged".into() });
+        self.emit_for(
+            order.showtime,
+            Event::SeatsReleased { places: back.clone(), reason: "the seats were exchanged".into() },
+        );
+        self.block_occupied(order.order, &back);
         added
     }
 

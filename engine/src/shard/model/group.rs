@@ -66,7 +66,8 @@ impl Model {
             .rposition(|known| known.id == id)
             .filter(|&index| self.is_record_valid(index))?;
         let known = &self.idempotency_records[index];
-        if known.command != envelope.command {
+        let compared = |command: &ShardCommand| command.fingerprinted_part().unwrap_or(command.clone());
+        if compared(&known.command) != compared(&envelope.command) {
             return Some(Reply { result: Err(Refusal::RequestIdReused), replayed: false });
         }
         Some(Reply { result: known.result.clone(), replayed: true })

@@ -3,7 +3,7 @@
 //!
 //! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
 //! [`sale`], [`queue`], [`holds`], [`money`], [`refunds`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
-//! [`passes`], [`pricing`], [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and
+//! [`passes`], [`visits`], [`jobs`], [`pricing`], [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and
 //! [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -15,6 +15,7 @@ mod counter;
 mod group;
 mod holds;
 mod identity;
+mod jobs;
 mod layout;
 mod money;
 mod notifications;
@@ -32,6 +33,7 @@ mod shop_data;
 mod show;
 mod transactions;
 mod views;
+mod visits;
 mod waitlist;
 
 use crate::bounds::Bounds;
@@ -151,6 +153,9 @@ pub struct Model {
     pub(crate) level: Level,
     /// The history id, or 0 if unset.
     pub(crate) history: u64,
+    jobs: jobs::ModelJobs,
+    /// When each waitlist's next batch is informed, and the buyer with whom it begins.
+    waitlist_notices: BTreeMap<ShowtimeId, (Timestamp, UserId)>,
 }
 
 /// A timer. Timers in the same millisecond fire in variant order, then by ascending id.
@@ -173,6 +178,7 @@ enum ModelTimer {
     TransferReminder(OrderId),
     Purge(ShowtimeId),
     Invoice(OrderId),
+    WaitlistNotice(ShowtimeId),
 }
 
 /// Counts seats and standing places.
@@ -261,6 +267,8 @@ impl Model {
             forgotten: 0,
             level: 1,
             history: 0,
+            jobs: jobs::ModelJobs::default(),
+            waitlist_notices: BTreeMap::new(),
         }
     }
 
@@ -353,6 +361,7 @@ impl Model {
             dues.push((hold.expires_at, hold.order.map_or(ModelTimer::Hold(id), ModelTimer::Order)));
         }
         dues.extend(self.reminders.iter().map(|(&order, &at)| (at, ModelTimer::TransferReminder(order))));
+        dues.extend(self.waitlist_notices.iter().map(|(&id, &(at, _))| (at, ModelTimer::WaitlistNotice(id))));
         dues.extend(self.runs.iter().map(|(&id, run)| (run.purge_at, ModelTimer::Purge(id))));
         dues.extend(self.purges.iter().map(|(&id, &(at, _))| (at, ModelTimer::Purge(id))));
         dues.extend(
@@ -399,6 +408,7 @@ impl Model {
                 ModelTimer::Repayment(id) => self.refund_batch(id),
                 ModelTimer::Purge(id) => self.purge_batch(id),
                 ModelTimer::Invoice(id) => _ = self.receipts.invoices.remove(&id),
+                ModelTimer::WaitlistNotice(id) => self.inform_waitlist(id),
                 ModelTimer::Post(id) => self.notify_batch(id),
                 ModelTimer::TransferReminder(id) => self.remind_of_transfer(id),
                 ModelTimer::Resumption(id) => {
@@ -433,6 +443,7 @@ impl Model {
             Self::execute_relays,
             Self::execute_identity,
             Self::execute_rooms,
+            Self::execute_jobs,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

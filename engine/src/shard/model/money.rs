@@ -315,6 +315,7 @@ impl Model {
         self.emit_for(showtime, Event::OrderExpired { order: id, user, places: places.clone(), total });
         self.emit_for(showtime, Event::HoldExpired { hold, places: places.clone() });
         self.emit_reblocked(showtime, &places);
+        self.block_occupied(self.orders[index].order, &places);
         self.end_admission(showtime, self.orders[index].ticket);
     }
 
@@ -340,6 +341,7 @@ impl Model {
         self.emit_for(showtime, Event::OrderCanceled { order: args.order, user, places: places.clone(), total });
         self.emit_for(showtime, Event::HoldReleased { hold, places: places.clone() });
         self.emit_reblocked(showtime, &places);
+        self.block_occupied(self.orders[index].order, &places);
         self.end_admission(showtime, order.ticket);
         Ok(Outcome::Ordered { order: Box::new(order) })
     }

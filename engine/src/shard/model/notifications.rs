@@ -125,7 +125,7 @@ impl Model {
             return Err(Refusal::NoSuchTicket);
         }
         let all = self.shows.values().flat_map(|show| &show.notifications.contacts).count();
-        let is_full = all == self.bounds.contacts_max;
+        let is_full = all >= self.bounds.contacts_max;
         let contacts = &mut self.show_mut(args.showtime).notifications.contacts;
         let had_one = contacts.remove(&args.user).is_some();
         if args.contact.is_some() && is_full && !had_one {
@@ -153,6 +153,7 @@ impl Model {
         post.announcements.retain(|(news, _)| *news != News::Reminder);
         if let (Some(known), Ok(())) = (known, self.require_not_cancelled(id)) {
             self.begin_announcement(id, News::Moved);
+            self.begin_waitlist_notice(id);
             self.emit_for(id, Event::StartChanged { starts_at: args.starts_at, before: known.starts_at });
         }
         Ok(())

@@ -11,7 +11,10 @@ pub(crate) struct ModelPasses {
     pub(super) void: BTreeSet<(OrderId, LineId)>,
     /// Every recorded scan.
     pub(crate) scans: Vec<(Scan, CheckIn)>,
-    conflicts: Vec<(ShowtimeId, ScanConflict)>,
+    pub(super) conflicts: Vec<(ShowtimeId, ScanConflict)>,
+    /// From level 5, these replace the scans and conflicts of each known pass.
+    pub(super) passages: BTreeMap<(OrderId, LineId), Vec<super::visits::Passage>>,
+    pub(super) resets: BTreeMap<ShowtimeId, Timestamp>,
     pub(crate) transfers: BTreeMap<OrderId, Vec<PassTransfer>>,
     pub(crate) return_terms: BTreeMap<ShowtimeId, ReturnTerms>,
     /// The lines that the current command has named for a refund.
@@ -97,17 +100,16 @@ impl Model {
         states.into_iter().filter_map(|state| self.last_transfer(order, line_id, state)).collect()
     }
 
-    fn scans_of(&self, order: OrderId, line_id: LineId) -> Vec<&(Scan, CheckIn)> {
+    pub(super) fn scans_of(&self, order: OrderId, line_id: LineId) -> Vec<&(Scan, CheckIn)> {
         self.passes.scans.iter().filter(|(scan, _)| (scan.order, scan.spot) == (order, line_id)).collect()
     }
 
+    pub(super) fn generation(&self, order: OrderId, line_id: LineId) -> u16 {
+        1 + self.own_price(order, line_id).map_or(0, |it| it.returns) + self.transfers_of(order, line_id).len() as u16
+    }
+
     fn is_used(&self, order: OrderId, line_id: LineId) -> bool {
-        let effect = |scan: &Scan| match scan.action {
-            ScanAction::In => 1,
-            ScanAction::Out => 0,
-            ScanAction::Undo(_) => -1,
-        };
-        self.scans_of(order, line_id).iter().map(|it| effect(&it.0)).sum::<i32>() > 0
+        self.visits(order, line_id).iter().any(|it| it.generation == self.generation(order, line_id))
     }
 
     /// A line, if the order has it.
@@ -127,7 +129,7 @@ impl Model {
                 (rows.flat_map(|it| &it.seats).nth(line_id.0 as usize)?.category, kept.0.contains(&SeatId(line_id.0)))
             }
         };
-        let last_scan = self.scans_of(id, line_id).pop();
+        let (visits, generation) = (self.visits(id, line_id), self.generation(id, line_id));
         let price = self.hold_prices[&order.hold][usize::from(category.0)].amount;
         let own = self.own_price(id, line_id).unwrap_or(ModelPrice { price, is_refunded, ..ModelPrice::default() });
         let named = self.ticket_type(order.showtime, own.ticket_type);
@@ -140,7 +142,7 @@ impl Model {
             type_name: named.map_or(String::new(), |it| it.name.clone()),
             condition: named.map_or(String::new(), |it| it.condition.clone()),
             is_exchanged: own.is_exchanged,
-            generation: 1 + own.returns + self.transfers_of(id, line_id).len() as u16,
+            generation,
             state: match order.state {
                 _ if is_void(&line_id) => LineState::Void,
                 OrderState::Completed if own.is_refunded => LineState::RefundedButKept,
@@ -152,7 +154,10 @@ impl Model {
                 .map_or(PassHolder::Buyer, PassHolder::Recipient),
             pending_transfer: self.last_transfer(id, line_id, PassTransferState::Pending),
             is_used: self.is_used(id, line_id),
-            inside: last_scan.filter(|it| it.0.action == ScanAction::In).map(|it| it.1.clone()),
+            inside: visits
+                .iter()
+                .find(|it| it.generation == generation && it.exit.is_none())
+                .map(|it| it.entry.clone()),
             return_refusal: None,
         };
         let terms = self.passes.return_terms.get(&order.showtime);
@@ -160,7 +165,9 @@ impl Model {
         let is_its_conflict =
             |(at, it): &(ShowtimeId, ScanConflict)| (*at, it.order, it.spot) == (order.showtime, id, line_id);
         line.return_refusal = self.why_not_given_away(order, &line, PassHolder::Buyer).or(match terms {
-            _ if self.passes.conflicts.iter().any(is_its_conflict) => Some(PassRefusal::Used),
+            _ if self.passes.conflicts.iter().any(is_its_conflict) || visits.iter().any(|it| it.is_conflict) => {
+                Some(PassRefusal::Used)
+            }
             None => Some(PassRefusal::ReturnsNotAllowed),
             Some(terms) if terms.until <= self.now || has_begun => Some(PassRefusal::ReturnsClosed),
             Some(terms) if terms.only_with_waitlist && !self.is_wanted(order.showtime, category) => {
@@ -274,6 +281,17 @@ impl Model {
     fn scan(&mut self, showtime: ShowtimeId, door: &str, scan: Scan) -> ScanResult {
         let Scan { order, spot: line_id, action, nonce, offline_at, .. } = scan;
         let valid = ScanResult { verdict: ScanVerdict::Valid, earlier: None, ticket_type: TicketTypeId(0) };
+        let found = self.order_index(order).ok().map(|index| &self.orders[index]);
+        let is_here = found.is_some_and(|it| it.showtime == showtime);
+        let line = found.and_then(|found| self.line(found, line_id));
+        let check_in = CheckIn { door: door.into(), at: offline_at.unwrap_or(self.now).min(self.now), nonce };
+        let logged = line.clone().filter(|_| is_here && self.level >= 5);
+        if self.level >= 5 && Some(&check_in.at) < self.passes.resets.get(&showtime) {
+            return valid;
+        }
+        if let Some(result) = logged.as_ref().and_then(|line| self.repeat_passage(scan, line)) {
+            return result;
+        }
         let conflict = |nonce| {
             let is_it = |it: &ScanConflict| (it.order, it.spot, it.scan.nonce) == (order, line_id, nonce);
             self.passes.conflicts.iter().position(|(id, it)| *id == showtime && is_it(it))
@@ -282,20 +300,18 @@ impl Model {
             return self.passes.conflicts[index].1.result.clone();
         }
         if let ScanAction::Undo(Some(undone)) = action
+            && !(logged.is_some() && self.has_passage(scan, undone))
             && let Some(index) = conflict(undone)
         {
             self.passes.conflicts.remove(index);
             return valid;
         }
-        let found = self.order_index(order).ok().map(|index| &self.orders[index]);
-        let is_here = found.is_some_and(|it| it.showtime == showtime);
         let is_recent = |it: &&(Scan, CheckIn)| (it.0.nonce, it.0.action) == (nonce, action);
         let recorded = self.scans_of(order, line_id);
         if let Some(age) = recorded.iter().rev().take(8).position(is_recent).filter(|_| is_here) {
             let is_undone = age > 0 && matches!(recorded[recorded.len() - age].0.action, ScanAction::Undo(_));
             return if is_undone { ScanResult { verdict: ScanVerdict::NotInside, ..valid } } else { valid };
         }
-        let line = found.and_then(|found| self.line(found, line_id));
         let (is_in, inside) = (action == ScanAction::In, line.as_ref().and_then(|it| it.inside.clone()));
         let verdict = match &line {
             _ if found.is_none() && order.group() == self.group => ScanVerdict::Unknown,
@@ -314,12 +330,15 @@ impl Model {
                 (_, None) => ScanVerdict::NotInside,
             },
         };
+        if let Some(line) = logged {
+            let is_valid = [ScanVerdict::Valid, ScanVerdict::AlreadyUsed, ScanVerdict::NotInside].contains(&verdict);
+            return self.pass_door(showtime, scan, check_in, &line, (!is_valid).then_some(verdict));
+        }
         let result = ScanResult {
             verdict,
             earlier: inside.filter(|_| matches!(verdict, ScanVerdict::AlreadyUsed | ScanVerdict::Replaced)),
             ..valid
         };
-        let check_in = CheckIn { door: door.into(), at: offline_at.unwrap_or(self.now).min(self.now), nonce };
         if verdict == ScanVerdict::Valid {
             self.passes.scans.push((scan, check_in.clone()));
         } else if is_in && offline_at.is_some() {

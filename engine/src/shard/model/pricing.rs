@@ -175,7 +175,7 @@ impl Model {
     }
 
     /// Counts the orders with this code that were neither voided nor ended unpaid.
-    fn uses(&self, id: ShowtimeId, code: &String) -> u32 {
+    pub(super) fn uses(&self, id: ShowtimeId, code: &String) -> u32 {
         let counts = |order: &&OrderView| {
             let is_live = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
             let was_refunded = order.places == Places::default() && !self.is_voided(order.order);
@@ -184,6 +184,7 @@ impl Model {
                 && (is_live || was_refunded)
         };
         self.orders.iter().filter(counts).count() as u32
+            + self.jobs.inherited_uses.get(&(id, code.clone())).unwrap_or(&0)
     }
 
     fn is_used_up(&self, id: ShowtimeId, code: &String) -> bool {
@@ -215,7 +216,12 @@ impl Model {
         if promo.until.is_some_and(|until| until <= self.now) {
             return Err(PricingRefusal::PromoCodeExpired);
         }
-        if self.is_used_up(id, &code) { Err(PricingRefusal::PromoCodeUsedUp) } else { Ok(promo.clone()) }
+        let has_moved_on = self.jobs.replaced.contains(&id) && promo.uses_max.is_some();
+        if has_moved_on || self.is_used_up(id, &code) {
+            Err(PricingRefusal::PromoCodeUsedUp)
+        } else {
+            Ok(promo.clone())
+        }
     }
 
     pub(super) fn quote(

@@ -140,7 +140,8 @@ impl Model {
         let order = order.clone();
         if !keeps_places {
             self.note_refunded_places(id, &back);
-            self.emit_for(showtime, Event::SeatsReleased { places: back, reason: reason.into() });
+            self.emit_for(showtime, Event::SeatsReleased { places: back.clone(), reason: reason.into() });
+            self.block_occupied(id, &back);
         }
         if amount.amount > 0 {
             self.emit_for(showtime, Event::RefundDue { order: id, amount, reason: reason.into() });

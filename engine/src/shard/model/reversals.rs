@@ -112,7 +112,11 @@ impl Model {
             (self.orders[index].state, self.orders[index].places) = (OrderState::RefundDue, Places::default());
             self.kept_after_refund.remove(&order);
             self.note_refunded_places(order, &places);
-            self.emit_for(showtime, Event::SeatsReleased { places, reason: "the payment was reversed".into() });
+            self.emit_for(
+                showtime,
+                Event::SeatsReleased { places: places.clone(), reason: "the payment was reversed".into() },
+            );
+            self.block_occupied(order, &places);
             self.emit_for(showtime, Event::TicketsWithdrawn { order });
         }
     }

@@ -172,13 +172,14 @@ impl Model {
 
     /// Opens a closed queue again.
     fn reopen(&mut self, id: ShowtimeId) {
-        let now = self.now;
+        let (now, level) = (self.now, self.level);
         let show = self.show_mut(id);
         if show.ended_at > Timestamp(0) {
             show.stepped_at = show.stepped_at.max(Some(show.ended_at));
         }
         if show.sale.closes_at.is_some_and(|at| at <= now) {
-            show.sale.closes_at = None;
+            show.sale.closes_at =
+                show.notifications.start.as_ref().map(|it| it.starts_at).filter(|at| level >= 5 && *at > now);
             self.emit_for(id, Event::SaleUpdated);
         }
         let show = self.show_mut(id);

@@ -137,8 +137,41 @@ impl Model {
             let waits = |entry: &ModelEntry| entry.showtime == id && entry.hold.is_none();
             let Some(index) = self.entries.iter().position(waits) else { return };
             let entry = self.entries.remove(index);
+            self.inform_if_cancelled(&entry);
             self.emit_for(id, Event::WaitlistExpired { entry: entry.id, user: entry.user });
             self.show_mut(id).ended_at = self.now;
+        }
+    }
+
+    pub(super) fn begin_waitlist_notice(&mut self, id: ShowtimeId) {
+        if self.level >= 5 && self.seated_show(id).is_ok() && self.entries.iter().any(|entry| entry.showtime == id) {
+            self.waitlist_notices.insert(id, (self.now, UserId(0)));
+        }
+    }
+
+    pub(super) fn inform_waitlist(&mut self, id: ShowtimeId) {
+        let ((_, from), mut left) = (self.waitlist_notices.remove(&id).unwrap(), self.entries.clone());
+        left.retain(|entry| entry.showtime == id && entry.user >= from);
+        left.sort_by_key(|entry| entry.user);
+        self.waitlist_notices
+            .extend(left.get(self.bounds.ended_per_step).map(|next| (id, (self.now + Millis(20), next.user))));
+        for entry in left.iter().take(self.bounds.ended_per_step) {
+            if self.require_not_cancelled(id).is_ok() {
+                self.emit_for(id, Event::WaitlistInformed { entry: entry.id, user: entry.user, news: News::Moved });
+            } else if let Some(hold) = entry.hold {
+                self.inform_if_cancelled(entry);
+                self.release_hold(hold);
+            }
+        }
+    }
+
+    fn inform_if_cancelled(&mut self, &ModelEntry { id: entry, showtime, user, ref contact, .. }: &ModelEntry) {
+        if self.level >= 5 && self.seated_show(showtime).is_ok() && self.require_not_cancelled(showtime).is_err() {
+            if let Some((at, contact)) = contact.clone() {
+                self.show_mut(showtime).notifications.contacts.insert(user, contact);
+                self.show_mut(showtime).notifications.contact_times.insert(user, at);
+            }
+            self.emit_for(showtime, Event::WaitlistInformed { entry, user, news: News::CalledOff });
         }
     }
 

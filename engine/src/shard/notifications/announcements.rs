@@ -52,6 +52,12 @@ impl Notifications {
         self.schedules.get(&[id.0]).cloned().unwrap_or_default()
     }
 
+    pub(crate) fn forget_start_versions(&mut self) {
+        for key in self.schedules.keys().copied().collect::<Vec<_>>() {
+            self.schedules.get_or_default(key).start.iter_mut().for_each(|(_, version)| *version = 0);
+        }
+    }
+
     /// A showtime's start, if the shard has been told.
     pub(crate) fn start_of(&self, id: ShowtimeId) -> Option<Timestamp> {
         self.schedules.get(&[id.0])?.start.map(|(starts_at, _)| starts_at)
@@ -86,6 +92,7 @@ impl Shard {
         if let Some(before) = before.filter(|before| *before != starts_at && showtime.require_not_cancelled().is_ok()) {
             schedule.add(News::Moved, showtime.orders.len(), now);
             events.push(id, Event::StartChanged { starts_at, before });
+            self.begin_waitlist_notice(id);
         }
         self.update_notifications(id, |post| post.schedules.insert([id.0], schedule));
         Ok(Outcome::Done)

@@ -61,11 +61,25 @@ impl Shard {
             return Err(Refusal::AtCapacity { what: "contacts".into() });
         }
 
-        self.update_notifications(args.showtime, |all| all.set_contact(key, args.contact.as_ref()));
-        if self.state.rules().erases_mentions && args.contact.as_ref().is_some_and(|it| it.email.is_some()) {
-            self.notifications.contact_times.insert(key, self.state.now);
-        }
+        self.store_contact(args.showtime, args.user, args.contact.as_ref(), self.state.now);
         Ok(Outcome::Done)
+    }
+
+    pub(crate) fn buyer_contact(&self, id: ShowtimeId, user: UserId) -> Option<&Contact> {
+        self.notifications.contacts.get(&key(id, user))
+    }
+
+    pub(crate) fn store_contact(
+        &mut self,
+        id: ShowtimeId,
+        user: UserId,
+        contact: Option<&Contact>,
+        given_at: Timestamp,
+    ) {
+        self.update_notifications(id, |all| all.set_contact(key(id, user), contact));
+        if self.state.rules().erases_mentions && contact.is_some_and(|it| it.email.is_some()) {
+            self.notifications.contact_times.insert(key(id, user), given_at);
+        }
     }
 
     /// The queued buyers whose contact details have this email address.
@@ -96,7 +110,7 @@ impl Shard {
 
     pub(crate) fn contact_of(&self, id: ShowtimeId, number: TicketNumber) -> Option<(TicketView, Contact)> {
         let showtime = self.showtimes.get(&id)?;
-        let contact = self.notifications.contacts.get(&key(id, showtime.queue.owner(number)?))?;
+        let contact = self.buyer_contact(id, showtime.queue.owner(number)?)?;
         Some((self.ticket_view(showtime, number), contact.clone()))
     }
 

@@ -26,7 +26,7 @@ impl Shard {
     }
 
     /// Whether an order awaits a bank transfer, and the rules let it have emails on request.
-    pub(super) fn is_emailed_while_unpaid(&self, order: &OrderView) -> bool {
+    pub(crate) fn is_emailed_while_unpaid(&self, order: &OrderView) -> bool {
         self.state.rules().emails_unpaid_transfers
             && order.state == OrderState::PendingPayment
             && self.transactions.of(order.order).is_some_and(|history| history.awaits_transfer)

@@ -16,7 +16,9 @@
 
 mod address_limit;
 mod cancel_order;
+mod correct_email;
 mod count_addresses;
+mod create_order;
 mod notes;
 pub(crate) mod place_named_order;
 mod place_order;
@@ -145,6 +147,7 @@ impl Shard {
         events.push(showtime, Event::OrderExpired { order: id, user, places, total });
         events.push(showtime, Event::HoldExpired { hold: hold_id, places: hold.places.clone() });
         self.emit_blocked_again(showtime, &hold.places.seats, events);
+        self.block_occupied_seats(id, &hold.places.seats, events);
         self.end_admission_if_bought(&hold, events);
     }
 

@@ -45,6 +45,7 @@ impl Shard {
         let now = self.state.now;
         let pay_by = now + showtime.sale().payment_ttl;
         let before = hold.expires_at;
+        self.begin_restore_epoch();
         self.counters.order += 1;
         self.counters_dirty = true;
         let id = OrderId::new(self.state.group, self.counters.order);

@@ -13,8 +13,10 @@ impl Shard {
             let order = self.orders.get(counter).ok_or_else(|| format!("order {counter} has lines and is missing"))?;
             self.audit_lines(order, all).map_err(|reason| format!("the lines of {} {reason}", order.order))?;
             let (arrived, inside) = counts.entry(order.showtime.0).or_default();
-            *arrived += all.lines.iter().filter(|line| line.check_ins > 0).count() as u64;
-            *inside += all.lines.iter().filter(|line| line.inside.is_some()).count() as u64;
+            for presence in all.lines.iter().map(|line| self.presence(order, line.id)) {
+                *arrived += u64::from(presence.has_arrived);
+                *inside += presence.people;
+            }
         }
         let passes = &self.passes;
         let ids = passes.attendance.keys().chain(passes.return_terms.keys()).map(|key| key[0]);

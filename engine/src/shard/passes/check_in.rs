@@ -1,4 +1,4 @@
-//! `RecordScans`: check-in at the doors. The order of the log decides who was first.
+//! `RecordScans`: check-in at the doors. From level 5, `presence` records the scans of known passes.
 
 use super::{StoredLine, StoredLines};
 use crate::group_state::Events;
@@ -15,7 +15,7 @@ use std::cmp::Reverse;
 /// How many recorded scans of each pass are recognised when they are repeated.
 const REMEMBERED_SCANS: usize = 8;
 /// How many conflicts of a showtime are stored. Further ones are only counted.
-const CONFLICTS_MAX: u64 = 5_000;
+pub(super) const CONFLICTS_MAX: u64 = 5_000;
 /// How many conflicts an answer lists.
 const LISTED_CONFLICTS_MAX: usize = 200;
 
@@ -28,7 +28,11 @@ pub(in crate::shard) struct Attendance {
 }
 
 impl Attendance {
-    fn door_mut(&mut self, name: &str) -> &mut DoorCounts {
+    pub(super) fn conflicts(&self) -> u64 {
+        self.doors.iter().map(|it| it.conflicts).sum()
+    }
+
+    pub(super) fn door_mut(&mut self, name: &str) -> &mut DoorCounts {
         let index = self.doors.iter().position(|it| it.door == name).unwrap_or_else(|| {
             self.doors.push(DoorCounts { door: name.to_owned(), ..DoorCounts::default() });
             self.doors.len() - 1
@@ -37,7 +41,7 @@ impl Attendance {
     }
 }
 
-const fn result(verdict: ScanVerdict) -> ScanResult {
+pub(super) const fn result(verdict: ScanVerdict) -> ScanResult {
     ScanResult { verdict, earlier: None, ticket_type: TicketTypeId::FULL_PRICE }
 }
 
@@ -73,6 +77,14 @@ impl Shard {
     }
 
     fn record_scan(&mut self, id: ShowtimeId, door: &str, scan: &Scan, events: &mut Events) -> ScanResult {
+        let now = self.state.now;
+        let check_in =
+            CheckIn { door: door.to_owned(), at: scan.offline_at.map_or(now, |at| at.min(now)), nonce: scan.nonce };
+        if self.state.rules().orders_scans_by_time
+            && let Some(decided) = self.log_scan(id, scan, &check_in, events)
+        {
+            return decided;
+        }
         let key = |nonce| [id.0, scan.order.0, u64::from(scan.spot.0), nonce];
         if let (ScanAction::In, Some(conflict)) = (scan.action, self.passes.conflicts.get(&key(scan.nonce))) {
             return conflict.result.clone();
@@ -84,9 +96,6 @@ impl Shard {
             counts.conflicts = counts.conflicts.saturating_sub(1);
             return result(ScanVerdict::Valid);
         }
-        let now = self.state.now;
-        let check_in =
-            CheckIn { door: door.to_owned(), at: scan.offline_at.map_or(now, |at| at.min(now)), nonce: scan.nonce };
         let decided = match self.decide_scan(id, scan) {
             Decision::Record => {
                 self.apply_scan(id, scan, &check_in);
@@ -96,7 +105,7 @@ impl Shard {
             Decision::Refuse(result) if scan.action == ScanAction::In && scan.offline_at.is_some() => {
                 let attendance = self.attendance_mut(id);
                 attendance.door_mut(door).conflicts += 1;
-                if attendance.doors.iter().map(|it| it.conflicts).sum::<u64>() <= CONFLICTS_MAX {
+                if attendance.conflicts() <= CONFLICTS_MAX {
                     let (Scan { order, spot: line_id, .. }, result) = (*scan, result.clone());
                     let conflict =
                         ScanConflict { order, spot: line_id, scan: check_in.clone(), result, synced_at: now };
@@ -143,14 +152,14 @@ impl Shard {
     }
 
     /// Why the scanned code is not valid. The holder of a pass that became void inside the venue can still leave.
-    fn invalid_because(
+    pub(super) fn invalid_because(
         &self,
         order: &OrderView,
         all: &StoredLines,
         line: &StoredLine,
         scan: &Scan,
     ) -> Option<ScanVerdict> {
-        let (current, is_entering) = (all.generation(line.id), scan.action == ScanAction::In);
+        let (current, is_entering) = (self.generation(order.order, all, line.id), scan.action == ScanAction::In);
         match self.line_state(order, all, line) {
             _ if is_entering && self.showtimes[&order.showtime].require_not_cancelled().is_err() => {
                 Some(ScanVerdict::Cancelled)
@@ -189,11 +198,8 @@ impl Shard {
         }
     }
 
-    fn attendance_mut(&mut self, id: ShowtimeId) -> &mut Attendance {
-        if !self.passes.attendance.contains_key(&[id.0]) {
-            self.passes.attendance.insert([id.0], Attendance::default());
-        }
-        self.passes.attendance.get_mut([id.0]).expect("the row was just inserted")
+    pub(super) fn attendance_mut(&mut self, id: ShowtimeId) -> &mut Attendance {
+        self.passes.attendance.get_or_default([id.0])
     }
 
     pub(crate) fn arrivals(&self, id: ShowtimeId) -> Option<Arrivals> {

@@ -6,13 +6,17 @@
 
 mod audit;
 mod check_in;
+mod generations;
+mod presence;
 mod prices;
 mod returns;
+mod scan_log;
 mod transfers;
 
 use super::Shard;
 use crate::group_state::Events;
 use crate::incremental::{QueryBudget, cost};
+use crate::storage::attributes::attributes;
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
@@ -31,6 +35,8 @@ use std::collections::BTreeSet;
 pub(super) struct Passes {
     /// The stored lines, by order counter.
     pub(super) lines: Table<StoredLines>,
+    /// By order counter and line.
+    pub(super) attributes: StoredMap<[u64; 2], LineAttributes>,
     /// The counts of each showtime that has had a scan.
     pub(super) attendance: StoredMap<[u64; 1], Attendance>,
     /// Conflicts by showtime, order, line and nonce.
@@ -38,6 +44,19 @@ pub(super) struct Passes {
     pub(super) return_terms: StoredMap<[u64; 1], ReturnTerms>,
     /// The hash of each recipient's address, with the order counter. Derived from the lines.
     recipients: BTreeSet<(u128, u64)>,
+}
+
+attributes! {
+    pub(super) struct LineAttributes {
+        /// How often the showtime's scans had been reset, and the scans since then. These replace the scans of [`StoredLine`].
+        scans: Option<(u32, Vec<scan_log::LoggedScan>)>,
+        /// The latest restore epoch in which the code changed, and the generations that were skipped in all epochs.
+        skipped_generations: (crate::Sequence, u16),
+    }
+}
+
+fn line_key(order: OrderId, line_id: LineId) -> [u64; 2] {
+    [order.counter(), u64::from(line_id.0)]
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -90,11 +109,6 @@ impl StoredLines {
         self.transfers.iter().filter(move |transfer| transfer.spot == line_id)
     }
 
-    fn generation(&self, line_id: LineId) -> u16 {
-        let returns = self.line(line_id).map_or(0, |line| line.exchanges.saturating_sub(line.is_exchanged.into()));
-        1 + u16::from(returns) + self.transfers_of(line_id).count() as u16
-    }
-
     fn latest(&self, line_id: LineId, state: PassTransferState) -> Option<&PassTransfer> {
         self.transfers_of(line_id).rfind(|transfer| transfer.state == state)
     }
@@ -121,25 +135,38 @@ fn count_in(places: &Places, area: AreaId) -> u32 {
     places.areas.iter().find(|it| it.0 == area).map_or(0, |it| it.1)
 }
 
-/// The lines of places that are refunded. `exact` names them. Without it, an area gives up its highest numbers, but used
-/// and transferred passes later, and lines whose own price was refunded last.
-fn choose_lines(all: &StoredLines, places: &Places, exact: Option<&[LineId]>) -> BTreeSet<LineId> {
-    let choose = |&(area, count): &(AreaId, u32)| {
-        let is_there = |line: &&StoredLine| !line.is_void && line.id.as_standing().is_some_and(|it| it.0 == area);
-        let mut lines: Vec<_> = all.lines.iter().filter(is_there).collect();
-        lines.sort_by_key(|it| {
-            let is_refunded = it.price.is_some_and(|price| price.is_refunded);
-            (is_refunded, it.check_ins > 0, all.live_transfers(it.id).next().is_some(), Reverse(it.id))
-        });
-        lines.into_iter().take(count as usize).map(|line| line.id)
-    };
-    match exact {
-        Some(line_ids) => line_ids.iter().copied().collect(),
-        None => places.seats.iter().map(|&it| LineId::seat(it)).chain(places.areas.iter().flat_map(choose)).collect(),
-    }
-}
-
 impl Shard {
+    /// The lines of places that are refunded. `exact` names them. Without it, an area gives up its highest numbers, but used
+    /// and transferred passes later, and lines whose own price was refunded last.
+    fn choose_lines(
+        &self,
+        order: &OrderView,
+        all: &StoredLines,
+        places: &Places,
+        exact: Option<&[LineId]>,
+    ) -> BTreeSet<LineId> {
+        let choose = |&(area, count): &(AreaId, u32)| {
+            let is_there = |line: &&StoredLine| !line.is_void && line.id.as_standing().is_some_and(|it| it.0 == area);
+            let mut lines: Vec<_> = all.lines.iter().filter(is_there).collect();
+            lines.sort_by_cached_key(|it| {
+                let is_refunded = it.price.is_some_and(|price| price.is_refunded);
+                (
+                    is_refunded,
+                    self.presence(order, it.id).is_used,
+                    all.live_transfers(it.id).next().is_some(),
+                    Reverse(it.id),
+                )
+            });
+            lines.into_iter().take(count as usize).map(|line| line.id)
+        };
+        match exact {
+            Some(line_ids) => line_ids.iter().copied().collect(),
+            None => {
+                places.seats.iter().map(|&it| LineId::seat(it)).chain(places.areas.iter().flat_map(choose)).collect()
+            }
+        }
+    }
+
     /// An order's stored lines, or else the lines derived from its places.
     fn lines_of(&self, order: &OrderView) -> Cow<'_, StoredLines> {
         let counter = order.order.counter();
@@ -197,6 +224,7 @@ impl Shard {
         let view = |line: &StoredLine| {
             let LinePrice { ticket_type, price, discount, .. } = self.line_price(order, &all, line);
             let named = ticket_type.find_in(self.pricing.types_of(order.showtime));
+            let presence::Presence { is_used, inside, .. } = self.presence(order, line.id);
             OrderLine {
                 spot: line.id,
                 category: showtime.category_of(line.id),
@@ -206,12 +234,12 @@ impl Shard {
                 type_name: named.map(|it| it.name.clone()).unwrap_or_default(),
                 condition: named.map(|it| it.condition.clone()).unwrap_or_default(),
                 is_exchanged: line.is_exchanged,
-                generation: all.generation(line.id),
+                generation: self.generation(order.order, &all, line.id),
                 state: self.line_state(order, &all, line),
                 holder: all.holder(line.id),
                 pending_transfer: all.latest(line.id, PassTransferState::Pending).map(|it| it.number),
-                is_used: line.check_ins > 0,
-                inside: line.inside.clone(),
+                is_used,
+                inside,
                 return_refusal: self.check_return(order, &all, line.id).err(),
             }
         };
@@ -240,9 +268,9 @@ impl Shard {
                 page.passes.extend(all.lines.iter().map(|line| ListedPass {
                     order: order.order,
                     spot: line.id,
-                    generation: all.generation(line.id),
+                    generation: self.generation(order.order, &all, line.id),
                     state: self.line_state(order, &all, line),
-                    is_inside: line.inside.is_some(),
+                    is_inside: self.presence(order, line.id).inside.is_some(),
                     ticket_type: line.ticket_type(),
                 }));
             }
@@ -255,7 +283,7 @@ impl Shard {
         Some(page)
     }
 
-    /// Voids the lines of places that an order is about to lose. See [`choose_lines`].
+    /// Voids the lines of places that an order is about to lose. See [`Self::choose_lines`].
     pub(super) fn void_lines(&mut self, id: OrderId, places: &Places, exact: Option<&[LineId]>, events: &mut Events) {
         let order = self.order(id).expect("the caller found the order");
         let (showtime, is_reported) = (order.showtime, self.state.rules().tracks_order_changes);
@@ -274,8 +302,8 @@ impl Shard {
             return;
         }
         let is_cancelled = self.showtimes[&showtime].require_not_cancelled().is_err();
+        let line_ids = self.choose_lines(order, &self.lines_of(order), places, exact);
         let all = self.lines_mut(id);
-        let line_ids = choose_lines(all, places, exact);
         report(&line_ids, events);
         for line_id in line_ids {
             all.line_mut(line_id).is_void = true;

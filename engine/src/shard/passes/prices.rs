@@ -1,7 +1,7 @@
 //! The prices of order lines. An order has its own line prices once it has a ticket type, a promo code, a receipt or an
 //! exchange. Until then, its lines cost the list prices of its hold.
 
-use super::{StoredLine, StoredLines, choose_lines};
+use super::{StoredLine, StoredLines};
 use crate::shard::Shard;
 use crate::shard::holds::apply_place_changes;
 use crate::{
@@ -115,7 +115,8 @@ impl Shard {
         exact: Option<&[LineId]>,
     ) -> Option<Vec<(LineId, LinePrice)>> {
         let all = self.priced_lines(id)?;
-        Some(choose_lines(all, places, exact).into_iter().filter_map(|it| Some((it, all.line(it)?.price?))).collect())
+        let line_ids = self.choose_lines(self.order(id).ok()?, all, places, exact);
+        Some(line_ids.into_iter().filter_map(|it| Some((it, all.line(it)?.price?))).collect())
     }
 
     pub(crate) fn mark_refunded_but_kept(&mut self, id: OrderId, line_ids: &[LineId]) {

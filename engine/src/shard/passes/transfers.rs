@@ -44,7 +44,7 @@ impl Shard {
         match () {
             () if all.holder(line_id) != by => Err(PassRefusal::NotHolder),
             () if all.latest(line_id, PassTransferState::Pending).is_some() => Err(PassRefusal::TransferPending),
-            () if all.line(line_id).is_some_and(|line| line.check_ins > 0) => Err(PassRefusal::Used),
+            () if self.presence(order, line_id).is_used => Err(PassRefusal::Used),
             () => Ok(()),
         }
     }
@@ -58,6 +58,7 @@ impl Shard {
         if all.transfers_of(args.spot).count() >= TRANSFERS_PER_PASS_MAX {
             return Err(PassRefusal::TooManyTransfers.into());
         }
+        self.check_generations_left(args.order)?;
 
         let (number, state, sent_at) = (all.transfers.len() as u32, PassTransferState::Pending, self.state.now);
         let TransferPass { spot: line_id, from, language, .. } = *args;
@@ -72,6 +73,7 @@ impl Shard {
             changed_at: sent_at,
         };
         self.lines_mut(args.order).transfers.push(transfer);
+        self.skip_lost_generations(args.order, line_id);
         if args.email != ERASED_ADDRESS {
             self.passes.recipients.insert((ExactAddress::of(&args.email).0, args.order.counter()));
         }

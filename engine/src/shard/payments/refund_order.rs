@@ -177,7 +177,8 @@ impl Shard {
             let before = self.refunded.remove(number).unwrap_or_default();
             self.refunded.insert(number, apply_place_changes(&before, &back, &Places::default()));
         }
-        events.push(showtime_id, Event::SeatsReleased { places: back, reason: reason.to_owned() });
+        events.push(showtime_id, Event::SeatsReleased { places: back.clone(), reason: reason.to_owned() });
+        self.block_occupied_seats(id, &back.seats, events);
     }
 }
 

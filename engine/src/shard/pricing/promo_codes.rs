@@ -63,6 +63,17 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
+    /// Counts the uses that an existing code had in replaced sales, up to its limit.
+    pub(crate) fn inherit_promo_uses(&mut self, id: ShowtimeId, code: &str, uses: u32) {
+        let view = self.pricing.promo_codes.get_mut(key_of(id, code)).expect("the caller stored the code");
+        let inherited = &mut self.attributes.get_or_default(id).inherited_uses;
+        let own = view.uses - inherited.remove(code).unwrap_or(0);
+        // Half of the range stays free for an unlimited code's own uses.
+        let uses = uses.min(view.promo.uses_max.map_or(u32::MAX / 2, |max| max - own));
+        view.uses = own + uses;
+        inherited.extend((uses > 0).then(|| (code.to_owned(), uses)));
+    }
+
     /// A showtime's promo codes, in alphabetical order.
     pub(crate) fn promo_codes(&self, id: ShowtimeId) -> Vec<PromoCodeView> {
         let mut all: Vec<_> = self.pricing.promo_codes.with_prefix(&[id.0]).map(|(_, view)| view.clone()).collect();
@@ -73,12 +84,15 @@ impl Shard {
     /// The code that a buyer has typed, if a new order can use it.
     pub(super) fn usable_promo_code(&self, id: ShowtimeId, typed: &str) -> Result<&PromoCode, PricingRefusal> {
         let code = normalise_promo_code(typed);
+        let is_replaced = self.attributes.get(&id).is_some_and(|it| it.is_replaced);
         match self.pricing.promo_codes.get(&key_of(id, &code)).filter(|view| view.promo.code == code) {
             None => Err(PricingRefusal::PromoCodeUnknown),
             Some(view) if view.promo.until.is_some_and(|until| until <= self.state.now) => {
                 Err(PricingRefusal::PromoCodeExpired)
             }
-            Some(view) if is_used_up(view) => Err(PricingRefusal::PromoCodeUsedUp),
+            Some(view) if is_used_up(view) || is_replaced && view.promo.uses_max.is_some() => {
+                Err(PricingRefusal::PromoCodeUsedUp)
+            }
             Some(view) => Ok(&view.promo),
         }
     }
@@ -109,6 +123,12 @@ impl Shard {
             let is_live = matches!(order.state, crate::OrderState::PendingPayment | crate::OrderState::Completed);
             if is_live && !it.is_counted {
                 return Err(format!("the promo code of {} is not counted", order.order));
+            }
+        }
+        for (&id, attributes) in self.attributes.iter() {
+            for (code, inherited) in &attributes.inherited_uses {
+                let sum = uses.entry(key_of(id, code)).or_default();
+                *sum = sum.saturating_add(*inherited);
             }
         }
         for (key, view) in self.pricing.promo_codes.iter() {

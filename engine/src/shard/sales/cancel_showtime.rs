@@ -42,10 +42,11 @@ impl Shard {
             return Ok(Outcome::Done);
         }
 
-        self.close_queue(&CloseQueue { showtime: id }, events)?;
         let cancellation = Cancellation { at: now, reason: args.reason.clone() };
         let left = self.showtimes[&id].orders.len() as u64;
         self.schedule_refund_batch(id, CancellationProgress { cancellation, left, step_at: now });
+        self.close_queue(&CloseQueue { showtime: id }, events)?;
+        self.begin_waitlist_notice(id);
         events.push(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
         Ok(Outcome::Done)
     }

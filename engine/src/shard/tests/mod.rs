@@ -24,6 +24,7 @@ mod hostile;
 mod idempotency;
 mod identity;
 mod incremental;
+mod jobs;
 mod money;
 mod notifications;
 mod on_sale;
@@ -37,12 +38,14 @@ mod random;
 mod receipts;
 mod refusals;
 mod relays;
+mod restore;
 mod rooms;
 mod shop_data;
 mod sinks;
 mod storage;
 mod sums;
 mod transactions;
+mod visits;
 mod waitlist;
 
 use super::rows::ShardLoader;
@@ -663,6 +666,9 @@ fn outcome_text(outcome: &Outcome) -> String {
         Outcome::Parked { parked } => list(parked.iter().map(|it| if *it { "parked" } else { "no room" }.into()), ", "),
         Outcome::Mended { count, has_more } => {
             format!("{count} changed{}", if *has_more { ", more to do" } else { "" })
+        }
+        Outcome::ChangesApplied { refused } => {
+            format!("applied except {:?}", Vec::from_iter(refused.iter().map(|it| it.0)))
         }
         Outcome::Scanned { results } => list(results.iter().map(passes::result_text), ", "),
         Outcome::PassTransfer { transfer } => format!("t{} {:?}", transfer.number, transfer.state),

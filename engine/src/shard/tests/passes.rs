@@ -55,6 +55,7 @@ impl World {
                 self.seen = shard.last_sequence();
                 let text = |record: EventRecord| match record.event {
                     Event::RecipientInformed { transfer, news, .. } => Some(format!("t{transfer} {news:?}")),
+                    Event::WaitlistInformed { entry, news, .. } => Some(format!("w{} {news:?}", entry.counter())),
                     event => event.kind().strip_prefix("passes.").map(str::to_owned),
                 };
                 list(records.into_iter().filter_map(text), ", ")

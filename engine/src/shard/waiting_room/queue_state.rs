@@ -138,11 +138,12 @@ impl Shard {
     /// and a queue closed before its announced opening waits for that time.
     fn reopen_queue(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
+        let start = self.notifications.start_of(id).filter(|at| self.state.rules().reopens_until_start && *at > now);
         let showtime = self.showtime_mut(id);
         let mut sale = showtime.sale().clone();
         if sale.closes_at.is_some_and(|at| at <= now) {
             // A closing time in the past would close the queue again immediately.
-            sale.closes_at = None;
+            sale.closes_at = start;
             showtime.set_sale(sale.clone());
             events.push(id, Event::SaleUpdated);
         }

@@ -16,6 +16,7 @@
 //! limit. An offer is a hold. Closing the queue ends waiting entries permanently, but offers stand.
 
 pub(crate) mod entry;
+mod notices;
 
 use super::Shard;
 use super::deadlines::Due;
@@ -269,6 +270,7 @@ impl Shard {
         }
         showtime.queue.record_step(now);
         for counter in ended {
+            self.inform_if_cancelled(counter, events);
             let entry = self.remove_entry(counter);
             let offer = OfferId::new(self.state.group, counter);
             events.push(id, Event::WaitlistExpired { entry: offer, user: entry.user });

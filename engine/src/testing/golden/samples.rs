@@ -198,6 +198,7 @@ pub(super) fn outcomes() -> Vec<Outcome> {
         Outcome::Busy { until: AT },
         Outcome::Parked { parked: vec![true, false] },
         Outcome::Mended { count: 300, has_more: true },
+        Outcome::ChangesApplied { refused: vec![(3, Refusal::InUse)] },
         Outcome::Scanned {
             results: vec![ScanResult {
                 verdict: ScanVerdict::AlreadyUsed,
@@ -353,6 +354,7 @@ pub(super) fn events() -> Vec<Event> {
         Event::AccountNotified {
             notice: Box::new(crate::AccountNotice::Changed(crate::UserId(1), crate::SecurityChange::Password)),
         },
+        Event::WaitlistInformed { entry, user, news: News::Moved },
         Event::PricingChanged,
         Event::SaleVoided { order },
         Event::SeatsExchanged { order, voided: vec![LineId(9)], added: vec![LineId(10)], difference: amount },

@@ -9,14 +9,14 @@ use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::{moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
-use crate::services::{RescheduleRequest, WriteResult};
+use crate::services::{RescheduleRequest, WriteResult, resets_check_ins_by_default};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
-use vestibule_engine::{Money, QueueState, ShowtimeId};
+use vestibule_engine::{Millis, Money, QueueState, ShowtimeId};
 use vestibule_web::views::{ChangeDetails, ChangeShow, Repayment};
 use vestibule_web::{Page, minor_digits};
 
@@ -25,14 +25,17 @@ const REFRESH_SECS: u32 = 5;
 
 /// The `done` value that makes the page ask for confirmation of a cancellation.
 const CONFIRM_CANCEL: &str = "asked";
+/// How long before the start guests may have been admitted.
+const DOORS_OPEN_MAX: Millis = Millis::from_secs(12 * 60 * 60);
 
 /// `GET /organiser/showtimes/{id}/change`
 pub(crate) async fn show_page(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
+    super::jobs::add_unfinished_jobs(&mut visit, caller).await;
     render_page(id, caller, visit, query.text("done").filter(|written| *written != CONFIRM_CANCEL), None, None).await
 }
 
@@ -55,6 +58,14 @@ pub(crate) async fn reschedule(
         return render_field_error(id, caller, visit, &form, "starts", "passed").await;
     }
     if !form.has("sure") {
+        // Offline doors may have scans that nobody knows of yet.
+        let now = app.ctx.clock.now();
+        let may_have_scans = showtime.starts_at() < now + DOORS_OPEN_MAX
+            || app.check_in.get_arrivals(caller, id).await.is_ok_and(|it| it.arrived > 0);
+        if may_have_scans && app.sales.can_reset_check_ins().await {
+            visit.details.organiser.change.resets_check_ins =
+                Some(resets_check_ins_by_default(showtime.starts_at(), starts_at, now));
+        }
         visit.details.organiser.change.new_start = Some(moment(starts_at, cached_event.zone(showtime.info.venue)));
         return ask_for_confirmation(id, caller, visit, &form).await;
     }
@@ -62,6 +73,7 @@ pub(crate) async fn reschedule(
         starts_at,
         reason: form.text("why").to_owned(),
         alongside: form.has("alongside"),
+        resets_check_ins: form.has("reset-asked").then(|| form.has("reset")),
         precondition: None,
     };
     match with_retry(|| app.sales.move_showtime(caller, id, &form.key, start.clone())).await {
@@ -180,7 +192,7 @@ async fn render_field_error(
 async fn redirect_or_render(
     id: ShowtimeId,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: &Form,
     what: &str,
     result: Result<WriteResult<()>, Problem>,
@@ -188,6 +200,7 @@ async fn redirect_or_render(
     match result {
         Ok(_) => visit.redirect(&format!("{}?done={what}", path_of(id)), None, None),
         Err(problem) => {
+            super::jobs::add_unfinished_jobs(&mut visit, caller).await;
             render_page(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), Some(problem))
                 .await
         }

@@ -26,6 +26,7 @@ mod edit_conflicts;
 mod edited_fields;
 mod fields;
 pub(super) mod finance;
+mod jobs;
 pub(super) mod notifications;
 pub(super) mod order;
 mod order_export;

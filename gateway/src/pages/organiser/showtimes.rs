@@ -30,6 +30,7 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let drafts = with_retry(|| app.sales.list_drafts(organisation)).await?;
+    super::jobs::add_unfinished_jobs(&mut visit, caller).await;
     let draft_count = drafts.len() as u64;
     if query.text("drafts").is_some() {
         caller.require_scope(Scope::Sales)?;

@@ -2,9 +2,9 @@
 
 use super::edited_fields::{FieldErrors, RejectedForm, form_state};
 use super::planner::local_time::VenueTimeZone;
-use super::planner::transfers::default_terms;
 use crate::cache::Showtime;
 use crate::pages::form::Form;
+use crate::services::default_transfer_terms;
 use std::collections::BTreeMap;
 use vestibule_engine::{Millis, TRANSFER_DAYS_MAX, Timestamp, TransferTerms};
 use vestibule_web::views::Forms;
@@ -31,7 +31,7 @@ pub(super) fn fields(
     refused: Option<RejectedForm<'_>>,
     is_done: bool,
 ) -> Forms {
-    let usual = default_terms(showtime.starts_at());
+    let usual = default_transfer_terms(showtime.starts_at());
     let (TransferTerms { days, until }, offered) = (terms.unwrap_or(usual), if terms.is_some() { "yes" } else { "" });
     let mut forms = form_state(BTreeMap::new(), refused, is_done.then_some("transfers"));
     for (name, text) in [("days", days.to_string()), ("until", clock.format(until)), ("offered", offered.to_owned())] {

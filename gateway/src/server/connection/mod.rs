@@ -63,8 +63,8 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     background.spawn(async move { reconciler.reconcile_payments().await });
     let reporter = gateway.clone();
     background.spawn(async move { reporter.report_presence().await });
-    let relocator = gateway.clone();
-    background.spawn(async move { relocator.finish_relocations().await });
+    let finisher = gateway.clone();
+    background.spawn(async move { finisher.finish_jobs().await });
     let app = Arc::clone(&gateway.app);
     background.spawn(async move { app.accounts.run_data_retention().await });
     background.spawn(monitor_clock_skew(Arc::downgrade(&gateway.app.operations)));
@@ -144,7 +144,10 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     drop(background);
     let streams = &gateway.app.streams;
     streams.stop();
-    let ended = async { tokio::join!(graceful.shutdown(), streams.ended()) };
+    let ended = async {
+        tokio::join!(graceful.shutdown(), streams.ended());
+        gateway.edge.detached.finished().await;
+    };
     if tokio::time::timeout(config.drain_timeout, ended).await.is_err() {
         tracing::warn!(event = "drain_timeout_expired", "drain timeout expired with requests still in flight");
     }

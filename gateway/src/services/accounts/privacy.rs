@@ -75,7 +75,7 @@ pub(crate) struct ErasureProgress {
 
 impl AccountService {
     /// Erases the name and email address from all orders, waitlist entries, queue contacts and ticket transfers with
-    /// `email` at the caller's organisation. The retention job finishes any remainder.
+    /// `email` at the caller's organisation. Any gateway finishes the remainder.
     pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<ErasureProgress, ServiceError> {
         let erasure = Erasure::Orders(
             caller.require_scope(Scope::Privacy)?.organisation()?,
@@ -116,7 +116,11 @@ impl AccountService {
         self.execute_erasure(at, erasure).await
     }
 
-    async fn execute_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<ErasureProgress, ServiceError> {
+    pub(in crate::services) async fn execute_erasure(
+        &self,
+        at: Timestamp,
+        erasure: Erasure,
+    ) -> Result<ErasureProgress, ServiceError> {
         let progress = match erasure {
             Erasure::Account(user) => ErasureProgress { count: self.erase_account(user).await?, is_complete: true },
             Erasure::Orders(organisation, address) => self.erase_orders(organisation, address, at).await?,

@@ -14,8 +14,9 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderKey, OrderNote, OrderState, OrderView, OrganisationId,
-    ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
+    BoughtView, CorrectEmail, CorrectionOption, EventFilter, GroupId, OrderFilter, OrderId, OrderKey, OrderNote,
+    OrderState, OrderView, OrganisationId, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
+    TicketId,
 };
 use vestibule_payments::bank::reference;
 
@@ -247,27 +248,20 @@ impl BackOfficeService {
         let email = email.map(validation::parse_email).transpose()?;
         let name = name.map(validation::parse_buyer_name).transpose()?;
         let (before, _) = self.ctx.get_organisation_order(caller, id).await?;
-        let mut changed = None;
-        if let Some(email) = email {
-            let command = ShardCommand::ReaddressOrder(ReaddressOrder { order: id, email });
-            let applied =
-                self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
-            let written = applied.into_write_result(None, extract_order)?;
-            // An earlier attempt may have changed the address and then failed.
-            if written.value.email != before.order.email || written.replayed {
-                self.ctx.resend_bank_details(caller, &written.value, key).await?;
+        let changed = match (email, name.clone()) {
+            (Some(email), name) => {
+                let correction = CorrectEmail::new(id, email, name.map(CorrectionOption::Name).into_iter().collect());
+                self.ctx.correct_email(caller, &before.order, correction, key).await?
             }
-            changed = Some(written);
-        }
-        if let Some(name) = &name {
-            let command = ShardCommand::RenameOrder(RenameOrder { order: id, name: name.clone() });
-            let request = key.step("name").request_id(&*self.ctx.ids, organiser.user);
-            changed = Some(
-                self.ctx.cluster.shard(id.group(), request, command).await?.into_write_result(None, extract_order)?,
-            );
-        }
-        let changed =
-            changed.ok_or_else(|| ServiceError::Malformed("at least one of email and name is required".to_owned()))?;
+            (None, Some(name)) => {
+                let command = ShardCommand::RenameOrder(RenameOrder { order: id, name });
+                let request = key.step("name").request_id(&*self.ctx.ids, organiser.user);
+                self.ctx.cluster.shard(id.group(), request, command).await?.into_write_result(None, extract_order)?
+            }
+            (None, None) => {
+                return Err(ServiceError::Malformed("at least one of email and name is required".to_owned()));
+            }
+        };
         Ok(changed.map(|order| OrderWithShowtime { order, name: name.or(before.name), showtime: before.showtime }))
     }
 

@@ -1,18 +1,21 @@
 //! Bank statement import. The engine stores each line's id, so importing a statement again is safe, even after a crash.
 
-use super::line_bookings::{CONCURRENCY, Orders, line_id};
+use super::booking_lock::BookingLock;
+use super::line_bookings::{CONCURRENCY, Orders, import_payment_id, line_id};
 use super::payer_memo::payer_memo;
 use super::service::BankTransferService;
 use super::statement_matching::{Matcher, StatementDebit, StatementLine, StatementLineStatus};
 use crate::common::error::{ServiceError, unexpected};
+use crate::common::idempotency::digest;
 use crate::common::time_zones;
 use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
 use std::collections::BTreeSet;
+use vestibule_api::hex::hex;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{Currency, OrganisationId, Outcome, RecordTransfer, RequestId, ShardCommand, Timestamp};
+use vestibule_engine::{Currency, OrganisationId, Outcome, RecordTransfer, RequestId, Timestamp};
 use vestibule_payments::bank::statement::{self, Entry, EntryKind, Mapping, ParsedStatement, Sample, StatementError};
 
 /// A statement file, parsed with a mapping.
@@ -82,6 +85,7 @@ impl BankTransferService {
 
         let checksums = credits.iter().flat_map(|entry| entry.former_checksum.iter().chain([&entry.checksum]));
         let ids: BTreeSet<_> = checksums.map(|checksum| line_id(organisation, checksum)).collect();
+        let digest = hex(&digest(&ids.iter().map(String::as_bytes).collect::<Vec<_>>()));
         let mut orders = Orders::new();
         let bookings = self.find_bookings((organisation, &groups), ids.into_iter().collect(), &mut orders).await?;
         self.load_orders(organisation, referenced, &mut orders).await?;
@@ -92,10 +96,22 @@ impl BankTransferService {
             let former = entry.former_checksum.as_ref().map(|checksum| line_id(organisation, checksum));
             let former = former.filter(|id| bookings.get(id).is_some_and(|all| all.iter().any(|it| !it.is_reversed)));
             let id = former.unwrap_or_else(|| line_id(organisation, &entry.checksum));
-            StatementLine { id, entry, status: StatementLineStatus::Unmatched, orders: Vec::new(), shares: Vec::new() }
+            let mut earlier = bookings.get(&id).cloned().unwrap_or_default();
+            earlier.retain(|it| {
+                let view = orders.get(&it.order).and_then(Option::as_ref).filter(|_| !it.is_reversed);
+                view.is_some_and(|view| it.payment == import_payment_id(&digest, view, &it.reference))
+            });
+            StatementLine {
+                id,
+                earlier,
+                entry,
+                status: StatementLineStatus::Unmatched,
+                orders: Vec::new(),
+                shares: Vec::new(),
+            }
         };
         let mut lines: Vec<_> = credits.into_iter().map(line).collect();
-        let mut matcher = Matcher { orders, bookings, zone, now: self.ctx.clock.now() };
+        let mut matcher = Matcher { digest, orders, bookings, zone, now: self.ctx.clock.now() };
         let others = debits.len() + statement.skipped;
         let match_all = move || {
             matcher.match_credits(&mut lines);
@@ -104,31 +120,44 @@ impl BankTransferService {
         self.ctx.file_pool.run(match_all).await
     }
 
-    /// Records the transfers of a matched statement, and replaces the predicted results with the actual ones.
+    /// Matches a statement and records its transfers.
     pub(crate) async fn book_statement(
         &self,
         caller: Caller,
-        statement: MatchedStatement,
+        statement: ParsedStatement,
     ) -> Result<MatchedStatement, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
-        let lines = stream::iter(statement.lines).map(|line| self.book_line(line, &statement.zone));
-        let lines = lines.buffered(CONCURRENCY).try_collect().await?;
-        tracing::info!(event = "statement_imported", %organisation, by = %caller.user, "bank statement imported");
-        Ok(MatchedStatement { lines, ..statement })
+        let lock = self.lock_bookings(organisation).await?;
+        let book = async {
+            let statement = self.match_statement(caller, statement).await?;
+            let lines = stream::iter(statement.lines).map(|line| self.book_line(lock, line, &statement.zone));
+            let lines = lines.buffered(CONCURRENCY).try_collect().await?;
+            tracing::info!(event = "statement_imported", %organisation, by = %caller.user, "bank statement imported");
+            Ok(MatchedStatement { lines, ..statement })
+        };
+        let booked = book.await;
+        self.unlock_bookings(lock, booked.as_ref().err()).await;
+        booked
     }
 
-    async fn book_line(&self, mut line: StatementLine, zone: &TimeZone) -> Result<StatementLine, ServiceError> {
+    /// Replaces the predicted result with the actual one.
+    async fn book_line(
+        &self,
+        lock: BookingLock,
+        mut line: StatementLine,
+        zone: &TimeZone,
+    ) -> Result<StatementLine, ServiceError> {
         let mut statuses = Vec::new();
         for share in std::mem::take(&mut line.shares) {
-            let record = ShardCommand::RecordTransfer(RecordTransfer {
+            let record = RecordTransfer {
                 order: share.order,
                 payment: share.payment,
                 amount: share.amount,
                 at: time_zones::instant(line.entry.day.at(12, 0, 0, 0), zone).unwrap_or(Timestamp(u64::MAX)),
                 line: share.reference.clone(),
                 memo: payer_memo(&line.entry.payer, line.entry.iban.as_deref()),
-            });
-            let applied = self.ctx.cluster.shard(share.order.group(), RequestId(self.ctx.ids.draw()), record).await?;
+            };
+            let applied = self.book_transfer(lock, RequestId(self.ctx.ids.draw()), record).await?;
             match applied.result {
                 Ok(Outcome::PaymentKnown { .. }) => statuses.push(StatementLineStatus::AlreadyRecorded),
                 Ok(Outcome::Ordered { order }) => {

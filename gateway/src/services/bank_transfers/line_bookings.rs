@@ -20,10 +20,11 @@ const LINE_PREFIX: &str = "line_";
 
 /// A transfer that was booked from a line.
 #[derive(Debug, Clone)]
-pub(super) struct Booking {
-    pub(super) order: OrderId,
+pub(crate) struct Booking {
+    pub(crate) order: OrderId,
+    pub(crate) payment: PaymentId,
     pub(super) reference: String,
-    pub(super) amount: Money,
+    pub(crate) amount: Money,
     pub(super) is_reversed: bool,
 }
 
@@ -62,11 +63,17 @@ pub(super) fn booked_amount(bookings: &[Booking]) -> i64 {
 }
 
 /// The id under which a reference is booked for an order. It changes with each reversal, and is stable otherwise.
-pub(super) fn line_payment_id(order: OrderId, reference: &str, history: &PaymentHistory) -> PaymentId {
+fn line_payment_id(order: OrderId, reference: &str, history: &PaymentHistory) -> PaymentId {
     match history.transactions.iter().filter(|it| it.reference == reference && it.is_reversed()).count() {
         0 => payment_id(order, reference),
         reversals => payment_id(order, &format!("{reference} {reversals}")),
     }
+}
+
+/// Like [`line_payment_id`], for the import of the statement with this digest. A later attempt recognises its transfers.
+pub(super) fn import_payment_id(statement: &str, view: &MoneyView, reference: &str) -> PaymentId {
+    let order = view.order.order;
+    payment_id(order, &format!("{} {statement}", line_payment_id(order, reference, &view.dealings)))
 }
 
 impl BankTransferService {
@@ -121,6 +128,7 @@ impl BankTransferService {
                 let transfer = orders.get(order).and_then(|view| view.as_ref()?.dealings.get(*payment));
                 bookings.entry(line.clone()).or_default().extend(transfer.map(|it| Booking {
                     order: *order,
+                    payment: *payment,
                     reference: it.reference.clone(),
                     amount: it.amount,
                     is_reversed: it.is_reversed(),

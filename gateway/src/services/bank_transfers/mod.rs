@@ -1,6 +1,7 @@
 //! Bank transfers, manual transactions and bank statements.
 
 pub(super) mod bank_statements;
+mod booking_lock;
 pub(super) mod line_bookings;
 pub(super) mod payer_memo;
 mod service;

@@ -1,6 +1,6 @@
 //! Decides what each line of a statement would book. This changes nothing, so a preview and an import share it.
 
-use super::line_bookings::{Booking, Orders, booked_amount, free_references, line_payment_id};
+use super::line_bookings::{Booking, Orders, booked_amount, free_references, import_payment_id};
 use crate::common::time_zones;
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -66,6 +66,8 @@ pub(crate) struct StatementLine {
     pub(crate) orders: Vec<OrderId>,
     /// The transfers to record. After an import, those that it added.
     pub(crate) shares: Vec<Share>,
+    /// The transfers that earlier attempts to import this statement booked from the line.
+    pub(crate) earlier: Vec<Booking>,
 }
 
 /// The part of a line that pays one order.
@@ -157,6 +159,8 @@ fn transfers(view: &MoneyView) -> impl Iterator<Item = &Transaction> {
 
 /// Matches lines to a copy of their orders, which it updates as the engine would.
 pub(super) struct Matcher {
+    /// Identifies the statement by its lines.
+    pub(super) digest: String,
     pub(super) orders: Orders,
     /// The earlier transfers of each line, by line id.
     pub(super) bookings: BTreeMap<String, Vec<Booking>>,
@@ -220,7 +224,7 @@ impl Matcher {
         }
         let share = |((view, amount), reference): ((&&MoneyView, i64), String)| Share {
             order: view.order.order,
-            payment: line_payment_id(view.order.order, &reference, &view.dealings),
+            payment: import_payment_id(&self.digest, view, &reference),
             amount: Money { amount, ..entry.amount },
             reference,
             state_before: view.order.state,

@@ -15,7 +15,7 @@ use crate::tokens::Caller;
 use jiff::civil::Date;
 use vestibule_api::rights::Scope;
 use vestibule_api::time::time_text;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     AwaitTransfer, AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState,
     OrganisationId, PaymentHistory, PaymentId, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter,
@@ -222,14 +222,20 @@ impl BankTransferService {
         check_line("note", &transaction.note)?;
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let organisation = loaded.showtime.info.organisation;
-        let (line, payment) = match line {
-            Some(line) => self.claim_statement_line(organisation, line, id, transaction.amount).await?,
-            None => (String::new(), payment_id(id, key.step("transfer").required()?)),
+        let ManualTransaction { amount, day, note: memo } = transaction;
+        let at = self.manual_transaction_time(organisation, day).await?;
+        let record = |(line, payment)| RecordTransfer { order: id, payment, amount, at, line, memo };
+        let Some(line) = line else {
+            let record = record((String::new(), payment_id(id, key.step("transfer").required()?)));
+            return self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordTransfer(record)).await;
         };
-        let at = self.manual_transaction_time(organisation, transaction.day).await?;
-        let record =
-            RecordTransfer { order: id, payment, amount: transaction.amount, at, line, memo: transaction.note };
-        self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordTransfer(record)).await
+        let lock = self.lock_bookings(organisation).await?;
+        let applied = match self.claim_statement_line(organisation, line, id, amount).await {
+            Ok(claimed) => self.book_transfer(lock, key.request_id(&*self.ctx.ids, caller.user), record(claimed)).await,
+            Err(error) => Err(error),
+        };
+        self.unlock_bookings(lock, applied.as_ref().err()).await;
+        self.report_manual_transaction(caller, loaded, applied?)
     }
 
     /// Records a refund that the organisation paid manually, so that it is not retried. A payout of today in cash or
@@ -308,12 +314,16 @@ impl BankTransferService {
         command: ShardCommand,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let (order, request) = (loaded.order.order, key.request_id(&*self.ctx.ids, caller.user));
-        let written = self
-            .ctx
-            .cluster
-            .shard(order.group(), request, command)
-            .await?
-            .into_write_result(None, extract_recorded_order)?;
+        self.report_manual_transaction(caller, loaded, self.ctx.cluster.shard(order.group(), request, command).await?)
+    }
+
+    fn report_manual_transaction(
+        &self,
+        caller: Caller,
+        loaded: OrderWithShowtime,
+        applied: Applied,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let (order, written) = (loaded.order.order, applied.into_write_result(None, extract_recorded_order)?);
         tracing::info!(event = "manual_transaction_recorded", %order, by = %caller.user, "manual transaction recorded");
         self.payments.expedite_refund(&written.value);
         Ok(written.map(|order| OrderWithShowtime { order, ..loaded }))

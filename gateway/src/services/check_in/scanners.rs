@@ -5,15 +5,10 @@ use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::organisations::api_keys::ApiKeyParams;
 use crate::services::sessions::account_store::is_refusal;
-use crate::services::sessions::api_key_auth::{KeyId, is_scanner_key};
+use crate::services::sessions::api_key_auth::{KeyId, is_scanner_key, scanner_key_expiry};
 use crate::tokens::{AuthSource, Caller};
 use vestibule_api::rights::Scope;
-use vestibule_engine::{Millis, Refusal, ShowtimeId, TeamChange, Timestamp};
-
-/// How long a key outlasts the start of its showtime, so that an offline device can still sync.
-const KEY_GRACE: Millis = Millis::from_secs(3 * 24 * 60 * 60);
-/// The engine refuses keys that last longer than a year.
-const KEY_TTL_MAX: Millis = Millis::from_secs(360 * 24 * 60 * 60);
+use vestibule_engine::{Refusal, ShowtimeId, TeamChange, Timestamp};
 
 /// A paired device.
 pub(crate) struct Scanner {
@@ -44,7 +39,7 @@ impl CheckInService {
             return Err(ServiceError::WrongRole("an API key cannot create other keys: pair scanners as a member"));
         }
         let (door, now) = (parse_door(door)?.to_owned(), self.ctx.clock.now());
-        let expires_at = (showtime.starts_at().max(now) + KEY_GRACE).min(now + KEY_TTL_MAX);
+        let expires_at = scanner_key_expiry(showtime.starts_at(), now);
         let params = ApiKeyParams {
             name: door.clone(),
             scopes: vec![Scope::Scan.as_str().to_owned()],

@@ -4,10 +4,8 @@ use super::service::CheckoutService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
-use crate::services::context::orders::extract_order;
-use crate::services::context::write_result::IntoWriteResult;
 use crate::tokens::Caller;
-use vestibule_engine::{OrderChanged, OrderId, OrderState, OrderView, ReaddressOrder, Rules, ShardCommand};
+use vestibule_engine::{CorrectEmail, CorrectionOption, OrderChanged, OrderId, OrderState, OrderView, Rules};
 
 /// How often an order's address may change before only the box office can change it. This keeps a buyer from pushing
 /// older entries out of the order's history.
@@ -47,16 +45,7 @@ impl CheckoutService {
         if is_new && !self.can_correct_email(&order).await? {
             return Err(out_of_bounds("order", "only the box office can change this order's email address"));
         }
-        let command = ShardCommand::ReaddressOrder(ReaddressOrder { order: id, email });
-        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
-        let written = applied.into_write_result(None, extract_order)?;
-        // An earlier attempt may have changed the address and then failed.
-        if is_new || written.replayed {
-            let index = self.renew_ticket_link(caller, id, &key.step("link")).await?.index;
-            // This comes last, so that the email has the new link.
-            self.ctx.resend_bank_details(caller, &written.value, key).await?;
-            return Ok(index);
-        }
-        Ok(written.index)
+        let correction = CorrectEmail::new(id, email, vec![CorrectionOption::RenewLink]);
+        Ok(self.ctx.correct_email(caller, &order, correction, key).await?.index)
     }
 }

@@ -3,15 +3,16 @@
 use super::service::CheckoutService;
 use crate::cache::SeatWrite;
 use crate::common::error::{ServiceError, no_such_hold};
-use crate::common::idempotency::IdempotencyKey;
+use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::validation;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::notifications::emails::to_language_code;
 use crate::services::payments::card_payments::payment_id;
 use crate::tokens::Caller;
 use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
-    HoldId, Money, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, PlacePricedOrder, PlaceReferencedOrder,
+    CreateOrder, HoldId, Money, OrderOption, OrderState, PaymentId, PaymentOutcome, PlaceNamedOrder, PlaceOrder,
     Refusal, RequestId, ShardCommand, TicketSelection,
 };
 use vestibule_trace::Span;
@@ -44,24 +45,28 @@ impl CheckoutService {
         // The engine refuses a priced order whose total is not the expected one.
         self.payments.require_payable(hold, priced.map(|(_, total)| *total)).await?;
         let (order, request) = (PlaceOrder { hold, user, email }, key.request_id(&*self.ctx.ids, user));
-        let (applied, name) = match (priced, reference) {
-            (Some((selection, total)), _) => {
-                self.promo_attempts.count(user, selection.promo_code.as_deref())?;
-                let command = ShardCommand::PlacePricedOrder(Box::new(PlacePricedOrder {
-                    order,
-                    name: name.clone(),
-                    reference: reference.map(str::to_owned),
-                    selection: selection.clone(),
-                    expected_total: *total,
-                }));
-                (self.ctx.cluster.shard(hold.group(), request, command).await?, name)
-            }
-            (None, Some(reference)) => {
-                let order = PlaceReferencedOrder { order, name: name.clone(), reference: reference.to_owned() };
-                let command = ShardCommand::PlaceReferencedOrder(Box::new(order));
-                (self.ctx.cluster.shard(hold.group(), request, command).await?, name)
-            }
-            (None, None) => self.place_named_order(order, name, request).await?,
+        if let Some((selection, _)) = priced {
+            self.promo_attempts.count(user, selection.promo_code.as_deref())?;
+        }
+        let options = [
+            name.clone().map(OrderOption::Name),
+            reference.map(|reference| OrderOption::Reference(reference.to_owned())),
+            priced.map(|(selection, total)| OrderOption::Priced(selection.clone(), *total)),
+            Some(OrderOption::Language(to_language_code(language))),
+            Some(OrderOption::CompleteIfFree(PaymentId(step(request, "free").0 as u64))),
+        ];
+        let create = CreateOrder::new(order.clone(), options.into_iter().flatten().collect());
+        let sent = match self.ctx.cluster.shard(hold.group(), request, ShardCommand::CreateOrder(create.clone())).await
+        {
+            Err(CallError::Upgrading) => None,
+            applied => Some(applied?).filter(|applied| applied.result != Err(Refusal::RequestIdReused)),
+        };
+        // Below level 5, the language and the payment of a free order are further commands.
+        let has_language = sent.is_some();
+        let (applied, name) = match sent {
+            Some(applied) => (applied, name),
+            None if priced.is_none() && reference.is_none() => self.place_named_order(order, name, request).await?,
+            None => (self.ctx.cluster.shard(hold.group(), request, create.placement()).await?, name),
         };
         let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
         // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.
@@ -69,13 +74,15 @@ impl CheckoutService {
             return Err(no_such_hold());
         }
         let _root = (!replayed).then(|| Span::order_root(order.order));
-        self.notifications.record_order_language(order.order, language).await?;
-        if order.state != OrderState::PendingPayment || order.total.amount > 0 {
-            return Ok(WriteResult { value: self.ctx.with_showtime(order, name).await?, replayed, index });
+        let (id, mut written) = (order.order, WriteResult { value: order, replayed, index });
+        if !has_language {
+            self.notifications.record_order_language(id, language).await?;
         }
-        let (id, payment, outcome) = (order.order, payment_id(order.order, "free"), PaymentOutcome::Succeeded);
-        let request = key.step("free").request_id(&*self.ctx.ids, user);
-        let written = self.payments.record_payment(id, payment, (outcome, order.total), request).await?;
+        if written.value.state == OrderState::PendingPayment && written.value.total.amount == 0 {
+            let (paid, request) =
+                ((PaymentOutcome::Succeeded, written.value.total), key.step("free").request_id(&*self.ctx.ids, user));
+            written = self.payments.record_payment(id, payment_id(id, "free"), paid, request).await?;
+        }
         let value = self.ctx.with_showtime(written.value, name).await?;
         if !written.replayed && value.order.state == OrderState::Completed {
             value.showtime.record_write(SeatWrite::Purchased(id));

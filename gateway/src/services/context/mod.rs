@@ -2,6 +2,7 @@
 
 pub(super) mod buyer_state_cache;
 mod due_groups;
+pub(super) mod jobs;
 pub(super) mod order_prices;
 pub(super) mod orders;
 mod organisations;

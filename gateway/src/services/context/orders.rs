@@ -1,6 +1,7 @@
 //! Lookups of orders and of a buyer's holdings, and steps that several services take on an order.
 
 use super::service::Context;
+use super::write_result::{IntoWriteResult, WriteResult};
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_order};
 use crate::common::idempotency::IdempotencyKey;
@@ -9,9 +10,10 @@ use futures::future::BoxFuture;
 use futures::stream::{self, StreamExt};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use vestibule_cluster::CallError;
 use vestibule_engine::{
-    BoughtView, BuyerHoldings, GroupId, OrderId, OrderState, OrderView, Outcome, Places, ResendTickets, ShardCommand,
-    ShopData,
+    BoughtView, BuyerHoldings, CorrectEmail, CorrectionOption, GroupId, OrderId, OrderState, OrderView, Outcome,
+    Places, ReaddressOrder, Refusal, RenameOrder, RenewLink, ResendTickets, ShardCommand, ShopData,
 };
 
 /// An order with its showtime, which provides seat labels. For its prices, see [`Context::get_priced_lines`].
@@ -111,20 +113,42 @@ impl Context {
         Ok(all)
     }
 
-    /// Sends the bank details to an order's new email address, if the order awaits a transfer.
-    pub(in crate::services) async fn resend_bank_details(
+    /// Changes an order's email address, and sends the bank details of an awaited transfer to the new one.
+    pub(in crate::services) async fn correct_email(
         &self,
         caller: Caller,
-        order: &OrderView,
+        before: &OrderView,
+        correction: CorrectEmail,
         key: &IdempotencyKey,
-    ) -> Result<(), ServiceError> {
-        if order.state == OrderState::PendingPayment {
-            let request = key.step("bank-details").request_id(&*self.ids, caller.user);
-            let command = ShardCommand::ResendTickets(ResendTickets { order: order.order });
-            // A refusal means that no transfer is awaited.
-            self.cluster.shard(order.order.group(), request, command).await?;
+    ) -> Result<WriteResult<Box<OrderView>>, ServiceError> {
+        let order = before.order;
+        let send = |key: IdempotencyKey, command| {
+            self.cluster.shard(order.group(), key.request_id(&*self.ids, caller.user), command)
+        };
+        match send(key.clone(), ShardCommand::CorrectEmail(correction.clone())).await {
+            // Below level 5, and for a retry of a request from there, each part is a command of its own.
+            Err(CallError::Upgrading) => {}
+            Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
+            applied => return applied?.into_write_result(None, extract_order),
         }
-        Ok(())
+        let readdress = ShardCommand::ReaddressOrder(ReaddressOrder { order, email: correction.email.clone() });
+        let mut written = send(key.clone(), readdress).await?.into_write_result(None, extract_order)?;
+        // An earlier attempt may have changed the address and then failed.
+        let is_new = correction.email != before.email || written.replayed;
+        if is_new && correction.options.contains(&CorrectionOption::RenewLink) {
+            let renewed = send(key.step("link"), ShardCommand::RenewLink(RenewLink { order })).await?;
+            written.index = renewed.into_write_result(None, |_| Ok(()))?.index;
+        }
+        if is_new && written.value.state == OrderState::PendingPayment {
+            // A refusal means that no transfer is awaited.
+            send(key.step("bank-details"), ShardCommand::ResendTickets(ResendTickets { order })).await?;
+        }
+        if let Some(name) = correction.name().cloned() {
+            written = send(key.step("name"), ShardCommand::RenameOrder(RenameOrder { order, name }))
+                .await?
+                .into_write_result(None, extract_order)?;
+        }
+        Ok(written)
     }
 
     pub(in crate::services) fn find_order(&self, id: OrderId) -> BoxFuture<'_, Result<Box<BoughtView>, ServiceError>> {

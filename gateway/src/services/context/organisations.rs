@@ -123,7 +123,7 @@ impl Context {
         Ok(showtimes.iter().find_map(|record| record.prices.first()).map(|price| price.currency))
     }
 
-    async fn organisation_profile_field(
+    pub(in crate::services) async fn organisation_profile_field(
         &self,
         organisation: OrganisationId,
         name: &str,

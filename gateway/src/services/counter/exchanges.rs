@@ -76,7 +76,13 @@ impl CounterService {
         order: &OrderWithShowtime,
         ExchangeRequest { line_ids, hold, types }: ExchangeRequest,
     ) -> Result<Exchange, ServiceError> {
-        let (customer, _) = self.get_customer(caller, hold, Some(order.order.showtime)).await?;
+        let found = self.get_customer(caller, hold, Some(order.order.showtime)).await;
+        if found.is_err() {
+            // The hold may be in the sale that replaced the order's, and this error says what to do.
+            self.ctx.get_own_showtime(caller, order.order.showtime).await?;
+            self.sales.check_not_replaced(order.order.showtime).await?;
+        }
+        let (customer, _) = found?;
         Ok(Exchange { order: order.order.order, spots: line_ids, hold, customer, types })
     }
 }

@@ -1,7 +1,7 @@
 //! Standing areas: their capacity and blocked places in a showtime.
 
 use super::service::InventoryService;
-use crate::common::error::{ServiceError, no_such_showtime};
+use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
@@ -16,7 +16,8 @@ pub(crate) struct StandingAreaStatus {
 }
 
 impl InventoryService {
-    /// The areas of a showtime, in the order of the layout.
+    /// The areas of a showtime, in the order of the layout. Capacities and counts include the places that are taken in replaced
+    /// sales.
     pub(crate) async fn list_areas(
         &self,
         caller: Caller,
@@ -34,7 +35,16 @@ impl InventoryService {
             let size = sizes.next().unwrap_or(AreaSize { capacity: counts.capacity, kept_back: 0 });
             StandingAreaStatus { name: area.name.clone(), size, counts }
         });
-        Ok(areas.collect())
+        let mut areas: Vec<_> = areas.collect();
+        for (_, earlier) in self.sales.seats_of_replaced_sales(id).await? {
+            for (area, AreaCounts { held, sold, .. }) in areas.iter_mut().zip(earlier.areas) {
+                area.size.capacity += held + sold;
+                area.counts.capacity += held + sold;
+                area.counts.held += held;
+                area.counts.sold += sold;
+            }
+        }
+        Ok(areas)
     }
 
     /// Updates an area's capacity, its number of blocked places, or both.
@@ -49,6 +59,12 @@ impl InventoryService {
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let area =
             showtime.layout.map.area_id(name).ok_or_else(|| ServiceError::UnknownArea { area: name.to_owned() })?;
+        let earlier = if capacity.is_some() { self.sales.seats_of_replaced_sales(id).await? } else { Vec::new() };
+        let earlier = earlier.iter().filter_map(|(_, seats)| seats.areas.get(usize::from(area.0)));
+        let taken: u32 = earlier.map(|counts| counts.held + counts.sold).sum();
+        let too_small =
+            || out_of_bounds("capacity", format!("{taken} places are taken in the sales that this one replaced"));
+        let capacity = capacity.map(|all| all.checked_sub(taken).ok_or_else(too_small)).transpose()?;
         let command = ShardCommand::SizeArea(SizeArea { showtime: id, area, capacity, kept_back: blocked });
         let applied =
             self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;

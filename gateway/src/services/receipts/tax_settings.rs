@@ -4,14 +4,15 @@ use super::party::parse_party;
 use super::service::{CONCURRENCY, ReceiptService};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::jobs::{Fence, Task, require_applied};
 use crate::services::context::tax_terms::TAX_SETTING;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    BillingAddress, DirectoryCommand, Level, Millis, OrganisationId, PutSetting, Secret, ShowtimeRecord, ShowtimeState,
-    TaxTerms,
+    BillingAddress, FirstCommand, Job, Level, Millis, OrganisationId, PutSetting, Secret, ShowtimeChange,
+    ShowtimeRecord, ShowtimeState, TaxTerms,
 };
 
 /// The first level that issues receipts.
@@ -36,10 +37,10 @@ impl ReceiptService {
     }
 
     pub(crate) async fn get_tax_settings(&self, caller: Caller) -> Result<TaxSettings, ServiceError> {
-        self.compare_showtimes(caller.organiser()?.organisation()?, false).await
+        self.compare_showtimes(caller.organiser()?.organisation()?, None).await
     }
 
-    /// Stores the terms and copies them. A showtime that cannot be updated is listed, and a repetition updates it.
+    /// Stores the terms and copies them. A showtime that cannot be updated is listed, and its job updates it later.
     pub(crate) async fn set_tax_terms(
         &self,
         caller: Caller,
@@ -54,17 +55,40 @@ impl ReceiptService {
         }
         let setting = PutSetting { organisation, name: TAX_SETTING.to_owned(), expected_version: None, value };
         let request = key.request_id(&*self.ctx.ids, organiser.user);
-        let applied = self.ctx.cluster.directory(request, DirectoryCommand::PutSetting(setting)).await?;
+        let first = FirstCommand::PutSetting(setting);
+        let begun = self
+            .ctx
+            .begin_job(request, Task::CopyTaxTerms.begin(organisation, Some(first.clone()), Vec::new())?)
+            .await?;
+        let has_job = begun.is_some();
+        let applied = match begun {
+            Some(applied) => applied,
+            None => self.ctx.cluster.directory(request, first.to_command()).await?,
+        };
         let written = applied.into_write_result(None, |_| Ok(()))?;
-        // The terms are read again, so that a replayed request does not copy terms that have since been replaced.
-        let settings = self.compare_showtimes(organisation, true).await?;
+        let mut jobs = self.ctx.jobs_of(organisation).await?;
+        jobs.retain(|job| matches!(Task::of(job), Ok(Task::CopyTaxTerms)));
+        let settings = match jobs.last() {
+            Some(job) => self.run_job(job).await?,
+            None => self.compare_showtimes(organisation, (!has_job).then_some(Fence::Request(request))).await?,
+        };
         Ok(written.map(|()| settings))
     }
 
+    /// Copies the organisation's current terms, and deletes the job once no showtime is behind.
+    pub(in crate::services) async fn run_job(&self, job: &Job) -> Result<TaxSettings, ServiceError> {
+        let settings = self.compare_showtimes(job.organisation, Some(Fence::Job(job.number))).await?;
+        if settings.behind.is_empty() {
+            self.ctx.finish_job(job.organisation, job.number).await;
+        }
+        Ok(settings)
+    }
+
+    /// With a fence, this also updates the showtimes, including those that are being published.
     async fn compare_showtimes(
         &self,
         organisation: OrganisationId,
-        updates: bool,
+        update: Option<Fence>,
     ) -> Result<TaxSettings, ServiceError> {
         let Some(terms) = self.ctx.organisation_tax_terms(organisation).await? else {
             return Ok(TaxSettings { terms: None, behind: Vec::new() });
@@ -73,16 +97,27 @@ impl ReceiptService {
         let mut records: Vec<ShowtimeRecord> =
             events.map(|event| self.ctx.read_showtimes(event)).buffered(CONCURRENCY).try_concat().await?;
         let now = self.ctx.clock.now();
-        records.retain(|it| it.state == ShowtimeState::Active && it.starts_at + CURRENT_AFTER_START > now);
+        records.retain(|it| {
+            it.state == ShowtimeState::Active || it.state == ShowtimeState::Provisioning && update.is_some()
+        });
+        records.retain(|it| it.starts_at + CURRENT_AFTER_START > now);
         records.sort_by_key(|it| it.starts_at);
-        let checks = stream::iter(records).map(|record| self.if_behind(record, &terms, updates));
+        let checks = stream::iter(records).map(|record| self.if_behind(record, &terms, update));
         let behind = checks.buffered(CONCURRENCY).filter_map(std::future::ready).collect().await;
         Ok(TaxSettings { terms: Some(terms), behind })
     }
 
-    async fn if_behind(&self, record: ShowtimeRecord, terms: &TaxTerms, updates: bool) -> Option<ShowtimeRecord> {
-        let is_current = if updates {
-            self.ctx.set_showtime_tax_terms(record.showtime, terms.clone()).await.is_ok()
+    async fn if_behind(
+        &self,
+        record: ShowtimeRecord,
+        terms: &TaxTerms,
+        update: Option<Fence>,
+    ) -> Option<ShowtimeRecord> {
+        let is_current = if let Some(fence) = update {
+            let change = vec![ShowtimeChange::TaxTerms(Box::new(terms.clone()))];
+            let applied = self.ctx.apply_changes(fence, record.showtime, change).await.and_then(require_applied);
+            // A showtime that its shard does not have yet gets the terms from its publication.
+            applied.err().is_none_or(|error| error.is_not_found())
         } else {
             self.ctx.cluster.pricing_options(record.showtime).await.is_ok_and(|it| it.tax.as_ref() == Some(terms))
         };

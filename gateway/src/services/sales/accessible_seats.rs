@@ -8,7 +8,7 @@ use crate::cache::{Layout, Showtime, Status};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
-use vestibule_cluster::{CallError, ClusterCalls};
+use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{KeepAccessible, RequestId, SeatId, ShardCommand, ShowtimeId};
 
 /// Buyers who need accessible seats plan ahead, so by default unsold ones go on general sale on the last day.
@@ -46,23 +46,6 @@ async fn store_accessible_hours(
 }
 
 impl SalesService {
-    /// Sets how long a new sale reserves its accessible seats.
-    pub(super) async fn init_accessible_hours(
-        &self,
-        request: RequestId,
-        showtime: ShowtimeId,
-        layout: &Layout,
-        given: Option<Option<u32>>,
-    ) -> Result<(), ServiceError> {
-        // `None` is what a group starts with, so there is nothing to set.
-        let Some(hours) = initial_opens_hours(layout, given) else { return Ok(()) };
-        match store_accessible_hours(&self.ctx.cluster, request, showtime, Some(hours)).await {
-            // The organiser did not request the default, and the sale works without it.
-            Err(ServiceError::Cluster(CallError::Upgrading)) if given.is_none() => Ok(()),
-            done => done,
-        }
-    }
-
     /// Updates the setting if a value is given, and returns the current value.
     pub(super) async fn update_accessible_hours(
         &self,

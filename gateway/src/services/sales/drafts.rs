@@ -13,18 +13,19 @@ use super::service::SalesService;
 use crate::cache::Layout;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey, step};
+use crate::common::idempotency::IdempotencyKey;
 use crate::services::catalogue::events::check_event_details;
+use crate::services::context::jobs::Publication;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::{Caller, Organiser};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use vestibule_cluster::Consistency;
+use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money,
-    OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, RequestId, ShowtimeId,
-    ShowtimeState, Timestamp, VenueId,
+    OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, ShowtimeId, ShowtimeState,
+    Timestamp, VenueId,
 };
 
 /// The maximum number of showtimes per draft.
@@ -59,6 +60,8 @@ pub(crate) struct DraftChange {
 pub(crate) struct PublishOptions {
     /// If the planned opening has passed, the sale opens at once.
     pub(crate) opens_now: bool,
+    /// Offers bank transfers on the default terms, if the organisation has a bank account.
+    pub(crate) offers_transfers: bool,
     /// How to treat overlapping showtimes at the venue. `None` skips the overlap check.
     pub(crate) overlaps: Option<OverlapResolution>,
 }
@@ -206,7 +209,7 @@ impl SalesService {
     }
 
     /// Puts a draft on sale for all its dates and returns the first showtime's id. Fails if the draft changed after
-    /// version `seen`, or if a required confirmation is missing. A retry completes any remaining steps.
+    /// version `seen`, or if a required confirmation is missing.
     pub(crate) async fn publish_draft(
         &self,
         caller: Caller,
@@ -256,9 +259,20 @@ impl SalesService {
         };
         let accessible = outline.accessible.map(|accessible| accessible.hours);
         let (named, original) = (options.overlaps.as_ref(), outline.original);
-        let how = SchedulingOptions { accessible, overlaps: named, original, is_hot: outline.crowd.is_hot() };
-        let types = outline.resolve_ticket_types(Some(&*layout))?;
-        self.pricing.store_pending_types((draft.organisation, id), venue, &outline.dates, types).await?;
+        let ticket_types = outline.resolve_ticket_types(Some(&*layout))?;
+        if !ticket_types.is_empty() && !self.pricing.is_available().await? {
+            return Err(CallError::Upgrading.into());
+        }
+        let offers_transfers = options.offers_transfers
+            && self.ctx.organisation_profile_field(draft.organisation, "iban").await?.is_some();
+        let publication = Publication { ticket_types, offers_transfers, ..Publication::default() };
+        let how = SchedulingOptions {
+            accessible,
+            overlaps: named,
+            original,
+            is_hot: outline.crowd.is_hot(),
+            publication: &publication,
+        };
         let applied = self.schedule_showtimes(request, Planned::Draft(publish), &layout, how).await?;
         self.evict_stale_layout(venue, &applied.result);
         if applied.result.is_ok() {
@@ -275,15 +289,7 @@ impl SalesService {
             Outcome::DraftPublished { showtimes } => Ok(showtimes),
             other => Err(other),
         })?;
-        for record in &written.value {
-            // Request ids are derived from the showtime id, so the steps are idempotent across callers.
-            let request = step(RequestId(record.showtime.0.into()), "published");
-            self.provision_showtime(request, record, &layout, accessible).await?;
-        }
-        if !outline.ticket_types.is_empty() {
-            // If this fails, the background recovery deletes them.
-            let _ = self.pricing.delete_pending_types(draft.organisation, id).await;
-        }
+        self.finish_publication(&written.value, publication).await?;
         let written = written.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime));
         if written.value != id {
             self.ctx.forwards.insert(id, written.value);
@@ -307,18 +313,10 @@ impl SalesService {
         };
         let id = record.showtime;
         organiser.require_owner(record.organisation)?;
-        let query = DirectoryQuery::Showtimes(record.event);
-        let DirectoryAnswer::Showtimes(mut left) =
-            self.ctx.cluster.ask_directory(&query, Consistency::Linearizable).await?
-        else {
-            return Err(ServiceError::internal("unexpected response to the showtimes query"));
-        };
-        left.retain(|record| record.state == ShowtimeState::Provisioning);
-        for record in left {
-            let layout = self.ctx.cache.layout(record.venue).await?;
-            let request = step(RequestId(record.showtime.0.into()), "finished");
-            let hours = self.ctx.cluster.scheduled_hours(record.showtime).await?;
-            self.provision_showtime(request, &record, &layout, Some(hours)).await?;
+        for record in self.ctx.read_showtimes(record.event).await? {
+            if record.state == ShowtimeState::Provisioning {
+                self.finish_publication(&[record], Publication::default()).await?;
+            }
         }
         Ok(WriteResult { value: id, replayed: true, index: 0 })
     }

@@ -4,11 +4,10 @@
 
 use super::service::SalesService;
 use crate::cache::Showtime;
-use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
-use vestibule_cluster::succession::SOLD_BEFORE;
-use vestibule_engine::{SeatId, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, Timestamp, VenueId};
+use vestibule_engine::{SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, Timestamp, VenueId};
 
 /// The maximum number of showtimes in each list of a request.
 const OVERLAPS_MAX: usize = 100;
@@ -63,24 +62,33 @@ impl SalesService {
         ServiceError::VenueTaken(others.iter().map(|record| (record.showtime, record.starts_at)).collect())
     }
 
+    /// The current seat states of all sales that a showtime replaced, directly or transitively.
+    pub(in crate::services) async fn seats_of_replaced_sales(
+        &self,
+        id: ShowtimeId,
+    ) -> Result<Vec<(ShowtimeId, Box<SeatsView>)>, ServiceError> {
+        let mut all = Vec::new();
+        for old in self.ctx.list_replaced_showtimes(id).await? {
+            let (answer, _) = self
+                .ctx
+                .cluster
+                .ask_shard(old.group(), &ShardQuery::Seats(old.id()), Consistency::Linearizable)
+                .await?;
+            let ShardAnswer::Seats(Some(seats)) = answer else { return Err(no_such_showtime()) };
+            all.push((old.id(), seats));
+        }
+        Ok(all)
+    }
+
     /// Rejects seats that are held or sold in a sale that this showtime replaced.
     pub(in crate::services) async fn check_not_sold_before(
         &self,
         showtime: &Showtime,
         seats: &[SeatId],
     ) -> Result<(), ServiceError> {
-        let (replaced, _) = self.ctx.cluster.succession(showtime.id()).await?;
-        for old in replaced {
-            let (answer, _) =
-                self.ctx.cluster.ask_shard(old.group(), &ShardQuery::Seats(old), Consistency::Linearizable).await?;
-            let ShardAnswer::Seats(Some(found)) = answer else { continue };
-            let blocks = self.ctx.cluster.blocks(old).await?.unwrap_or_default();
-            let sold_earlier: Vec<SeatId> =
-                blocks.into_iter().filter(|block| block.reason == SOLD_BEFORE).flat_map(|block| block.seats).collect();
-            let is_taken = |seat: &&SeatId| {
-                // Held or sold.
-                matches!(found.states.get(seat.0 as usize), Some(1 | 2)) || sold_earlier.contains(seat)
-            };
+        for (old, found) in self.seats_of_replaced_sales(showtime.id()).await? {
+            // Held or sold.
+            let is_taken = |seat: &&SeatId| matches!(found.states.get(seat.0 as usize), Some(1 | 2));
             let taken = seats.iter().filter(is_taken).filter_map(|&seat| showtime.layout.index.label(seat));
             let seats: Vec<String> = taken.map(str::to_owned).collect();
             if !seats.is_empty() {

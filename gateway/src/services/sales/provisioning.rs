@@ -1,4 +1,4 @@
-//! Showtime provisioning: the steps that put a showtime on sale.
+//! Schedules new showtimes in the directory, with the job that puts them on sale.
 
 use super::accessible_seats::initial_opens_hours;
 use super::expected_demand::ExpectedDemand;
@@ -6,17 +6,17 @@ use super::overlap::OverlapResolution;
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
 use crate::cache::Layout;
-use crate::common::error::{ServiceError, no_such_event, out_of_bounds, unexpected};
-use crate::common::idempotency::{IdempotencyKey, step};
+use crate::common::error::{ServiceError, no_such_event, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::jobs::{Publication, Task};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    ActivateShowtime, CreateShowtime, DirectoryCommand, EventId, Money, Outcome, Planned, Refusal, RequestId, Sale,
-    ScheduleAccessible, ScheduleOverlapping, ScheduleShowtime, ShardCommand, ShowtimeId, ShowtimeRecord, Timestamp,
-    VenueId,
+    EventId, FirstCommand, Money, Outcome, Planned, Refusal, RequestId, Sale, ScheduleAccessible, ScheduleOverlapping,
+    ScheduleShowtime, ShowtimeId, ShowtimeRecord, Timestamp, VenueId,
 };
 
 /// The details of a new showtime.
@@ -41,12 +41,11 @@ pub(super) struct SchedulingOptions<'a> {
     pub(super) original: Option<ShowtimeId>,
     /// Whether each showtime gets a dedicated group.
     pub(super) is_hot: bool,
+    pub(super) publication: &'a Publication,
 }
 
 impl SalesService {
-    /// Puts a showtime on sale. The directory assigns its id and group, and
-    /// [`provision_showtime`](Self::provision_showtime) does the rest. Each step's request id is derived from the
-    /// first, so a retry through any gateway completes the remaining steps.
+    /// Puts a showtime on sale. The directory assigns its id and group, and a job does the rest.
     pub(crate) async fn put_on_sale(
         &self,
         caller: Caller,
@@ -75,11 +74,13 @@ impl SalesService {
             sale,
             draw_secret: self.generate_draw_secret(),
         });
+        let publication = Publication { limits_by_address: by_address == Some(true), ..Publication::default() };
         let options = SchedulingOptions {
             accessible,
             overlaps: new.overlaps.as_ref(),
             original: None,
             is_hot: new.crowd.is_hot(),
+            publication: &publication,
         };
         let applied = self.schedule_showtimes(request, schedule, &layout, options).await?;
         self.evict_stale_layout(new.venue, &applied.result);
@@ -90,10 +91,7 @@ impl SalesService {
             Outcome::ShowtimeStored { showtime } => Ok(showtime),
             other => Err(other),
         })?;
-        self.provision_showtime(request, &written.value, &layout, accessible).await?;
-        if by_address == Some(true) {
-            self.update_email_limit(caller, written.value.showtime, key, by_address).await?;
-        }
+        self.finish_publication(std::slice::from_ref(&written.value), publication).await?;
         Ok(written)
     }
 
@@ -103,40 +101,49 @@ impl SalesService {
         request: RequestId,
         planned: Planned,
         layout: &Layout,
-        SchedulingOptions { accessible, overlaps: named, original, is_hot }: SchedulingOptions<'_>,
+        SchedulingOptions { accessible, overlaps: named, original, is_hot, publication }: SchedulingOptions<'_>,
     ) -> Result<Applied, ServiceError> {
+        let task = Task::Publish(publication.clone());
+        let send = async |first: FirstCommand| match self
+            .ctx
+            .begin_job(request, task.begin(layout.organisation, Some(first.clone()), Vec::new())?)
+            .await?
+        {
+            Some(applied) => Ok::<_, ServiceError>(applied),
+            None => Ok(self.ctx.cluster.directory(request, first.to_command()).await?),
+        };
         if named.is_some() || original.is_some() || is_hot {
             let OverlapResolution { alongside: beside, replaces: replaced } = named.cloned().unwrap_or_default();
             let (names_all, replaces) = (named.is_some(), !replaced.is_empty());
             let (hours, planned) = (initial_opens_hours(layout, accessible), planned.clone());
             let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, is_hot, planned };
-            match self.ctx.cluster.directory(request, DirectoryCommand::ScheduleOverlapping(overlapping)).await {
+            match send(FirstCommand::ScheduleOverlapping(overlapping)).await {
                 // Until all nodes support the command, overlaps are unchecked, nothing is inherited from other
                 // showtimes, and there are no dedicated groups.
-                Err(CallError::Upgrading) if !replaces => {
+                Err(ServiceError::Cluster(CallError::Upgrading)) if !replaces => {
                     if let Some(id) = original
                         && self.ctx.cluster.blocks(id).await?.is_some_and(|blocks| !blocks.is_empty())
                     {
                         return Err(CallError::Upgrading.into());
                     }
                 }
-                applied => return Ok(applied?),
+                applied => return applied,
             }
         }
         if let Some(hours) = initial_opens_hours(layout, accessible) {
             let planned = planned.clone();
-            let command = DirectoryCommand::ScheduleAccessible(ScheduleAccessible { hours, planned });
-            match self.ctx.cluster.directory(request, command).await {
+            let command = FirstCommand::ScheduleAccessible(ScheduleAccessible { hours, planned });
+            match send(command).await {
                 // The organiser did not request the default, and the sale works without it.
-                Err(CallError::Upgrading) if accessible.is_none() => {}
-                applied => return Ok(applied?),
+                Err(ServiceError::Cluster(CallError::Upgrading)) if accessible.is_none() => {}
+                applied => return applied,
             }
         }
         let command = match planned {
-            Planned::Showtime(ask) => DirectoryCommand::ScheduleShowtime(ask),
-            Planned::Draft(ask) => DirectoryCommand::PublishDraft(ask),
+            Planned::Showtime(ask) => FirstCommand::ScheduleShowtime(ask),
+            Planned::Draft(ask) => FirstCommand::PublishDraft(ask),
         };
-        Ok(self.ctx.cluster.directory(request, command).await?)
+        send(command).await
     }
 
     /// Generates a draw's secret, which must stay hidden from buyers until the queue opens.
@@ -152,71 +159,6 @@ impl SalesService {
         if matches!(result, Err(Refusal::VersionMismatch { .. })) {
             self.ctx.cache.evict_layout(venue);
         }
-    }
-
-    /// Creates a scheduled showtime in its shard, stores its blocked seats and accessible-seat hours, and activates it
-    /// in the directory. Idempotent.
-    pub(super) async fn provision_showtime(
-        &self,
-        request: RequestId,
-        record: &ShowtimeRecord,
-        layout: &Layout,
-        accessible: Option<Option<u32>>,
-    ) -> Result<(), ServiceError> {
-        self.create_in_shard(request, record, layout, accessible).await?;
-        self.activate_showtime(request, record).await
-    }
-
-    /// The steps of provisioning that precede activation. Idempotent.
-    pub(super) async fn create_in_shard(
-        &self,
-        request: RequestId,
-        record: &ShowtimeRecord,
-        layout: &Layout,
-        accessible: Option<Option<u32>>,
-    ) -> Result<(), ServiceError> {
-        let showtime = record.showtime;
-        let inheritance = self.ctx.cluster.inherit(showtime).await?;
-        for &(old, index) in inheritance.ended() {
-            self.ctx.cache.showtime(old).await?.record_change(index);
-        }
-        let create = ShardCommand::CreateShowtime(CreateShowtime {
-            showtime,
-            organisation: record.organisation,
-            seat_map: inheritance.layout(&layout.map),
-            prices: record.prices.clone(),
-            sale: record.sale.clone(),
-            draw_secret: record.draw_secret,
-        });
-        let created = self.ctx.cluster.shard(showtime.group(), step(request, "create"), create).await?;
-        if !inheritance.is_created(&created.result) {
-            created.outcome()?;
-        }
-        for command in inheritance.blocks(showtime, &layout.map) {
-            self.ctx.cluster.shard(showtime.group(), RequestId(self.ctx.ids.draw()), command).await?.outcome()?;
-        }
-        let replaced: Vec<ShowtimeId> = inheritance.ended().iter().map(|&(old, _)| old).collect();
-        Box::pin(self.pricing.provision(record, &replaced)).await?;
-        self.init_accessible_hours(step(request, "accessible"), showtime, layout, accessible).await
-    }
-
-    /// Gives a showtime its tax terms and makes it visible. Activation is one-way, so a concurrent activation is
-    /// harmless.
-    pub(super) async fn activate_showtime(
-        &self,
-        request: RequestId,
-        record: &ShowtimeRecord,
-    ) -> Result<(), ServiceError> {
-        let showtime = record.showtime;
-        self.ctx.init_tax_terms(record).await?;
-        let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
-        match self.ctx.cluster.directory(step(request, "activate"), activate).await?.outcome()? {
-            Outcome::ShowtimeStored { .. } => {}
-            other => return Err(unexpected(&other)),
-        }
-        self.ctx.cache.record_created(showtime);
-        self.ctx.event_cache.evict(record.event);
-        Ok(())
     }
 }
 

@@ -77,6 +77,7 @@ impl SalesService {
         applied.outcome()?;
         let mut status = showtime.status_now().await?;
         let starts_at = showtime.starts_at();
+        // From level 5, a shard that knows the start has already done this.
         if had_end && status.view.sale.closes_at.is_none() && starts_at > self.ctx.clock.now() {
             let patch = SalePatch { closes_at: Some(Some(starts_at)), ..SalePatch::default() };
             self.update_sale(caller, id, &key.step("end"), patch).await?;

@@ -7,7 +7,7 @@
 //!                                                └─ refused: reopen the sale ──────────────────────▲
 //! ```
 //!
-//! The intent is a setting of the organisation, and determines the request id of each step. Any gateway can therefore
+//! The intent is a job or, below level 5, a setting. It determines the request id of each step. Any gateway can therefore
 //! finish an interrupted relocation, and several may do so concurrently.
 
 use super::overlap::OverlapResolution;
@@ -16,26 +16,24 @@ use super::service::SalesService;
 use crate::cache::{Showtime, mark_as_relocated, relocated_from};
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::{IdempotencyKey, step};
+use crate::services::context::jobs::{Fence, Publication, RelocationIntent, Task, job_number};
 use crate::services::context::write_result::IntoWriteResult;
 use crate::tokens::Caller;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_api::Code;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    AwaitOpening, CloseUnused, CountAddresses, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Gate, OfferTransfer,
-    OpenQueue, OrganisationId, Planned, PutSetting, QueueState, Refusal, RequestId, ScheduleShowtime, Secret,
-    SetQueueMessage, SetReturnTerms, SetWaitlistTerms, Setting, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    ShowtimeRecord, ShowtimeState, ShowtimeView, UserId,
+    AwaitOpening, CloseUnused, DirectoryCommand, Gate, Job, JobOption, OpenQueue, OrganisationId, Planned, PutSetting,
+    QueueState, Refusal, RequestId, ScheduleShowtime, Secret, Setting, ShardAnswer, ShardCommand, ShardQuery,
+    ShowtimeId, ShowtimeState, ShowtimeView, UserId,
 };
 
 /// The prefix of the settings that hold intents.
 const SETTING_PREFIX: &str = "move_";
-/// The pause between two rounds of the search for interrupted relocations.
-const ROUND_INTERVAL: Duration = Duration::from_secs(10);
-/// The number of organisations that one round checks, with one query each.
-const ORGANISATIONS_PER_ROUND: usize = 50;
+
+/// How long a change to a running sale waits for the sale's unfinished jobs.
+const EARLIER_JOBS_TIMEOUT: Duration = Duration::from_secs(1);
 
 const RESTRICTED: &str = "its entry restrictions would be lost: relocate a sale before restricting entry";
 
@@ -70,14 +68,6 @@ pub(crate) fn is_unused(view: &ShowtimeView) -> bool {
     view.joined == 0 && view.availability.iter().all(|counts| counts.held + counts.sold == 0)
 }
 
-/// The stored record of a relocation in progress.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
-struct Intent {
-    showtime: ShowtimeId,
-    by: UserId,
-    request: RequestId,
-}
-
 /// The final result of a step or of a whole relocation. An error means that the sale stays where it is.
 type Decided<T> = Result<T, ServiceError>;
 
@@ -85,7 +75,9 @@ type Decided<T> = Result<T, ServiceError>;
 pub(super) struct Relocation<'a> {
     sales: &'a SalesService,
     organisation: OrganisationId,
-    intent: Intent,
+    intent: RelocationIntent,
+    /// The number of its job. `None` if the intent is a setting.
+    job: Option<u64>,
 }
 
 impl<'a> Relocation<'a> {
@@ -97,29 +89,55 @@ impl<'a> Relocation<'a> {
         key: &IdempotencyKey,
     ) -> Result<Self, ServiceError> {
         let request = step(key.request_id(&*sales.ctx.ids, by), &showtime.id().to_string());
-        let intent = Intent { showtime: showtime.id(), by, request };
-        let relocation = Self { sales, organisation: showtime.info.organisation, intent };
+        let intent = RelocationIntent { showtime: showtime.id(), by, request };
+        let relocation = Self { sales, organisation: showtime.info.organisation, intent, job: None };
         if relocation.is_entry_restricted().await? {
             return Err(ServiceError::CannotMove(RESTRICTED));
+        }
+        let begin =
+            Task::Relocate(intent).begin(relocation.organisation, None, vec![JobOption::Showtime(showtime.id())])?;
+        if let Some(begun) = sales.ctx.begin_job(RequestId(sales.ctx.ids.draw()), begin).await? {
+            return Ok(Self { job: Some(job_number(begun)?), ..relocation });
         }
         let text = serde_json::to_string(&intent).map_err(ServiceError::internal)?;
         relocation.store(Some(Secret(text))).await?;
         Ok(relocation)
     }
 
+    pub(super) const fn of_job(sales: &'a SalesService, job: &Job, intent: RelocationIntent) -> Self {
+        Self { sales, organisation: job.organisation, intent, job: Some(job.number) }
+    }
+
     /// The relocations in progress, according to an organisation's settings.
     fn list(sales: &'a SalesService, organisation: OrganisationId, settings: &BTreeMap<String, Setting>) -> Vec<Self> {
         let stored = settings.iter().filter(|(name, _)| name.starts_with(SETTING_PREFIX));
         let intents = stored.filter_map(|(_, setting)| serde_json::from_str(&setting.value.0).ok());
-        intents.map(|intent| Self { sales, organisation, intent }).collect()
+        intents.map(|intent| Self { sales, organisation, intent, job: None }).collect()
     }
 
     /// Takes all remaining steps, and returns the new id.
     pub(super) async fn run(&self) -> Result<Decided<ShowtimeId>, ServiceError> {
         let decided = self.advance().await?;
         // If the intent stays, a later run only replays the steps and deletes it then.
-        let _ = self.store(None).await;
+        match self.job {
+            Some(number) => self.sales.ctx.finish_job(self.organisation, number).await,
+            None => drop(self.store(None).await),
+        }
         Ok(decided)
+    }
+
+    /// Runs a relocation that another request began, and logs the result.
+    pub(super) async fn resume(&self) -> Result<(), ServiceError> {
+        let showtime = self.intent.showtime;
+        match self.run().await? {
+            Ok(new) => {
+                tracing::info!(event = "relocation_finished", %showtime, %new, "finished an interrupted relocation")
+            }
+            Err(error) => {
+                tracing::info!(event = "relocation_abandoned", %showtime, %error, "abandoned an interrupted relocation")
+            }
+        }
+        Ok(())
     }
 
     async fn advance(&self) -> Result<Decided<ShowtimeId>, ServiceError> {
@@ -135,14 +153,12 @@ impl<'a> Relocation<'a> {
         if relocated_from(&record) != Some(old.id()) {
             return Ok(Err(ServiceError::Replaced { successor }));
         }
-        // The controller may have provisioned the successor, but it does not copy the settings.
-        if record.state == ShowtimeState::Provisioning {
-            let hours = ctx.cluster.scheduled_hours(successor).await?;
-            self.sales.create_in_shard(self.intent.request, &record, &old.layout, Some(hours)).await?;
+        if self.job.is_none() && record.state != ShowtimeState::Provisioning {
+            // Without a job, the controller may have activated the successor, but it does not copy the settings.
+            let fence = Fence::Request(RequestId(successor.0.into()));
+            self.sales.apply_settings(fence, &record, Vec::new(), &[old.id()], &Publication::default()).await?;
         }
-        self.copy_settings(&old, &record).await?;
-        Box::pin(self.sales.pricing.inherit(old.id(), &record)).await?;
-        self.sales.activate_showtime(self.intent.request, &record).await?;
+        self.sales.finish_publication(&[*record], Publication::default()).await?;
         ctx.forwards.insert(old.id(), successor);
         Ok(Ok(successor))
     }
@@ -234,47 +250,16 @@ impl<'a> Relocation<'a> {
             draw_secret: mark_as_relocated(sales.generate_draw_secret(), old.id()),
         });
         let accessible = Some(sales.accessible_hours(old).await?);
-        let how = SchedulingOptions { accessible, overlaps: Some(&named), original: None, is_hot: true };
+        let how = SchedulingOptions {
+            accessible,
+            overlaps: Some(&named),
+            original: None,
+            is_hot: true,
+            publication: &Publication::default(),
+        };
         let applied =
             sales.schedule_showtimes(step(self.intent.request, "schedule"), planned, &old.layout, how).await?;
         applied.into_write_result(None, |_| Ok(())).map(drop)
-    }
-
-    /// Copies the settings that only the shard stores. Provisioning has copied the blocked seats.
-    async fn copy_settings(&self, old: &Showtime, new: &ShowtimeRecord) -> Result<(), ServiceError> {
-        let (cluster, showtime) = (&self.sales.ctx.cluster, new.showtime);
-        let mut commands = Vec::new();
-        if cluster.counts_addresses(old.id()).await? {
-            commands.push(("addresses", ShardCommand::CountAddresses(CountAddresses { showtime, counts: true })));
-        }
-        old.read_terms(Consistency::Linearizable).await?;
-        if let terms @ Some(_) = old.terms().transfer {
-            commands.push(("transfers", ShardCommand::OfferTransfer(OfferTransfer { showtime, terms })));
-        }
-        if let terms @ Some(_) = if_supported(cluster.return_terms(old.id()).await)? {
-            commands.push(("returns", ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms })));
-        }
-        let waitlist = if_supported(cluster.waitlist_status(old.id(), Consistency::Linearizable).await)?;
-        if let Some(terms) = waitlist.and_then(|waitlist| waitlist.terms) {
-            commands.push(("waitlist", ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms })));
-        }
-        if let text @ Some(_) = old.status_now().await?.view.message.clone() {
-            commands.push(("message", ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text })));
-        }
-        for (name, command) in commands {
-            let applied = cluster.shard(showtime.group(), step(self.intent.request, name), command).await?;
-            // A retry would get the same refusal, and the sale must not stay closed because of it.
-            if let Err(refusal) = applied.result {
-                tracing::warn!(
-                    event = "relocation_setting_refused",
-                    %showtime,
-                    setting = name,
-                    %refusal,
-                    "a relocated showtime refused a setting"
-                );
-            }
-        }
-        Ok(())
     }
 
     async fn is_entry_restricted(&self) -> Result<bool, ServiceError> {
@@ -306,16 +291,8 @@ impl<'a> Relocation<'a> {
     }
 }
 
-/// A node that is too old for a query has no such setting.
-fn if_supported<T>(answer: Result<Option<T>, CallError>) -> Result<Option<T>, CallError> {
-    match answer {
-        Err(CallError::Upgrading) => Ok(None),
-        answer => answer,
-    }
-}
-
 impl SalesService {
-    /// The id to which a change of this showtime must go. A relocation in progress is finished first.
+    /// The id to which a change of this showtime must go. Its unfinished jobs come first.
     pub(crate) async fn resolve_for_change(&self, caller: Caller, id: ShowtimeId) -> Result<ShowtimeId, ServiceError> {
         // The change itself reports an unknown showtime or an unavailable group.
         let Ok((_, showtime)) = self.ctx.get_own_showtime(caller, id).await else { return Ok(id) };
@@ -325,8 +302,11 @@ impl SalesService {
         let Ok((ShardAnswer::Showtime(Some(view)), _)) = answer else { return Ok(id) };
         // Every relocation leaves such a sale behind. Other sales stay editable while the directory is unavailable.
         if view.state != QueueState::Closed || !is_unused(&view) {
+            let _ =
+                tokio::time::timeout(EARLIER_JOBS_TIMEOUT, self.finish_jobs_of(showtime.info.organisation, id)).await;
             return Ok(id);
         }
+        self.finish_jobs_of(showtime.info.organisation, id).await?;
         let settings = self.ctx.cluster.settings(showtime.info.organisation).await?;
         for relocation in Relocation::list(self, showtime.info.organisation, &settings) {
             if relocation.intent.showtime == id {
@@ -337,51 +317,20 @@ impl SalesService {
         self.ctx.forwards.resolve_now(id).await
     }
 
-    /// Finishes interrupted relocations, and copies the ticket types of interrupted publications, forever.
-    pub(crate) async fn run_relocation_recovery(&self) {
-        let mut unchecked = Vec::new();
-        loop {
-            tokio::time::sleep(ROUND_INTERVAL).await;
-            if unchecked.is_empty()
-                && let Ok(DirectoryAnswer::Organisations(all)) =
-                    self.ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::AppliedMin(0)).await
-            {
-                unchecked.extend(all.into_iter().map(|record| record.organisation));
-            }
-            for organisation in unchecked.split_off(unchecked.len().saturating_sub(ORGANISATIONS_PER_ROUND)) {
-                let Ok(settings) = self.ctx.cluster.settings(organisation).await else { break };
-                // After a failure, a later round tries again.
-                let _ = self.pricing.finish_pending_types(organisation, &settings).await;
-                for relocation in Relocation::list(self, organisation, &settings) {
-                    let showtime = relocation.intent.showtime;
-                    match relocation.run().await {
-                        Ok(Ok(new)) => {
-                            tracing::info!(
-                                event = "relocation_finished",
-                                %showtime,
-                                %new,
-                                "finished an interrupted relocation"
-                            )
-                        }
-                        Ok(Err(error)) => {
-                            tracing::info!(
-                                event = "relocation_abandoned",
-                                %showtime,
-                                %error,
-                                "abandoned an interrupted relocation"
-                            )
-                        }
-                        Err(error) => {
-                            tracing::info!(
-                                event = "relocation_delayed",
-                                %showtime,
-                                %error,
-                                "a relocation cannot be finished yet"
-                            )
-                        }
-                    }
-                }
+    /// Finishes the relocations and publications that were stored in an organisation's settings below level 5.
+    pub(in crate::services) async fn finish_stored_intents(
+        &self,
+        organisation: OrganisationId,
+    ) -> Result<(), CallError> {
+        let settings = self.ctx.cluster.settings(organisation).await?;
+        // After a failure, a later round tries again.
+        let _ = self.pricing.finish_pending_types(organisation, &settings).await;
+        for relocation in Relocation::list(self, organisation, &settings) {
+            if let Err(error) = relocation.resume().await {
+                let showtime = relocation.intent.showtime;
+                tracing::info!(event = "relocation_delayed", %showtime, %error, "a relocation cannot be finished yet");
             }
         }
+        Ok(())
     }
 }

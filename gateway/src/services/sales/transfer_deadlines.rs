@@ -3,20 +3,25 @@
 use super::service::SalesService;
 use crate::cache::Showtime;
 use crate::common::error::ServiceError;
-use crate::common::idempotency::IdempotencyKey;
 use crate::common::{time_zones, working_days};
 use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{
-    Millis, OfferTransfer, OrderView, Refusal, RequestId, SetTransferDeadline, ShardCommand, Timestamp, TransferTerms,
-    UserId,
-};
+use vestibule_engine::{Millis, OrderView, RequestId, SetTransferDeadline, ShardCommand, Timestamp, TransferTerms};
 
 /// A transfer needs at least this long to arrive.
 pub(in crate::services) const LEAD_TIME_MIN: Millis = Millis(24 * 60 * 60 * 1_000);
 /// How many deadlines are changed concurrently.
 const CONCURRENCY: usize = 32;
+
+/// The defaults: a week to pay, ending two days before the show so that unpaid seats can be resold.
+const DEFAULT_DAYS: u32 = 7;
+const DEFAULT_BEFORE_START: u64 = 2 * 24 * 60 * 60 * 1_000;
+
+/// The terms of a showtime with this start, until the organiser changes them.
+pub(crate) fn default_transfer_terms(starts_at: Timestamp) -> TransferTerms {
+    TransferTerms { days: DEFAULT_DAYS, until: Timestamp(starts_at.0.saturating_sub(DEFAULT_BEFORE_START)) }
+}
 
 /// The deadline of a transfer chosen at `chosen_at`: the end of a working day at the venue. The payment period is
 /// rounded up. The sale's last date and the start of the show are rounded down.
@@ -30,7 +35,7 @@ pub(in crate::services) fn transfer_deadline(
     Some(working_days::end_from(terms.deadline(chosen_at), &zone)?.min(latest))
 }
 
-fn venue_zone(showtime: &Showtime) -> TimeZone {
+pub(super) fn venue_zone(showtime: &Showtime) -> TimeZone {
     time_zones::named(showtime.schedule().venue.time_zone.as_deref())
 }
 
@@ -55,32 +60,6 @@ fn moved_deadline(order: &OrderView, showtime: &Showtime, is_postponed: bool, no
 }
 
 impl SalesService {
-    /// Shifts the last date for transfers by as much as the showtime has moved from `before`.
-    pub(super) async fn shift_transfer_cutoff(
-        &self,
-        showtime: &Showtime,
-        before: Timestamp,
-        by: UserId,
-        key: &IdempotencyKey,
-    ) -> Result<(), ServiceError> {
-        showtime.read_terms(Consistency::Linearizable).await?;
-        let Some(terms) = showtime.terms().transfer else { return Ok(()) };
-        // Shifting the local time keeps the cut-off's time of day across a change of clocks.
-        let zone = venue_zone(showtime);
-        let local = |at| time_zones::local(at, &zone);
-        let shifted = || {
-            let shift = local(showtime.starts_at())?.duration_since(local(before)?);
-            time_zones::instant(local(terms.until)?.checked_add(shift).ok()?, &zone)
-        };
-        let terms = Some(TransferTerms { until: shifted().unwrap_or(terms.until), ..terms });
-        let command = ShardCommand::OfferTransfer(OfferTransfer { showtime: showtime.id(), terms });
-        match self.update_showtime_terms(showtime, by, key, command).await {
-            // A reused request id means that the first attempt already shifted the date.
-            Ok(_) | Err(ServiceError::Refused { refusal: Refusal::RequestIdReused, .. }) => Ok(()),
-            Err(error) => Err(error),
-        }
-    }
-
     /// Moves the deadlines of a rescheduled showtime's orders that await a transfer. Repeating this changes nothing.
     pub(super) async fn move_transfer_deadlines(&self, showtime: &Showtime) -> Result<(), ServiceError> {
         let Some(before) = showtime.schedule().moved.as_ref().map(|moved| moved.before) else { return Ok(()) };

@@ -11,7 +11,9 @@ use std::fmt;
 use std::time::Duration;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_cluster::Consistency;
-use vestibule_engine::{Actor, ApiKey, Millis, OrganisationId, Role, StaffCommand, TeamChange, UserId, fingerprint};
+use vestibule_engine::{
+    Actor, ApiKey, Millis, OrganisationId, Role, StaffCommand, TeamChange, Timestamp, UserId, fingerprint,
+};
 
 /// The minimum interval between updates of a key's last-used time.
 const LAST_USED_INTERVAL: Millis = Millis::from_secs(10 * 60);
@@ -55,9 +57,18 @@ impl fmt::Display for KeyId {
     }
 }
 
+/// How long a scanner key outlasts the start of its showtime, so that an offline device can still sync.
+pub(in crate::services) const SCANNER_KEY_GRACE: Millis = Millis::from_secs(3 * 24 * 60 * 60);
+/// The engine refuses keys that last longer than a year.
+const KEY_TTL_MAX: Millis = Millis::from_secs(360 * 24 * 60 * 60);
+
 /// Whether a key can only scan, like that of a paired device.
 pub(in crate::services) fn is_scanner_key(key: &ApiKey) -> bool {
     Scopes(key.scopes) == Scopes::from_iter([Scope::Scan])
+}
+
+pub(in crate::services) fn scanner_key_expiry(starts_at: Timestamp, now: Timestamp) -> Timestamp {
+    (starts_at.max(now) + SCANNER_KEY_GRACE).min(now + KEY_TTL_MAX)
 }
 
 impl SessionService {

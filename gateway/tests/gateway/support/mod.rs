@@ -7,8 +7,10 @@ pub mod guarded_site;
 pub mod identity;
 pub mod nodes;
 pub mod notifications;
+mod one_command;
 pub mod openapi_validation;
 pub mod passes;
+pub mod performance;
 pub mod protocols;
 pub mod restore;
 pub mod shop;
@@ -83,6 +85,8 @@ pub enum InjectedFault {
     TooLarge,
     /// A node has too little memory for what the command adds.
     ShortOfMemory,
+    /// The command is applied, and the gateway is cut off from then on, until `down` is cleared.
+    Crash,
 }
 
 /// A cluster in one process: commands are applied at once.
@@ -323,6 +327,7 @@ impl Cluster for LocalCluster {
                     return Err(ProposeError::ShortOfMemory("node 3 has too little".into()));
                 }
                 Some(InjectedFault::LostCommand) => return Err(ProposeError::UnknownOutcome(group)),
+                Some(InjectedFault::Crash) => self.down.store(true, Ordering::SeqCst),
                 Some(InjectedFault::LostReply) | None => {}
             }
             self.commands.fetch_add(counts.into(), Ordering::SeqCst);
@@ -335,6 +340,7 @@ impl Cluster for LocalCluster {
                 let mut machines = self.machines.lock();
                 machines.index += 1;
                 let position = Position { term: 1, index: machines.index };
+                let has_job = one_command::has_job(&machines.directory);
                 let reply = if group == GroupId::DIRECTORY {
                     Machines::apply(&mut machines.directory, at, &envelope, audits)
                 } else {
@@ -343,6 +349,9 @@ impl Cluster for LocalCluster {
                     Machines::tick(shard, at);
                     reply
                 };
+                if counts && !has_job && reply.result.is_ok() && !reply.replayed {
+                    one_command::record(group, &envelope);
+                }
                 (reply, position)
             };
             self.changed.send_modify(|version| *version += 1);
@@ -757,7 +766,11 @@ impl Call<'_> {
     pub async fn send(self) -> TestResponse {
         let request = self.request.body(Body::from(self.body.clone())).unwrap();
         let (method, path) = (request.method().clone(), request.uri().path().to_owned());
-        let response = self.world.router.clone().oneshot(request).await.unwrap();
+        let target = (request.method().clone(), request.uri().clone());
+        let (Ok(response), commands) = one_command::track(self.world.router.clone().oneshot(request)).await;
+        if self.world.cluster.machines.lock().directory.level() == LEVEL_MAX {
+            one_command::check(&target.0, target.1.path(), response.status(), &commands);
+        }
         let (parts, body) = response.into_parts();
         let body = body.collect().await.unwrap().to_bytes();
         openapi_validation::check(&method, &path, &self.body, (parts.status, &parts.headers, &body));

@@ -241,8 +241,8 @@ async fn restore_group<R: Read>(
 }
 
 /// How many ids a restored cluster skips. This is a multiple of 67 million, which exceeds the number of records that
-/// fit in a group's memory. It derives from the cluster's name, so all nodes agree on it and a second cluster from the
-/// same backup gets different ids.
+/// fit in a group's memory. It derives from the cluster's name, so all nodes agree on it. Shards skip further
+/// order numbers at run time, in case one backup is restored twice under one name.
 fn skipped_ids(cluster: &str) -> u64 {
     (1 + u64::from(crc32c::crc32c(cluster.as_bytes()) % 4_096)) << 26
 }
@@ -265,6 +265,7 @@ fn rows_for_new_cluster<R: Read>(
     } else {
         Shard::load(group, &mut rows).map(|mut shard| {
             shard.skip_orders(skipped);
+            shard.forget_start_versions();
             shard.end_all_sessions();
             shard.rows()
         })

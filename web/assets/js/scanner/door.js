@@ -32,6 +32,8 @@ export class Door {
     this.list = null;
     this.listTag = "";
     this.listAt = 0;
+    /** How far the server's clock is ahead of this device's. Offline scans of all doors are ordered by their times. */
+    this.clockOffsetMs = 0;
     this.pending = 0;
     /** The server's reason for rejecting the queue, if it did. */
     this.syncError = "";
@@ -49,6 +51,7 @@ export class Door {
     const body = await this.store.get("settings", "list");
     this.list = body ? await OfflineList.load(body) : null;
     this.listAt = await this.store.get("settings", "listAt") ?? 0;
+    this.clockOffsetMs = await this.store.get("settings", "clockOffsetMs") ?? 0;
     await this.refreshStatus();
   }
 
@@ -73,7 +76,7 @@ export class Door {
    * @param {string} path
    * @param {object | null} body
    * @param {number} timeoutMs
-   * @returns {Promise<{ok: boolean, body: any, tag: string} | null>}
+   * @returns {Promise<{ok: boolean, body: any, tag: string, date: number} | null>}
    */
   async call(path, body, timeoutMs) {
     const [key, controller] = [this.key, new AbortController()];
@@ -84,7 +87,7 @@ export class Door {
       if (key) headers.set("authorization", `Bearer ${key}`);
       const response = await fetch(this.base + path, { method: body ? "POST" : "GET", headers, body: body && JSON.stringify(body), signal: controller.signal });
       // A captive portal or a proxy does not answer in JSON, which counts as offline.
-      const answer = { ok: response.ok, body: await response.json(), tag: response.headers.get("etag") ?? "" };
+      const answer = { ok: response.ok, body: await response.json(), tag: response.headers.get("etag") ?? "", date: Date.parse(response.headers.get("date") ?? "") };
       status = response.status;
       if (status < 500 && ![401, 403, 408, 429].includes(status)) return answer;
     } catch {
@@ -123,7 +126,7 @@ export class Door {
     /** @type {Result} */
     const result = answer.ok ? answer.body : { result: "failed" };
     if (id && ["valid", "alreadyUsed", "replaced", "void"].includes(result.result)) {
-      const visit = { isInside: scan.action === "in", door: result.firstDoor ?? scan.door, at: result.firstAt ?? new Date().toISOString() };
+      const visit = { isInside: scan.action === "in", door: result.firstDoor ?? scan.door, at: result.firstAt ?? new Date(Date.now() + this.clockOffsetMs).toISOString() };
       const learned = { void: { isVoid: true }, replaced: { generation: Math.max(id.generation + 1, mark?.generation ?? 0) } }[result.result] ?? { ...id, ...visit };
       const known = { ...id, ...mark, ...learned, code: scan.code, nonce: scan.nonce, syncedAt: Date.now() };
       // The server has recorded the scan, so a storage failure must not hide its verdict.
@@ -147,7 +150,7 @@ export class Door {
     if (mark && id.generation < mark.generation) return { result: "replaced" };
     if (action === "in" && mark?.isVoid) return { result: "void" };
     if (action === "in" && (mark?.isInside ?? isInside)) return { result: "alreadyUsed", firstDoor: mark?.door, firstAt: mark?.at };
-    const at = new Date().toISOString();
+    const at = new Date(Date.now() + this.clockOffsetMs).toISOString();
     await this.store.write((table) => {
       table("queue").add({ scan: { ...scan, offlineAt: at } });
       table("marks").put({ ...mark, ...id, code, nonce, isInside: action === "in", door, at, syncedAt: null });
@@ -167,12 +170,22 @@ export class Door {
       if (!arrivals) return;
       this.state = arrivals.ok && performance.now() - began < SCAN_TIMEOUT_MS ? "online" : "offline";
       if (arrivals.ok) this.counts = arrivals.body;
+      if (this.state === "online") await this.adjustClock(arrivals.date);
       while (await this.sendBatch());
       if (Math.abs(Date.now() - this.listAt) > LIST_REFRESH_MS) await this.refreshList();
     } finally {
       this.isSyncing = false;
       await this.refreshStatus();
     }
+  }
+
+  /** Follows the server's clock, if this device's is clearly wrong. @param {number} serverTime A fresh `Date` header. */
+  async adjustClock(serverTime) {
+    // The header is rounded down to a second.
+    const offset = serverTime + 500 - Date.now();
+    if (!(Math.abs(offset - this.clockOffsetMs) > 1000 + SCAN_TIMEOUT_MS)) return;
+    this.clockOffsetMs = offset;
+    await this.store.write((table) => table("settings").put(offset, "clockOffsetMs"));
   }
 
   /** Sends the oldest queued scans of one door. Returns whether any were synced. */

@@ -48,6 +48,8 @@ pub struct OrganiserDetails {
     pub planner: PlannerDetails,
     /// For the page that reschedules or reprices a showtime.
     pub change: ChangeDetails,
+    /// The unfinished jobs, each with its kind, its event's title and its start.
+    pub jobs: Vec<(&'static str, Option<String>, Moment)>,
     /// A settings page, which replaces the list of showtimes.
     #[deprecated(note = "use `Page::Settings`")]
     pub settings: Option<super::SettingsPage>,
@@ -62,6 +64,8 @@ pub struct ChangeDetails {
     pub pricing: Option<super::PricingPage>,
     /// The new start.
     pub new_start: Option<Moment>,
+    /// Whether admitting everybody again is preselected. `None` if the form does not offer it.
+    pub resets_check_ins: Option<bool>,
     /// The name of each price band that changes, with its old and its new price.
     pub new_prices: Vec<(String, Money, Money)>,
     /// The submitted fields, which the confirmation sends again.

@@ -30,6 +30,7 @@ mod catalogue;
 mod cluster;
 mod group;
 mod identity;
+mod jobs;
 mod rooms;
 mod scaling;
 mod settings;
@@ -78,6 +79,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         scaling::entries(),
         staff::entries(),
         rooms::entries(),
+        jobs::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

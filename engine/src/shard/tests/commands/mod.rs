@@ -27,6 +27,7 @@ pub(super) mod counter;
 mod group;
 mod holds;
 pub(super) mod identity;
+mod jobs;
 mod money;
 mod notifications;
 mod passes;
@@ -112,6 +113,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         relays::entries(),
         identity::entries(),
         rooms::entries(),
+        jobs::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

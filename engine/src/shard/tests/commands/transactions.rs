@@ -52,7 +52,7 @@ fn some_transaction(dice: &mut SeededRng, model: &Model, of: &Targets) -> (Order
 }
 
 /// Fills the order to its limit with transactions that cannot be evicted. The order is unpaid and has a refund due.
-fn fill_transactions(world: &mut World) {
+pub(super) fn fill_transactions(world: &mut World) {
     while world.shard.check_transaction_limit(ORDER, PaymentId(u64::MAX)).is_ok() {
         let id = PaymentId(1_000 + world.shard.transactions.of(ORDER).map_or(0, |it| it.transactions.len() as u64));
         let dispute = Transaction::new(id, TransactionKind::Dispute, "card", eur(1), Timestamp(0));
@@ -367,7 +367,7 @@ fn await_transfer() -> Entry {
     }
 }
 
-fn record_transfer_command(order: OrderId, payment: u64, amount: Money, line: &str) -> ShardCommand {
+pub(super) fn record_transfer_command(order: OrderId, payment: u64, amount: Money, line: &str) -> ShardCommand {
     let (payment, at) = (PaymentId(payment), Timestamp(3_000));
     ShardCommand::RecordTransfer(RecordTransfer { order, payment, amount, at, line: line.into(), memo: text() })
 }

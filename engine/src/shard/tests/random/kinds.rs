@@ -50,7 +50,7 @@ kinds! {
     CallsUndone AreaSized ShowtimeCanceled PricesChanged TransferOffered TransferAwaited StartChanged ReminderDue
     BuyerInformed TicketsRequested ErrandAsked LanesMended TransferDeadlineChanged TransferReminderDue EntryReversed
     OrderReopened WithdrawalNoted RefundNeedsAttention TicketsWithdrawn PassScanned PassTransferChanged PassesReturned
-    RecipientInformed TransferredPassVoided PassesVoided OrderRefunded BuyerChanged AccountNotified;
+    RecipientInformed TransferredPassVoided PassesVoided OrderRefunded BuyerChanged AccountNotified WaitlistInformed;
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
     PlacementChanged ShowtimeArchived ShowtimeMoved PricingChanged SaleVoided SeatsExchanged

@@ -64,16 +64,16 @@ pub(crate) async fn load(caller: Caller, mut visit: Visit, request: Request) -> 
             return render_finance_page(caller, visit, StatusCode::UNPROCESSABLE_ENTITY, &page).await;
         }
     };
-    let matched = app.bank_transfers.match_statement(caller, parsed).await?;
     // A mapping that was changed after the preview gets a preview of its own.
     if form.text("action") != "book" || form.text("previewed") != preview.fingerprint {
+        let matched = app.bank_transfers.match_statement(caller, parsed).await?;
         preview.transfers = matched.lines.iter().map(|line| line.shares.len() as u64).sum();
         return render(caller, visit, matched, Some(preview)).await;
     }
     if let Some(sample) = &sample {
         app.bank_transfers.remember_mapping(organisation, sample, &mapping).await;
     }
-    let booked = app.bank_transfers.book_statement(caller, matched).await?;
+    let booked = app.bank_transfers.book_statement(caller, parsed).await?;
     render(caller, visit, booked, None).await
 }
 
@@ -133,6 +133,7 @@ async fn render(
             (note.reason, note.orders) = (reason, line.orders.iter().copied().map(order_id_and_number).collect());
         }
         if preview.is_none() {
+            results.booked.extend(line.earlier.iter().map(|it| entry_id(it.order, it.payment)));
             results.booked.extend(line.shares.iter().map(|share| entry_id(share.order, share.payment)));
         }
     }

@@ -25,5 +25,4 @@ mod schedule;
 mod show;
 mod step;
 mod ticket_types;
-pub(super) mod transfers;
 pub(super) mod venue;

@@ -5,7 +5,6 @@ use super::changes;
 use super::context::PlannerContext;
 use super::overlaps::{OVERLAPS_MAX, overlaps_on_other_plans};
 use super::step::Step;
-use super::transfers;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::console::PUBLISHED;
@@ -28,7 +27,11 @@ fn parse_answers(form: &Form) -> PublishOptions {
             _ => {}
         }
     }
-    PublishOptions { opens_now: form.text("open") == "now", overlaps: Some(named) }
+    PublishOptions {
+        opens_now: form.text("open") == "now",
+        overlaps: Some(named),
+        offers_transfers: form.has("transfers"),
+    }
 }
 
 /// Publishes a draft, or resumes an interrupted publication. Shows the review step again if a value or an answer is
@@ -50,16 +53,8 @@ pub(super) async fn publish(
         }
         Ok(app.sales.publish_draft(caller, &form.key, id, seen, &answers).await?)
     };
-    // Publishing deletes the draft, which names the dates.
-    let with_transfers = if form.has("transfers") { app.sales.get_own_draft(caller, id).await.ok() } else { None };
     let problem = match with_retry(publish).await {
         Ok(done) => {
-            if let Some(draft) = with_transfers
-                && transfers::offer_for_all_dates(&app, caller, form, done.value, &draft.outline).await.is_err()
-            {
-                // The event is published all the same. This form shows whether transfers are on, and can retry.
-                return visit.redirect(&format!("/organiser/showtimes/{}/sale#transfers", done.value), None, None);
-            }
             return visit.redirect(&format!("/organiser/showtimes/{}?did={PUBLISHED}", done.value), None, None);
         }
         Err(problem) => problem,

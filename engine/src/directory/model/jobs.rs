@@ -1,0 +1,69 @@
+//! Model of jobs.
+
+use super::{Model, bounds, check_len};
+use crate::*;
+
+impl Model {
+    /// Executes the command if this module handles it.
+    pub(super) fn execute_jobs(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        match command {
+            DirectoryCommand::BeginJob(args) => self.begin_job((**args).clone()).map(Some),
+            DirectoryCommand::FinishJob(args) => {
+                self.jobs.retain(|job| (job.organisation, job.number) != (args.organisation, args.job));
+                Ok(Some(Outcome::Done))
+            }
+            _ => Ok(None),
+        }
+    }
+
+    fn begin_job(&mut self, BeginJob { organisation, first, payload, options }: BeginJob) -> Result<Outcome, Refusal> {
+        check_len("payload", &payload, 1, 32_768)?;
+        if options.len() > 1_000 {
+            return Err(bounds("options", "there are more than 1000"));
+        }
+        self.organisation(organisation)?;
+        let own: Vec<_> = self.jobs.iter().filter(|job| job.organisation == organisation).collect();
+        let is_exclusive = options.contains(&JobOption::Exclusive);
+        let (known, moved) = (self.showtimes.len(), first.as_ref().and_then(FirstCommand::as_move).cloned());
+        let is_replaced = self.successors.iter().any(|it| Some(it.0) == moved.as_ref().map(|moved| moved.showtime));
+        if is_replaced || is_exclusive && own.iter().any(|job| job.is_exclusive) {
+            return Err(Refusal::InUse);
+        }
+        if own.len() == self.bounds.jobs_max || own.iter().map(|job| job.payload.len()).sum::<usize>() >= 1_048_576 {
+            return Err(Refusal::AtCapacity { what: "unfinished jobs".into() });
+        }
+        let outcome = first.map(|first| self.execute(&first.to_command())).transpose()?;
+        let mut showtimes: Vec<_> = self.showtimes[known..].iter().map(|record| record.showtime).collect();
+        showtimes.extend(moved.as_ref().map(|moved| moved.showtime));
+        for option in options {
+            if let JobOption::Showtime(showtime) = option {
+                showtimes.push(showtime);
+                if let Some(moved) = moved.clone().filter(|_| self.successors.iter().any(|it| it.0 == showtime)) {
+                    self.execute(&DirectoryCommand::MoveShowtime(MoveShowtime {
+                        showtime,
+                        may_overlap: true,
+                        ..moved
+                    }))
+                    .unwrap();
+                }
+            } else if let JobOption::KeyExpiry(key, ends_at) = option {
+                self.roster.set_key_expiry(organisation, key, ends_at, self.now);
+            }
+        }
+        self.last_job = self.now.0.max(self.last_job + 1);
+        self.jobs.push(Job {
+            organisation,
+            number: self.last_job,
+            begun_at: self.now,
+            showtimes,
+            payload,
+            is_exclusive,
+        });
+        Ok(outcome.unwrap_or(Outcome::Stored { version: self.last_job }))
+    }
+
+    pub(super) fn jobs_from(&self, from: OrganisationId) -> Vec<Job> {
+        let first = self.jobs.iter().map(|job| job.organisation).filter(|id| *id >= from).min();
+        self.jobs.iter().filter(|job| Some(job.organisation) == first).cloned().collect()
+    }
+}

@@ -1,0 +1,97 @@
+//! The commands that store and delete jobs.
+
+use super::*;
+
+pub(super) fn entries() -> Vec<Entry> {
+    vec![begin_job(), finish_job()]
+}
+
+fn begin(organisation: u64, first: Option<FirstCommand>, payload: String, options: Vec<JobOption>) -> DirectoryCommand {
+    DirectoryCommand::BeginJob(Box::new(BeginJob {
+        options,
+        ..BeginJob::new(OrganisationId(organisation), first, payload)
+    }))
+}
+
+fn setting(expected_version: Option<u64>) -> Option<FirstCommand> {
+    let value = Some(Secret("Opera".into()));
+    Some(FirstCommand::PutSetting(PutSetting {
+        organisation: OrganisationId(1),
+        name: "tax".into(),
+        expected_version,
+        value,
+    }))
+}
+
+/// A random first command that is not refused. Its refusals are tested with the command itself.
+fn accepted_first(dice: &mut SeededRng, model: &Model) -> Option<FirstCommand> {
+    let name = dice.pick(&["ScheduleOverlapping", "PublishDraft", "MoveShowtime"]);
+    let command = (ENTRIES.iter().find(|entry| entry.0 == name)?.1.generate)(dice, model);
+    model.clone().execute(&command).ok()?;
+    match command {
+        DirectoryCommand::ScheduleOverlapping(args) => Some(FirstCommand::ScheduleOverlapping(args)),
+        DirectoryCommand::PublishDraft(args) => Some(FirstCommand::PublishDraft(args)),
+        DirectoryCommand::MoveShowtime(args) => Some(FirstCommand::MoveShowtime(args)),
+        _ => unreachable!("another command"),
+    }
+}
+
+fn begin_job() -> Entry {
+    fn exclusive() -> DirectoryCommand {
+        begin(1, None, text_of_len(1), vec![JobOption::Exclusive])
+    }
+    let all = vec![JobOption::Showtime(ShowtimeId(9)), JobOption::Exclusive, JobOption::KeyExpiry(1, Timestamp(2))];
+    Entry {
+        verb: "begin",
+        read: |words| {
+            let (first, options) = (
+                words.version().and_then(|it| setting(Some(it))),
+                words.option("exclusive").map(|_| JobOption::Exclusive),
+            );
+            begin(words.id("org"), first, words.plain[1].clone(), options.into_iter().collect())
+        },
+        samples: vec![(500, begin(1, setting(None), text_of_len(3), all))],
+        valid_cases: vec![(exclusive(), no_setup)],
+        refusal_cases: || {
+            vec![
+                row!(BeginJob, "OutOfBounds", |args| args.payload.clear()),
+                row!(BeginJob, "NoSuchOrganisation", |args| args.organisation = OrganisationId(9)),
+                exclusive_with(row!(BeginJob, "InUse", |world| run(world, exclusive()), |_ask| {}), &["AtCapacity"]),
+                row!(
+                    BeginJob,
+                    "AtCapacity",
+                    |world| fill_to_limit(world, |_| begin(1, None, text_of_len(32_768), Vec::new())),
+                    |_ask| {}
+                ),
+            ]
+        },
+        generate: |dice, model| {
+            let mut options: Vec<_> =
+                model.showtimes.iter().map(|record| JobOption::Showtime(record.showtime)).collect();
+            options.push(JobOption::Exclusive);
+            options.retain(|_| dice.one_in(3));
+            begin(
+                dice.number(model.organisations.len() as u64),
+                accepted_first(dice, model),
+                dice.text(1, 32_768),
+                options,
+            )
+        },
+    }
+}
+
+fn finish_job() -> Entry {
+    fn finish(organisation: u64, job: u64) -> DirectoryCommand {
+        DirectoryCommand::FinishJob(FinishJob::new(OrganisationId(organisation), job))
+    }
+    Entry {
+        verb: "finish",
+        read: |words| finish(words.id("org"), words.plain[1].parse().unwrap()),
+        samples: vec![(501, finish(1, 7))],
+        valid_cases: vec![(finish(1, 7), no_setup)],
+        refusal_cases: Vec::new,
+        generate: |dice, model| {
+            model.jobs.get(dice.below(3) as usize).map_or(finish(1, 7), |job| finish(job.organisation.0, job.number))
+        },
+    }
+}

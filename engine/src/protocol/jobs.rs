@@ -1,0 +1,159 @@
+//! Jobs: the stored intent of a change that needs several commands. All commands need level 5.
+//! `docs/engine/jobs.md` has the rules.
+
+use crate::{
+    DirectoryCommand, MoveShowtime, MoveShowtimeFrom, OrganisationId, PublishDraft, PutSetting, RecordTransfer,
+    ScheduleAccessible, ScheduleOverlapping, ScheduleShowtime, ShowtimeId, Timestamp,
+};
+use serde::{Deserialize, Serialize};
+
+/// An unfinished job.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Job {
+    /// The owner.
+    pub organisation: OrganisationId,
+    /// Later jobs have higher numbers. They derive from log time, so this also holds across a restore.
+    pub number: u64,
+    /// When it was stored.
+    pub begun_at: Timestamp,
+    /// The showtimes that its first command created or moved, and those of [`JobOption::Showtime`].
+    pub showtimes: Vec<ShowtimeId>,
+    /// What remains to be done. Only gateways read it.
+    pub payload: String,
+    /// See [`JobOption::Exclusive`].
+    pub is_exclusive: bool,
+}
+
+/// Applies a first command and, unless that is refused, stores a job. Returns the first command's outcome or, without
+/// one, [`Outcome::Stored`](crate::Outcome::Stored) with the job's number.
+///
+/// A retry is recognised by the first command alone, because it may compute another payload.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct BeginJob {
+    /// The owner.
+    pub organisation: OrganisationId,
+    /// The change in the directory.
+    pub first: Option<FirstCommand>,
+    /// At most 32 KiB, without personal data.
+    pub payload: String,
+    /// At most 1,000 options.
+    pub options: Vec<JobOption>,
+}
+
+impl BeginJob {
+    /// A job without options.
+    pub const fn new(organisation: OrganisationId, first: Option<FirstCommand>, payload: String) -> Self {
+        Self { organisation, first, payload, options: Vec::new() }
+    }
+}
+
+/// A command that can begin a job. A separate list keeps commands from nesting.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum FirstCommand {
+    /// See [`ScheduleShowtime`].
+    ScheduleShowtime(ScheduleShowtime),
+    /// See [`PublishDraft`].
+    PublishDraft(PublishDraft),
+    /// See [`ScheduleAccessible`].
+    ScheduleAccessible(ScheduleAccessible),
+    /// See [`ScheduleOverlapping`].
+    ScheduleOverlapping(ScheduleOverlapping),
+    /// See [`MoveShowtime`].
+    MoveShowtime(MoveShowtime),
+    /// See [`MoveShowtimeFrom`].
+    MoveShowtimeFrom(MoveShowtimeFrom),
+    /// See [`PutSetting`].
+    PutSetting(PutSetting),
+}
+
+impl FirstCommand {
+    /// The command on its own.
+    pub fn to_command(&self) -> DirectoryCommand {
+        match self.clone() {
+            Self::ScheduleShowtime(args) => DirectoryCommand::ScheduleShowtime(args),
+            Self::PublishDraft(args) => DirectoryCommand::PublishDraft(args),
+            Self::ScheduleAccessible(args) => DirectoryCommand::ScheduleAccessible(args),
+            Self::ScheduleOverlapping(args) => DirectoryCommand::ScheduleOverlapping(args),
+            Self::MoveShowtime(args) => DirectoryCommand::MoveShowtime(args),
+            Self::MoveShowtimeFrom(args) => DirectoryCommand::MoveShowtimeFrom(args),
+            Self::PutSetting(args) => DirectoryCommand::PutSetting(args),
+        }
+    }
+
+    /// The move, if this command reschedules a showtime.
+    pub const fn as_move(&self) -> Option<&MoveShowtime> {
+        match self {
+            Self::MoveShowtime(to) | Self::MoveShowtimeFrom(MoveShowtimeFrom { to, .. }) => Some(to),
+            _ => None,
+        }
+    }
+}
+
+/// An option of [`BeginJob`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum JobOption {
+    /// The job changes this showtime. If the first command is a move, a replaced showtime moves along.
+    Showtime(ShowtimeId),
+    /// The job is refused with `InUse` while the organisation has another exclusive one.
+    Exclusive,
+    /// Sets when one of the organisation's API keys expires, unless it has expired or was revoked.
+    KeyExpiry(u64, Timestamp),
+}
+
+/// Deletes a job. Idempotent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FinishJob {
+    /// The owner.
+    pub organisation: OrganisationId,
+    /// The job's number.
+    pub job: u64,
+}
+
+impl FinishJob {
+    /// Creates the command.
+    pub const fn new(organisation: OrganisationId, job: u64) -> Self {
+        Self { organisation, job }
+    }
+}
+
+/// [`RecordTransfer`] within an exclusive job, whose number is a fencing token. It is refused with `VersionMismatch`
+/// after [`FenceBookings`] for this job or a later one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct BookStatementLine {
+    /// The job's owner.
+    pub organisation: OrganisationId,
+    /// The job's number.
+    pub job: u64,
+    /// The transfer, by which alone a retry is recognised.
+    pub transfer: RecordTransfer,
+}
+
+impl BookStatementLine {
+    /// Creates the command.
+    pub const fn new(organisation: OrganisationId, job: u64, transfer: RecordTransfer) -> Self {
+        Self { organisation, job, transfer }
+    }
+}
+
+/// Makes a shard refuse the late bookings of an interrupted job. Idempotent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FenceBookings {
+    /// The job's owner.
+    pub organisation: OrganisationId,
+    /// The job's number.
+    pub job: u64,
+}
+
+impl FenceBookings {
+    /// Creates the command.
+    pub const fn new(organisation: OrganisationId, job: u64) -> Self {
+        Self { organisation, job }
+    }
+}

@@ -1,0 +1,64 @@
+//! `ApplyChanges`, `BookStatementLine` and `FenceBookings`: commands that carry a job's number as a fencing token.
+
+use super::Shard;
+use crate::group_state::Events;
+use crate::{ApplyChanges, BookStatementLine, FenceBookings, Outcome, Refusal, ShowtimeChange, ShowtimeId};
+use std::collections::BTreeMap;
+
+/// Enough for all blocks and promo codes of a showtime.
+const CHANGES_MAX: usize = 20_000;
+
+impl Shard {
+    pub(super) fn apply_changes(&mut self, args: &ApplyChanges, events: &mut Events) -> Result<Outcome, Refusal> {
+        if args.changes.len() > CHANGES_MAX {
+            return Err(Refusal::out_of_bounds("changes", format!("there are more than {CHANGES_MAX}")));
+        }
+        self.seated_showtime(args.showtime)?;
+
+        let last_jobs = self.attributes.get_or_default(args.showtime).last_jobs.clone();
+        let (mut refused, mut is_complete) = (Vec::new(), BTreeMap::new());
+        for (change, index) in args.changes.iter().zip(0..) {
+            if last_jobs.get(&change.kind()) < Some(&args.job) {
+                let result = self.apply_change(args.showtime, change, events);
+                *is_complete.entry(change.kind()).or_insert(true) &= result.is_ok();
+                refused.extend(result.err().map(|refusal| (index, refusal)));
+            }
+        }
+        // A refused change is tried again, so that every run of the job learns of the refusal.
+        let complete =
+            is_complete.into_iter().filter_map(|(kind, is_complete)| is_complete.then_some((kind, args.job)));
+        self.attributes.get_or_default(args.showtime).last_jobs.extend(complete);
+        Ok(Outcome::ChangesApplied { refused })
+    }
+
+    fn apply_change(&mut self, id: ShowtimeId, change: &ShowtimeChange, events: &mut Events) -> Result<(), Refusal> {
+        if let Some(command) = change.to_command(id) {
+            self.dispatch(&command, events)?;
+        }
+        match change {
+            ShowtimeChange::PromoCode(promo, uses) => self.inherit_promo_uses(id, &promo.code, *uses),
+            ShowtimeChange::Replace => self.attributes.get_or_default(id).is_replaced = true,
+            ShowtimeChange::ResetScans => self.reset_scans(id),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    pub(super) fn book_statement_line(
+        &mut self,
+        args: &BookStatementLine,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        if let Some(&fence) = self.booking_fences.get(&args.organisation).filter(|fence| args.job <= **fence) {
+            return Err(Refusal::VersionMismatch { expected: args.job, actual: fence });
+        }
+
+        self.record_transfer(&args.transfer, events)
+    }
+
+    pub(super) fn fence_bookings(&mut self, args: &FenceBookings) -> Outcome {
+        let fence = self.booking_fences.get_or_default(args.organisation);
+        *fence = args.job.max(*fence);
+        Outcome::Done
+    }
+}

@@ -1,0 +1,110 @@
+//! Model of the commands of jobs, and of the commands that combine several changes to one order.
+
+use super::notifications::{check_email, check_language};
+use super::{Model, bounds};
+use crate::*;
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::{Discriminant, discriminant};
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ModelJobs {
+    /// Every kind of change that a job has completed.
+    done: Vec<(ShowtimeId, Discriminant<ShowtimeChange>, u64)>,
+    fences: Vec<FenceBookings>,
+    pub(super) replaced: BTreeSet<ShowtimeId>,
+    pub(super) inherited_uses: BTreeMap<(ShowtimeId, String), u32>,
+}
+
+impl Model {
+    /// Executes the command if this module handles it.
+    pub(super) fn execute_jobs(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::ApplyChanges(args) => self.apply_changes(args),
+            ShardCommand::CreateOrder(args) => self.create_order(args),
+            ShardCommand::CorrectEmail(args) => self.correct_email(args),
+            ShardCommand::BookStatementLine(args) => {
+                match self.jobs.fences.iter().filter(|it| it.organisation == args.organisation).map(|it| it.job).max() {
+                    Some(actual) if actual >= args.job => Err(Refusal::VersionMismatch { expected: args.job, actual }),
+                    _ => self.execute(&ShardCommand::RecordTransfer(args.transfer.clone())),
+                }
+            }
+            ShardCommand::FenceBookings(args) => {
+                self.jobs.fences.push(args.clone());
+                Ok(Outcome::Done)
+            }
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
+    fn apply_changes(
+        &mut self,
+        &ApplyChanges { showtime: id, job, ref changes }: &ApplyChanges,
+    ) -> Result<Outcome, Refusal> {
+        if changes.len() > 20_000 {
+            return Err(bounds("changes", "there are more than 20000"));
+        }
+        self.seated_show(id)?;
+        let mut refused = Vec::new();
+        for (change, index) in changes.iter().zip(0..) {
+            if self.jobs.done.iter().any(|it| (it.0, it.1) == (id, discriminant(change)) && it.2 >= job) {
+                continue;
+            }
+            match (change.to_command(id).map(|command| self.execute(&command)), change) {
+                (Some(Err(refusal)), _) => refused.push((index, refusal)),
+                (_, ShowtimeChange::PromoCode(promo, uses)) => {
+                    self.jobs.inherited_uses.remove(&(id, promo.code.clone()));
+                    let left = promo.uses_max.map_or(u32::MAX / 2, |max| max - self.uses(id, &promo.code));
+                    self.jobs.inherited_uses.insert((id, promo.code.clone()), left.min(*uses));
+                }
+                (_, ShowtimeChange::Replace) => _ = self.jobs.replaced.insert(id),
+                (_, ShowtimeChange::ResetScans) => self.reset_scans(id),
+                _ => {}
+            }
+        }
+        for kind in changes.iter().map(discriminant) {
+            if refused.iter().all(|(index, _)| discriminant(&changes[*index as usize]) != kind) {
+                self.jobs.done.push((id, kind, job));
+            }
+        }
+        Ok(Outcome::ChangesApplied { refused })
+    }
+
+    fn create_order(&mut self, args: &CreateOrder) -> Result<Outcome, Refusal> {
+        let options = || args.options.iter().rev();
+        let language = options().find_map(|it| if let OrderOption::Language(code) = it { Some(*code) } else { None });
+        let payment = options().find_map(|it| if let OrderOption::CompleteIfFree(id) = it { Some(*id) } else { None });
+        language.map_or(Ok(()), check_language)?;
+        self.execute(&args.placement())?;
+        let OrderView { order, total: amount, .. } = *self.orders.last().unwrap();
+        if let Some(language) = language {
+            self.execute(&ShardCommand::SetLanguage(SetLanguage { order, language })).unwrap();
+        }
+        if let (Some(payment), 0) = (payment, amount.amount) {
+            let outcome = PaymentOutcome::Succeeded;
+            self.execute(&ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount })).unwrap();
+        }
+        Ok(self.ordered(order))
+    }
+
+    /// Takes the steps on a copy, which it keeps unless one is refused.
+    fn correct_email(&mut self, args: &CorrectEmail) -> Result<Outcome, Refusal> {
+        check_email(&args.email)?;
+        let (order, mut copy) = (args.order, self.clone());
+        let rename = args.name().cloned().map(|name| ShardCommand::RenameOrder(RenameOrder { order, name }));
+        rename.as_ref().map(|rename| self.clone().execute(rename)).transpose()?;
+        let before = self.orders[self.order_index(order)?].clone();
+        copy.execute(&ShardCommand::ReaddressOrder(ReaddressOrder { order, email: args.email.clone() }))?;
+        if before.email != args.email {
+            if args.options.contains(&CorrectionOption::RenewLink) {
+                copy.execute(&ShardCommand::RenewLink(RenewLink { order }))?;
+            }
+            if before.state == OrderState::PendingPayment {
+                let _ = copy.execute(&ShardCommand::ResendTickets(ResendTickets { order }));
+            }
+        }
+        rename.map(|rename| copy.execute(&rename)).transpose()?;
+        *self = copy;
+        Ok(self.ordered(order))
+    }
+}

@@ -1,0 +1,176 @@
+//! Model of check-in from level 5. It keeps every passage through a door, and pairs them into visits for each answer.
+
+use super::Model;
+use crate::*;
+
+/// Somebody passed a door.
+#[derive(Debug, Clone)]
+pub(super) struct Passage {
+    /// Its generation is always given.
+    scan: Scan,
+    at: CheckIn,
+    verdict: ScanVerdict,
+    undone_by: Option<u64>,
+}
+
+pub(super) struct Visit {
+    pub(super) entry: CheckIn,
+    pub(super) generation: u16,
+    /// The nonce of the check-out.
+    pub(super) exit: Option<u64>,
+    is_offline: bool,
+    pub(super) is_conflict: bool,
+    /// The visit with the same code that makes it a conflict.
+    other: Option<CheckIn>,
+}
+
+fn answer(verdict: ScanVerdict, earlier: Option<CheckIn>) -> ScanResult {
+    ScanResult { verdict, earlier, ticket_type: TicketTypeId(0) }
+}
+
+impl Model {
+    /// The passages with a pass. Of those from level 4, only a finished visit and the current one count.
+    fn passages(&self, order: OrderId, line_id: LineId) -> Vec<Passage> {
+        if let Some(known) = self.passes.passages.get(&(order, line_id)) {
+            return known.clone();
+        }
+        let scans = self.scans_of(order, line_id);
+        let passage = |action, at| {
+            let generation = Some(self.generation(order, line_id));
+            let scan = Scan { order, spot: line_id, generation, action, nonce: 0, offline_at: None };
+            Passage { scan, at, verdict: ScanVerdict::Valid, undone_by: None }
+        };
+        let long_ago = CheckIn { door: String::new(), at: Timestamp(0), nonce: u64::MAX };
+        let finished = [ScanAction::In, ScanAction::Out].map(|action| passage(action, long_ago.clone()));
+        let finished = finished.into_iter().filter(|_| scans.iter().any(|it| it.0.action == ScanAction::Out));
+        let current = scans.last().filter(|it| it.0.action == ScanAction::In);
+        finished.chain(current.map(|it| passage(ScanAction::In, it.1.clone()))).collect()
+    }
+
+    pub(super) fn visits(&self, order: OrderId, line_id: LineId) -> Vec<Visit> {
+        let mut visits = Vec::<Visit>::new();
+        for Passage { scan, at, verdict, .. } in
+            self.passages(order, line_id).into_iter().filter(|it| it.undone_by.is_none())
+        {
+            let (generation, is_offline) = (scan.generation.unwrap(), scan.offline_at.is_some());
+            let open = visits.iter_mut().find(|it| it.generation == generation && it.exit.is_none());
+            if scan.action == ScanAction::Out {
+                open.into_iter().for_each(|it| it.exit = Some(at.nonce));
+                continue;
+            }
+            let is_conflict = ![ScanVerdict::Valid, ScanVerdict::AlreadyUsed].contains(&verdict);
+            let mut new = Visit { entry: at.clone(), generation, exit: None, is_offline, is_conflict, other: None };
+            match open.filter(|_| !is_conflict) {
+                Some(open) if is_offline => (new.is_conflict, new.other) = (true, Some(open.entry.clone())),
+                Some(open) if open.is_offline && !open.is_conflict => (open.is_conflict, open.other) = (true, Some(at)),
+                _ => {}
+            }
+            visits.push(new);
+        }
+        visits
+    }
+
+    fn other_visit(&self, scan: Scan) -> Option<CheckIn> {
+        let pairs = self.visits(scan.order, scan.spot).into_iter().filter_map(|it| Some((it.entry, it.other?)));
+        let mut pairs = pairs.flat_map(|(one, other)| [(one.clone(), other.clone()), (other, one)]);
+        pairs.find(|(one, _)| one.nonce == scan.nonce).map(|(_, other)| other)
+    }
+
+    /// Whether a check-in with this nonce is among the passages.
+    pub(super) fn has_passage(&self, scan: Scan, nonce: u64) -> bool {
+        self.passages(scan.order, scan.spot).iter().any(|it| (it.scan.action, it.at.nonce) == (ScanAction::In, nonce))
+    }
+
+    pub(super) fn repeat_passage(&self, scan: Scan, line: &OrderLine) -> Option<ScanResult> {
+        let all = self.passages(scan.order, scan.spot);
+        if matches!(scan.action, ScanAction::Undo(_)) && all.iter().any(|it| it.undone_by == Some(scan.nonce)) {
+            return Some(answer(ScanVerdict::Valid, None));
+        }
+        let known = all.iter().find(|it| (it.scan.action, it.at.nonce) == (scan.action, scan.nonce))?;
+        Some(match known.verdict {
+            _ if known.undone_by.is_some() => answer(ScanVerdict::NotInside, None),
+            ScanVerdict::AlreadyUsed => answer(known.verdict, self.other_visit(scan)),
+            verdict => answer(verdict, line.inside.clone().filter(|_| verdict == ScanVerdict::Replaced)),
+        })
+    }
+
+    /// Records a new scan. `invalid` says why its code is not valid.
+    pub(super) fn pass_door(
+        &mut self,
+        id: ShowtimeId,
+        scan: Scan,
+        at: CheckIn,
+        line: &OrderLine,
+        invalid: Option<ScanVerdict>,
+    ) -> ScanResult {
+        let Scan { order, spot: line_id, action, nonce, .. } = scan;
+        let mut generation = scan.generation.unwrap_or(line.generation);
+        generation -= u16::from(generation == line.generation && invalid == Some(ScanVerdict::Replaced));
+        let invalid = invalid.map(|it| answer(it, line.inside.clone().filter(|_| it == ScanVerdict::Replaced)));
+        let not_inside = invalid.clone().unwrap_or(answer(ScanVerdict::NotInside, None));
+        let (mut all, visits, is_offline) =
+            (self.passages(order, line_id), self.visits(order, line_id), scan.offline_at.is_some());
+        let mut result = answer(ScanVerdict::Valid, None);
+        if let ScanAction::Undo(meant) = action {
+            let is_meant = |it: &&Visit| match meant {
+                Some(meant) => it.entry.nonce == meant && (it.exit.is_none() || it.is_conflict || is_offline),
+                None => it.generation == generation && it.exit.is_none(),
+            };
+            let Some(visit) = visits.iter().find(is_meant) else { return not_inside };
+            all.iter_mut().find(|it| it.scan.action == ScanAction::In && it.at == visit.entry).unwrap().undone_by =
+                Some(nonce);
+        } else {
+            let used = |other: Option<CheckIn>| other.map(|other| answer(ScanVerdict::AlreadyUsed, Some(other)));
+            if let (ScanAction::In, false, Some(refusal)) =
+                (action, is_offline, invalid.clone().or(used(line.inside.clone())))
+            {
+                return refusal;
+            }
+            let is_earlier = |it: &Passage| match is_offline && it.scan.offline_at.is_some() {
+                true => (it.at.at, &it.at.door) <= (at.at, &at.door),
+                false => it.at.at <= at.at,
+            };
+            let index = all.iter().rposition(is_earlier).map_or(0, |index| index + 1);
+            let (scan, verdict) =
+                (Scan { generation: Some(generation), ..scan }, invalid.as_ref().unwrap_or(&result).verdict);
+            all.insert(index, Passage { scan, at: at.clone(), verdict, undone_by: None });
+            self.passes.passages.insert((order, line_id), all.clone());
+            if action == ScanAction::In {
+                result = invalid.or(used(self.other_visit(scan))).unwrap_or(result);
+            } else if self.visits(order, line_id).iter().all(|it| it.exit != Some(nonce)) {
+                result = not_inside;
+            }
+            all[index].verdict = result.verdict;
+        }
+        self.passes.passages.insert((order, line_id), all);
+        if action == ScanAction::In || result.verdict == ScanVerdict::Valid {
+            self.emit_for(
+                id,
+                Event::PassScanned { order, spot: line_id, action, verdict: result.verdict, scan: Box::new(at) },
+            );
+        }
+        if action == ScanAction::In {
+            self.block_occupied(order, &Places::from_iter([line_id]));
+        }
+        result
+    }
+
+    pub(super) fn reset_scans(&mut self, id: ShowtimeId) {
+        self.passes.resets.insert(id, self.now);
+        self.passes.conflicts.retain(|it| it.0 != id);
+        for order in self.orders.iter().filter(|order| order.showtime == id) {
+            let line_ids = self.line_ids(order).into_iter();
+            self.passes.passages.extend(line_ids.map(|line_id| ((order.order, line_id), Vec::new())));
+        }
+    }
+
+    pub(super) fn block_occupied(&mut self, order: OrderId, places: &Places) {
+        let (showtime, mut seats) = (self.orders[self.order_index(order).unwrap()].showtime, places.seats.to_vec());
+        seats.retain(|&seat| self.visits(order, LineId::seat(seat)).iter().any(|it| it.exit.is_none()));
+        seats.retain(|&seat| self.seat_state(showtime, seat) == SeatState::Available);
+        if self.level >= 5 && !seats.is_empty() && self.require_not_cancelled(showtime).is_ok() {
+            self.block(&BlockSeats { showtime, seats, reason: OCCUPIED_BLOCK_REASON.into(), channel: None }, true)
+                .unwrap();
+        }
+    }
+}

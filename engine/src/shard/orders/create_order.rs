@@ -1,0 +1,31 @@
+//! `CreateOrder`: places an order with its language, and completes it if it is free.
+
+use crate::group_state::Events;
+use crate::shard::Shard;
+use crate::shard::notifications::check_language;
+use crate::{CreateOrder, LanguageCode, OrderOption, Outcome, PaymentOutcome, RecordPayment, Refusal, SetLanguage};
+
+impl Shard {
+    pub(crate) fn create_order(&mut self, args: &CreateOrder, events: &mut Events) -> Result<Outcome, Refusal> {
+        let (mut language, mut free_payment) = (LanguageCode::USUAL, None);
+        for option in &args.options {
+            match *option {
+                OrderOption::Language(code) => language = code,
+                OrderOption::CompleteIfFree(payment) => free_payment = Some(payment),
+                OrderOption::Name(_) | OrderOption::Reference(_) | OrderOption::Priced(..) => {}
+            }
+        }
+        check_language(language)?;
+
+        // Only this first step can still be refused.
+        let placed = self.dispatch(&args.placement(), events)?;
+        let Outcome::Ordered { order } = &placed else { return Ok(placed) };
+        let (order, amount) = (order.order, order.total);
+        self.set_language(&SetLanguage { order, language })?;
+        match free_payment.filter(|_| amount.amount == 0) {
+            Some(payment) => self
+                .record_payment(&RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount }, events),
+            None => Ok(placed),
+        }
+    }
+}

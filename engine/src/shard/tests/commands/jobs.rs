@@ -1,0 +1,188 @@
+//! The commands of jobs, and those that combine several changes to one order.
+
+use super::*;
+
+const ORGANISATION: OrganisationId = OrganisationId(1);
+
+pub(super) fn entries() -> Vec<Entry> {
+    vec![apply_changes(), create_order(), correct_email(), book_statement_line(), fence_bookings()]
+}
+
+/// A random instance of another command.
+fn generate(name: &str, dice: &mut SeededRng, model: &Model, of: &Targets) -> ShardCommand {
+    (ENTRIES.iter().find(|entry| entry.0 == name).unwrap().1.generate)(dice, model, of)
+}
+
+fn change(word: &str) -> ShowtimeChange {
+    let promo = PromoCode { code: "ONCE".into(), effect: PromoEffect::Percent(50), uses_max: Some(1), until: None };
+    match word.split_once('=').unwrap_or((word, "")) {
+        ("hours", hours) => ShowtimeChange::AccessibleHours(hours.parse().unwrap()),
+        ("message", text) => ShowtimeChange::QueueMessage(text.into()),
+        ("block", seat) => ShowtimeChange::Block(BlockView { reason: text(), channel: None, seats: seats(&[seat]) }),
+        ("used", uses) => ShowtimeChange::PromoCode(promo, uses.parse().unwrap()),
+        ("replace", _) => ShowtimeChange::Replace,
+        ("reset", _) => ShowtimeChange::ResetScans,
+        _ => panic!("no such change: {word}"),
+    }
+}
+
+fn changes(showtime: ShowtimeId, job: u64, words: &[&str]) -> ShardCommand {
+    ShardCommand::ApplyChanges(ApplyChanges::new(showtime, job, words.iter().copied().map(change).collect()))
+}
+
+fn apply_changes() -> Entry {
+    const WORDS: [&str; 8] =
+        ["hours=2", "hours=9999", "message=Hello", "block=B1", "used=0", "used=2", "reset", "replace"];
+    Entry {
+        verb: "apply",
+        read: |Line { words, showtime, .. }| changes(showtime, words[0].parse().unwrap(), &words[1..]),
+        samples: vec![(10_500, changes(SHOWTIME, 7, &WORDS))],
+        valid_cases: vec![(changes(SHOWTIME, 7, &["hours=2"]), no_setup)],
+        refusal_cases: |_| {
+            vec![
+                row!(ApplyChanges, "OutOfBounds", |args| args.changes = vec![ShowtimeChange::Replace; 20_001]),
+                row!(ApplyChanges, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+            ]
+        },
+        weight: 8,
+        may_have_effect: |_, _| true,
+        generate: |dice, model, of| {
+            // Nodes refuse the command below level 5, whose scans a reset relies on. Nothing is sold after a replacement.
+            let known = if model.level < 5 { 4 } else { 7 + usize::from(dice.one_in(8)) };
+            let len = if dice.one_in(40) { 20_001 } else { 3 };
+            changes(of.showtime, dice.below(6), &Vec::from_iter((0..len).map(|_| dice.pick(&WORDS[..known]))))
+        },
+    }
+}
+
+fn create(order: PlaceOrder, options: &[OrderOption]) -> ShardCommand {
+    ShardCommand::CreateOrder(CreateOrder::new(order, options.to_vec()))
+}
+
+fn create_order() -> Entry {
+    const GERMAN: OrderOption = OrderOption::Language(LanguageCode(*b"de"));
+    const INVALID: OrderOption = OrderOption::Language(LanguageCode(*b"D1"));
+    const FREE: OrderOption = OrderOption::CompleteIfFree(PaymentId(77));
+    fn order(hold: HoldId, user: UserId) -> PlaceOrder {
+        PlaceOrder { hold, user, email: "a@b.example".into() }
+    }
+    let priced = OrderOption::Priced(TicketSelection::default(), eur(1));
+    let all = [OrderOption::Name(text()), OrderOption::Reference(text()), priced, GERMAN, FREE];
+    Entry {
+        verb: "create",
+        read: |Line { words, user, .. }| create(order(parse_hold(words), user), &[GERMAN, FREE]),
+        samples: vec![(10_510, create(order(HOLD, USER), &all))],
+        valid_cases: vec![(create(order(HOLD, user_id("ann")), &[GERMAN, FREE]), no_setup)],
+        refusal_cases: |_| {
+            vec![
+                row!(CreateOrder, "OutOfBounds", |args| args.options.push(INVALID)),
+                exclusive_with(row!(CreateOrder, "NoSuchHold", |args| args.order.user = user_id("bob")), &["HoldGone"]),
+                row!(CreateOrder, "HoldGone", "5s ann release h1", |_ask| {}),
+                exclusive_with(
+                    row!(CreateOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}),
+                    &["HoldGone", "AtCapacity"],
+                ),
+                with_setup(row!(CreateOrder, "AtCapacity", |_ask| {}), money::order_up_to_limit),
+                exclusive_with(
+                    row!(CreateOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    &["HoldHasOrder", "AtCapacity"],
+                ),
+                exclusive_with(
+                    row!(CreateOrder, "AddressLimit", "5s org addresses count; 5s org update perbuyer=2", |args| {
+                        args.order.email = "eve@example.org".into()
+                    }),
+                    &["HoldGone"],
+                ),
+            ]
+        },
+        weight: 15,
+        may_have_effect: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
+        generate: |dice, _, of| {
+            let options = [(GERMAN, 2), (FREE, 1), (OrderOption::Name(text()), 2), (INVALID, 30)].into_iter();
+            create(order(of.hold.0, of.hold.1), &Vec::from_iter(options.filter(|it| dice.one_in(it.1)).map(|it| it.0)))
+        },
+    }
+}
+
+fn correct(order: OrderId, email: &str, name: Option<&str>) -> ShardCommand {
+    let options = name.map(|name| CorrectionOption::Name(name.into())).into_iter().chain([CorrectionOption::RenewLink]);
+    ShardCommand::CorrectEmail(CorrectEmail::new(order, email.into(), options.collect()))
+}
+
+fn correct_email() -> Entry {
+    Entry {
+        verb: "correct",
+        read: |Line { words, .. }| correct(ORDER, words[0], None),
+        samples: vec![(10_520, correct(ORDER, "c@b.example", Some("Ann")))],
+        valid_cases: vec![(correct(ORDER, "ann@example.org", Some("Ann")), |world| script(world, "5s org raise 5"))],
+        refusal_cases: |_| {
+            vec![
+                row!(CorrectEmail, "OutOfBounds", |args| args.email = "nobody".into()),
+                row!(CorrectEmail, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9)),
+                row!(
+                    CorrectEmail,
+                    "AddressLimit",
+                    "5s ann order h1; 5s org addresses count; 5s org update perbuyer=2",
+                    |_ask| {}
+                ),
+                row!(CorrectEmail, "AtCapacity", "5s repeat 31 org relink o1", |_ask| {}),
+            ]
+        },
+        weight: 8,
+        may_have_effect: |model, _| !model.orders.is_empty(),
+        generate: |dice, _, of| {
+            let email = dice.pick(&["a@b.example", "a@b.example", "c@b.example", "nobody"]);
+            correct(of.order.0, email, dice.pick(&[None, None, Some("Ann"), Some("")]))
+        },
+    }
+}
+
+fn book(job: u64, transfer: ShardCommand) -> ShardCommand {
+    let ShardCommand::RecordTransfer(transfer) = transfer else { unreachable!("another command") };
+    ShardCommand::BookStatementLine(Box::new(BookStatementLine::new(ORGANISATION, job, transfer)))
+}
+
+fn book_statement_line() -> Entry {
+    fn line(job: u64, reference: &str) -> ShardCommand {
+        book(job, transactions::record_transfer_command(ORDER, 7, eur(10_000), reference))
+    }
+    Entry {
+        verb: "bookline",
+        read: |Line { words, .. }| line(words[0].parse().unwrap(), "line"),
+        samples: vec![(10_530, line(7, "line"))],
+        valid_cases: vec![(line(7, ""), no_setup)],
+        refusal_cases: |_| {
+            vec![
+                row!(BookStatementLine, "OutOfBounds", |args| args.transfer.amount.amount = 0),
+                row!(BookStatementLine, "NoSuchOrder", |args| args.transfer.order = OrderId::new(GROUP, 9)),
+                // A fenced job's transfer is not looked at.
+                exclusive_with(
+                    row!(BookStatementLine, "VersionMismatch", "5s org fence 7", |_ask| {}),
+                    &["OutOfBounds", "NoSuchOrder"],
+                ),
+                row!(BookStatementLine, "WrongOrderState", "5s eve pay o1 p1 ok 10000", |_ask| {}),
+                row!(BookStatementLine, "PaymentIdReused", "5s eve pay o1 p7 no 10000", |_ask| {}),
+                with_setup(row!(BookStatementLine, "AtCapacity", |_ask| {}), transactions::fill_transactions),
+            ]
+        },
+        weight: 10,
+        may_have_effect: |model, _| !model.orders.is_empty(),
+        generate: |dice, model, of| book(dice.below(6), generate("RecordTransfer", dice, model, of)),
+    }
+}
+
+fn fence_bookings() -> Entry {
+    fn fence(job: u64) -> ShardCommand {
+        ShardCommand::FenceBookings(FenceBookings::new(ORGANISATION, job))
+    }
+    Entry {
+        verb: "fence",
+        read: |Line { words, .. }| fence(words[0].parse().unwrap()),
+        samples: vec![(10_540, fence(7))],
+        valid_cases: vec![(fence(7), no_setup)],
+        refusal_cases: |_| Vec::new(),
+        weight: 2,
+        may_have_effect: |_, _| true,
+        generate: |dice, _, _| fence(dice.below(4)),
+    }
+}

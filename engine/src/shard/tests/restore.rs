@@ -1,0 +1,46 @@
+//! Order ids and entry codes after a restore.
+
+use super::commands::script;
+use super::*;
+
+fn restore(backup: &Shard) -> World {
+    let rows = backup.rows().into_iter().map(|row| begin_history(row, backup.last_sequence() + 1).unwrap());
+    World { is_checked: false, shard: Shard::load(GROUP, rows).unwrap(), ..World::with_bounds(Bounds::PRODUCTION) }
+}
+
+fn backup() -> Shard {
+    let mut world = World::with_bounds(Bounds::PRODUCTION);
+    script(&mut world, "0s org raise 5; 0s org sale passthrough; 1s ann hold A1 A2; 1s ann order h1");
+    script(&mut world, "1s ann pay o1 p1 ok 10000");
+    world.shard
+}
+
+fn generations(world: &World) -> Vec<u16> {
+    world.shard.order_lines(OrderId::new(GROUP, 1)).unwrap().lines.iter().map(|line| line.generation).collect()
+}
+
+#[test]
+fn two_restores_of_one_backup_issue_different_ids_and_codes() {
+    let [first, second] = [100, 101].map(|at| {
+        let mut world = restore(&backup());
+        script(&mut world, &format!("{at}s bob hold B1; {at}s bob order h2; {at}s ann give o1 A1 cy@b.example"));
+        let (order, generation) = (world.shard.counters.order, generations(&world)[0]);
+        assert!(order > 1_000 && generation > 64, "{order}, {generation}");
+        // Within one epoch, both count on by one. An unchanged ticket keeps its code.
+        world.shard = Shard::load(GROUP, world.shard.rows().into_iter()).unwrap();
+        script(
+            &mut world,
+            "200s dan hold B2; 200s dan order h3; 200s ann takeback o1 t0; 200s ann give o1 A1 e@b.example",
+        );
+        assert_eq!((world.shard.counters.order, generations(&world)), (order + 1, vec![generation + 1, 1]));
+        (order, generation)
+    });
+    assert!(first.0.abs_diff(second.0) > 1_000 && first.1.abs_diff(second.1) > 10, "{first:?}, {second:?}");
+}
+
+#[test]
+fn pass_without_generations_left_is_not_transferred() {
+    let mut world = restore(&backup());
+    world.shard.passes.attributes.get_or_default([1, u64::from(seat_id("A1").0)]).skipped_generations = (2, 64_990);
+    assert_eq!(world.run("9s ann give o1 A1 cy@b.example"), "refused: entry codes of the order are at their limit");
+}

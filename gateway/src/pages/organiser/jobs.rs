@@ -1,0 +1,23 @@
+//! The notice about unfinished jobs.
+
+use crate::pages::view_models::moment;
+use crate::pages::visit::Visit;
+use crate::tokens::Caller;
+use std::time::Duration;
+
+const JOBS_SHOWN_MAX: usize = 10;
+/// The page is shown without the notice if the directory takes longer.
+const TIMEOUT: Duration = Duration::from_secs(1);
+
+pub(super) async fn add_unfinished_jobs(visit: &mut Visit, caller: Caller) {
+    let (app, shown) = (&visit.app, &mut visit.details.organiser.jobs);
+    let add = async {
+        let jobs = app.jobs.list_jobs(caller).await.ok().filter(|jobs| !jobs.is_empty())?;
+        let zone = app.ctx.organisation_time_zone(caller.organiser().ok()?.organisation().ok()?).await.ok()?;
+        for job in jobs.iter().take(JOBS_SHOWN_MAX) {
+            shown.push((job.kind, app.jobs.title_of(job).await, moment(job.begun_at, zone.as_deref())));
+        }
+        Some(())
+    };
+    let _ = tokio::time::timeout(TIMEOUT, add).await;
+}

@@ -1,0 +1,210 @@
+//! Jobs: a request that needs several commands stores its intent with the first one, so that any gateway can finish it.
+//!
+//! Below level 5, the request takes the same steps without a stored job.
+
+use super::service::Context;
+use crate::common::error::{ServiceError, unexpected};
+use crate::common::idempotency::step;
+use futures::future::BoxFuture;
+use serde::{Deserialize, Serialize};
+use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_engine::{
+    ApplyChanges, BeginJob, DirectoryCommand, FinishJob, FirstCommand, Job, JobOption, OrganisationId, Outcome,
+    PromoCode, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, UserId,
+};
+
+/// What a job does. It is stored as JSON, so names stay, and a new field needs a default.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(in crate::services) enum Task {
+    Publish(Publication),
+    /// The new deadlines of each sale.
+    Reschedule(Vec<(ShowtimeId, Vec<ShowtimeChange>)>),
+    /// With the reason.
+    Cancel(String),
+    Relocate(RelocationIntent),
+    CopyTaxTerms,
+    /// Only its request books lines. Another gateway finishes the job by fencing it.
+    BookStatement,
+}
+
+/// The settings of new showtimes that neither the directory nor another showtime has.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(in crate::services) struct Publication {
+    pub(in crate::services) ticket_types: Vec<TicketType>,
+    pub(in crate::services) limits_by_address: bool,
+    pub(in crate::services) offers_transfers: bool,
+}
+
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub(in crate::services) struct RelocationIntent {
+    pub(in crate::services) showtime: ShowtimeId,
+    pub(in crate::services) by: UserId,
+    /// Determines the request id of each step.
+    pub(in crate::services) request: RequestId,
+}
+
+impl Task {
+    pub(in crate::services) fn of(job: &Job) -> Result<Self, ServiceError> {
+        serde_json::from_str(&job.payload).map_err(ServiceError::internal)
+    }
+
+    /// The command that stores this task.
+    pub(in crate::services) fn begin(
+        &self,
+        organisation: OrganisationId,
+        first: Option<FirstCommand>,
+        options: Vec<JobOption>,
+    ) -> Result<BeginJob, ServiceError> {
+        let mut begin =
+            BeginJob::new(organisation, first, serde_json::to_string(self).map_err(ServiceError::internal)?);
+        begin.options = options;
+        Ok(begin)
+    }
+}
+
+/// What keeps a repeated or late step from overwriting a newer change.
+#[derive(Debug, Clone, Copy)]
+pub(in crate::services) enum Fence {
+    /// The number of a stored job.
+    Job(u64),
+    /// Without a job, the request ids of the steps derive from this one.
+    Request(RequestId),
+}
+
+/// The changes that a shard has refused.
+pub(in crate::services) type RefusedChanges = Vec<(ShowtimeChange, Refusal)>;
+
+impl Context {
+    /// Stores a job. Returns `None` below level 5.
+    pub(in crate::services) async fn begin_job(
+        &self,
+        request: RequestId,
+        begin: BeginJob,
+    ) -> Result<Option<Applied>, CallError> {
+        match self.cluster.directory(request, DirectoryCommand::BeginJob(Box::new(begin))).await {
+            Err(CallError::Upgrading) => Ok(None),
+            applied => applied.map(Some),
+        }
+    }
+
+    /// Deletes a job. If that fails, a later run finds nothing left to do, and deletes it then.
+    pub(in crate::services) async fn finish_job(&self, organisation: OrganisationId, number: u64) {
+        let finish = DirectoryCommand::FinishJob(FinishJob::new(organisation, number));
+        let _ = self.cluster.directory(RequestId(self.ids.draw()), finish).await;
+    }
+
+    /// An organisation's unfinished jobs, oldest first.
+    pub(in crate::services) async fn jobs_of(&self, organisation: OrganisationId) -> Result<Vec<Job>, CallError> {
+        let mut jobs = self.cluster.jobs_from(organisation, Consistency::Linearizable).await?;
+        jobs.retain(|job| job.organisation == organisation);
+        Ok(jobs)
+    }
+
+    /// Makes a job's changes to one showtime. Idempotent.
+    pub(in crate::services) fn apply_changes(
+        &self,
+        fence: Fence,
+        id: ShowtimeId,
+        changes: Vec<ShowtimeChange>,
+    ) -> BoxFuture<'_, Result<RefusedChanges, ServiceError>> {
+        Box::pin(async move {
+            let number = match fence {
+                Fence::Job(number) => number,
+                Fence::Request(request) => return self.apply_one_by_one(request, id, changes).await,
+            };
+            let command = ShardCommand::ApplyChanges(ApplyChanges::new(id, number, changes.clone()));
+            let applied = match self.cluster.shard_idempotent(id.group(), command).await {
+                // Shards are raised after the directory.
+                Err(CallError::Upgrading) => return self.apply_one_by_one(RequestId(number.into()), id, changes).await,
+                applied => applied?,
+            };
+            self.record_change(id, &applied);
+            match applied.outcome()? {
+                Outcome::ChangesApplied { refused } => Ok(refused
+                    .into_iter()
+                    .filter_map(|(index, refusal)| Some((changes.get(index as usize)?.clone(), refusal)))
+                    .collect()),
+                other => Err(unexpected(&other)),
+            }
+        })
+    }
+
+    async fn apply_one_by_one(
+        &self,
+        request: RequestId,
+        id: ShowtimeId,
+        changes: Vec<ShowtimeChange>,
+    ) -> Result<RefusedChanges, ServiceError> {
+        let mut refused = Vec::new();
+        for mut change in changes {
+            if let ShowtimeChange::PromoCode(PromoCode { uses_max: Some(max), .. }, uses) = &mut change {
+                // Without a count of inherited uses, the code gets only its remaining ones.
+                *max = max.saturating_sub(*uses);
+                if *max == 0 {
+                    continue;
+                }
+            }
+            let derived = |name| step(request, &format!("{id} {name}"));
+            let request = match change {
+                ShowtimeChange::SaleEnd(_) => derived("end"),
+                ShowtimeChange::TransferTerms(_) => derived("transfers"),
+                ShowtimeChange::ReturnTerms(_) => derived("returns"),
+                _ => RequestId(self.ids.draw()),
+            };
+            let applied =
+                match self.cluster.shard(id.group(), request, change.to_command(id).ok_or(CallError::Upgrading)?).await
+                {
+                    Err(CallError::Upgrading) if matches!(change, ShowtimeChange::Start(..)) => continue,
+                    applied => applied?,
+                };
+            self.record_change(id, &applied);
+            // A reused request id means that an earlier attempt has already shifted the deadline.
+            refused.extend(
+                applied.result.err().filter(|it| *it != Refusal::RequestIdReused).map(|refusal| (change, refusal)),
+            );
+        }
+        Ok(refused)
+    }
+
+    fn record_change(&self, id: ShowtimeId, applied: &Applied) {
+        if let Some(cached) = self.cache.cached_showtime(id) {
+            cached.record_change(applied.position.index);
+            cached.invalidate_pricing();
+        }
+        self.summaries.evict(id);
+    }
+}
+
+/// The number of a job that has no first command.
+pub(in crate::services) fn job_number(begun: Applied) -> Result<u64, ServiceError> {
+    match begun.outcome()? {
+        Outcome::Stored { version } => Ok(version),
+        other => Err(unexpected(&other)),
+    }
+}
+
+/// Fails with the first refusal, which leaves the job unfinished.
+pub(in crate::services) fn require_applied(refused: RefusedChanges) -> Result<(), ServiceError> {
+    refused.into_iter().next().map_or(Ok(()), |(_, refusal)| Err(refusal.into()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn stored_tasks_stay_readable() {
+        for stored in [
+            r#"{"Publish":{"ticket_types":[],"limits_by_address":true,"offers_transfers":false}}"#,
+            r#"{"Reschedule":[[7,[{"SaleEnd":9},{"TransferTerms":{"days":7,"until":8}},"ResetScans"]]]}"#,
+            r#"{"Cancel":"Storm"}"#,
+            r#"{"Relocate":{"showtime":7,"by":8,"request":9}}"#,
+            r#""CopyTaxTerms""#,
+            r#""BookStatement""#,
+        ] {
+            let task: Task = serde_json::from_str(stored).expect(stored);
+            assert_eq!(serde_json::to_string(&task).expect(stored), stored);
+        }
+    }
+}

@@ -1,0 +1,208 @@
+//! Finishes the jobs and erasures whose requests were interrupted, and lists them for staff.
+
+use super::accounts::AccountService;
+use super::bank_transfers::BankTransferService;
+use super::context::Context;
+use super::context::jobs::Task;
+use super::receipts::ReceiptService;
+use super::sales::SalesService;
+use crate::common::error::ServiceError;
+use crate::tokens::Caller;
+use futures::future::BoxFuture;
+use futures::stream::{self, StreamExt};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryQuery, Erasure, Job, OrganisationId, ShowtimeId, StaffAnswer, StaffQuery, Timestamp,
+};
+
+/// The pause between two rounds. A job is left to its request for one round.
+const ROUND_INTERVAL: Duration = Duration::from_secs(3);
+/// The longest pause between two attempts at a job.
+const RETRY_PAUSE_MAX: Duration = Duration::from_secs(60);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(60);
+const CONCURRENCY: usize = 16;
+/// A round stops reading once it has this many jobs.
+const JOBS_PER_ROUND_MAX: usize = 10_000;
+/// How often the settings of some organisations are searched for intents, with one query each.
+const SETTINGS_INTERVAL: Duration = Duration::from_secs(10);
+const ORGANISATIONS_PER_ROUND: usize = 50;
+
+pub(crate) struct JobService {
+    pub(super) ctx: Arc<Context>,
+    pub(super) accounts: Arc<AccountService>,
+    pub(super) sales: Arc<SalesService>,
+    pub(super) bank_transfers: Arc<BankTransferService>,
+    pub(super) receipts: Arc<ReceiptService>,
+}
+
+/// A job or an erasure, as staff see it.
+pub(crate) struct UnfinishedJob {
+    pub(crate) kind: &'static str,
+    pub(crate) begun_at: Timestamp,
+    pub(crate) showtimes: Vec<ShowtimeId>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Work {
+    Job(OrganisationId, u64),
+    Erasure(Erasure),
+}
+
+/// When this gateway first saw some work, and when it tries next.
+#[derive(Clone, Copy)]
+struct Schedule {
+    seen_at: Instant,
+    due_at: Instant,
+}
+
+fn kind_of(job: &Job) -> &'static str {
+    match Task::of(job) {
+        Ok(Task::Publish(_)) => "publish",
+        Ok(Task::Reschedule(_)) => "reschedule",
+        Ok(Task::Cancel(_)) => "cancel",
+        Ok(Task::Relocate(_)) => "relocate",
+        Ok(Task::CopyTaxTerms) => "tax",
+        Ok(Task::BookStatement) => "statement",
+        Err(_) => "other",
+    }
+}
+
+impl JobService {
+    /// The unfinished jobs and erasures of the caller's organisation, oldest first.
+    pub(crate) async fn list_jobs(&self, caller: Caller) -> Result<Vec<UnfinishedJob>, ServiceError> {
+        let organisation = caller.organiser()?.organisation()?;
+        let (jobs, erasures) =
+            (self.ctx.jobs_of(organisation).await?, self.pending_erasures(Consistency::Linearizable).await?);
+        let jobs = jobs.into_iter().map(|job| UnfinishedJob {
+            kind: kind_of(&job),
+            begun_at: job.begun_at,
+            showtimes: job.showtimes,
+        });
+        let erasures =
+            erasures.into_iter().filter(|(_, it)| matches!(it, Erasure::Orders(of, _) if *of == organisation));
+        let mut all: Vec<_> = jobs
+            .chain(erasures.map(|(begun_at, _)| UnfinishedJob { kind: "erase", begun_at, showtimes: Vec::new() }))
+            .collect();
+        all.sort_by_key(|job| job.begun_at);
+        Ok(all)
+    }
+
+    /// The title of a job's first showtime, which may not be on sale yet.
+    pub(crate) async fn title_of(&self, job: &UnfinishedJob) -> Option<String> {
+        let record = self.ctx.cluster.showtime_record(*job.showtimes.first()?).await.ok()??;
+        Some(self.ctx.find_event(record.event, Consistency::AppliedMin(0)).await.ok()??.details.title)
+    }
+
+    /// The oldest page of unfinished erasures.
+    async fn pending_erasures(&self, consistency: Consistency) -> Result<Vec<(Timestamp, Erasure)>, CallError> {
+        match self.ctx.cluster.ask_staff(StaffQuery::Erasures(None, true), consistency).await {
+            Ok(StaffAnswer::Erasures(page)) => Ok(page),
+            Ok(_) | Err(CallError::Upgrading) => Ok(Vec::new()),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Never returns.
+    pub(crate) async fn run_recovery(&self) {
+        let rounds = async {
+            let mut schedules = BTreeMap::new();
+            loop {
+                tokio::time::sleep(ROUND_INTERVAL).await;
+                // Nothing can be finished while the directory is unavailable, which other alerts report.
+                let _ = self.run_round(&mut schedules).await;
+            }
+        };
+        tokio::join!(biased; rounds, self.search_settings());
+    }
+
+    /// Reads from any replica, so that an idle directory stays quiescent.
+    async fn run_round(&self, schedules: &mut BTreeMap<(Timestamp, Work), Schedule>) -> Result<(), CallError> {
+        let erasures = self.pending_erasures(Consistency::AppliedMin(0)).await?;
+        let mut found: Vec<_> =
+            erasures.into_iter().map(|(at, it)| ((at, Work::Erasure(it)), ROUND_INTERVAL)).collect();
+        let mut next = Some(0);
+        while let Some(from) = next.filter(|_| found.len() < JOBS_PER_ROUND_MAX) {
+            let jobs = self.ctx.cluster.jobs_from(OrganisationId(from), Consistency::AppliedMin(0)).await?;
+            next = jobs.last().and_then(|job| job.organisation.0.checked_add(1));
+            // Finishing an exclusive job stops its request, which therefore gets its full time.
+            let delay = |job: &Job| if job.is_exclusive { self.ctx.config.request_timeout } else { ROUND_INTERVAL };
+            found.extend(jobs.iter().map(|job| ((job.begun_at, Work::Job(job.organisation, job.number)), delay(job))));
+        }
+        let now = Instant::now();
+        let schedule = |(key, delay)| {
+            (key, schedules.get(&key).copied().unwrap_or(Schedule { seen_at: now, due_at: now + delay }))
+        };
+        *schedules = found.into_iter().map(schedule).collect();
+        let age_ms =
+            schedules.keys().next().map_or(0, |(begun_at, _)| self.ctx.clock.now().0.saturating_sub(begun_at.0));
+        self.ctx.metrics.set_unfinished_jobs(schedules.len(), Duration::from_millis(age_ms));
+
+        // The newest come first, because the oldest are the most likely to be stuck.
+        let mut attempts = Vec::new();
+        for (&(begun_at, work), schedule) in schedules.iter_mut().rev().filter(|(_, it)| it.due_at <= now) {
+            schedule.due_at = now + ((now - schedule.seen_at) / 4).min(RETRY_PAUSE_MAX);
+            attempts.push((begun_at, work));
+        }
+        stream::iter(attempts).for_each_concurrent(CONCURRENCY, |(begun_at, work)| self.attempt(begun_at, work)).await;
+        Ok(())
+    }
+
+    fn attempt(&self, begun_at: Timestamp, work: Work) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            let error = match tokio::time::timeout(ATTEMPT_TIMEOUT, self.finish(begun_at, work)).await {
+                Ok(Ok(())) => return,
+                Ok(Err(error)) => error.to_string(),
+                Err(_) => "the attempt timed out".to_owned(),
+            };
+            let job = match work {
+                Work::Job(organisation, number) => format!("{number} of {organisation}"),
+                Work::Erasure(_) => "erasure".to_owned(),
+            };
+            tracing::info!(event = "job_delayed", job, error, "a job cannot be finished yet");
+        })
+    }
+
+    async fn finish(&self, begun_at: Timestamp, work: Work) -> Result<(), ServiceError> {
+        let (organisation, number) = match work {
+            Work::Job(organisation, number) => (organisation, number),
+            Work::Erasure(erasure) => return self.accounts.execute_erasure(begun_at, erasure).await.map(drop),
+        };
+        // The replica may have lagged, or another gateway may have been faster.
+        let Some(job) = self.ctx.jobs_of(organisation).await?.into_iter().find(|job| job.number == number) else {
+            return Ok(());
+        };
+        match Task::of(&job)? {
+            Task::CopyTaxTerms => match self.receipts.run_job(&job).await?.behind.first() {
+                Some(record) => Err(ServiceError::internal(format!("{} lacks the tax terms", record.showtime))),
+                None => Ok(()),
+            },
+            Task::BookStatement => self.bank_transfers.fence_bookings(organisation, number).await,
+            Task::Publish(_) | Task::Reschedule(_) | Task::Cancel(_) | Task::Relocate(_) => {
+                self.sales.run_job(&job).await
+            }
+        }
+    }
+
+    /// Finishes what was begun below level 5, forever.
+    async fn search_settings(&self) {
+        let mut unchecked = Vec::new();
+        loop {
+            tokio::time::sleep(SETTINGS_INTERVAL).await;
+            if unchecked.is_empty()
+                && let Ok(DirectoryAnswer::Organisations(all)) =
+                    self.ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::AppliedMin(0)).await
+            {
+                unchecked.extend(all.into_iter().map(|record| record.organisation));
+            }
+            for organisation in unchecked.split_off(unchecked.len().saturating_sub(ORGANISATIONS_PER_ROUND)) {
+                if self.sales.finish_stored_intents(organisation).await.is_err() {
+                    break;
+                }
+            }
+        }
+    }
+}

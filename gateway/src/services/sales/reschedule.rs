@@ -1,0 +1,249 @@
+//! Rescheduling. One command moves the showtime, the sales that it replaced and its scanner keys in the directory, and a
+//! job takes the new date and deadlines to the shards.
+
+use super::new_showtime::if_supported;
+use super::precondition::{Precondition, explain_mismatch};
+use super::service::SalesService;
+use super::transfer_deadlines::venue_zone;
+use crate::cache::Showtime;
+use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
+use crate::common::idempotency::{IdempotencyKey, step};
+use crate::common::validation::check_name;
+use crate::common::{audit_notes, effects, time_zones};
+use crate::services::context::jobs::{Fence, Task};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::sessions::api_key_auth::{SCANNER_KEY_GRACE, is_scanner_key, scanner_key_expiry};
+use crate::tokens::Caller;
+use std::sync::Arc;
+use vestibule_api::time::time_text;
+use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_engine::{
+    DirectoryCommand, FirstCommand, JobOption, Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId, QueueState,
+    Refusal, RequestId, ReturnTerms, Rules, ShowtimeChange, ShowtimeId, Timestamp, TransferTerms,
+};
+
+/// Guests wait inside for a show that starts within this time.
+const DELAY_MAX: Millis = Millis::from_secs(6 * 60 * 60);
+
+/// A new start time for a showtime.
+#[derive(Debug, Clone)]
+pub(crate) struct RescheduleRequest {
+    pub(crate) starts_at: Timestamp,
+    /// Shown to buyers. May be empty.
+    pub(crate) reason: String,
+    /// Whether the new time may overlap another showtime at the venue.
+    pub(crate) alongside: bool,
+    /// Whether every ticket admits again. `None` is [the default](resets_check_ins_by_default).
+    pub(crate) resets_check_ins: Option<bool>,
+    pub(crate) precondition: Option<Precondition>,
+}
+
+/// Whether guests who have checked in will go home before the new start.
+pub(crate) fn resets_check_ins_by_default(before: Timestamp, starts_at: Timestamp, now: Timestamp) -> bool {
+    starts_at > before.max(now) + DELAY_MAX
+}
+
+impl SalesService {
+    pub(crate) async fn can_reset_check_ins(&self) -> bool {
+        self.ctx.cluster.level().await.ok().flatten().is_some_and(|level| Rules::at(level).stores_jobs)
+    }
+
+    /// Reschedules a showtime and the sales it replaced. Tickets stay valid, and all deadlines follow.
+    pub(crate) async fn move_showtime(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        RescheduleRequest { starts_at, reason, alongside, resets_check_ins, precondition }: RescheduleRequest,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        check_name("reason", &reason)?;
+        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        self.check_not_replaced(id).await?;
+        showtime.read_schedule(Consistency::Linearizable).await?;
+        let (organisation, before) = (showtime.info.organisation, showtime.starts_at());
+        // The deadlines must have followed every earlier move. Those moves are not part of this audit log entry.
+        effects::track(self.finish_jobs_of(organisation, id)).await.0?;
+        let status = showtime.status_now().await?;
+        audit_notes::time("starts", Some(before), Some(starts_at));
+        // A retry finds the showtime at its new start, and the directory replays the first result.
+        if before != starts_at && precondition.is_some_and(|precondition| !precondition.is_met()) {
+            return Err(ServiceError::ShowtimeChanged);
+        }
+        if showtime.terms().cancellation.is_some() {
+            return Err(Refusal::ShowtimeCanceled.into());
+        }
+        if starts_at <= self.ctx.clock.now() {
+            return Err(out_of_bounds("startsAt", format!("{} has passed", time_text(starts_at))));
+        }
+        if let Some(opens_at) = status.view.sale.opens_at.filter(|opens_at| *opens_at >= starts_at) {
+            return Err(out_of_bounds("startsAt", format!("the sale opens later, at {}", time_text(opens_at))));
+        }
+
+        // The directory does not track cancellations.
+        let others = self.ctx.cluster.overlapping(showtime.info.venue, vec![starts_at]).await?;
+        let others: Vec<_> = others.iter().map(|other| other.showtime).filter(|other| *other != id).collect();
+        let may_overlap = alongside || !others.is_empty() && self.are_all_cancelled(others).await?;
+        let ask = MoveShowtime { by: organiser.user, showtime: id, starts_at, reason, may_overlap };
+        let request = key.request_id(&*self.ctx.ids, organiser.user);
+        let first = match precondition.map(|precondition| precondition.start_secs(before.0 / 1_000)) {
+            None => FirstCommand::MoveShowtime(ask),
+            expected_start_secs => FirstCommand::MoveShowtimeFrom(MoveShowtimeFrom { expected_start_secs, to: ask }),
+        };
+        let sales = [vec![Arc::clone(&showtime)], self.ctx.list_replaced_showtimes(id).await?].concat();
+        let ids: Vec<_> = sales.iter().map(|sale| sale.id()).collect();
+        let resets = resets_check_ins.unwrap_or(resets_check_ins_by_default(before, starts_at, self.ctx.clock.now()));
+        let task = self.plan_new_date(&sales, (before, starts_at), resets).await?;
+        let mut options = self.scanner_key_expiries(organisation, &ids, (before, starts_at)).await?;
+        options.extend(ids.iter().skip(1).copied().map(JobOption::Showtime));
+        // After a concurrent move, the deadlines that were read may belong to either start.
+        showtime.read_schedule(Consistency::Linearizable).await?;
+        let task = match showtime.starts_at() {
+            current if current == before => task,
+            current if current == starts_at => Task::Reschedule(Vec::new()),
+            _ => return Err(ServiceError::ShowtimeChanged),
+        };
+        let applied = match self.ctx.begin_job(request, task.begin(organisation, Some(first.clone()), options)?).await?
+        {
+            Some(applied) => applied,
+            None if resets_check_ins == Some(true) => return Err(CallError::Upgrading.into()),
+            None => Box::pin(self.move_without_job(request, &first, &sales, before)).await?,
+        };
+        if applied.result == Err(Refusal::VenueTaken) {
+            return Err(match self.venue_conflict_error(showtime.info.venue, &[starts_at]).await {
+                ServiceError::VenueTaken(others) => {
+                    ServiceError::VenueTaken(others.into_iter().filter(|it| it.0 != id).collect())
+                }
+                other => other,
+            });
+        }
+        let written = applied.into_write_result(None, |_| Ok(())).map_err(explain_mismatch)?;
+        self.ctx.event_cache.evict(showtime.info.event);
+        showtime.read_schedule(Consistency::AppliedMin(written.index)).await?;
+        self.finish_jobs_of(organisation, id).await?;
+        Ok(written)
+    }
+
+    /// The same steps below level 5, where only a retry with the same idempotency key finishes an interrupted move.
+    async fn move_without_job(
+        &self,
+        request: RequestId,
+        first: &FirstCommand,
+        sales: &[Arc<Showtime>],
+        before: Timestamp,
+    ) -> Result<Applied, ServiceError> {
+        let applied = self.ctx.cluster.directory(request, first.to_command()).await?;
+        let (Ok(_), Some(to), [showtime, replaced @ ..]) = (&applied.result, first.as_move(), sales) else {
+            return Ok(applied);
+        };
+        for old in replaced {
+            let ask =
+                DirectoryCommand::MoveShowtime(MoveShowtime { showtime: old.id(), may_overlap: true, ..to.clone() });
+            self.ctx.cluster.directory(step(request, &old.id().to_string()), ask).await?.outcome()?;
+        }
+        let before = match (applied.replayed, &showtime.schedule().moved) {
+            (false, _) => before,
+            (true, Some(moved)) if before == to.starts_at => moved.before,
+            (true, _) => to.starts_at,
+        };
+        let task = self.plan_new_date(sales, (before, to.starts_at), false).await?;
+        let ids: Vec<_> = sales.iter().map(|sale| sale.id()).collect();
+        self.run_task(Fence::Request(request), &task, &ids).await?;
+        Ok(applied)
+    }
+
+    async fn are_all_cancelled(&self, ids: Vec<ShowtimeId>) -> Result<bool, ServiceError> {
+        for id in ids {
+            let terms = self.ctx.cluster.showtime_terms(id, Consistency::Linearizable).await?;
+            if terms.is_none_or(|terms| terms.cancellation.is_none()) {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    async fn plan_new_date(
+        &self,
+        sales: &[Arc<Showtime>],
+        (before, after): (Timestamp, Timestamp),
+        resets_check_ins: bool,
+    ) -> Result<Task, ServiceError> {
+        let mut all = Vec::new();
+        for sale in sales {
+            let mut changes =
+                if before == after { Vec::new() } else { self.shifted_deadlines(sale, before, after).await? };
+            changes.extend(resets_check_ins.then_some(ShowtimeChange::ResetScans));
+            all.push((sale.id(), changes));
+        }
+        Ok(Task::Reschedule(all))
+    }
+
+    async fn shifted_deadlines(
+        &self,
+        showtime: &Showtime,
+        before: Timestamp,
+        after: Timestamp,
+    ) -> Result<Vec<ShowtimeChange>, ServiceError> {
+        showtime.read_terms(Consistency::Linearizable).await?;
+        let (view, zone) = (showtime.status_now().await?.view, venue_zone(showtime));
+        let returns = if_supported(self.ctx.cluster.return_terms(showtime.id()).await)?;
+        // Shifting the local time keeps a deadline's time of day across a change of clocks.
+        let local = |at| time_zones::local(at, &zone);
+        let shifted =
+            |at| time_zones::instant(local(at)?.checked_add(local(after)?.duration_since(local(before)?)).ok()?, &zone);
+        let now = self.ctx.clock.now();
+        let end = view.sale.closes_at.filter(|end| view.state != QueueState::Closed || *end > now).map(|end| {
+            let end = Timestamp(end.0.saturating_add(after.0).saturating_sub(before.0));
+            if end > now && view.sale.opens_at < Some(end) { end } else { after }
+        });
+        let changes = [
+            end.map(ShowtimeChange::SaleEnd),
+            showtime
+                .terms()
+                .transfer
+                .and_then(|it| Some(ShowtimeChange::TransferTerms(TransferTerms { until: shifted(it.until)?, ..it }))),
+            returns.and_then(|it| Some(ShowtimeChange::ReturnTerms(ReturnTerms { until: shifted(it.until)?, ..it }))),
+        ];
+        Ok(changes.into_iter().flatten().collect())
+    }
+
+    /// A scanner key that outlasted the old start also outlasts the new one.
+    async fn scanner_key_expiries(
+        &self,
+        organisation: OrganisationId,
+        ids: &[ShowtimeId],
+        (before, after): (Timestamp, Timestamp),
+    ) -> Result<Vec<JobOption>, ServiceError> {
+        let (keys, wanted) =
+            (self.ctx.cluster.team(organisation).await?.keys, scanner_key_expiry(after, self.ctx.clock.now()));
+        let own =
+            keys.into_iter().filter(|(_, key)| is_scanner_key(key) && ids.iter().any(|id| key.showtimes == [*id]));
+        let moved =
+            own.filter(|(_, key)| key.ends_at == before + SCANNER_KEY_GRACE || (before..wanted).contains(&key.ends_at));
+        Ok(moved.map(|(number, _)| JobOption::KeyExpiry(number, wanted)).collect())
+    }
+
+    /// One step of a move's job. Idempotent.
+    pub(super) async fn apply_new_date(
+        &self,
+        fence: Fence,
+        id: ShowtimeId,
+        deadlines: Vec<ShowtimeChange>,
+    ) -> Result<(), ServiceError> {
+        let showtime = self.ctx.cache.showtime(id).await?;
+        self.ctx.event_cache.evict(showtime.info.event);
+        showtime.read_schedule(Consistency::Linearizable).await?;
+        let record = self.ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
+        // A shard notifies buyers only of a change from a start that it knew. Version 0 applies only if it knew none.
+        let earlier = showtime.schedule().moved.as_ref().map(|moved| ShowtimeChange::Start(moved.before, 0));
+        let changes = earlier
+            .into_iter()
+            .chain([ShowtimeChange::Start(record.starts_at, record.version)])
+            .chain(deadlines)
+            .collect();
+        // The sale may have changed or been cancelled meanwhile, and another attempt would be refused again.
+        for (change, refusal) in self.ctx.apply_changes(fence, id, changes).await? {
+            tracing::warn!(event = "new_deadline_refused", showtime = %id, ?change, %refusal, "a rescheduled sale kept a deadline");
+        }
+        self.move_transfer_deadlines(&showtime).await
+    }
+}

@@ -1,0 +1,52 @@
+//! Tells a buyer on the waitlist of a new date or a cancellation.
+
+use crate::booking_details::{BookingDetails, Show};
+use crate::composer::{Composer, TurnNotification, language_of, link_for_sms};
+use crate::email::{Email, blank_view};
+use crate::error::ComposeError;
+use crate::waitlist_offer::SHORT_TITLE_LEN;
+use vestibule_engine::{Event, EventRecord, News};
+use vestibule_web::views::EmailView;
+
+impl Composer {
+    /// Composes the notification for an [`Event::WaitlistInformed`], unless its buyer has left or was erased.
+    pub async fn waitlist_news(&self, record: &EventRecord) -> Result<Option<TurnNotification>, ComposeError> {
+        let (&Event::WaitlistInformed { entry, user, news }, Some(showtime)) = (&record.event, record.showtime) else {
+            return Ok(None);
+        };
+        let (kind, contact) = match news {
+            News::CalledOff => ("canceled", self.cluster().buyer_contact(showtime, user).await?),
+            _ => ("moved", self.cluster().waitlist_entry(entry).await?.and_then(|(entry, _)| entry.contact)),
+        };
+        let Some(contact) = contact else { return Ok(None) };
+        let (reader, language) = (self.reader(), language_of(contact.language));
+        let link = self.url(&format!("/showtimes/{showtime}"));
+        let booking = BookingDetails {
+            organisation: reader.organisation(reader.organisation_of(showtime).await?).await?,
+            language,
+            now: self.now(),
+            show: Show::new(&*reader.showtime_info(showtime).await?, String::new()),
+            name: None,
+            number: None,
+            paid: None,
+            tickets: Vec::new(),
+            has_sent_tickets: false,
+            link: format!("{link}?lang={}", language.code()),
+        };
+        let (words, show, date, link) = (booking.words(), &booking.show, booking.date(), link_for_sms(&link, language));
+        let subject = |title: &str| words.say(&format!("email-{kind}-subject"), &[("show", title), ("date", &date)]);
+        let text = format!("{} {link}", subject(&show.title.chars().take(SHORT_TITLE_LEN).collect::<String>()));
+        let reason = (!show.reason.is_empty()).then(|| words.say("email-reason", &[("reason", &show.reason)]));
+        let view = EmailView {
+            head: words.word(&format!("email-waitlist-{kind}-head")),
+            paragraphs: vec![vec![words.word(&format!("email-waitlist-{kind}-text"))]],
+            said: reason.into_iter().collect(),
+            show: vec![show.title.clone(), date.clone(), show.location.clone()],
+            button: (news != News::CalledOff).then(|| (words.word("email-waitlist-button"), booking.link.clone())),
+            foot: booking.contact_sentence().into_iter().collect(),
+            ..blank_view(&booking.organisation, language, subject(&show.title))
+        };
+        let email = contact.email.clone().map(|to| Email::about_booking(&view, &booking, to, None));
+        Ok(Some(TurnNotification { contact, letter: email.transpose()?, title: view.head, text, link }))
+    }
+}
