@@ -302,7 +302,7 @@ tests:
   - name: a job is stuck
     interval: 1m
     input_series:
-      - {series: 'vestibule_oldest_job_age_seconds{job="vestibule-gateway",instance="g1"}', values: 0+60x20}
+      - {series: 'vestibule_gateway_oldest_job_age_seconds{job="vestibule-gateway",instance="g1"}', values: 0+60x20}
     alert_rule_test:
       - alertname: VestibuleJobStuck
         eval_time: 8m
@@ -313,7 +313,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: A change to a sale, or an erasure, has been unfinished for ten minutes.
-              runbook_url: docs/operations/troubleshooting.md#a-job-is-stuck
+              runbook_url: docs/operations/messages.md#a-job-is-stuck
   - name: there is no backup
     interval: 1m
     input_series:

@@ -218,8 +218,8 @@ fn page_details(old: Details) -> PageDetails {
         site_url: old.office.site,
         session: SessionDetails { ticket: old.session, extension_seconds: old.session_seconds },
         form: FormState { version: old.seen, conflicts: old.theirs },
+        jobs: Vec::new(),
         organiser: OrganiserDetails {
-            jobs: Vec::new(),
             console: ConsoleDetails {
                 admission_input: old.pace,
                 successor: old.successor,
@@ -386,6 +386,7 @@ mod tests {
             (details.organiser.cash_up, details.organiser.order.sale) = Default::default();
             (details.organiser.report.breakdown, details.organiser.guest_list.ticket_types) = Default::default();
             details.organiser.planner.venue_dates.clear();
+            details.jobs.clear();
             details.organiser.planner.ticket_types.clear();
             (details.performance, details.organiser.change, details.organiser.settings) = Default::default();
             (details.organiser.planner.labels, details.organiser.planner.has_bank_account) = Default::default();

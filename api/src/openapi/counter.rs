@@ -39,6 +39,7 @@ const QUOTE_ERRORS: &[Code] = &[
 ];
 const PROMO_ERRORS: &[Code] = &[Code::PromoCodeUnknown, Code::PromoCodeExpired, Code::PromoCodeUsedUp];
 const EXCHANGE_ERRORS: &[Code] = &[
+    Code::Replaced,
     Code::WrongOrderState,
     Code::NoSuchPass,
     Code::PassNotValid,

@@ -109,12 +109,12 @@ groups:
           runbook_url: docs/operations/run.md#certificates
       # A cluster that was never backed up reports 0, and fires too.
       - alert: VestibuleJobStuck
-        expr: max by (namespace) (vestibule_oldest_job_age_seconds) > 300
+        expr: max by (namespace) (vestibule_gateway_oldest_job_age_seconds) > 300
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: A change to a sale, or an erasure, has been unfinished for ten minutes.
-          runbook_url: docs/operations/troubleshooting.md#a-job-is-stuck
+          runbook_url: docs/operations/messages.md#a-job-is-stuck
       - alert: VestibuleBackupOverdue
         expr: time() - max by (namespace) (vestibule_node_last_backup_timestamp_seconds) > 26 * 3600
         for: 1h

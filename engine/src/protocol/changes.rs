@@ -62,7 +62,7 @@ pub enum ShowtimeChange {
     AreaSize(AreaId, AreaSize),
     /// Cancels the showtime for this reason.
     Cancel(String),
-    /// Closes a replaced sale. The remaining uses of its limited promo codes now belong to its successor.
+    /// Closes a replaced sale for good, even at the counter. Its limited promo codes now belong to its successor.
     Replace,
     /// Lets every valid pass admit its holder again. Earlier scans stop counting, even if they sync later.
     ResetScans,

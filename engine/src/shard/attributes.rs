@@ -2,7 +2,7 @@
 
 use super::Shard;
 use crate::storage::attributes::attributes;
-use crate::{Timestamp, UserId};
+use crate::{ShowtimeId, Timestamp, UserId};
 use std::collections::BTreeMap;
 
 attributes! {
@@ -20,6 +20,10 @@ attributes! {
 }
 
 impl Shard {
+    pub(super) fn is_replaced(&self, id: ShowtimeId) -> bool {
+        self.attributes.get(&id).is_some_and(|it| it.is_replaced)
+    }
+
     pub(super) fn audit_attributes(&self) -> Result<(), String> {
         match self.attributes.keys().find(|id| self.seated_showtime(**id).is_err()) {
             Some(id) => Err(format!("{id} has attributes and is missing")),

@@ -36,10 +36,13 @@ impl Shard {
         }
     }
 
-    /// Lets the next copy of each start time win. A backup captures the directory first, so a restored shard may know
-    /// of a move that the directory has lost. This is not a replicated command.
-    pub fn forget_start_versions(&mut self) {
+    /// Lets the directory decide each start time, and which sales are replaced. A backup captures the directory first, so a
+    /// restored shard may know of changes that the directory has lost. This is not a replicated command.
+    pub fn defer_to_directory(&mut self) {
         self.notifications.forget_start_versions();
+        for id in self.attributes.keys().copied().collect::<Vec<_>>() {
+            self.attributes.get_or_default(id).is_replaced = false;
+        }
     }
 
     /// The current epoch, which may not be stored yet. `None` if the group was never restored.

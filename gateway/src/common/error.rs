@@ -144,7 +144,7 @@ pub(crate) enum ServiceError {
          take place"
     )]
     VenueTaken(Vec<(ShowtimeId, Timestamp)>),
-    #[error("these seats were sold in {old}, which this showtime has replaced: refund them there")]
+    #[error("these seats were sold in {old}, which this showtime has replaced: refund or release them there")]
     SoldBefore { old: ShowtimeId, seats: Vec<String> },
     #[error(
         "{successor} has taken the place of this showtime, and sells its seats: \

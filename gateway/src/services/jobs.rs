@@ -8,11 +8,12 @@ use super::receipts::ReceiptService;
 use super::sales::SalesService;
 use crate::common::error::ServiceError;
 use crate::tokens::Caller;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, FutureExt};
 use futures::stream::{self, StreamExt};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::sync::{Mutex, OwnedMutexGuard, mpsc};
 use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
@@ -53,10 +54,17 @@ enum Work {
 }
 
 /// When this gateway first saw some work, and when it tries next.
-#[derive(Clone, Copy)]
 struct Schedule {
     seen_at: Instant,
     due_at: Instant,
+    /// Locked while an attempt waits or runs.
+    running: Arc<Mutex<()>>,
+}
+
+struct Attempt {
+    begun_at: Timestamp,
+    work: Work,
+    _running: OwnedMutexGuard<()>,
 }
 
 fn kind_of(job: &Job) -> &'static str {
@@ -108,19 +116,31 @@ impl JobService {
 
     /// Never returns.
     pub(crate) async fn run_recovery(&self) {
+        // Attempts run beside the rounds, so that a slow one delays neither new jobs nor the metrics.
+        let (due, queue) = mpsc::channel(JOBS_PER_ROUND_MAX);
         let rounds = async {
             let mut schedules = BTreeMap::new();
             loop {
                 tokio::time::sleep(ROUND_INTERVAL).await;
                 // Nothing can be finished while the directory is unavailable, which other alerts report.
-                let _ = self.run_round(&mut schedules).await;
+                let _ = self.run_round(&mut schedules, &due).await;
             }
         };
-        tokio::join!(biased; rounds, self.search_settings());
+        let queue =
+            stream::unfold(
+                queue,
+                |mut queue: mpsc::Receiver<Attempt>| async move { Some((queue.recv().await?, queue)) },
+            );
+        let attempts = queue.for_each_concurrent(CONCURRENCY, |attempt| self.attempt(attempt)).boxed();
+        tokio::join!(biased; rounds, attempts, self.search_settings());
     }
 
     /// Reads from any replica, so that an idle directory stays quiescent.
-    async fn run_round(&self, schedules: &mut BTreeMap<(Timestamp, Work), Schedule>) -> Result<(), CallError> {
+    async fn run_round(
+        &self,
+        schedules: &mut BTreeMap<(Timestamp, Work), Schedule>,
+        due: &mpsc::Sender<Attempt>,
+    ) -> Result<(), CallError> {
         let erasures = self.pending_erasures(Consistency::AppliedMin(0)).await?;
         let mut found: Vec<_> =
             erasures.into_iter().map(|(at, it)| ((at, Work::Erasure(it)), ROUND_INTERVAL)).collect();
@@ -134,7 +154,14 @@ impl JobService {
         }
         let now = Instant::now();
         let schedule = |(key, delay)| {
-            (key, schedules.get(&key).copied().unwrap_or(Schedule { seen_at: now, due_at: now + delay }))
+            (
+                key,
+                schedules.remove(&key).unwrap_or(Schedule {
+                    seen_at: now,
+                    due_at: now + delay,
+                    running: Arc::default(),
+                }),
+            )
         };
         *schedules = found.into_iter().map(schedule).collect();
         let age_ms =
@@ -142,17 +169,19 @@ impl JobService {
         self.ctx.metrics.set_unfinished_jobs(schedules.len(), Duration::from_millis(age_ms));
 
         // The newest come first, because the oldest are the most likely to be stuck.
-        let mut attempts = Vec::new();
         for (&(begun_at, work), schedule) in schedules.iter_mut().rev().filter(|(_, it)| it.due_at <= now) {
-            schedule.due_at = now + ((now - schedule.seen_at) / 4).min(RETRY_PAUSE_MAX);
-            attempts.push((begun_at, work));
+            if let Ok(_running) = Arc::clone(&schedule.running).try_lock_owned()
+                && due.try_send(Attempt { begun_at, work, _running }).is_ok()
+            {
+                schedule.due_at = now + ((now - schedule.seen_at) / 4).min(RETRY_PAUSE_MAX);
+            }
         }
-        stream::iter(attempts).for_each_concurrent(CONCURRENCY, |(begun_at, work)| self.attempt(begun_at, work)).await;
         Ok(())
     }
 
-    fn attempt(&self, begun_at: Timestamp, work: Work) -> BoxFuture<'_, ()> {
+    fn attempt(&self, attempt: Attempt) -> BoxFuture<'_, ()> {
         Box::pin(async move {
+            let Attempt { begun_at, work, _running } = attempt;
             let error = match tokio::time::timeout(ATTEMPT_TIMEOUT, self.finish(begun_at, work)).await {
                 Ok(Ok(())) => return,
                 Ok(Err(error)) => error.to_string(),

@@ -28,7 +28,7 @@ async fn hold_with_a_cookie_needs_admission_and_no_query() {
 #[tokio::test(start_paused = true)]
 async fn hold_from_before_an_upgrade_is_replayed_after_it() {
     let world = World::at_level(3);
-    let showtime = world.open_sale("fifo").await;
+    let showtime = world.another_gateway().open_sale("fifo").await;
     let (ann, ..) = world.admitted(&showtime).await;
     let first = hold(&world, &showtime, &ann, "Stalls-A-1").await.expect(StatusCode::CREATED);
     let metrics = String::from_utf8(world.get("/metrics").send().await.body.to_vec()).unwrap();

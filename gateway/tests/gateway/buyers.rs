@@ -467,10 +467,11 @@ async fn free_order_needs_no_payment() {
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&ann).key("a");
     let hold = hold.json(json!({"seats": ["Stalls-A-1"]})).send().await.expect(StatusCode::CREATED);
     let body = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
-    // The gateway fails between placing the order and completing it. A retry completes it.
-    *world.cluster.injected_fault.lock() = Some((1, InjectedFault::LostCommand));
+    // The only command completes the order, although its reply is lost.
+    *world.cluster.injected_fault.lock() = Some((0, InjectedFault::LostReply));
     let request = async || world.post("/orders").token(&ann).key("b").json(body.clone()).send().await;
     request().await.expect_problem(503, "outcome_unknown");
+    assert_eq!(world.actual_seats(&showtime)["counts"]["sold"], 1);
     for _ in 0..2 {
         let order = request().await.expect(StatusCode::CREATED);
         assert_eq!((&order["state"], &order["total"]), (&json!("completed"), &support::eur(0)));

@@ -169,7 +169,7 @@ async fn replacement_resumes_after_failure_at_any_step() {
         assert_eq!(seats["states"]["Stalls-A-1"], "blocked", "after {good}");
         assert_eq!(seats["areas"]["Standing"]["available"], 0, "after {good}");
     }
-    assert_eq!(stopped, 5, "schedule, end the old sale, create the new one, block a seat, activate it");
+    assert_eq!(stopped, 6, "schedule, mark and close the old sale, then create, set up and activate the new one");
 }
 
 #[tokio::test(start_paused = true)]

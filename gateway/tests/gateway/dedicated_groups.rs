@@ -10,7 +10,9 @@ use serde_json::{Value, json};
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{ActivateShowtime, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, RequestId};
+use vestibule_engine::{
+    ActivateShowtime, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, LEVEL_MAX, RequestId,
+};
 
 /// Returns the body with its start on the evening of that day in December.
 fn on(body: &Value, day: u32) -> Value {
@@ -210,7 +212,11 @@ const SHARD_SETTINGS: [&str; 4] = ["transfer", "returns", "waitlist", "blocks"];
 
 impl CrowdedSale {
     async fn open() -> Self {
-        let world = World::new().with_public_url(ORIGIN);
+        Self::at_level(LEVEL_MAX).await
+    }
+
+    async fn at_level(level: u32) -> Self {
+        let world = World::at_level(level).with_public_url(ORIGIN);
         let token = world.organizer().await;
         let body = planned(&world, &token).await;
         let old = crowded(&world, &token, &body).await;
@@ -269,7 +275,9 @@ impl CrowdedSale {
         let gateway = other.gateway.clone();
         let task = tokio::spawn(async move { gateway.finish_relocations().await });
         tokio::task::yield_now().await;
-        self.world.advance(Duration::from_secs(11)).await;
+        for _ in 0..11 {
+            self.world.advance(Duration::from_secs(1)).await;
+        }
         task.abort();
         other
     }
@@ -278,6 +286,7 @@ impl CrowdedSale {
         let showtime = read(&self.world, &self.token, &format!("/showtimes/{}", self.old)).await;
         let organisation = text(&showtime["organisationId"]).parse().unwrap();
         self.world.calls().settings(organisation).await.unwrap().keys().any(|name| name.starts_with("move_"))
+            || !self.world.calls().jobs_from(organisation, Consistency::Linearizable).await.unwrap().is_empty()
     }
 }
 
@@ -367,14 +376,16 @@ async fn lists_omit_the_old_id() {
 
 #[tokio::test(start_paused = true)]
 async fn another_gateway_finishes_a_move_that_was_interrupted_at_any_step() {
-    for fault in [InjectedFault::LostReply, InjectedFault::NoLeader] {
+    for (level, fault) in
+        [4, LEVEL_MAX].into_iter().flat_map(|it| [(it, InjectedFault::LostReply), (it, InjectedFault::NoLeader)])
+    {
         // If the first command fails, the move has not begun.
         for commands in u32::from(fault == InjectedFault::NoLeader).. {
-            let sale = CrowdedSale::open().await;
+            let sale = CrowdedSale::at_level(level).await;
             sale.customise().await;
             let before = sale.settings(&sale.world, &sale.old).await;
             if !sale.interrupt_move(commands, fault).await {
-                assert!(commands > 10, "the move took only {commands} commands");
+                assert!(commands >= 10, "the move took only {commands} commands");
                 break;
             }
             let other = sale.recover().await;
@@ -388,11 +399,11 @@ async fn another_gateway_finishes_a_move_that_was_interrupted_at_any_step() {
 
 #[tokio::test(start_paused = true)]
 async fn settings_are_copied_after_the_controller_has_activated_the_successor() {
-    let sale = CrowdedSale::open().await;
+    let sale = CrowdedSale::at_level(4).await;
     sale.customise().await;
     let before = sale.settings(&sale.world, &sale.old).await;
     // The successor exists in its shard and has the blocked seats. The controller would activate it like this.
-    assert!(sale.interrupt_move(6, InjectedFault::NoLeader).await);
+    assert!(sale.interrupt_move(7, InjectedFault::NoLeader).await);
     let cluster = sale.world.calls();
     let answer = cluster.ask_directory(&DirectoryQuery::Provisioning, Consistency::Linearizable).await.unwrap();
     let DirectoryAnswer::Showtimes(unfinished) = answer else { panic!("{answer:?}") };

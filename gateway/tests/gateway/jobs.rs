@@ -61,7 +61,8 @@ pub(crate) async fn recover(world: &World) -> World {
     world.cluster.down.store(false, Ordering::SeqCst);
     let other = world.another_gateway();
     let token = other.organizer().await;
-    let is_finished = async || other.get("/jobs").token(&token).send().await.json()["items"] == json!([]);
+    let is_finished =
+        async || other.plain("GET", "/api/v1/jobs").token(&token).send().await.json()["items"] == json!([]);
     let finished = async {
         while !is_finished().await {
             sleep(Duration::from_secs(1)).await;
@@ -180,10 +181,10 @@ async fn staff_and_operators_see_a_stuck_job() {
     it.world.jump(Duration::from_secs(400));
     let _ = timeout(Duration::from_secs(60), it.world.gateway.finish_jobs()).await;
     assert_eq!(it.get("~").await["cancellation"]["reason"], "Storm", "the healthy group does not wait");
-    for line in ["vestibule_jobs_unfinished 1\n", "vestibule_oldest_job_age_seconds 400\n"] {
+    for line in ["vestibule_gateway_jobs_unfinished 1\n", "vestibule_gateway_oldest_job_age_seconds 400\n"] {
         assert!(it.world.gateway.metrics().contains(line), "{line}");
     }
     it.world.cluster.unreachable_groups.lock().clear();
     let _ = timeout(Duration::from_secs(60), it.world.gateway.finish_jobs()).await;
-    assert!(it.world.gateway.metrics().contains("vestibule_oldest_job_age_seconds 0\n"));
+    assert!(it.world.gateway.metrics().contains("vestibule_gateway_oldest_job_age_seconds 0\n"));
 }

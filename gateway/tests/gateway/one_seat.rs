@@ -19,7 +19,8 @@ async fn seat_is_not_sold_again_after_a_press_hold_and_a_second_replacement() {
     for (route, body) in
         [("POST ~/counter-holds", seat(1)), ("POST ~/blocks/release", seat(1)), ("POST ~/blocks", channel)]
     {
-        assert_eq!(it.send(route, body).await.code(), "sold_before", "{route}");
+        let problem = it.send(route, body).await.expect_problem(409, "seats_unavailable");
+        assert!(problem["detail"].to_string().contains(&it.sales[0]), "{route}: {problem}");
     }
     it.ok(&format!("POST /orders/{order}/refunds"), json!({"reason": "Asked"})).await;
     it.sell(seat(1)).await;

@@ -264,7 +264,9 @@ async fn waitlist_hears_of_a_new_date_and_a_cancellation() {
         ("cancel", json!({"reason": "Storm"}), "Cancelled:"),
     ] {
         let reason = text(&body["reason"]);
-        fixture.staff("POST", &format!("/showtimes/{}/{action}", fixture.showtime), body).await.expect(StatusCode::OK);
+        assert!(
+            fixture.staff("POST", &format!("/showtimes/{}/{action}", fixture.showtime), body).await.status.is_success()
+        );
         for address in [BOB, "cy@example.org"] {
             let find = || {
                 fixture.mailbox.all().into_iter().find(|(_, it)| it.to == address && it.subject.starts_with(subject))

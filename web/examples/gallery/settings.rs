@@ -112,7 +112,7 @@ fn add_confirmations(samples: &mut Vec<Sample>) {
     let details = add_variant(samples, "office-confirm-move", "by-email");
     (details.channels.mail, details.ticket.passes.returns_until) = (true, Some(moment(SATURDAY - DAY)));
     add_variant(samples, "office-confirm-move", "after-scans").organiser.change.resets_check_ins = Some(true);
-    add_variant(samples, "organiser-evenings", "jobs").organiser.jobs =
+    add_variant(samples, "organiser-evenings", "jobs").jobs =
         vec![("reschedule", Some(show().title), moment(SATURDAY - DAY)), ("tax", None, moment(SATURDAY - DAY))];
     add_variant(samples, "office-confirm", "prices").organiser.change.new_prices =
         vec![("Stalls".to_owned(), euros(95), euros(9))];

@@ -42,6 +42,9 @@ impl Shard {
             return Err(Refusal::out_of_bounds("remove", "nothing would be left: release the hold instead"));
         }
         showtime.require_not_cancelled()?;
+        if args.add.is_some() && self.is_replaced(id) {
+            return Err(self.wrong_queue_state(id));
+        }
         let more = if let Some(SeatChoice::Best(best)) = &args.add { best.quantity } else { count(&added) };
         if count(&kept) + more > SEATS_PER_HOLD_MAX {
             return Err(Refusal::TooManySeats { max: SEATS_PER_HOLD_MAX });

@@ -77,6 +77,9 @@ impl Model {
             return Err(bounds("remove", "nothing would be left: release the hold instead"));
         }
         self.require_not_cancelled(id)?;
+        if args.add.is_some() && self.jobs.replaced.contains(&id) {
+            return Err(show.wrong_state());
+        }
         let best = if let Some(SeatChoice::Best(best)) = &args.add { Some(best) } else { None };
         if count_places(&kept) + count_places(&added) + best.map_or(0, |best| best.quantity) > 100 {
             return Err(Refusal::TooManySeats { max: 100 });

@@ -251,7 +251,7 @@ impl Model {
                 return Err(Refusal::DrawAnnounced { opens_at });
             }
             self.open_on_time(id);
-        } else if show.state == QueueState::Closed && self.level >= 2 {
+        } else if show.state == QueueState::Closed && self.level >= 2 && !self.jobs.replaced.contains(&id) {
             self.reopen(id);
         } else if show.state != QueueState::Open {
             return Err(show.wrong_state());

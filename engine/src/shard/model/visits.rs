@@ -114,7 +114,7 @@ impl Model {
         if let ScanAction::Undo(meant) = action {
             let is_meant = |it: &&Visit| match meant {
                 Some(meant) => it.entry.nonce == meant && (it.exit.is_none() || it.is_conflict || is_offline),
-                None => it.generation == generation && it.exit.is_none(),
+                None => it.generation == generation && it.exit.is_none() && it.entry.at <= at.at,
             };
             let Some(visit) = visits.iter().find(is_meant) else { return not_inside };
             all.iter_mut().find(|it| it.scan.action == ScanAction::In && it.at == visit.entry).unwrap().undone_by =

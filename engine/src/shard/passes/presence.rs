@@ -98,7 +98,11 @@ fn decide(log: &mut Vec<LoggedScan>, action: ScanAction, new: LoggedScan) -> Sca
             let is_open = before.inside.contains(&index) || matches!(before.effects[index], Effect::Conflict(..));
             log[index].is_arrival() && Some(log[index].scan.nonce) == nonce && (is_open || new.is_offline)
         };
-        let undone = if nonce.is_some() { (0..log.len()).find(is_meant) } else { visit };
+        let undone = if nonce.is_some() {
+            (0..log.len()).find(is_meant)
+        } else {
+            visit.filter(|&index| log[index].scan.at <= new.scan.at)
+        };
         let Some(index) = undone else { return result(not_inside) };
         log[index].undone_by = Some(new.scan.nonce);
         return result(ScanVerdict::Valid);

@@ -73,7 +73,6 @@ impl Shard {
             changed_at: sent_at,
         };
         self.lines_mut(args.order).transfers.push(transfer);
-        self.skip_lost_generations(args.order, line_id);
         if args.email != ERASED_ADDRESS {
             self.passes.recipients.insert((ExactAddress::of(&args.email).0, args.order.counter()));
         }
@@ -93,6 +92,7 @@ impl Shard {
             PassTransferState::Cancelled => return Err(PassRefusal::TransferCancelled.into()),
             PassTransferState::Pending => self.check_valid(order, &all, transfer.spot)?,
         }
+        self.check_generations_left(args.order)?;
 
         Ok(self.set_transfer_state(args.order, args.transfer, PassTransferState::Accepted, events))
     }
@@ -109,6 +109,7 @@ impl Shard {
             PassTransferState::Cancelled => Ok(Outcome::PassTransfer { transfer: Box::new(transfer.clone()) }),
             PassTransferState::Accepted => Err(PassRefusal::TransferAccepted.into()),
             PassTransferState::Pending => {
+                self.check_generations_left(args.order)?;
                 Ok(self.set_transfer_state(args.order, args.transfer, PassTransferState::Cancelled, events))
             }
         }
@@ -122,7 +123,9 @@ impl Shard {
         events: &mut Events,
     ) -> Outcome {
         let showtime = self.order(id).expect("the caller found the order").showtime;
-        let now = self.state.now;
+        // The end of a transfer reveals its code, which another ending may have revealed before a restore.
+        let (now, line_id) = (self.state.now, self.lines_mut(id).transfers[number as usize].spot);
+        self.skip_lost_generations(id, line_id);
         let transfer = &mut self.lines_mut(id).transfers[number as usize];
         (transfer.state, transfer.changed_at) = (state, now);
         events.push(showtime, Event::PassTransferChanged { order: id, spot: transfer.spot, transfer: number, state });

@@ -84,7 +84,7 @@ impl Shard {
     /// The code that a buyer has typed, if a new order can use it.
     pub(super) fn usable_promo_code(&self, id: ShowtimeId, typed: &str) -> Result<&PromoCode, PricingRefusal> {
         let code = normalise_promo_code(typed);
-        let is_replaced = self.attributes.get(&id).is_some_and(|it| it.is_replaced);
+        let is_replaced = self.is_replaced(id);
         match self.pricing.promo_codes.get(&key_of(id, &code)).filter(|view| view.promo.code == code) {
             None => Err(PricingRefusal::PromoCodeUnknown),
             Some(view) if view.promo.until.is_some_and(|until| until <= self.state.now) => {

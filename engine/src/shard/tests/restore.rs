@@ -44,3 +44,14 @@ fn pass_without_generations_left_is_not_transferred() {
     world.shard.passes.attributes.get_or_default([1, u64::from(seat_id("A1").0)]).skipped_generations = (2, 64_990);
     assert_eq!(world.run("9s ann give o1 A1 cy@b.example"), "refused: entry codes of the order are at their limit");
 }
+
+#[test]
+fn transfer_that_was_pending_in_the_backup_ends_with_a_new_code() {
+    let mut original = World { is_checked: false, shard: backup(), ..World::with_bounds(Bounds::PRODUCTION) };
+    script(&mut original, "2s ann give o1 A1 bo@b.example");
+    for end in ["9s ann takeback o1 t0", "9s bo accept o1 t0"] {
+        let mut world = restore(&original.shard);
+        script(&mut world, end);
+        assert!(generations(&world)[0] > 64, "{end}");
+    }
+}

@@ -27,7 +27,7 @@ impl Shard {
                 }
             }
             QueueState::Open => return Ok(Outcome::Done),
-            QueueState::Closed if self.state.rules().may_reopen => {}
+            QueueState::Closed if self.state.rules().may_reopen && !self.is_replaced(args.showtime) => {}
             QueueState::Paused | QueueState::Closed => return Err(self.wrong_queue_state(args.showtime)),
         }
 

@@ -62,7 +62,7 @@ pub(crate) async fn reschedule(
         let now = app.ctx.clock.now();
         let may_have_scans = showtime.starts_at() < now + DOORS_OPEN_MAX
             || app.check_in.get_arrivals(caller, id).await.is_ok_and(|it| it.arrived > 0);
-        if may_have_scans && app.sales.can_reset_check_ins().await {
+        if may_have_scans && app.ctx.stores_jobs().await {
             visit.details.organiser.change.resets_check_ins =
                 Some(resets_check_ins_by_default(showtime.starts_at(), starts_at, now));
         }

@@ -9,7 +9,7 @@ use crate::common::error::ServiceError;
 use crate::services::context::jobs::{Task, job_number};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::Applied;
+use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
     BookStatementLine, FenceBookings, JobOption, OrganisationId, RecordTransfer, Refusal, RequestId, ShardCommand,
 };
@@ -60,7 +60,10 @@ impl BankTransferService {
     ) -> Result<(), ServiceError> {
         for group in self.ctx.organisation_groups(organisation).await? {
             let fence = ShardCommand::FenceBookings(FenceBookings::new(organisation, job));
-            self.ctx.cluster.shard_idempotent(group, fence).await?.outcome()?;
+            match self.ctx.cluster.shard_idempotent(group, fence).await {
+                Err(CallError::Upgrading) => {}
+                applied => drop(applied?.outcome()?),
+            }
         }
         self.ctx.finish_job(organisation, job).await;
         Ok(())
@@ -74,13 +77,21 @@ impl BankTransferService {
     ) -> Result<Applied, ServiceError> {
         let group = transfer.order.group();
         let command = match lock.job {
-            Some(job) => {
-                ShardCommand::BookStatementLine(Box::new(BookStatementLine::new(lock.organisation, job, transfer)))
-            }
-            None => ShardCommand::RecordTransfer(transfer),
+            Some(job) => ShardCommand::BookStatementLine(Box::new(BookStatementLine::new(
+                lock.organisation,
+                job,
+                transfer.clone(),
+            ))),
+            None => ShardCommand::RecordTransfer(transfer.clone()),
         };
         let is_fenced = |applied: &Applied| matches!(applied.result, Err(Refusal::VersionMismatch { .. }));
-        let mut applied = self.ctx.cluster.shard(group, request, command.clone()).await?;
+        let mut applied = match self.ctx.cluster.shard(group, request, command.clone()).await {
+            // Shards are raised after the directory.
+            Err(CallError::Upgrading) => {
+                self.ctx.cluster.shard(group, request, ShardCommand::RecordTransfer(transfer)).await?
+            }
+            applied => applied?,
+        };
         if is_fenced(&applied) && applied.replayed {
             // An earlier attempt lost its lock. The line's reference makes this one idempotent.
             applied = self.ctx.cluster.shard_idempotent(group, command).await?;

@@ -238,7 +238,7 @@ impl CatalogueService {
             (organiser.user, zone.as_deref().map(time_zone).transpose()?, validate(VENUE_PROFILE_FIELDS, &texts)?);
         organiser.require_owner(self.ctx.cache.layout(venue).await?.organisation)?;
 
-        if expected_digest.is_some() {
+        if expected_digest.is_some() || self.ctx.stores_jobs().await {
             let amend = AmendVenue { by, venue, expected_digest, name, city, time_zone: zone, texts };
             let written = self.send_catalogue_update(by, key, DirectoryCommand::AmendVenue(amend)).await?;
             self.ctx.cache.evict_venue(venue);

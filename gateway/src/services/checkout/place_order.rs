@@ -13,7 +13,7 @@ use crate::tokens::Caller;
 use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
     CreateOrder, HoldId, Money, OrderOption, OrderState, PaymentId, PaymentOutcome, PlaceNamedOrder, PlaceOrder,
-    Refusal, RequestId, ShardCommand, TicketSelection,
+    Refusal, RequestId, Rules, ShardCommand, TicketSelection,
 };
 use vestibule_trace::Span;
 use vestibule_web::Language;
@@ -56,11 +56,15 @@ impl CheckoutService {
             Some(OrderOption::CompleteIfFree(PaymentId(step(request, "free").0 as u64))),
         ];
         let create = CreateOrder::new(order.clone(), options.into_iter().flatten().collect());
-        let sent = match self.ctx.cluster.shard(hold.group(), request, ShardCommand::CreateOrder(create.clone())).await
-        {
-            Err(CallError::Upgrading) => None,
-            applied => Some(applied?).filter(|applied| applied.result != Err(Refusal::RequestIdReused)),
-        };
+        // Trying a command that is too new would fail during a failover, so the cached level decides.
+        let mut sent = None;
+        if Rules::at(self.ctx.tokens.level()).stores_jobs {
+            sent = match self.ctx.cluster.shard(hold.group(), request, ShardCommand::CreateOrder(create.clone())).await
+            {
+                Err(CallError::Upgrading) => None,
+                applied => Some(applied?).filter(|applied| applied.result != Err(Refusal::RequestIdReused)),
+            };
+        }
         // Below level 5, the language and the payment of a free order are further commands.
         let has_language = sent.is_some();
         let (applied, name) = match sent {

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     ApplyChanges, BeginJob, DirectoryCommand, FinishJob, FirstCommand, Job, JobOption, OrganisationId, Outcome,
-    PromoCode, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, UserId,
+    PromoCode, Refusal, RequestId, Rules, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, UserId,
 };
 
 /// What a job does. It is stored as JSON, so names stay, and a new field needs a default.
@@ -76,6 +76,11 @@ pub(in crate::services) enum Fence {
 pub(in crate::services) type RefusedChanges = Vec<(ShowtimeChange, Refusal)>;
 
 impl Context {
+    /// Whether the cluster is known to have reached level 5.
+    pub(crate) async fn stores_jobs(&self) -> bool {
+        self.cluster.level().await.ok().flatten().is_some_and(|level| Rules::at(level).stores_jobs)
+    }
+
     /// Stores a job. Returns `None` below level 5.
     pub(in crate::services) async fn begin_job(
         &self,

@@ -1,6 +1,6 @@
 //! Gives a new showtime the ticket types of its draft, and the types and codes of the sale that it replaces.
 //!
-//! Version 0.4 kept the types of a draft in a setting while it was published. Those that it left are still applied.
+//! Below level 5 there are no jobs, so a published draft's types wait in a setting until its showtimes are active.
 
 use super::promo_codes::for_other_types;
 use super::service::PricingService;
@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, Millis, OrganisationId, PROMO_CODES_MAX, PromoCodeView,
-    PutSetting, RequestId, Setting, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TicketType, Timestamp,
-    VenueId,
+    PutSetting, RequestId, Secret, Setting, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TicketType,
+    Timestamp, VenueId,
 };
 
 /// The prefix of the settings that hold [`PendingTypes`].
@@ -73,6 +73,23 @@ impl PricingService {
         let codes =
             codes.into_values().take(PROMO_CODES_MAX).map(|(promo, uses)| ShowtimeChange::PromoCode(promo, uses));
         Ok((!types.is_empty()).then_some(ShowtimeChange::TicketTypes(types)).into_iter().chain(codes).collect())
+    }
+
+    /// If this fails, the request still applies the types itself.
+    pub(in crate::services) async fn store_pending_types(
+        &self,
+        draft: ShowtimeId,
+        records: &[ShowtimeRecord],
+        types: Vec<TicketType>,
+    ) {
+        let Some(&ShowtimeRecord { organisation, venue, .. }) = records.first() else { return };
+        let dates = records.iter().map(|record| record.starts_at).collect();
+        let value =
+            serde_json::to_string(&PendingTypes { draft, venue, dates, types, stored_at: self.ctx.clock.now() })
+                .ok()
+                .map(Secret);
+        let put = PutSetting { organisation, name: format!("{SETTING_PREFIX}{draft}"), expected_version: None, value };
+        let _ = self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), DirectoryCommand::PutSetting(put)).await;
     }
 
     /// Gives their types to showtimes that the controller has activated, and deletes settings that are no longer needed.

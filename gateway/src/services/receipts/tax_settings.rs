@@ -68,6 +68,10 @@ impl ReceiptService {
         let written = applied.into_write_result(None, |_| Ok(()))?;
         let mut jobs = self.ctx.jobs_of(organisation).await?;
         jobs.retain(|job| matches!(Task::of(job), Ok(Task::CopyTaxTerms)));
+        // The newest job does all that the others have left.
+        for older in jobs.iter().rev().skip(1) {
+            self.ctx.finish_job(organisation, older.number).await;
+        }
         let settings = match jobs.last() {
             Some(job) => self.run_job(job).await?,
             None => self.compare_showtimes(organisation, (!has_job).then_some(Fence::Request(request))).await?,

@@ -289,6 +289,9 @@ impl SalesService {
             Outcome::DraftPublished { showtimes } => Ok(showtimes),
             other => Err(other),
         })?;
+        if !publication.ticket_types.is_empty() && !self.ctx.stores_jobs().await {
+            self.pricing.store_pending_types(id, &written.value, publication.ticket_types.clone()).await;
+        }
         self.finish_publication(&written.value, publication).await?;
         let written = written.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime));
         if written.value != id {

@@ -40,6 +40,10 @@ impl SalesService {
             self.apply_settings(fence, &record, changes, &replaced, publication).await?;
             let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
             self.ctx.cluster.directory(step(RequestId(showtime.0.into()), "activate"), activate).await?.outcome()?;
+        } else if !self.ctx.stores_jobs().await {
+            // Without a job, the controller may have activated the showtime, but it applies no settings.
+            self.apply_settings(fence, &record, self.own_settings(&record, publication).await?, &[], publication)
+                .await?;
         }
         self.ctx.cache.record_created(showtime);
         self.ctx.event_cache.evict(record.event);
@@ -54,11 +58,12 @@ impl SalesService {
     ) -> Result<(Vec<ShowtimeChange>, Vec<ShowtimeId>), ServiceError> {
         let showtime = record.showtime;
         let map = self.planned_seat_map(record).await?;
-        let inheritance = self.ctx.cluster.inherit(showtime).await?;
-        let replaced: Vec<ShowtimeId> = inheritance.ended().iter().map(|&(old, _)| old).collect();
+        let (replaced, _) = self.ctx.cluster.succession(showtime).await?;
+        // This stops their counters too, before their seats are read.
         for &old in &replaced {
             require_applied(self.ctx.apply_changes(fence, old, vec![ShowtimeChange::Replace]).await?)?;
         }
+        let inheritance = self.ctx.cluster.inherit(showtime).await?;
         let create = ShardCommand::CreateShowtime(CreateShowtime {
             showtime,
             organisation: record.organisation,

@@ -6,8 +6,11 @@ use super::service::SalesService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::tokens::Caller;
+use std::collections::BTreeSet;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, Timestamp, VenueId};
+use vestibule_engine::{
+    OCCUPIED_BLOCK_REASON, SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, Timestamp, VenueId,
+};
 
 /// The maximum number of showtimes in each list of a request.
 const OVERLAPS_MAX: usize = 100;
@@ -87,8 +90,12 @@ impl SalesService {
         seats: &[SeatId],
     ) -> Result<(), ServiceError> {
         for (old, found) in self.seats_of_replaced_sales(showtime.id()).await? {
-            // Held or sold.
-            let is_taken = |seat: &&SeatId| matches!(found.states.get(seat.0 as usize), Some(1 | 2));
+            let blocks = self.ctx.cluster.blocks(old).await?.unwrap_or_default().into_iter();
+            let occupied: BTreeSet<SeatId> =
+                blocks.filter(|block| block.reason == OCCUPIED_BLOCK_REASON).flat_map(|block| block.seats).collect();
+            // Held, sold, or refunded while the guest was inside.
+            let is_taken =
+                |seat: &&SeatId| matches!(found.states.get(seat.0 as usize), Some(1 | 2)) || occupied.contains(seat);
             let taken = seats.iter().filter(is_taken).filter_map(|&seat| showtime.layout.index.label(seat));
             let seats: Vec<String> = taken.map(str::to_owned).collect();
             if !seats.is_empty() {

@@ -19,7 +19,7 @@ use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     DirectoryCommand, FirstCommand, JobOption, Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId, QueueState,
-    Refusal, RequestId, ReturnTerms, Rules, ShowtimeChange, ShowtimeId, Timestamp, TransferTerms,
+    Refusal, RequestId, ReturnTerms, ShowtimeChange, ShowtimeId, Timestamp, TransferTerms,
 };
 
 /// Guests wait inside for a show that starts within this time.
@@ -44,10 +44,6 @@ pub(crate) fn resets_check_ins_by_default(before: Timestamp, starts_at: Timestam
 }
 
 impl SalesService {
-    pub(crate) async fn can_reset_check_ins(&self) -> bool {
-        self.ctx.cluster.level().await.ok().flatten().is_some_and(|level| Rules::at(level).stores_jobs)
-    }
-
     /// Reschedules a showtime and the sales it replaced. Tickets stay valid, and all deadlines follow.
     pub(crate) async fn move_showtime(
         &self,

@@ -11,7 +11,7 @@ use crate::drand::with_round;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_api::bodies::sale::{RoundInput, SaleInput};
-use vestibule_engine::{Sale, SaleAmendment, SalePatch, ShowtimeId};
+use vestibule_engine::{AmendSale, Sale, SaleAmendment, SalePatch, ShardCommand, ShowtimeId};
 
 /// A partial update of sale settings. `None` fields are unchanged.
 #[derive(Debug, Default)]
@@ -87,14 +87,19 @@ impl SalesService {
             self.queue.ensure_waitlist_terms(id).await?;
         }
         let written = match precondition {
-            None => self.update_sale(caller, id, key, patch).await?,
-            Some(precondition) => {
+            None if hours.is_none() && by_address.is_none() || !self.ctx.stores_jobs().await => {
+                self.update_sale(caller, id, key, patch).await?
+            }
+            precondition => {
                 // One command makes the whole change, so the steps below only read.
                 let (accessible_hours, counts_addresses) = (hours.take(), by_address.take());
                 let all =
                     SaleAmendment::Settings { patch: Box::new(patch.clone()), accessible_hours, counts_addresses };
                 let request = key.request_id(&*self.ctx.ids, organiser.user);
-                let command = precondition.command(&self.ctx, id, request, all).await?;
+                let command = match precondition {
+                    Some(precondition) => precondition.command(&self.ctx, id, request, all).await?,
+                    None => ShardCommand::AmendSale(AmendSale { showtime: id, expected_digest: None, change: all }),
+                };
                 send_sale_patch(self, caller, id, key, &patch, command).await.map_err(explain_mismatch)?
             }
         };

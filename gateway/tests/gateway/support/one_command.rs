@@ -13,8 +13,8 @@ use vestibule_engine::{
 };
 
 const EXCEPTIONS: &str = include_str!("../several-commands.txt");
-/// Any request may be the first to need a key, which it then installs for the whole cluster.
-const KEY_INSTALLATIONS: [&str; 2] = ["PutTokenKeys", "PutPassKeys"];
+/// Any request may be the first to need one of these, which then holds for the whole cluster.
+const INITIALISATIONS: [&str; 3] = ["PutTokenKeys", "PutPassKeys", "FixAccountGroups"];
 
 static ROUTES: LazyLock<Vec<Right>> = LazyLock::new(vestibule_gateway::rights);
 
@@ -35,7 +35,8 @@ pub fn record(group: GroupId, envelope: &[u8]) {
     };
     let name =
         text.split(|letter: char| !letter.is_alphanumeric()).find(|word| !["People", "Staff"].contains(word)).unwrap();
-    if !KEY_INSTALLATIONS.contains(&name) {
+    // Like the audit log, the time at which an API key was last used is no part of the change.
+    if !INITIALISATIONS.contains(&name) && !text.contains("UseKey(") {
         let _ = COMMANDS.try_with(|commands| commands.borrow_mut().push(name.to_owned()));
     }
 }

@@ -33,7 +33,7 @@ impl Performance {
         let route = route.replace('~', &format!("/showtimes/{}", self.sales.last().map_or("", String::as_str)));
         let ((method, path), token) = (route.split_once(' ').unwrap(), self.world.organizer().await);
         let key = vestibule_cluster::seams::IdSource::draw(&*self.world.ids).to_string();
-        let call = self.world.call(method, path).token(&token).key(&key);
+        let call = self.world.plain(method, &format!("/api/v1{path}")).token(&token).key(&key);
         match body {
             Value::Null => call.send().await,
             Value::String(file) => call.body(file).send().await,

@@ -28,7 +28,7 @@ impl LocalCluster {
         machines.directory.secure_restored(RestoreStatus::new(backup.taken_at, backup.taken_at));
         for shard in machines.shards.values_mut() {
             shard.skip_orders(SKIPPED_IDS);
-            shard.forget_start_versions();
+            shard.defer_to_directory();
             shard.end_all_sessions();
         }
     }

@@ -265,7 +265,7 @@ fn rows_for_new_cluster<R: Read>(
     } else {
         Shard::load(group, &mut rows).map(|mut shard| {
             shard.skip_orders(skipped);
-            shard.forget_start_versions();
+            shard.defer_to_directory();
             shard.end_all_sessions();
             shard.rows()
         })

@@ -48,8 +48,6 @@ pub struct OrganiserDetails {
     pub planner: PlannerDetails,
     /// For the page that reschedules or reprices a showtime.
     pub change: ChangeDetails,
-    /// The unfinished jobs, each with its kind, its event's title and its start.
-    pub jobs: Vec<(&'static str, Option<String>, Moment)>,
     /// A settings page, which replaces the list of showtimes.
     #[deprecated(note = "use `Page::Settings`")]
     pub settings: Option<super::SettingsPage>,

@@ -51,6 +51,8 @@ pub struct PageDetails {
     #[serde(skip)]
     pub organiser: OrganiserDetails,
 
+    /// The unfinished jobs, each with its kind, its event's title and its start.
+    pub jobs: Vec<(&'static str, Option<String>, crate::views::Moment)>,
     /// The enabled notification channels.
     pub channels: EnabledChannels,
     /// The member viewing an organiser page. If `None`, the page offers all actions.

@@ -48,7 +48,12 @@ fn begin_job() -> Entry {
                 words.version().and_then(|it| setting(Some(it))),
                 words.option("exclusive").map(|_| JobOption::Exclusive),
             );
-            begin(words.id("org"), first, words.plain[1].clone(), options.into_iter().collect())
+            begin(
+                words.id("org"),
+                first,
+                words.option("big").unwrap_or(words.plain[1].clone()),
+                options.into_iter().collect(),
+            )
         },
         samples: vec![(500, begin(1, setting(None), text_of_len(3), all))],
         valid_cases: vec![(exclusive(), no_setup)],

@@ -85,6 +85,10 @@ fn hold_at_counter() -> Entry {
             let others = [
                 row!(HoldAtCounter, "OutOfBounds", |args| args.customer = USER),
                 row!(HoldAtCounter, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                exclusive_with(
+                    row!(HoldAtCounter, "WrongQueueState", "5s org apply 7 replace", |_ask| {}),
+                    &["ShowtimeCanceled"],
+                ),
                 row!(HoldAtCounter, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
                 with_setup(row!(HoldAtCounter, "HoldIsOffer", |_ask| {}), |world| {
                     world.shard.holds.get_mut(3).unwrap().offer = Some(OfferId::new(GROUP, 1));
