@@ -237,3 +237,12 @@ async fn searching_for_a_category_finds_its_events() {
         assert_eq!(["Low Tide", "The Last Concert", "Macbeth"].map(|title| page.contains(title)), wanted, "{text}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn released_venue_form_url_still_saves() {
+    let world = World::new().with_public_url(ORIGIN);
+    let action = format!("/organiser/showtimes/{}/about/venue", open_sale(&world).await);
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let page = staff.send("POST", &action, "key=1&name=The+Annexe&address=2+Mill+Lane".to_owned()).await;
+    assert!(page.status == 200 && page.contains("The Annexe") && page.contains("2 Mill Lane"), "{}", page.html);
+}

@@ -2,7 +2,7 @@
 
 use crate::support::identity::{PASSWORD, Person};
 use crate::support::notifications::RelayFixture;
-use crate::support::shop::{DAY, HOUR, MINUTE, SECOND};
+use crate::support::shop::{DAY, HOUR, MINUTE, SECOND, text};
 use http::StatusCode;
 use serde_json::{Value::Null, json};
 use vestibule_engine::GroupId;
@@ -256,4 +256,37 @@ async fn replayed_login_does_not_revive_session() {
     assert_eq!(first.refresh, again.refresh);
     world.ok("", "POST /auth/logout", json!({"refreshToken": first.refresh})).await;
     assert_eq!([log_in().await.code(), world.result(&first.token, "GET /account").await], ["session_over"; 2]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn ending_one_session_keeps_the_others() {
+    let fixture = RelayFixture::open().await;
+    let (world, laptop) = (&fixture.world, fixture.person(ANN).await);
+    let phone = Person::of(&world.log_in(ANN, PASSWORD).await.expect(StatusCode::OK));
+    let sessions = world.ok(&laptop.token, "GET /account/sessions", Null).await;
+    let other = sessions["items"].as_array().unwrap().iter().find(|session| session["current"] == false).unwrap();
+    world.ok(&laptop.token, &format!("DELETE /account/sessions/{}", text(&other["sessionId"])), Null).await;
+    assert_eq!(world.result(&phone.token, "GET /account").await, "session_over");
+    assert_eq!(world.result(&laptop.token, "GET /account").await, "200");
+}
+
+#[tokio::test(start_paused = true)]
+async fn user_changes_name_and_language() {
+    let fixture = RelayFixture::open().await;
+    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
+    world.ok(&ann.token, "PATCH /account", json!({"name": "Ann Byrne", "language": "de", "reminders": false})).await;
+    let account = world.ok(&ann.token, "GET /account", Null).await;
+    assert_eq!([&account["name"], &account["language"]], ["Ann Byrne", "de"]);
+    assert_eq!(account["reminders"], false);
+}
+
+#[tokio::test(start_paused = true)]
+async fn resent_confirmation_link_confirms_the_address() {
+    let fixture = RelayFixture::open().await;
+    let (world, ann) = (&fixture.world, fixture.world.register("", ANN, PASSWORD).await);
+    fixture.expect_emails::<1>().await;
+    world.advance(5 * MINUTE).await;
+    assert_eq!(world.result(&ann.token, "POST /account/confirmation").await, "202");
+    world.ok(&ann.token, "POST /auth/confirm", json!({"token": fixture.link(ANN, "/account/confirm").await})).await;
+    assert_eq!(world.ok(&ann.token, "GET /account", Null).await["emailConfirmed"], true);
 }

@@ -1,6 +1,6 @@
 //! The cash-up, refunds of money that was taken at the counter, and reports at line prices.
 
-use crate::support::browser::signed_in;
+use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::RelayFixture;
 use crate::support::shop::{DAY, MINUTE, ORGANISATION, Order, SECOND, Shop, lines, text};
 use crate::support::{World, eur};
@@ -283,4 +283,18 @@ async fn cash_refunds_are_recorded_before_the_upgrade() {
     let paid = shop.book(&order, "own-refunds", json!({"amount": eur(5_000), "way": "cash"})).await;
     assert_eq!(paid.expect(StatusCode::OK)["state"], "refunded");
     assert!(totals(&shop, "").await.is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn clerk_records_a_payout_on_the_order_page() {
+    let fixture = RelayFixture::open().await;
+    let token = fixture.member("tom@theatre.example", "staff").await.token;
+    let order = sell(&fixture, &["Stalls-A-1"], 5_000, json!({"method": "cash"})).await;
+    refund(&fixture, &order, json!({"amount": eur(2_000)})).await;
+    let (mut clerk, path) = (Browser::new(&fixture.world), format!("/organiser/orders/{order}"));
+    clerk.cookies.insert("__Host-organiser".to_owned(), token);
+    clerk.open(&path).await;
+    let page = clerk.submit(&format!("{path}/counter-refund"), &[("returned", "20"), ("way", "cash")]).await;
+    assert_eq!(page.status, 200, "{}", page.html);
+    assert_eq!(totals(&fixture, "").await, ["cash 1 5000 2000 3000"]);
 }

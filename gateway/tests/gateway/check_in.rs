@@ -263,3 +263,16 @@ async fn scans_wait_for_level_4() {
     let answer = world.api(&world.organizer().await, &format!("POST /showtimes/{showtime}/checkins"), scan).await;
     answer.expect_problem(503, "upgrading");
 }
+
+#[tokio::test(start_paused = true)]
+async fn door_page_pairs_and_removes_a_scanner() {
+    let shop = RelayFixture::without_relay().await;
+    let scanners = async || shop.read(&format!("/showtimes/{}/scanners", shop.showtime)).await["items"].take();
+    let path = format!("/organiser/showtimes/{}/door", shop.showtime);
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    assert_eq!(staff.send("POST", &path, "key=1&door=North".to_owned()).await.status, 200);
+    let paired = scanners().await;
+    assert_eq!(lines(&paired, &["/door"]), ["North"]);
+    staff.send("POST", &path, format!("key=2&do=remove&id={}", text(&paired[0]["scannerId"]))).await;
+    assert_eq!(scanners().await, json!([]));
+}

@@ -302,3 +302,14 @@ async fn counter_needs_cluster_level_4() {
     let page = world.plain("GET", "/organiser/box-office").token(&token).send().await;
     assert!(!String::from_utf8_lossy(&page.body).contains(&showtime) && page.status == StatusCode::OK);
 }
+
+#[tokio::test(start_paused = true)]
+async fn clerk_gives_the_basket_away_with_a_reason() {
+    let fixture = RelayFixture::without_relay().await;
+    let (mut clerk, path) = open_counter(&fixture).await;
+    clerk.submit(&path, &[("do", "add:0")]).await;
+    let body = clerk.fill(&path, &[("reason", "Press")]);
+    assert_eq!(clerk.send("POST", &format!("{path}/complimentary"), body).await.status, 200);
+    assert_eq!(fixture.seat("A-1"), "sold");
+    assert_eq!(lines(&fixture.read("/orders").await["items"], &["/state", "/captured/amount"]), ["completed 0"]);
+}

@@ -3,6 +3,9 @@
 use crate::support::browser::{Browser, ORIGIN, Page, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all, link_in};
 use crate::support::shop::{MINUTE, ORGANISATION, SECOND, text};
+use aws_lc_rs::digest::{SHA256, digest};
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_auth::{proof_of_work, provider, totp};
@@ -336,4 +339,50 @@ async fn registration_returns_to_sale_and_mailbox_enters_once() {
         world.ok(&token, "DELETE /account", Value::Null).await;
         fixture.expect_emails::<1>().await;
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn choosing_an_organisation_starts_a_staff_session() {
+    let fixture = RelayFixture::open().await;
+    let mut admin = signed_in(&fixture.world, ORGANISATION).await;
+    let mut eve = colleague(&fixture, &mut admin, "eve", "staff").await;
+    eve.cookies.remove("__Host-organiser").unwrap();
+    let choice = format!("key=1&id={}", fixture.organisation_id().await);
+    assert_eq!(eve.send_once("POST", "/account/work", choice).await.headers["location"], "/organiser");
+    eve.open("/organiser").await.expect(200, "evenings");
+}
+
+/// A WebAuthn attestation object for an Ed25519 key of a verified user, in base64url.
+fn passkey_attestation() -> String {
+    let relying_party = digest(&SHA256, b"tickets.example");
+    let (flags_and_counter, aaguid, credential_id) = ([0x45, 0, 0, 0, 0], [0; 16], [0, 2, 7, 7]);
+    let cose_key = [&[0xa4, 1, 1, 3, 0x27, 0x20, 6, 0x21, 0x58, 32][..], &[9; 32]].concat();
+    let data = [relying_party.as_ref(), &flags_and_counter, &aaguid, &credential_id, &cose_key].concat();
+    BASE64_URL_SAFE_NO_PAD.encode([&b"\xa1\x68authData\x58"[..], &[u8::try_from(data.len()).unwrap()], &data].concat())
+}
+
+#[tokio::test(start_paused = true)]
+async fn passkey_can_be_chosen_as_the_second_factor() {
+    let fixture = RelayFixture::open().await;
+    let mut ann = registered(&fixture, "ann@example.org").await;
+    let challenge = between(ann.open("/account/factor").await, "name=\"challenge\" value=\"", "\"");
+    let client_data = json!({"type": "webauthn.create", "challenge": challenge, "origin": ORIGIN});
+    let (client_data, attestation) = (BASE64_URL_SAFE_NO_PAD.encode(client_data.to_string()), passkey_attestation());
+    let typed = [("challenge", &*challenge), ("clientData", &client_data), ("attestation", &attestation)];
+    send(&mut ann, &typed, "Save your recovery codes").await;
+    assert_page_contains(&mut ann, "/account/factor", "data-credentials=\"Bwc\"").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn posted_authorization_request_leads_to_consent() {
+    let fixture = RelayFixture::open().await;
+    let back = "https://shop.example/back";
+    let (id, _) = fixture.api_key(json!({"scopes": ["openid"], "redirectUris": [back]})).await;
+    let (mut ann, challenge) = (registered(&fixture, "ann@example.org").await, provider::challenge_of("verifier"));
+    let request = format!(
+        "response_type=code&scope=openid&client_id={id}&redirect_uri={back}&code_challenge={challenge}&code_challenge_method=S256"
+    );
+    assert_contains_all(&ann.send("POST", "/api/v1/auth/authorize", request).await.html, &["The app “Shop”"]);
+    send(&mut ann, &[], "http-equiv=\"refresh\"").await;
+    assert!(ann.page.link(back).contains("?code="));
 }

@@ -1,9 +1,10 @@
 //! Order lines, and sending a ticket to somebody else.
 
-use crate::support::TestResponse;
+use crate::amend::buyer;
 use crate::support::browser::{Browser, Page, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all, link_in};
 use crate::support::shop::{HOUR, ORGANISATION, Order, SECOND, lines, text};
+use crate::support::{TestResponse, World};
 use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_notifications::Email;
@@ -281,4 +282,70 @@ async fn my_tickets_lists_received_tickets_until_they_are_passed_on() {
     assert!(list().await.contains(&link), "Bob can still take the ticket back");
     as_recipient(&fixture, &path_in(&invitation), "accept", json!({})).await.expect(StatusCode::OK);
     assert!(!list().await.contains("Tickets sent to you"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyer_sends_and_takes_back_on_the_order_page() {
+    let fixture = RelayFixture::open().await;
+    let mut ann = buyer(&fixture.world, &fixture.showtime, &["Stalls-A-1"]).await;
+    let order = ann.path.clone();
+    ann.open(&ann.page.link(&format!("{order}/send?pass="))).await;
+    assert!(ann.submit(&format!("{order}/send"), &[("email", BOB)]).await.contains("Not accepted yet"));
+    assert_eq!(entry_codes(&ann.page), 0);
+    assert!(ann.submit(&format!("{order}/take-back"), &[]).await.contains("with a new entry code"));
+    assert_eq!(entry_codes(&ann.page), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyer_returns_a_line_on_the_order_page() {
+    let fixture = RelayFixture::without_relay().await;
+    let terms = json!({"until": "2026-11-22T09:00:00Z"});
+    fixture.staff("PATCH", &format!("/showtimes/{}/returns", fixture.showtime), terms).await.expect(StatusCode::OK);
+    let mut ann = buyer(&fixture.world, &fixture.showtime, &["Stalls-A-1", "Stalls-A-2"]).await;
+    let pass = text(&fixture.read(&format!("{}/passes", ann.path)).await["items"][0]["passId"]);
+    let action = format!("{}/return", ann.path);
+    ann.open(&action).await;
+    ann.submit(&action, &[("pass", &pass)]).await;
+    assert!(ann.submit(&action, &[]).await.contains("Your return is confirmed"), "{}", ann.page.html);
+    assert_eq!([fixture.seat("A-1"), fixture.seat("A-2")], ["available", "sold"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn recipient_takes_a_forwarded_ticket_back() {
+    let fixture = RelayFixture::open().await;
+    let (_, link) = accepted(&fixture).await;
+    as_recipient(&fixture, &link, "forward", json!({"email": "cy@example.org"})).await.expect(StatusCode::OK);
+    let [to_cy] = fixture.expect_emails().await;
+    let mut bob = Browser::new(&fixture.world);
+    assert_eq!(entry_codes(bob.open(&link).await), 0);
+    assert_eq!(entry_codes(bob.submit(&format!("{link}/take-back"), &[]).await), 1);
+    as_recipient(&fixture, &path_in(&to_cy), "accept", json!({})).await.expect_problem(409, "transfer_canceled");
+}
+
+#[tokio::test(start_paused = true)]
+async fn transfer_after_a_restore_does_not_repeat_a_lost_code() {
+    let mut fixture = RelayFixture::open().await;
+    let order = fixture.paid_order(json!({"seats": ["Stalls-A-1"]})).await;
+    let pass = format!("/passes/{}", text(&fixture.passes_of(&order).await[0]["passId"]));
+    let transfer = async |fixture: &RelayFixture, world: &World, email: &str| {
+        world.ok(&order.token, &format!("POST {pass}/transfer"), json!({"email": email})).await;
+        let token = fixture.link(email, &pass).await;
+        let accepted = world.ok("", &format!("POST {pass}/accept"), json!({"token": token})).await;
+        fixture.expect_emails::<2>().await;
+        text(&accepted["code"])
+    };
+    let backup = fixture.world.cluster.back_up();
+    let bobs = transfer(&fixture, &fixture.world, BOB).await;
+
+    fixture.kill_relay().await;
+    fixture.world.cluster.restore(backup, 77);
+    fixture.start_relay("").await;
+    let world = fixture.world.another_gateway();
+    let cys = transfer(&fixture, &world, "cy@example.org").await;
+    assert_ne!(bobs, cys);
+    let (staff, check_in) = (world.organizer().await, format!("POST /showtimes/{}/checkins", fixture.showtime));
+    for (code, nonce, admits) in [(bobs, "1", false), (cys, "2", true)] {
+        let scan = world.ok(&staff, &check_in, json!({"code": code, "door": "North", "nonce": nonce})).await;
+        assert_eq!(scan["result"] == "valid", admits, "{scan}");
+    }
 }

@@ -227,3 +227,24 @@ async fn called_page_promises_only_the_hold_time_and_notices_the_end_of_the_sale
     let page = ann.open(&path).await.expect(200, "closed");
     assert!(!page.contains("See other dates"), "the event has no other date");
 }
+
+#[tokio::test(start_paused = true)]
+async fn more_time_button_extends_the_turn() {
+    let world = World::new().with_public_url(ORIGIN);
+    let path = sale(&world, 1).await;
+    let mut ann = joined(&world, &path).await;
+    advance_in_steps(&world, 60).await;
+    assert!(ann.open(&path).await.contains("data-left=\"540\""), "{}", ann.page.html);
+    assert!(ann.submit(&format!("{path}/stay"), &[]).await.contains("data-left=\"600\""), "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn more_time_button_extends_the_hold() {
+    let world = World::new().with_public_url(ORIGIN);
+    let path = sale(&world, 1).await;
+    let mut ann = joined(&world, &path).await;
+    let action = format!("/holds/{}/extend", ann.submit(&format!("{path}/hold"), &[("quantity", "1")]).await.hold());
+    advance_in_steps(&world, 60).await;
+    assert!(ann.open(&path).await.contains("data-left=\"240\""), "{}", ann.page.html);
+    assert!(ann.submit(&action, &[]).await.contains("data-left=\"300\""), "{}", ann.page.html);
+}

@@ -1,5 +1,6 @@
 //! Tax settings, receipts, credit notes and invoices.
 
+use crate::amend::buyer;
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::RelayFixture;
 use crate::support::shop::{ORGANISATION, Order, SECOND, Shop, lines, text};
@@ -185,4 +186,15 @@ async fn account_export_has_billing_addresses() {
     fixture.staff("POST", &format!("/orders/{}/billing-address", order.id), address).await.expect(StatusCode::OK);
     let export = fixture.world.ok(&token, "GET /account/export", Value::Null).await;
     assert_eq!(lines(&export["billingAddresses"], &["/name", "/address", "/taxId"]), ["Acme Cork IE1"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyer_requests_an_invoice_on_the_order_page() {
+    let fixture = RelayFixture::without_relay().await;
+    fixture.staff("POST", "/tax", terms("19")).await.expect(StatusCode::OK);
+    let mut ann = buyer(&fixture.world, &fixture.showtime, &["Stalls-A-1"]).await;
+    let (order, action) = (ann.path.clone(), format!("{}/invoice", ann.path));
+    let body = ann.fill(&action, &[("billingName", "Acme"), ("billingAddress", "2 Mill Lane")]);
+    assert_eq!(ann.send_once("POST", &action, body).await.status, 303);
+    assert!(ann.open(&order).await.contains("Download invoice"), "{}", ann.page.html);
 }

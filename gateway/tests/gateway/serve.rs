@@ -222,3 +222,35 @@ async fn client_that_does_not_read_loses_its_slot() {
     drop(deaf);
     serving.abort();
 }
+
+#[tokio::test(start_paused = true)]
+async fn shutdown_waits_for_a_write_whose_client_has_disconnected() {
+    let world = World::new();
+    let (guest, showtime) = (world.guest().await, world.open_sale("passthrough").await);
+    let (pipes, listener) = mpsc::unbounded_channel();
+    let (stop, stopped) = oneshot::channel();
+    let mut serving = tokio::spawn(serve(Pipes(listener), world.gateway.clone(), async { stopped.await.unwrap() }));
+    let moment = Duration::from_millis(100);
+
+    world.cluster.stalled.send_replace(true);
+    let (mut client, server) = duplex(4_096);
+    pipes.send(server).unwrap();
+    let body = r#"{"seats": ["Stalls-A-1"]}"#;
+    let request = format!(
+        "POST /api/v1/showtimes/{showtime}/holds HTTP/1.1\r\nhost: x\r\nauthorization: Bearer {guest}\r\n\
+         idempotency-key: hold\r\ncontent-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
+        body.len()
+    );
+    client.write_all(request.as_bytes()).await.unwrap();
+    tokio::time::sleep(moment).await;
+    // Once the server has closed its side too, only the write can delay the shutdown.
+    client.shutdown().await.unwrap();
+    assert_eq!(timeout(moment, client.read_to_end(&mut Vec::new())).await.unwrap().unwrap(), 0);
+    drop(client);
+
+    stop.send(()).unwrap();
+    assert!(timeout(moment, &mut serving).await.is_err(), "the write is still running");
+    world.cluster.stalled.send_replace(false);
+    timeout(moment, serving).await.unwrap().unwrap();
+    assert_eq!(world.actual_seats(&showtime)["states"]["Stalls-A-1"], "held");
+}

@@ -225,3 +225,15 @@ async fn operators_create_rename_and_close_organisations() {
     world.ok(&operator, "POST /admin/sign-outs", json!({"email": "ann@example.org"})).await;
     assert_eq!(world.result(&ann.token, "GET /account").await, "session_over");
 }
+
+#[tokio::test(start_paused = true)]
+async fn member_leaves_the_organisation() {
+    let fixture = RelayFixture::open().await;
+    let (world, email) = (&fixture.world, "ann@theatre.example");
+    let ann = fixture.person(email).await;
+    world.ok(&world.organizer().await, "POST /invitations", json!({"email": email, "role": "door"})).await;
+    let accept = json!({"token": fixture.link(email, "/invitations").await});
+    let organisation = text(&world.ok(&ann.token, "POST /account/memberships", accept).await["organisationId"]);
+    world.ok(&ann.token, &format!("DELETE /account/memberships/{organisation}"), Null).await;
+    assert_eq!(world.ok(&ann.token, "GET /account/memberships", Null).await["items"], json!([]));
+}
