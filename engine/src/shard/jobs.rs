@@ -2,7 +2,10 @@
 
 use super::Shard;
 use crate::group_state::Events;
-use crate::{ApplyChanges, BookStatementLine, FenceBookings, Outcome, Refusal, ShowtimeChange, ShowtimeId};
+use crate::{
+    ApplyChanges, BookStatementLine, Event, FenceBookings, Outcome, QueueState, Refusal, Sale, ShowtimeChange,
+    ShowtimeId,
+};
 use std::collections::BTreeMap;
 
 /// Enough for all blocks and promo codes of a showtime.
@@ -32,7 +35,13 @@ impl Shard {
     }
 
     fn apply_change(&mut self, id: ShowtimeId, change: &ShowtimeChange, events: &mut Events) -> Result<(), Refusal> {
-        if let Some(command) = change.to_command(id) {
+        if let (&ShowtimeChange::SaleEnd(at), QueueState::Closed) = (change, self.showtimes[&id].queue.head.state) {
+            // `UpdateSale` refuses this, but a closed sale may be reopened. Until then it has no closing deadline.
+            let sale = Sale { closes_at: Some(at), ..self.showtimes[&id].sale().clone() };
+            sale.validate()?;
+            self.showtime_mut(id).set_sale(sale);
+            events.push(id, Event::SaleUpdated);
+        } else if let Some(command) = change.to_command(id) {
             self.dispatch(&command, events)?;
         }
         match change {

@@ -58,13 +58,21 @@ struct Schedule {
     seen_at: Instant,
     due_at: Instant,
     /// Locked while an attempt waits or runs.
-    running: Arc<Mutex<()>>,
+    progress: Arc<Mutex<Progress>>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Progress {
+    #[default]
+    Pending,
+    /// An erasure is finished, or its remaining orders await money. The hourly retention job retries those.
+    Settled,
 }
 
 struct Attempt {
     begun_at: Timestamp,
     work: Work,
-    _running: OwnedMutexGuard<()>,
+    progress: OwnedMutexGuard<Progress>,
 }
 
 fn kind_of(job: &Job) -> &'static str {
@@ -159,19 +167,22 @@ impl JobService {
                 schedules.remove(&key).unwrap_or(Schedule {
                     seen_at: now,
                     due_at: now + delay,
-                    running: Arc::default(),
+                    progress: Arc::default(),
                 }),
             )
         };
         *schedules = found.into_iter().map(schedule).collect();
-        let age_ms =
-            schedules.keys().next().map_or(0, |(begun_at, _)| self.ctx.clock.now().0.saturating_sub(begun_at.0));
-        self.ctx.metrics.set_unfinished_jobs(schedules.len(), Duration::from_millis(age_ms));
+        let pending: Vec<_> = schedules
+            .iter_mut()
+            .filter(|(_, it)| !it.progress.try_lock().is_ok_and(|it| *it == Progress::Settled))
+            .collect();
+        let age_ms = pending.first().map_or(0, |((begun_at, _), _)| self.ctx.clock.now().0.saturating_sub(begun_at.0));
+        self.ctx.metrics.set_unfinished_jobs(pending.len(), Duration::from_millis(age_ms));
 
         // The newest come first, because the oldest are the most likely to be stuck.
-        for (&(begun_at, work), schedule) in schedules.iter_mut().rev().filter(|(_, it)| it.due_at <= now) {
-            if let Ok(_running) = Arc::clone(&schedule.running).try_lock_owned()
-                && due.try_send(Attempt { begun_at, work, _running }).is_ok()
+        for (&(begun_at, work), schedule) in pending.into_iter().rev().filter(|(_, it)| it.due_at <= now) {
+            if let Ok(progress) = Arc::clone(&schedule.progress).try_lock_owned()
+                && due.try_send(Attempt { begun_at, work, progress }).is_ok()
             {
                 schedule.due_at = now + ((now - schedule.seen_at) / 4).min(RETRY_PAUSE_MAX);
             }
@@ -181,9 +192,15 @@ impl JobService {
 
     fn attempt(&self, attempt: Attempt) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            let Attempt { begun_at, work, _running } = attempt;
+            let Attempt { begun_at, work, mut progress } = attempt;
             let error = match tokio::time::timeout(ATTEMPT_TIMEOUT, self.finish(begun_at, work)).await {
-                Ok(Ok(())) => return,
+                Ok(Ok(())) => {
+                    // A job that is still listed in the next round was not deleted.
+                    if matches!(work, Work::Erasure(_)) {
+                        *progress = Progress::Settled;
+                    }
+                    return;
+                }
                 Ok(Err(error)) => error.to_string(),
                 Err(_) => "the attempt timed out".to_owned(),
             };
@@ -198,7 +215,14 @@ impl JobService {
     async fn finish(&self, begun_at: Timestamp, work: Work) -> Result<(), ServiceError> {
         let (organisation, number) = match work {
             Work::Job(organisation, number) => (organisation, number),
-            Work::Erasure(erasure) => return self.accounts.execute_erasure(begun_at, erasure).await.map(drop),
+            Work::Erasure(erasure) => {
+                let is_delayed = self.accounts.execute_erasure(begun_at, erasure).await?.is_delayed;
+                return if is_delayed {
+                    Err(ServiceError::internal("a group is unavailable or not upgraded"))
+                } else {
+                    Ok(())
+                };
+            }
         };
         // The replica may have lagged, or another gateway may have been faster.
         let Some(job) = self.ctx.jobs_of(organisation).await?.into_iter().find(|job| job.number == number) else {

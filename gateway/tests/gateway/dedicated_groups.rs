@@ -432,8 +432,9 @@ async fn change_during_an_interrupted_move_reaches_the_new_id() {
 
 #[tokio::test(start_paused = true)]
 async fn interrupted_move_is_abandoned_if_the_sale_can_no_longer_move() {
-    for has_buyer in [true, false] {
-        let sale = CrowdedSale::open().await;
+    // From level 5, a change of the entry rules finishes the move first.
+    for (has_buyer, level) in [(true, LEVEL_MAX), (true, 4), (false, 4)] {
+        let sale = CrowdedSale::at_level(level).await;
         // The intent is stored, but the sale is still open.
         assert!(sale.interrupt_move(1, InjectedFault::NoLeader).await);
         if has_buyer {

@@ -137,7 +137,20 @@ async fn interrupted_change_of_tax_terms_is_finished() {
 
 #[tokio::test(start_paused = true)]
 async fn interrupted_erasure_is_finished() {
-    check_interruptions(3, async |_| ("POST /erasures".to_owned(), json!({"email": "ann@example.org"}))).await;
+    check_interruptions(3, async |it| {
+        it.ok(&format!("PATCH /orders/{}", it.sell(seat(3)).await.0), json!({"email": "bob@example.org"})).await;
+        ("POST /erasures".to_owned(), json!({"email": "bob@example.org"}))
+    })
+    .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn erasure_that_awaits_a_payment_is_not_stuck() {
+    let it = busy_performance().await;
+    it.ok("POST /erasures", json!({"email": "ann@example.org"})).await;
+    let _ = timeout(Duration::from_secs(60), it.world.gateway.finish_jobs()).await;
+    assert_eq!(it.get("/jobs").await["items"][0]["kind"], "erase");
+    assert!(it.world.gateway.metrics().contains("vestibule_gateway_jobs_unfinished 0\n"));
 }
 
 #[tokio::test(start_paused = true)]

@@ -50,7 +50,13 @@ impl Model {
             if self.jobs.done.iter().any(|it| (it.0, it.1) == (id, discriminant(change)) && it.2 >= job) {
                 continue;
             }
-            match (change.to_command(id).map(|command| self.execute(&command)), change) {
+            let result = match *change {
+                ShowtimeChange::SaleEnd(at) if self.shows[&id].state == QueueState::Closed => {
+                    Some(self.move_closed_end(id, at))
+                }
+                _ => change.to_command(id).map(|command| self.execute(&command)),
+            };
+            match (result, change) {
                 (Some(Err(refusal)), _) => refused.push((index, refusal)),
                 (_, ShowtimeChange::PromoCode(promo, uses)) => {
                     self.jobs.inherited_uses.remove(&(id, promo.code.clone()));
@@ -68,6 +74,13 @@ impl Model {
             }
         }
         Ok(Outcome::ChangesApplied { refused })
+    }
+
+    fn move_closed_end(&mut self, id: ShowtimeId, at: Timestamp) -> Result<Outcome, Refusal> {
+        Sale { closes_at: Some(at), ..self.shows[&id].sale.clone() }.validate()?;
+        self.show_mut(id).sale.closes_at = Some(at);
+        self.emit_for(id, Event::SaleUpdated);
+        Ok(Outcome::Done)
     }
 
     fn create_order(&mut self, args: &CreateOrder) -> Result<Outcome, Refusal> {

@@ -115,3 +115,16 @@ fn waitlist_hears_of_a_new_date_and_a_cancellation() {
         6s org show demand                   => accepting false, 0 waiting, 0 offered
     "#]]);
 }
+
+#[test]
+fn end_of_a_closed_sale_follows_a_new_date() {
+    check(expect![[r#"
+        0s org raise 5                     => done
+        0s org sale passthrough closes=10s => created 1
+        1s org close                       => done
+        2s org apply 7 end=50              => applied except []
+        3s org open                        => done
+        49s ann hold A1                    => h1 of ann: A1, 5000 until 349s
+        50s bob hold A2                    => refused: the queue is closed
+    "#]]);
+}

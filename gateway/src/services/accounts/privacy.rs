@@ -71,6 +71,8 @@ fn due_erasure(starts_at: Timestamp, months: Option<u16>, now: Timestamp) -> Opt
 pub(crate) struct ErasureProgress {
     pub(crate) count: u64,
     pub(crate) is_complete: bool,
+    /// Whether a group did not answer, or needs an upgrade. Otherwise, the remaining orders await a payment or a refund.
+    pub(in crate::services) is_delayed: bool,
 }
 
 impl AccountService {
@@ -122,7 +124,9 @@ impl AccountService {
         erasure: Erasure,
     ) -> Result<ErasureProgress, ServiceError> {
         let progress = match erasure {
-            Erasure::Account(user) => ErasureProgress { count: self.erase_account(user).await?, is_complete: true },
+            Erasure::Account(user) => {
+                ErasureProgress { count: self.erase_account(user).await?, is_complete: true, is_delayed: false }
+            }
             Erasure::Orders(organisation, address) => self.erase_orders(organisation, address, at).await?,
         };
         if progress.is_complete {
@@ -182,7 +186,7 @@ impl AccountService {
         if needs_upgrade {
             is_complete &= self.ctx.cluster.level().await?.is_some_and(|level| Rules::at(level).erases_mentions);
         }
-        let mut all = 0;
+        let (mut all, is_delayed) = (0, !is_complete);
         for group in groups {
             loop {
                 // The clock of this gateway may be a little behind log time.
@@ -196,7 +200,7 @@ impl AccountService {
                 }
             }
         }
-        Ok(ErasureProgress { count: all, is_complete })
+        Ok(ErasureProgress { count: all, is_complete, is_delayed })
     }
 
     async fn send_erasure_batch(
@@ -205,7 +209,9 @@ impl AccountService {
         command: IdentityCommand,
     ) -> Result<ErasureProgress, ServiceError> {
         match self.sessions.send_identity_command(group, command).await? {
-            Outcome::Mended { count, has_more } => Ok(ErasureProgress { count, is_complete: !has_more }),
+            Outcome::Mended { count, has_more } => {
+                Ok(ErasureProgress { count, is_complete: !has_more, is_delayed: false })
+            }
             other => Err(unexpected(&other)),
         }
     }
@@ -265,8 +271,8 @@ impl AccountService {
             });
             let Some(due) = due.filter(|due| Some(*due) > written) else { continue };
             // `Forget` counts the orders that it has visited, which is where the next batch starts.
-            let mut step = Ok(ErasureProgress { count: 0, is_complete: false });
-            while let Ok(ErasureProgress { count: from, is_complete: false }) = step {
+            let mut step = Ok(ErasureProgress { count: 0, is_complete: false, is_delayed: false });
+            while let Ok(ErasureProgress { count: from, is_complete: false, .. }) = step {
                 step = self.send_erasure_batch(id.group(), IdentityCommand::Forget(id, due, from)).await;
             }
             result = result.and(step.map(drop));

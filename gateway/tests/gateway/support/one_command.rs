@@ -76,9 +76,7 @@ fn is_allowed(route: &str, commands: &[String]) -> bool {
 
 pub fn check(method: &Method, path: &str, status: StatusCode, commands: &[String]) {
     let Some(route) = route_of(method, path) else { return };
-    if !is_allowed(&route, commands) {
-        log(&format!("several {route}: {}\n", commands.join(" ")));
-    } // DISCOVER
+    assert!(is_allowed(&route, commands), "{route} sends several commands without a job: {commands:?}");
     if !method.is_safe() && status.as_u16() < 400 {
         log(&format!("succeeded {route}\n"));
     }
@@ -94,7 +92,10 @@ fn log(line: &str) {
 #[test]
 fn exceptions_name_routes_and_reasons() {
     let routes: Vec<_> = ROUTES.iter().map(|route| format!("{} {}", route.method, route.path)).collect();
-    routes.iter().filter(|route| !route.starts_with("GET ")).for_each(|route| log(&format!("exists {route}\n")));
+    routes
+        .iter()
+        .filter(|route| !route.starts_with("GET ") && !route.starts_with("OPTIONS "))
+        .for_each(|route| log(&format!("exists {route}\n")));
     exceptions().for_each(|(route, _)| assert!(routes.iter().any(|it| it == route), "{route} is no route"));
     EXCEPTIONS
         .split("\n\n")

@@ -20,6 +20,7 @@ fn change(word: &str) -> ShowtimeChange {
         ("message", text) => ShowtimeChange::QueueMessage(text.into()),
         ("block", seat) => ShowtimeChange::Block(BlockView { reason: text(), channel: None, seats: seats(&[seat]) }),
         ("used", uses) => ShowtimeChange::PromoCode(promo, uses.parse().unwrap()),
+        ("end", secs) => ShowtimeChange::SaleEnd(Timestamp(secs.parse::<u64>().unwrap() * 1_000)),
         ("replace", _) => ShowtimeChange::Replace,
         ("reset", _) => ShowtimeChange::ResetScans,
         _ => panic!("no such change: {word}"),
