@@ -1,10 +1,8 @@
 //! The changes that a [job](crate::Job) makes to one showtime.
 
 use crate::{
-    AreaId, AreaSize, BlockSeats, BlockView, CancelShowtime, CloseQueue, CountAddresses, KeepAccessible, OfferTransfer,
-    PromoCode, PutPromoCode, ReturnTerms, SalePatch, SetQueueMessage, SetReturnTerms, SetStart, SetTaxTerms,
-    SetTicketTypes, SetWaitlistTerms, ShardCommand, ShowtimeId, SizeArea, TaxTerms, TicketType, Timestamp,
-    TransferTerms, UpdateSale, WaitlistTerms,
+    AreaId, AreaSize, BlockView, PromoCode, ReturnTerms, ShowtimeId, TaxTerms, TicketType, Timestamp, TransferTerms,
+    WaitlistTerms,
 };
 use serde::{Deserialize, Serialize};
 
@@ -69,40 +67,6 @@ pub enum ShowtimeChange {
 }
 
 impl ShowtimeChange {
-    /// The command that makes this change without a job, if there is one.
-    pub fn to_command(&self, showtime: ShowtimeId) -> Option<ShardCommand> {
-        Some(match self.clone() {
-            Self::Start(starts_at, version) => ShardCommand::SetStart(SetStart { showtime, starts_at, version }),
-            Self::SaleEnd(at) => ShardCommand::UpdateSale(UpdateSale {
-                showtime,
-                patch: SalePatch { closes_at: Some(Some(at)), ..SalePatch::default() },
-            }),
-            Self::TransferTerms(terms) => ShardCommand::OfferTransfer(OfferTransfer { showtime, terms: Some(terms) }),
-            Self::ReturnTerms(terms) => ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms: Some(terms) }),
-            Self::WaitlistTerms(terms) => ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms }),
-            Self::QueueMessage(text) => ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text: Some(text) }),
-            Self::AccessibleHours(hours) => {
-                ShardCommand::KeepAccessible(KeepAccessible { showtime, hours: Some(hours) })
-            }
-            Self::LimitByAddress => ShardCommand::CountAddresses(CountAddresses { showtime, counts: true }),
-            Self::TicketTypes(types) => ShardCommand::SetTicketTypes(SetTicketTypes { showtime, version: 0, types }),
-            Self::PromoCode(promo, _) => ShardCommand::PutPromoCode(PutPromoCode { showtime, promo }),
-            Self::Block(BlockView { seats, reason, channel }) => {
-                ShardCommand::BlockSeats(BlockSeats { showtime, seats, reason, channel })
-            }
-            Self::AreaSize(area, size) => ShardCommand::SizeArea(SizeArea {
-                showtime,
-                area,
-                capacity: Some(size.capacity),
-                kept_back: Some(size.kept_back),
-            }),
-            Self::Cancel(reason) => ShardCommand::CancelShowtime(CancelShowtime { showtime, reason }),
-            Self::Replace => ShardCommand::CloseQueue(CloseQueue { showtime }),
-            Self::TaxTerms(terms) => ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms: *terms })),
-            Self::ResetScans => return None,
-        })
-    }
-
     /// The stored number of the change's kind.
     pub(crate) const fn kind(&self) -> u8 {
         match self {

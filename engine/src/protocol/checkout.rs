@@ -1,9 +1,6 @@
 //! The commands that create an order or correct its buyer in one step. Both need level 5.
 
-use crate::{
-    LanguageCode, Money, OrderId, PaymentId, PlaceNamedOrder, PlaceOrder, PlacePricedOrder, PlaceReferencedOrder,
-    ShardCommand, TicketSelection,
-};
+use crate::{LanguageCode, Money, OrderId, PaymentId, PlaceOrder, TicketSelection};
 use serde::{Deserialize, Serialize};
 
 /// [`PlaceOrder`] with options. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
@@ -36,36 +33,6 @@ impl CreateOrder {
     /// Creates the command.
     pub const fn new(order: PlaceOrder, options: Vec<OrderOption>) -> Self {
         Self { order, options }
-    }
-
-    /// The command of an earlier level that places the same order, without its language and payment. A retry is
-    /// recognised by that command, so that it also replays across an upgrade.
-    pub fn placement(&self) -> ShardCommand {
-        let (order, mut name, mut reference, mut priced) = (self.order.clone(), None, None, None);
-        for option in self.options.iter().cloned() {
-            match option {
-                OrderOption::Name(text) => name = Some(text),
-                OrderOption::Reference(text) => reference = Some(text),
-                OrderOption::Priced(selection, total) => priced = Some((selection, total)),
-                OrderOption::Language(_) | OrderOption::CompleteIfFree(_) => {}
-            }
-        }
-        match (priced, reference, name) {
-            (Some((selection, expected_total)), reference, name) => {
-                ShardCommand::PlacePricedOrder(Box::new(PlacePricedOrder {
-                    order,
-                    name,
-                    reference,
-                    selection,
-                    expected_total,
-                }))
-            }
-            (None, Some(reference), name) => {
-                ShardCommand::PlaceReferencedOrder(Box::new(PlaceReferencedOrder { order, name, reference }))
-            }
-            (None, None, Some(name)) => ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order, name }),
-            (None, None, None) => ShardCommand::PlaceOrder(order),
-        }
     }
 }
 

@@ -2,8 +2,8 @@
 //! `docs/engine/jobs.md` has the rules.
 
 use crate::{
-    DirectoryCommand, MoveShowtime, MoveShowtimeFrom, OrganisationId, PublishDraft, PutSetting, RecordTransfer,
-    ScheduleAccessible, ScheduleOverlapping, ScheduleShowtime, ShowtimeId, Timestamp,
+    MoveShowtime, MoveShowtimeFrom, OrganisationId, PublishDraft, PutSetting, RecordTransfer, ScheduleAccessible,
+    ScheduleOverlapping, ScheduleShowtime, ShowtimeId, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
@@ -70,19 +70,6 @@ pub enum FirstCommand {
 }
 
 impl FirstCommand {
-    /// The command on its own.
-    pub fn to_command(&self) -> DirectoryCommand {
-        match self.clone() {
-            Self::ScheduleShowtime(args) => DirectoryCommand::ScheduleShowtime(args),
-            Self::PublishDraft(args) => DirectoryCommand::PublishDraft(args),
-            Self::ScheduleAccessible(args) => DirectoryCommand::ScheduleAccessible(args),
-            Self::ScheduleOverlapping(args) => DirectoryCommand::ScheduleOverlapping(args),
-            Self::MoveShowtime(args) => DirectoryCommand::MoveShowtime(args),
-            Self::MoveShowtimeFrom(args) => DirectoryCommand::MoveShowtimeFrom(args),
-            Self::PutSetting(args) => DirectoryCommand::PutSetting(args),
-        }
-    }
-
     /// The move, if this command reschedules a showtime.
     pub const fn as_move(&self) -> Option<&MoveShowtime> {
         match self {

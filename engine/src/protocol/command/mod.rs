@@ -3,6 +3,7 @@
 //! A command contains only the caller and the request, and nothing that the engine can derive. A retried request
 //! therefore produces an identical command. New ids are assigned when a command is applied.
 
+mod conversions;
 mod directory;
 mod shard;
 

@@ -3,11 +3,23 @@
 use super::relocation::Relocation;
 use super::service::SalesService;
 use crate::common::error::ServiceError;
-use crate::services::context::jobs::{Fence, Task};
+use crate::services::context::jobs::{Fence, Publication, Task};
 use futures::future::BoxFuture;
-use vestibule_engine::{Job, OrganisationId, ShowtimeId};
+use vestibule_engine::{Job, OrganisationId, RequestId, ShowtimeId, ShowtimeRecord};
 
 impl SalesService {
+    /// Puts showtimes on sale that were scheduled together. `publication` is used if they have no job, as below level 5.
+    pub(super) async fn finish_publication(
+        &self,
+        records: &[ShowtimeRecord],
+        publication: Publication,
+    ) -> Result<(), ServiceError> {
+        let Some(first) = records.first() else { return Ok(()) };
+        self.finish_jobs_of(first.organisation, first.showtime).await?;
+        let ids: Vec<_> = records.iter().map(|record| record.showtime).collect();
+        self.run_task(Fence::Request(RequestId(first.showtime.0.into())), &Task::Publish(publication), &ids).await
+    }
+
     /// Finishes the jobs of a showtime, oldest first. One that fails does not hold up the later ones, whose changes it
     /// can no longer overwrite.
     pub(super) async fn finish_jobs_of(
@@ -48,10 +60,10 @@ impl SalesService {
             let mut result = Ok(());
             for &id in showtimes {
                 result = result.and(match task {
-                    Task::Publish(publication) => self.provision_showtime(fence, id, publication).await,
+                    Task::Publish(publication) => self.provisioner.provision_showtime(fence, id, publication).await,
                     Task::Reschedule(all) => {
                         let own = all.iter().find(|(of, _)| *of == id).map(|(_, changes)| changes.clone());
-                        self.apply_new_date(fence, id, own.unwrap_or_default()).await
+                        self.deadlines.apply_new_date(fence, id, own.unwrap_or_default()).await
                     }
                     Task::Cancel(reason) => self.apply_cancellation(fence, id, reason).await,
                     Task::Relocate(_) | Task::CopyTaxTerms | Task::BookStatement => {

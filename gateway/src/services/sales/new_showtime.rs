@@ -1,11 +1,12 @@
 //! The job of a publication: creates each showtime in its shard, applies all its settings, and activates it.
 
-use super::service::SalesService;
 use super::transfer_deadlines::default_transfer_terms;
 use crate::cache::relocated_from;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::step;
-use crate::services::context::jobs::{Fence, Publication, Task, require_applied};
+use crate::services::context::Context;
+use crate::services::context::jobs::{Fence, Publication, require_applied};
+use crate::services::pricing::PricingService;
 use std::sync::Arc;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
@@ -13,19 +14,13 @@ use vestibule_engine::{
     ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState,
 };
 
-impl SalesService {
-    /// Puts showtimes on sale that were scheduled together. `publication` is used if they have no job, as below level 5.
-    pub(super) async fn finish_publication(
-        &self,
-        records: &[ShowtimeRecord],
-        publication: Publication,
-    ) -> Result<(), ServiceError> {
-        let Some(first) = records.first() else { return Ok(()) };
-        self.finish_jobs_of(first.organisation, first.showtime).await?;
-        let ids: Vec<_> = records.iter().map(|record| record.showtime).collect();
-        self.run_task(Fence::Request(RequestId(first.showtime.0.into())), &Task::Publish(publication), &ids).await
-    }
+/// The steps for one showtime.
+pub(super) struct Provisioner {
+    pub(super) ctx: Arc<Context>,
+    pub(super) pricing: Arc<PricingService>,
+}
 
+impl Provisioner {
     /// Idempotent. Activation is one-way, so a concurrent activation is harmless.
     pub(super) async fn provision_showtime(
         &self,

@@ -156,7 +156,10 @@ impl<'a> Relocation<'a> {
         if self.job.is_none() && record.state != ShowtimeState::Provisioning {
             // Without a job, the controller may have activated the successor, but it does not copy the settings.
             let fence = Fence::Request(RequestId(successor.0.into()));
-            self.sales.apply_settings(fence, &record, Vec::new(), &[old.id()], &Publication::default()).await?;
+            self.sales
+                .provisioner
+                .apply_settings(fence, &record, Vec::new(), &[old.id()], &Publication::default())
+                .await?;
         }
         self.sales.finish_publication(&[*record], Publication::default()).await?;
         ctx.forwards.insert(old.id(), successor);

@@ -4,7 +4,7 @@
 use super::new_showtime::if_supported;
 use super::precondition::{Precondition, explain_mismatch};
 use super::service::SalesService;
-use super::transfer_deadlines::venue_zone;
+use super::transfer_deadlines::{Deadlines, venue_zone};
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::{IdempotencyKey, step};
@@ -88,8 +88,8 @@ impl SalesService {
         let sales = [vec![Arc::clone(&showtime)], self.ctx.list_replaced_showtimes(id).await?].concat();
         let ids: Vec<_> = sales.iter().map(|sale| sale.id()).collect();
         let resets = resets_check_ins.unwrap_or(resets_check_ins_by_default(before, starts_at, self.ctx.clock.now()));
-        let task = self.plan_new_date(&sales, (before, starts_at), resets).await?;
-        let mut options = self.scanner_key_expiries(organisation, &ids, (before, starts_at)).await?;
+        let task = self.deadlines.plan_new_date(&sales, (before, starts_at), resets).await?;
+        let mut options = self.deadlines.scanner_key_expiries(organisation, &ids, (before, starts_at)).await?;
         options.extend(ids.iter().skip(1).copied().map(JobOption::Showtime));
         // After a concurrent move, the deadlines that were read may belong to either start.
         showtime.read_schedule(Consistency::Linearizable).await?;
@@ -141,7 +141,7 @@ impl SalesService {
             (true, Some(moved)) if before == to.starts_at => moved.before,
             (true, _) => to.starts_at,
         };
-        let task = self.plan_new_date(sales, (before, to.starts_at), false).await?;
+        let task = self.deadlines.plan_new_date(sales, (before, to.starts_at), false).await?;
         let ids: Vec<_> = sales.iter().map(|sale| sale.id()).collect();
         self.run_task(Fence::Request(request), &task, &ids).await?;
         Ok(applied)
@@ -156,8 +156,10 @@ impl SalesService {
         }
         Ok(true)
     }
+}
 
-    async fn plan_new_date(
+impl Deadlines {
+    pub(super) async fn plan_new_date(
         &self,
         sales: &[Arc<Showtime>],
         (before, after): (Timestamp, Timestamp),
@@ -203,7 +205,7 @@ impl SalesService {
     }
 
     /// A scanner key that outlasted the old start also outlasts the new one.
-    async fn scanner_key_expiries(
+    pub(super) async fn scanner_key_expiries(
         &self,
         organisation: OrganisationId,
         ids: &[ShowtimeId],

@@ -1,5 +1,7 @@
 //! The state and dependencies of [`SalesService`].
 
+use super::new_showtime::Provisioner;
+use super::transfer_deadlines::Deadlines;
 use crate::services::context::Context;
 use crate::services::pricing::PricingService;
 use crate::services::queue::QueueService;
@@ -10,6 +12,8 @@ pub(crate) struct SalesService {
     pub(super) ctx: Arc<Context>,
     pub(super) queue: Arc<QueueService>,
     pub(super) pricing: Arc<PricingService>,
+    pub(super) provisioner: Provisioner,
+    pub(super) deadlines: Deadlines,
 }
 
 impl SalesService {
@@ -18,6 +22,12 @@ impl SalesService {
         queue: &Arc<QueueService>,
         pricing: &Arc<PricingService>,
     ) -> Arc<Self> {
-        Arc::new(Self { ctx: Arc::clone(ctx), queue: Arc::clone(queue), pricing: Arc::clone(pricing) })
+        Arc::new(Self {
+            ctx: Arc::clone(ctx),
+            queue: Arc::clone(queue),
+            pricing: Arc::clone(pricing),
+            provisioner: Provisioner { ctx: Arc::clone(ctx), pricing: Arc::clone(pricing) },
+            deadlines: Deadlines { ctx: Arc::clone(ctx) },
+        })
     }
 }

@@ -1,11 +1,12 @@
 //! The deadlines of bank transfers, and how they follow a rescheduled showtime.
 
-use super::service::SalesService;
 use crate::cache::Showtime;
 use crate::common::error::ServiceError;
 use crate::common::{time_zones, working_days};
+use crate::services::context::Context;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
+use std::sync::Arc;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{Millis, OrderView, RequestId, SetTransferDeadline, ShardCommand, Timestamp, TransferTerms};
 
@@ -59,7 +60,12 @@ fn moved_deadline(order: &OrderView, showtime: &Showtime, is_postponed: bool, no
     working_days::end_until(starts_at, &zone).filter(|end| *end > now).unwrap_or(last_second)
 }
 
-impl SalesService {
+/// Makes the deadlines of a showtime follow its date.
+pub(super) struct Deadlines {
+    pub(super) ctx: Arc<Context>,
+}
+
+impl Deadlines {
     /// Moves the deadlines of a rescheduled showtime's orders that await a transfer. Repeating this changes nothing.
     pub(super) async fn move_transfer_deadlines(&self, showtime: &Showtime) -> Result<(), ServiceError> {
         let Some(before) = showtime.schedule().moved.as_ref().map(|moved| moved.before) else { return Ok(()) };
