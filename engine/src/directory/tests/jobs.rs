@@ -1,6 +1,6 @@
 //! Jobs.
 
-use super::script::check;
+use super::script::{check, check_bounds};
 use expect_test::expect;
 
 #[test]
@@ -34,12 +34,12 @@ fn organisation_has_one_exclusive_job() {
 
 #[test]
 fn jobs_are_bounded() {
-    check(expect![[r#"
-        0s raise 5                      => done
-        0s found Opera                  => org1
-        1s begin org2 a                 => refused: there is no such organisation
-        1s begin org1 a big=x*32769     => refused: payload is out of bounds: 32769 bytes are not between 1 and 32768
-        1s repeat 256 begin org1 a      => v1255
-        1s begin org1 a                 => refused: unfinished jobs are at their limit
+    check_bounds(expect![[r#"
+        0s raise 5                  => done
+        0s found Opera              => org1
+        1s begin org2 a             => refused: there is no such organisation
+        1s begin org1 a big=x*32769 => refused: payload is out of bounds: 32769 bytes are not between 1 and 32768
+        1s repeat 3 begin org1 a    => v1002
+        1s begin org1 a             => refused: unfinished jobs are at their limit
     "#]]);
 }

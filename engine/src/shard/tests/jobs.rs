@@ -41,8 +41,8 @@ fn single_use_code_counts_across_replaced_sales() {
         2s org promo ONCE 50% uses=2      => done
         2s org apply 8 replace            => applied except []
         2s @1 sell h1 2500 cash code=ONCE => refused: the promo code has been used up
-        2s @2 pick A2 => refused: the queue is closed
-        2s org open => refused: the queue is closed
+        2s @2 pick A2                     => refused: the queue is closed
+        2s org open                       => refused: the queue is closed
     "#]]);
 }
 
