@@ -149,6 +149,12 @@ fn differences(place: &str, then: &Value, today: &Value) -> Vec<String> {
         {
             Vec::new()
         }
+        // The clock runs while the cluster starts, so admissions leave the last minute.
+        (Value::Number(then), Value::Number(today))
+            if place.ends_with(".letIn.lastMinute") && today.as_u64() < then.as_u64() =>
+        {
+            Vec::new()
+        }
         _ if then == today => Vec::new(),
         _ => vec![format!("{place} was {then} and is {today}")],
     }
