@@ -103,7 +103,8 @@ mod tests {
     use std::path::Path;
 
     /// The limits that free themselves, for which 503 is right.
-    const TEMPORARY: [&str; 4] = ["erasures under way", "groups for hot sales", "parked deliveries", "ways to sign in"];
+    const TEMPORARY: [&str; 5] =
+        ["erasures under way", "groups for hot sales", "parked deliveries", "unfinished jobs", "ways to sign in"];
 
     /// The names of the limits in the source files below `folder`.
     fn limit_names(folder: &Path) -> Vec<String> {
