@@ -5,6 +5,8 @@ use vestibule_notifications::ENDPOINTS_MAX;
 
 /// The name under which the gateway itself refuses another webhook endpoint.
 pub(crate) const ENDPOINTS: &str = "endpoints";
+/// The limit that follows from the 16 bits that an entry code has for its generation.
+const ENTRY_CODES: &str = "entry codes of the order";
 
 /// The message for each name in [`Refusal::AtCapacity`]. `{max}` stands for the limit.
 const MESSAGES: &[(&str, &str)] = &[
@@ -23,6 +25,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ("drafts", "an organisation can have at most {max} drafts: publish or delete one"),
     (ENDPOINTS, "an organisation can have at most {max} webhook endpoints: remove one"),
     ("entries of the waitlist", "a waitlist can have at most {max} entries: choose another showtime"),
+    (ENTRY_CODES, "a ticket can have at most {max} entry codes, and restores skip some: refund it and sell again"),
     ("events", "a cluster can have at most {max} events: delete an unused one"),
     ("former selves of the account", "an account can take over at most {max} guests per shard: sign in before buying"),
     ("invitation codes", "a showtime can have at most {max} invitation codes: add fewer, or use the existing ones"),
@@ -89,7 +92,12 @@ impl FixedLimit {
     pub(crate) fn of(refusal: &Refusal) -> Option<Self> {
         let Refusal::AtCapacity { what } = refusal else { return None };
         let &(_, template) = MESSAGES.iter().find(|(name, _)| *name == what.as_str())?;
-        Some(Self { max: if what == ENDPOINTS { ENDPOINTS_MAX as u64 } else { fixed_limit(what)? }, template })
+        let max = match what.as_str() {
+            ENDPOINTS => ENDPOINTS_MAX as u64,
+            ENTRY_CODES => u16::MAX.into(),
+            other => fixed_limit(other)?,
+        };
+        Some(Self { max, template })
     }
 
     pub(crate) fn message(&self) -> String {
