@@ -7,8 +7,8 @@ use crate::history::Ask;
 use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, LineId, OrderId, Outcome, PassTransferState, RefundPasses, ReturnPasses, Scan, ScanAction, ScanVerdict,
-    ShardAnswer, ShardCommand, ShardQuery,
+    CheckIn, Event, LineId, OrderId, Outcome, PassTransferState, RefundPasses, ReturnPasses, Scan, ScanAction,
+    ScanVerdict, ShardAnswer, ShardCommand, ShardQuery,
 };
 
 #[derive(Debug, Default)]
@@ -36,6 +36,13 @@ impl Pass {
     /// Whether presence depends on the times of the scans. The comparison with the model checks it for such a pass.
     const fn is_reordered(&self) -> bool {
         self.has_offline_scan && self.has_exit
+    }
+
+    /// Whether the log agrees about who is inside. From level 5, that can be a guest whom an offline door admitted wrongly.
+    fn allows(&self, inside: Option<&CheckIn>) -> bool {
+        self.is_reordered()
+            || inside.is_some() == self.is_inside
+            || inside.is_some_and(|check_in| self.conflicts.contains(&check_in.nonce))
     }
 
     /// Whether the buyer still has the pass, unused.
@@ -185,8 +192,7 @@ impl Checker for Passes {
                     return Err(format!("node {node}: {order} has no lines"));
                 };
                 let stored = all.lines.iter().find(|line| line.spot == line_id);
-                if stored.is_some_and(|it| (it.generation, it.inside.is_some()) != (pass.renewals + 1, pass.is_inside))
-                {
+                if stored.is_some_and(|it| it.generation != pass.renewals + 1 || !pass.allows(it.inside.as_ref())) {
                     return Err(format!("node {node}: {stored:?} of {order} differs from the log: {pass:?}"));
                 }
             }
