@@ -264,6 +264,8 @@ impl<'a> Staff<'a> {
             .to_owned();
         let code =
             self.send(&format!("/orders/{order}/passes"), Value::Null, Fault::None).await?["items"][0]["code"].take();
+        // The pass has no code if the show was cancelled in the meantime.
+        code.as_str()?;
         self.tickets.borrow_mut().push(Ticket { showtime, seat, order, code });
         Some(())
     }
