@@ -93,7 +93,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
 
     let sponsor = SeatsUndo { words: "Stalls A 1–7".to_owned(), reason: "sponsor".to_owned(), channel: None };
     let by_plan = SeatsUndo { reason: "kept back by the plan of the house".to_owned(), ..sponsor.clone() };
-    add_variant(samples, "office-seats", "overlap").organiser.blocked_seats.overlaps = vec![sponsor, by_plan];
+    let taken = SeatsUndo { reason: "its guest was inside when the ticket became void".to_owned(), ..sponsor.clone() };
+    add_variant(samples, "office-seats", "overlap").organiser.blocked_seats.overlaps = vec![sponsor, by_plan, taken];
     let areas = add_variant(samples, "office-seats", "areas");
     let area =
         |name: &str| AreaPlaces { name: name.to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };

@@ -112,8 +112,10 @@ fn add_confirmations(samples: &mut Vec<Sample>) {
     let details = add_variant(samples, "office-confirm-move", "by-email");
     (details.channels.mail, details.ticket.passes.returns_until) = (true, Some(moment(SATURDAY - DAY)));
     add_variant(samples, "office-confirm-move", "after-scans").organiser.change.resets_check_ins = Some(true);
-    add_variant(samples, "organiser-evenings", "jobs").jobs =
-        vec![("reschedule", Some(show().title), moment(SATURDAY - DAY)), ("tax", None, moment(SATURDAY - DAY))];
+    let begun_at = || moment(SATURDAY - DAY);
+    let jobs = &mut add_variant(samples, "organiser-evenings", "jobs").jobs;
+    jobs.extend(["publish", "reschedule", "cancel", "relocate"].map(|kind| (kind, Some(show().title), begun_at())));
+    jobs.extend(["tax", "statement", "erase", "other"].map(|kind| (kind, None, begun_at())));
     add_variant(samples, "office-confirm", "prices").organiser.change.new_prices =
         vec![("Stalls".to_owned(), euros(95), euros(9))];
 }
