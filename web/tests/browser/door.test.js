@@ -20,7 +20,7 @@ async function openDoor() {
   door.list = /** @type {any} */ ({ keys: new Map(), check: async () => ({ result: "valid", isInside: false }) });
   return async (/** @type {string} */ code, verdict = "") => {
     door.state = verdict ? "online" : "offline";
-    door.call = async () => verdict ? { ok: true, body: { result: verdict }, tag: "" } : null;
+    door.call = async () => verdict ? { ok: true, body: { result: verdict }, tag: "", date: Date.now() } : null;
     return (await door.scan({ code, action: "in" })).result.result;
   };
 }
