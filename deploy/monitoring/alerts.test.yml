@@ -305,10 +305,10 @@ tests:
       - {series: 'vestibule_gateway_oldest_job_age_seconds{job="vestibule-gateway",instance="g1"}', values: 0+60x20}
     alert_rule_test:
       - alertname: VestibuleJobStuck
-        eval_time: 8m
+        eval_time: 10m
         exp_alerts: []
       - alertname: VestibuleJobStuck
-        eval_time: 12m
+        eval_time: 15m
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
