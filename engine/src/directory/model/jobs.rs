@@ -44,7 +44,7 @@ impl Model {
                         may_overlap: true,
                         ..moved
                     }))
-                    .unwrap();
+                    .expect("the move was validated");
                 }
             } else if let JobOption::KeyExpiry(key, ends_at) = option {
                 self.roster.set_key_expiry(organisation, key, ends_at, self.now);

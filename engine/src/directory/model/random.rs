@@ -332,6 +332,10 @@ impl CommandGenerator {
             // Grant many roles, to reach their limit.
             like(|command| matches!(command, DirectoryCommand::GrantRole(_)));
             like(|command| matches!(command, DirectoryCommand::CreateOrganisation(_)));
+        } else if seed % 40 / 2 == 7 {
+            // Create many users and publish many drafts, to reach the limits on users, events and showtimes.
+            like(|command| matches!(command, DirectoryCommand::CreateUser(_) | DirectoryCommand::CreateEvent(_)));
+            like(|command| matches!(command, DirectoryCommand::PutDraft(_) | DirectoryCommand::PublishDraft(_)));
         }
         let envelope = |(command, number)| Envelope { request: is_long.then_some(RequestId(number)), command };
         let mut planned: Vec<_> = planned.into_iter().zip(1 << 50..).map(envelope).collect();

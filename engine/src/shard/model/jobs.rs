@@ -89,13 +89,15 @@ impl Model {
         let payment = options().find_map(|it| if let OrderOption::CompleteIfFree(id) = it { Some(*id) } else { None });
         language.map_or(Ok(()), check_language)?;
         self.execute(&args.placement())?;
-        let OrderView { order, total: amount, .. } = *self.orders.last().unwrap();
+        let OrderView { order, total: amount, .. } = *self.orders.last().expect("the order was just placed");
         if let Some(language) = language {
-            self.execute(&ShardCommand::SetLanguage(SetLanguage { order, language })).unwrap();
+            self.execute(&ShardCommand::SetLanguage(SetLanguage { order, language }))
+                .expect("the language was validated");
         }
         if let (Some(payment), 0) = (payment, amount.amount) {
             let outcome = PaymentOutcome::Succeeded;
-            self.execute(&ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount })).unwrap();
+            self.execute(&ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount }))
+                .expect("a new order accepts a payment");
         }
         Ok(self.ordered(order))
     }

@@ -52,7 +52,8 @@ impl Model {
         for Passage { scan, at, verdict, .. } in
             self.passages(order, line_id).into_iter().filter(|it| it.undone_by.is_none())
         {
-            let (generation, is_offline) = (scan.generation.unwrap(), scan.offline_at.is_some());
+            let (generation, is_offline) =
+                (scan.generation.expect("a stored scan has a generation"), scan.offline_at.is_some());
             let open = visits.iter_mut().find(|it| it.generation == generation && it.exit.is_none());
             if scan.action == ScanAction::Out {
                 open.into_iter().for_each(|it| it.exit = Some(at.nonce));
@@ -117,8 +118,10 @@ impl Model {
                 None => it.generation == generation && it.exit.is_none() && it.entry.at <= at.at,
             };
             let Some(visit) = visits.iter().find(is_meant) else { return not_inside };
-            all.iter_mut().find(|it| it.scan.action == ScanAction::In && it.at == visit.entry).unwrap().undone_by =
-                Some(nonce);
+            all.iter_mut()
+                .find(|it| it.scan.action == ScanAction::In && it.at == visit.entry)
+                .expect("a visit begins with a check-in")
+                .undone_by = Some(nonce);
         } else {
             let used = |other: Option<CheckIn>| other.map(|other| answer(ScanVerdict::AlreadyUsed, Some(other)));
             if let (ScanAction::In, false, Some(refusal)) =
@@ -165,12 +168,13 @@ impl Model {
     }
 
     pub(super) fn block_occupied(&mut self, order: OrderId, places: &Places) {
-        let (showtime, mut seats) = (self.orders[self.order_index(order).unwrap()].showtime, places.seats.to_vec());
+        let (showtime, mut seats) =
+            (self.orders[self.order_index(order).expect("the order exists")].showtime, places.seats.to_vec());
         seats.retain(|&seat| self.visits(order, LineId::seat(seat)).iter().any(|it| it.exit.is_none()));
         seats.retain(|&seat| self.seat_state(showtime, seat) == SeatState::Available);
         if self.level >= 5 && !seats.is_empty() && self.require_not_cancelled(showtime).is_ok() {
             self.block(&BlockSeats { showtime, seats, reason: OCCUPIED_BLOCK_REASON.into(), channel: None }, true)
-                .unwrap();
+                .expect("available seats can be blocked");
         }
     }
 }

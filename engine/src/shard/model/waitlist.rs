@@ -150,7 +150,8 @@ impl Model {
     }
 
     pub(super) fn inform_waitlist(&mut self, id: ShowtimeId) {
-        let ((_, from), mut left) = (self.waitlist_notices.remove(&id).unwrap(), self.entries.clone());
+        let ((_, from), mut left) =
+            (self.waitlist_notices.remove(&id).expect("a notice is pending"), self.entries.clone());
         left.retain(|entry| entry.showtime == id && entry.user >= from);
         left.sort_by_key(|entry| entry.user);
         self.waitlist_notices
