@@ -24,7 +24,16 @@ async fn group_count(cluster: &dyn Cluster) -> anyhow::Result<u32> {
 
 /// The header of a backup that begins now.
 pub(super) async fn head(cluster: &GrpcCluster) -> anyhow::Result<BackupHead> {
-    let name = cluster.cluster_name(&[]).await.map_err(|status| anyhow!("{}", status.message()))?;
+    let deadline = Instant::now() + TIMEOUT;
+    let name = loop {
+        match cluster.cluster_name(&[]).await {
+            // One attempt waits only briefly, and a busy node may need longer.
+            Err(status) if status.code() == tonic::Code::DeadlineExceeded && Instant::now() < deadline => {
+                tokio::time::sleep(RETRY_DELAY).await;
+            }
+            named => break named.map_err(|status| anyhow!("{}", status.message()))?,
+        }
+    };
     Ok(BackupHead { cluster: name, begun_at: SystemClock.now(), groups: group_count(cluster).await? })
 }
 
