@@ -160,9 +160,13 @@ async fn write_finishes_after_its_client_hangs_up() {
     assert!(timeout(Duration::from_millis(2_500), it.send("POST ~/move", postponement())).await.is_err());
     assert_eq!(it.get("~/sale").await["closesAt"], "2026-12-24T19:30:00Z");
     // No gateway looks for jobs here.
-    sleep(crate::support::config().request_timeout).await;
+    let finished = async {
+        while it.get("/jobs").await["items"] != json!([]) {
+            sleep(Duration::from_millis(100)).await;
+        }
+    };
+    timeout(crate::support::config().request_timeout, finished).await.expect("the request finishes its own job");
     assert_eq!(it.get("~/sale").await["closesAt"], "2027-01-24T19:30:00Z");
-    assert_eq!(it.get("/jobs").await["items"], json!([]));
 }
 
 #[tokio::test(start_paused = true)]
