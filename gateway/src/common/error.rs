@@ -146,6 +146,8 @@ pub(crate) enum ServiceError {
     VenueTaken(Vec<(ShowtimeId, Timestamp)>),
     #[error("these seats were sold in {old}, which this showtime has replaced: refund or release them there")]
     SoldBefore { old: ShowtimeId, seats: Vec<String> },
+    #[error("these seats were refunded while their guests were inside: release them first, once the guests have left")]
+    Occupied { seats: Vec<String> },
     #[error(
         "{successor} has taken the place of this showtime, and sells its seats: \
          to exchange a ticket, sell the new seat there and refund the old one"
@@ -301,7 +303,7 @@ impl ServiceError {
             Self::AlreadyOnSale => Code::AlreadyOnSale,
             Self::ShowtimeChanged => Code::VersionMismatch,
             Self::VenueTaken(_) => Code::VenueTaken,
-            Self::SoldBefore { .. } => Code::SeatsUnavailable,
+            Self::SoldBefore { .. } | Self::Occupied { .. } => Code::SeatsUnavailable,
             Self::Replaced { .. } => Code::Replaced,
             Self::CannotMove(_) => Code::CannotMove,
             Self::StatementInProgress => Code::Overloaded,

@@ -147,6 +147,7 @@ impl From<ServiceError> for Problem {
             ServiceError::DuplicateSeats { seats }
             | ServiceError::UnknownSeats { seats }
             | ServiceError::NeedNotStated { seats }
+            | ServiceError::Occupied { seats }
             | ServiceError::SoldBefore { seats, .. } => problem.with("seats", seats),
             ServiceError::InvalidSeatList { line, .. } => problem.with("field", "words").with("line", line),
             ServiceError::UnknownArea { area } => problem.with("area", area),

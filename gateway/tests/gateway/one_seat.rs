@@ -90,6 +90,28 @@ async fn refunded_seat_of_a_guest_inside_stays_off_sale() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn only_a_release_ends_the_block_of_an_occupied_seat() {
+    let it = Performance::open(World::new()).await;
+    let (order, pass) = it.sell(seat(1)).await;
+    it.scan(&pass, "first").await;
+    it.ok(&format!("POST /orders/{order}/refunds"), json!({"reason": "Complaint"})).await;
+    it.send("POST ~/counter-holds", seat(1)).await.expect_problem(409, "seats_unavailable");
+    it.send("POST ~/blocks", with(&seat(1), json!({"reason": "Press"}))).await.expect_problem(409, "seats_unavailable");
+    it.ok("POST ~/blocks/release", seat(1)).await;
+    it.sell(seat(1)).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn replacement_that_would_not_end_the_old_sale_is_refused() {
+    let mut it = Performance::open(World::new()).await;
+    let first = it.replacement();
+    let later = with(&first, json!({"startsAt": "2026-12-24T21:30:00Z"}));
+    assert_eq!(it.send("POST /showtimes", later).await.code(), "out_of_bounds");
+    it.replace().await;
+    assert_eq!(it.send("POST /showtimes", with(&first, json!({"alongside": [it.sales[1]]}))).await.code(), "replaced");
+}
+
+#[tokio::test(start_paused = true)]
 async fn postponed_show_admits_everybody_again_but_a_delayed_one_does_not() {
     for (starts_at, resets, wanted) in [
         ("2027-01-24T19:30:00Z", None, "valid"),

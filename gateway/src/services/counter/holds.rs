@@ -7,6 +7,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::checkout::holds::HoldWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::seat_request::SeatRequest;
+use crate::services::sales::occupied::check_not_occupied;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
@@ -77,6 +78,7 @@ impl CounterService {
         }
         if let Some(SeatChoice::Named(seats)) = &add {
             self.sales.check_not_sold_before(&showtime, seats).await?;
+            check_not_occupied(&self.ctx.cluster, &showtime, seats).await?;
         }
         let command = HoldAtCounter { showtime: showtime.id(), customer, add, remove, channel };
         let command = ShardCommand::HoldAtCounter(Box::new(command));

@@ -6,6 +6,7 @@ use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::sales::occupied::check_not_occupied;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::CallError;
@@ -79,6 +80,9 @@ impl InventoryService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<BlocksChanged>, ServiceError> {
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        if let ShardCommand::BlockSeats(block) | ShardCommand::BlockFreeSeats(block) = &command {
+            check_not_occupied(&self.ctx.cluster, &showtime, &block.seats).await?;
+        }
         let applied =
             self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
         applied.into_write_result(Some(&showtime.layout), |outcome| match outcome {

@@ -241,7 +241,7 @@ impl SalesService {
         if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !options.opens_now) {
             return Err(ServiceError::OpeningPassed(at));
         }
-        self.check_overlap_resolution(caller, options.overlaps.as_ref()).await?;
+        self.check_overlap_resolution(caller, options.overlaps.as_ref(), (venue, &outline.dates)).await?;
         let date = |&starts_at: &Timestamp| PlannedDate {
             starts_at,
             sale: outline.sale_for_date(starts_at),

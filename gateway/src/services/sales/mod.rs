@@ -8,6 +8,7 @@ mod email_limit;
 pub(super) mod expected_demand;
 mod jobs;
 mod new_showtime;
+pub(super) mod occupied;
 pub(super) mod overlap;
 pub(super) mod precondition;
 pub(super) mod provisioning;

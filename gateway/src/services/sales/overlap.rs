@@ -2,14 +2,14 @@
 //!
 //! A replaced sale closes and its buyers keep their seats, which are excluded from the new sale.
 
+use super::occupied::occupied_seats;
 use super::service::SalesService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::tokens::Caller;
-use std::collections::BTreeSet;
-use vestibule_cluster::Consistency;
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    OCCUPIED_BLOCK_REASON, SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, Timestamp, VenueId,
+    SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp, VenueId,
 };
 
 /// The maximum number of showtimes in each list of a request.
@@ -44,6 +44,7 @@ impl SalesService {
         &self,
         caller: Caller,
         overlaps: Option<&OverlapResolution>,
+        (venue, starts): (VenueId, &[Timestamp]),
     ) -> Result<(), ServiceError> {
         let Some(overlaps) = overlaps else { return Ok(()) };
         for (field, ids) in [("alongside", &overlaps.alongside), ("replaces", &overlaps.replaces)] {
@@ -53,6 +54,30 @@ impl SalesService {
             for &id in ids {
                 let finished = self.finish_provisioning(caller.organiser()?, id).await;
                 finished.map_err(|error| error.for_field(field))?;
+            }
+        }
+        if overlaps.replaces.is_empty() {
+            return Ok(());
+        }
+        // The directory skips a showtime that it cannot replace, whose sold seats would then go on sale again.
+        let overlapping = self.ctx.cluster.overlapping(venue, starts.to_vec()).await?;
+        for &old in &overlaps.replaces {
+            // On a retry, the current sale is the one that this request created.
+            let current = current_sale(&self.ctx.cluster, old).await?;
+            if current != old && overlaps.alongside.contains(&current) {
+                return Err(ServiceError::Replaced { successor: current });
+            }
+            if overlapping.iter().all(|record| record.showtime != current)
+                && self
+                    .ctx
+                    .cluster
+                    .showtime_record(current)
+                    .await?
+                    .is_some_and(|it| it.state != ShowtimeState::Archived)
+            {
+                let reason =
+                    format!("{old} does not start at this venue within an hour of the new showtime: move it first");
+                return Err(out_of_bounds("replaces", reason));
             }
         }
         Ok(())
@@ -90,9 +115,7 @@ impl SalesService {
         seats: &[SeatId],
     ) -> Result<(), ServiceError> {
         for (old, found) in self.seats_of_replaced_sales(showtime.id()).await? {
-            let blocks = self.ctx.cluster.blocks(old).await?.unwrap_or_default().into_iter();
-            let occupied: BTreeSet<SeatId> =
-                blocks.filter(|block| block.reason == OCCUPIED_BLOCK_REASON).flat_map(|block| block.seats).collect();
+            let occupied = occupied_seats(&self.ctx.cluster, old).await?;
             // Held, sold, or refunded while the guest was inside.
             let is_taken =
                 |seat: &&SeatId| matches!(found.states.get(seat.0 as usize), Some(1 | 2)) || occupied.contains(seat);
@@ -118,9 +141,17 @@ impl SalesService {
 
     /// Fails if the sale has been replaced, and therefore must not reopen.
     pub(in crate::services) async fn check_not_replaced(&self, id: ShowtimeId) -> Result<(), ServiceError> {
-        match self.ctx.cluster.succession(id).await? {
-            (_, Some(successor)) => Err(ServiceError::Replaced { successor }),
+        match current_sale(&self.ctx.cluster, id).await? {
+            successor if successor != id => Err(ServiceError::Replaced { successor }),
             _ => Ok(()),
         }
     }
+}
+
+/// The last of the sales that replaced this one in turn, or the sale itself.
+async fn current_sale(cluster: &ClusterCalls, mut id: ShowtimeId) -> Result<ShowtimeId, ServiceError> {
+    while let (_, Some(successor)) = cluster.succession(id).await? {
+        id = successor;
+    }
+    Ok(id)
 }

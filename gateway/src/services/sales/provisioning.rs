@@ -61,7 +61,7 @@ impl SalesService {
         new.sale.check()?;
         let (accessible, by_address) = (new.sale.accessible_opens_hours, new.sale.limit_by_address);
         let sale = new_sale_settings(new.starts_at, new.sale, self.ctx.clock.now())?;
-        self.check_overlap_resolution(caller, new.overlaps.as_ref()).await?;
+        self.check_overlap_resolution(caller, new.overlaps.as_ref(), (new.venue, &[new.starts_at])).await?;
 
         let request = key.request_id(&*self.ctx.ids, organiser.user);
         let schedule = Planned::Showtime(ScheduleShowtime {
