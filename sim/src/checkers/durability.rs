@@ -35,8 +35,8 @@ pub struct Durability {
     waiting: BTreeMap<OfferId, UserId>,
     /// Seats acknowledged as blocked.
     blocked: BTreeSet<(ShowtimeId, SeatId)>,
-    /// Seats that the counter has taken since they were last blocked, according to the log.
-    taken_at_counter: BTreeSet<(ShowtimeId, SeatId)>,
+    /// Seats that were unblocked or taken at the counter since they were last blocked, according to the log.
+    released: BTreeSet<(ShowtimeId, SeatId)>,
     /// The latest settings of each sale.
     sales: BTreeMap<ShowtimeId, Sale>,
     /// Calls without a reply that may undo what other calls did.
@@ -262,14 +262,17 @@ impl Checker for Durability {
                 Event::SeatsHeld { user, places, .. } | Event::HoldChanged { user, added: places, .. }
                     if user.is_counter_customer() =>
                 {
-                    self.taken_at_counter.extend(places.seats.iter().map(|&seat| (showtime, seat)));
+                    self.released.extend(places.seats.iter().map(|&seat| (showtime, seat)));
+                }
+                // The reply to a block may arrive after that to a later unblock.
+                Event::SeatsReleased { places, reason } if reason == "unblocked" => {
+                    self.released.extend(places.seats.iter().map(|&seat| (showtime, seat)));
                 }
                 Event::SeatsExchanged { added, .. } => {
-                    self.taken_at_counter
-                        .extend(added.iter().filter_map(|line_id| Some((showtime, line_id.as_seat()?))));
+                    self.released.extend(added.iter().filter_map(|line_id| Some((showtime, line_id.as_seat()?))));
                 }
                 Event::SeatsBlocked { seats, .. } => {
-                    seats.iter().for_each(|&seat| _ = self.taken_at_counter.remove(&(showtime, seat)));
+                    seats.iter().for_each(|&seat| _ = self.released.remove(&(showtime, seat)));
                 }
                 _ => {}
             }
@@ -319,7 +322,7 @@ impl Checker for Durability {
                 }
             }
             let blocked =
-                self.blocked.difference(&self.taken_at_counter).filter(|(id, seat)| !self.may_change(*id, Some(*seat)));
+                self.blocked.difference(&self.released).filter(|(id, seat)| !self.may_change(*id, Some(*seat)));
             for &(showtime, seat) in blocked.filter(|(id, _)| id.group() == *group) {
                 let ShardAnswer::Seats(Some(seats)) = replica.ask(&ShardQuery::Seats(showtime))? else {
                     return Err(said(format!("{showtime} is lost")));
