@@ -4,11 +4,12 @@
 //! reconciles the nodes. A leadership transfer is the exception: the leader executes it at once. `health` compares the
 //! nodes' reports with the desired state, `advice` suggests improvements, and `nodes` calls individual nodes.
 //! `bootstrap` initialises a cluster and admits named nodes, `redundancy` says which nodes may stop, and `processes`
-//! covers gateways, relays and upgrades.
+//! covers gateways, relays and upgrades. `diagnosis` names cut links and slow nodes.
 
 mod advice;
 mod backup;
 mod bootstrap;
+mod diagnosis;
 mod health;
 mod nodes;
 mod processes;
@@ -125,6 +126,7 @@ impl Admin {
 
     async fn query_directory(&self, query: DirectoryQuery, timeout: Duration) -> Result<DirectoryAnswer, AdminError> {
         let cluster: &dyn Cluster = &*self.cluster;
+        let timeout = cluster.scale_timeout(timeout);
         let answered = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout);
         answered.await.map(|(answer, _)| answer).map_err(|error| self.with_isolation_error(error.into()))
     }
@@ -207,7 +209,7 @@ impl Admin {
 
     async fn fetch_reports(&self, addresses: Vec<String>, timeout: Duration) -> Vec<(String, Report)> {
         let asked = addresses.into_iter().map(|address| async {
-            let answer = self.cluster.ask(&address, timeout).await;
+            let answer = self.cluster.ask(&address, self.cluster.scale_timeout(timeout)).await;
             (address, answer)
         });
         join_all(asked).await

@@ -41,6 +41,11 @@ pub trait Cluster: Send + Sync + 'static {
     fn nodes(&self) -> Vec<NodeReach> {
         Vec::new()
     }
+
+    /// Stretches a timeout that suits the default timing, if the nodes have a much longer election timeout.
+    fn scale_timeout(&self, timeout: Duration) -> Duration {
+        timeout
+    }
 }
 
 tokio::task_local! {

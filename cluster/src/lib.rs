@@ -4,7 +4,7 @@
 //!
 //! - [`seams`]: clock, random ids and connections, which the simulator replaces. [`tls`]: mutual TLS.
 //! - [`ids`], [`wire`]: node ids, log positions and RPC metadata. [`unreached`]: connection errors.
-//! - [`pending`]: the requests in flight on either end of a session.
+//! - [`pending`]: the requests in flight on either end of a session. [`node_health`]: what nodes measure.
 //! - [`cluster`]: the client interface. [`grpc`]: its gRPC implementation. [`calls`]: typed commands and queries.
 //! - [`placement`]: replica placement. [`admin`]: administration. [`succession`]: seats inherited from replaced sales.
 //!
@@ -18,6 +18,7 @@ pub mod cluster;
 mod compat;
 pub mod grpc;
 pub mod ids;
+pub mod node_health;
 pub mod pending;
 pub mod placement;
 pub mod row_digest;

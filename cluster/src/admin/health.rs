@@ -274,8 +274,14 @@ impl Overview {
             }
             differences.extend(lacking.into_iter().map(|node| HealthIssue::Lacking { node, group }));
         }
-        differences
-            .extend(self.answers().flat_map(|report| report.obstacles.iter().cloned()).map(HealthIssue::Obstacle));
+        // The controller misses a leader that only its own node cannot reach.
+        let judged: Vec<String> = groups
+            .iter()
+            .filter(|(group, led)| led.is_some() || self.placements.contains_key(group))
+            .map(|(group, _)| HealthIssue::NoLeader(*group).to_string())
+            .collect();
+        let obstacles = self.answers().flat_map(|report| &report.obstacles).filter(|it| !judged.contains(it));
+        differences.extend(obstacles.cloned().map(HealthIssue::Obstacle));
         differences
     }
 
@@ -490,6 +496,14 @@ mod tests {
         let obstacles = overview.obstacles_to_stopping(&[1], &overview);
         assert_eq!(obstacles, ["g0 would lose its quorum: 1 of 3 voters would be up to date"]);
         assert!(overview.obstacles_to_stopping(&[7], &overview).is_empty());
+    }
+
+    #[test]
+    fn controller_that_misses_a_leader_is_overruled() {
+        let mut overview = overview();
+        let obstacles = vec![HealthIssue::NoLeader(GroupId::DIRECTORY).to_string(), "g0 waits".to_owned()];
+        overview.reports[1].1.as_mut().expect("the node has a report").obstacles = obstacles;
+        assert_eq!(texts(overview.faults()), ["g0 waits"]);
     }
 
     #[test]

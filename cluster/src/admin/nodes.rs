@@ -3,6 +3,7 @@
 use crate::cluster::Cluster;
 use crate::grpc::GrpcCluster;
 use crate::ids::NodeId;
+use crate::node_health::HealthReports;
 use crate::unreached::Unreached;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -30,6 +31,11 @@ pub trait Nodes: Cluster {
         to: NodeId,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<(), String>>;
+
+    /// The measurements that came with each node's last status.
+    fn health(&self) -> HealthReports {
+        HealthReports::default()
+    }
 
     /// Describes a node, even one that belongs to no cluster yet.
     fn describe<'a>(
@@ -76,6 +82,10 @@ fn describe_error(status: tonic::Status) -> String {
 impl Nodes for GrpcCluster {
     fn addresses(&self) -> Vec<String> {
         self.seeds()
+    }
+
+    fn health(&self) -> HealthReports {
+        self.health_reports()
     }
 
     fn ask<'a>(&'a self, address: &'a str, timeout: Duration) -> BoxFuture<'a, Result<v1::StatusResponse, String>> {

@@ -80,6 +80,11 @@ impl ClusterCalls {
         self.cluster.nodes()
     }
 
+    /// See [`Cluster::scale_timeout`]. The timeouts of commands and queries are scaled already.
+    pub fn scale_timeout(&self, timeout: Duration) -> Duration {
+        self.cluster.scale_timeout(timeout)
+    }
+
     /// The number of unresponsive groups.
     pub fn groups_silent(&self) -> usize {
         self.breaker.unresponsive_group_count()
@@ -87,7 +92,7 @@ impl ClusterCalls {
 
     /// Whether no replica of a group answers queries.
     pub fn is_silent(&self, group: GroupId) -> bool {
-        self.breaker.open_for((group, Responder::Replica), self.read_timeout).is_some()
+        self.breaker.open_for((group, Responder::Replica), self.scale_timeout(self.read_timeout)).is_some()
     }
 
     /// Waits until no replica of a group answers queries.
@@ -111,7 +116,7 @@ impl ClusterCalls {
     fn record_timeout(&self, key: BreakerKey, begun: Instant, timeout: Duration) {
         if self.breaker.record_timeout(key, begun, timeout) {
             let (cluster, silences) = (Arc::downgrade(&self.cluster), Arc::downgrade(&self.breaker));
-            tokio::spawn(probe_until_recovered(key, begun, cluster, silences, self.read_timeout));
+            tokio::spawn(probe_until_recovered(key, begun, cluster, silences, self.scale_timeout(self.read_timeout)));
         }
     }
 
@@ -161,10 +166,11 @@ impl ClusterCalls {
         Box::pin(async move {
             let envelope = Envelope { request, command };
             let key = (group, Responder::Leader);
-            self.check_breaker(key, self.write_timeout, CallError::NoLeader)
+            self.check_breaker(key, self.scale_timeout(self.write_timeout), CallError::NoLeader)
                 .inspect_err(|error| self.counter.proposed(Err(error)))?;
             let begun = Instant::now();
-            let result = match self.cluster.propose::<M>(group, &envelope, self.write_timeout).await {
+            let result = match self.cluster.propose::<M>(group, &envelope, self.scale_timeout(self.write_timeout)).await
+            {
                 Ok((reply, position)) => {
                     self.breaker.record_response(key, position.index);
                     Ok(Applied { result: reply.result, replayed: reply.replayed, position })
@@ -172,7 +178,7 @@ impl ClusterCalls {
                 Err(error) => {
                     match error {
                         ProposeError::NoLeader(_) | ProposeError::UnknownOutcome(_) => {
-                            self.record_timeout(key, begun, self.write_timeout);
+                            self.record_timeout(key, begun, self.scale_timeout(self.write_timeout));
                         }
                         _ => self.breaker.record_response(key, 0),
                     }
@@ -228,16 +234,17 @@ impl ClusterCalls {
                 Consistency::AppliedMin(index) => (Responder::Replica, index),
             };
             let (key, begun) = ((group, asked), Instant::now());
-            self.check_breaker(key, self.read_timeout, CallError::Unavailable)
+            self.check_breaker(key, self.scale_timeout(self.read_timeout), CallError::Unavailable)
                 .inspect_err(|_| self.counter.queried(false))?;
-            let answer = self.cluster.query::<M>(group, query, consistency, self.read_timeout).await;
+            let answer =
+                self.cluster.query::<M>(group, query, consistency, self.scale_timeout(self.read_timeout)).await;
             self.counter.queried(answer.is_ok());
             match &answer {
                 Ok((_, position)) => self.breaker.record_response(key, position.index),
                 Err(QueryError::Malformed(_)) => self.breaker.record_response(key, 0),
                 // A timeout counts against the group only if the group is known to have reached the requested index.
                 Err(QueryError::Unavailable(_)) if self.breaker.has_applied(key, index) => {
-                    self.record_timeout(key, begun, self.read_timeout);
+                    self.record_timeout(key, begun, self.scale_timeout(self.read_timeout));
                 }
                 Err(QueryError::Unavailable(_)) => {}
             }
@@ -261,7 +268,7 @@ impl ClusterCalls {
 
     /// Ends the sales that a new showtime replaces, and returns what it inherits from them.
     pub async fn inherit(&self, showtime: ShowtimeId) -> Result<Inheritance, CallError> {
-        inherit(&*self.cluster, showtime, self.write_timeout).await.map_err(|error| match error {
+        inherit(&*self.cluster, showtime, self.scale_timeout(self.write_timeout)).await.map_err(|error| match error {
             AdminError::Refused(refusal) => CallError::Refused { refusal, replayed: false },
             AdminError::NotProposed(error) => {
                 self.with_connection_errors(CallError::of_command(showtime.group(), error))

@@ -1,6 +1,7 @@
 //! Node discovery: maintains the client's list of node addresses.
 
 use super::session::SESSION_TIMEOUT;
+use crate::cluster::Cluster;
 use crate::grpc::{GrpcCluster, SESSIONS_MAX, lock};
 use crate::unreached::Unreached;
 use futures::future::join_all;
@@ -121,7 +122,7 @@ impl GrpcCluster {
         self.seed_from(|seeds| seeds.iter().position(|seed| seed == address).map_or(0, |at| at + 1))
     }
 
-    /// The first address from this index on that is not known to be unreachable. If all are unreachable, each is tried
+    /// The first address from this index on that is neither unreachable nor slow. If all are, each is tried
     /// in turn.
     fn seed_from(&self, place: impl Fn(&[String]) -> usize) -> String {
         let mut seeds = self.seeds();
@@ -129,7 +130,7 @@ impl GrpcCluster {
             let place = place(&seeds) % seeds.len();
             seeds.rotate_left(place);
         }
-        let reached = seeds.iter().position(|seed| !self.is_unreachable(seed)).unwrap_or(0);
+        let reached = seeds.iter().position(|seed| !self.is_avoided(seed)).unwrap_or(0);
         seeds.into_iter().nth(reached).unwrap_or_default()
     }
 }
@@ -144,16 +145,19 @@ pub(crate) async fn poll_members(cluster: Weak<GrpcCluster>) {
         let identified = known.reachable_identities();
         let is_due = |seed: &String| {
             let last = asked.get(seed).map(|at| now.duration_since(*at));
-            last.is_none_or(|last| last >= MEMBERS_INTERVAL) || !identified.contains_key(seed)
+            last.is_none_or(|last| last >= MEMBERS_INTERVAL) || !identified.contains_key(seed) || known.is_suspect(seed)
         };
         let due: Vec<String> = seeds.into_iter().filter(is_due).collect();
         asked.extend(due.iter().map(|seed| (seed.clone(), now)));
-        let asking = due.into_iter().map(async |seed| match known.status(&seed, SESSION_TIMEOUT).await {
-            Ok(status) => {
-                known.record_status(&seed, &status, now);
-                known.update_members(&status);
+        let asking = due.into_iter().map(async |seed| {
+            match known.status(&seed, known.scale_timeout(SESSION_TIMEOUT)).await {
+                Ok(status) => {
+                    known.record_status(&seed, &status, now);
+                    known.update_members(&status);
+                }
+                Err(status) => known.record_failure(&seed, Unreached::of(&status), now),
             }
-            Err(status) => known.record_failure(&seed, Unreached::of(&status), now),
+            known.record_status_time(&seed, now.elapsed());
         });
         join_all(asking).await;
         known.detect_replacement();

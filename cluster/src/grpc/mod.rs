@@ -16,6 +16,7 @@ pub use reachability::NodeReach;
 pub use session::{Session, SessionError};
 
 use crate::cluster::{Cluster, Consistency, Position, ProposeError, QueryError, WatchError, request_id};
+use crate::node_health::{HealthReports, NodeHealth};
 use crate::seams::Connector;
 use crate::unreached::Unreached;
 use crate::wire::{MESSAGE_LEN_MAX, with_level};
@@ -31,7 +32,7 @@ use replacement::KnownNodes;
 use replica_reads::ReadReplica;
 use session::SESSION_TIMEOUT;
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::sync::watch;
@@ -63,6 +64,9 @@ pub struct GrpcCluster {
     read_replicas: Mutex<BTreeMap<GroupId, ReadReplica>>,
     round_robin_counter: AtomicUsize,
     contacts: Arc<Contacts>,
+    health: Mutex<HealthReports>,
+    /// The election timeout in the last status of any node.
+    election_timeout_ms: AtomicU32,
     known_nodes: Mutex<KnownNodes>,
     /// Announces that another cluster has replaced the known one.
     replacements: watch::Sender<()>,
@@ -82,6 +86,8 @@ const COMMAND_ATTEMPT_TIMEOUT: Duration = Duration::from_millis(2_000);
 const QUERY_ATTEMPT_TIMEOUT: Duration = Duration::from_millis(500);
 /// A node that responds to no request for this long counts as unreachable.
 const UNREACHABLE_AFTER: Duration = Duration::from_millis(400);
+/// Timeouts grow in proportion to an election timeout in this range. At its end, a command still fits into a request.
+const SCALED_ELECTION_MS: std::ops::Range<u32> = 700..2_450;
 /// The exponential backoff between attempts: its initial and maximum pause.
 const BACKOFF_MIN: Duration = Duration::from_millis(10);
 const BACKOFF_MAX: Duration = Duration::from_millis(160);
@@ -112,6 +118,7 @@ impl GrpcCluster {
     pub fn new(seeds: Vec<String>, connector: Arc<dyn Connector>) -> Arc<Self> {
         let cluster = Arc::new(Self {
             configured_seeds: seeds.clone(),
+            contacts: Arc::new(Mutex::new(seeds.iter().map(|seed| (seed.clone(), Default::default())).collect())),
             seeds: Mutex::new(seeds),
             shuffle_seed: AtomicU64::new(0),
             members_as_of: AtomicU64::new(0),
@@ -121,7 +128,8 @@ impl GrpcCluster {
             leader_found: watch::Sender::new(GroupId::DIRECTORY),
             read_replicas: Mutex::default(),
             round_robin_counter: AtomicUsize::new(0),
-            contacts: Arc::default(),
+            health: Mutex::default(),
+            election_timeout_ms: AtomicU32::new(0),
             known_nodes: Mutex::default(),
             replacements: watch::Sender::new(()),
             isolation_log: Mutex::default(),
@@ -170,7 +178,16 @@ impl GrpcCluster {
             answer
         };
         let status = tokio::time::timeout(timeout, asked).await;
-        Ok(status.map_err(|_| tonic::Status::deadline_exceeded("the node gave no answer in time"))??.into_inner())
+        let status = status.map_err(|_| tonic::Status::deadline_exceeded("the node gave no answer in time"))??;
+        if let Some(health) = NodeHealth::of(status.metadata()) {
+            self.election_timeout_ms.store(health.election_timeout_ms, Ordering::Relaxed);
+            lock(&self.health).nodes.insert(status.get_ref().node, health);
+        }
+        Ok(status.into_inner())
+    }
+
+    pub(crate) fn health_reports(&self) -> HealthReports {
+        lock(&self.health).clone()
     }
 
     /// Starts a backup of a group from its leader: all rows in key order, and the position that they include.
@@ -281,7 +298,8 @@ impl GrpcCluster {
             }
             Err(SessionError::Lost) => {
                 // An attempt that failed early or had little time left does not show that the node is unreachable.
-                if begun.elapsed() >= UNREACHABLE_AFTER {
+                if begun.elapsed() >= self.scale_timeout(UNREACHABLE_AFTER) {
+                    self.record_late_response(address);
                     self.record_failure(address, Unreached::Silent, begun);
                 }
                 Attempt::Lost
@@ -308,10 +326,10 @@ impl GrpcCluster {
     ) -> Result<(Bytes, Position), SendError> {
         let mut now = Instant::now();
         let deadline = now + timeout;
-        let attempt_max = match &body {
+        let attempt_max = self.scale_timeout(match &body {
             v1::request::Body::Query(_) => QUERY_ATTEMPT_TIMEOUT,
             v1::request::Body::Propose(_) => COMMAND_ATTEMPT_TIMEOUT,
-        };
+        });
         let mut pause = BACKOFF_MIN;
         let (mut lost, mut full, mut has_waited) = (false, false, false);
         let mut seed: Option<String> = None;
@@ -326,7 +344,7 @@ impl GrpcCluster {
             }
             let known = self.leader(group);
             // Other nodes may still reach a leader that this client cannot.
-            let forward = known.as_ref().is_some_and(|leader| self.is_unreachable(&leader.address));
+            let forward = known.as_ref().is_some_and(|leader| self.is_avoided(&leader.address));
             let is_direct = known.is_some() && !forward;
             let route = known.filter(|_| is_direct).unwrap_or_else(|| {
                 let last = seed.take().unwrap_or_else(|| self.next_seed());
@@ -364,6 +382,8 @@ impl GrpcCluster {
                     // A leader with a full disk is about to transfer the leadership to a node with room, if there is
                     // one.
                     Kind::DiskFull => full = true,
+                    // This node cannot reach the leader either. The next one may.
+                    Kind::Unavailable if forward => {}
                     Kind::UnknownOutcome => {
                         lost = true;
                         self.record_leader(group, None);
@@ -519,6 +539,13 @@ impl Cluster for GrpcCluster {
 
     fn nodes(&self) -> Vec<NodeReach> {
         self.known_nodes()
+    }
+
+    fn scale_timeout(&self, timeout: Duration) -> Duration {
+        match self.election_timeout_ms.load(Ordering::Relaxed) {
+            usual if usual <= SCALED_ELECTION_MS.start => timeout,
+            long => timeout.saturating_mul(long.min(SCALED_ELECTION_MS.end)) / SCALED_ELECTION_MS.start,
+        }
     }
 }
 

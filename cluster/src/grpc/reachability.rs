@@ -14,8 +14,12 @@ use vestibule_proto::v1;
 
 /// How long a node must be unreachable before this is logged. The node may still be starting.
 const LOG_DELAY: Duration = Duration::from_secs(3);
-/// A slower response is too imprecise for a clock sample.
-const ROUND_TRIP_MAX: Duration = Duration::from_millis(400);
+/// A slower response is too imprecise for a clock sample: gateways tolerate half of this as skew.
+const ROUND_TRIP_MAX: Duration = Duration::from_millis(1_500);
+/// A status takes two or three round trips. A node whose status takes longer than this may count as slow.
+const SLOW_STATUS: Duration = Duration::from_millis(400);
+/// A node is slow only if another one answers this many times as fast.
+const SLOW_RATIO: u32 = 4;
 
 /// A node's reachability from one client.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -29,12 +33,14 @@ pub struct NodeReach {
     pub unreached: Option<(Unreached, Duration)>,
     /// The current time on the node's clock, if the node has reported its time since it was last unreachable.
     pub clock: Option<Timestamp>,
+    /// Whether the node is expected to report its time. The oldest releases never do.
+    pub reports_time: bool,
 }
 
 impl NodeReach {
     /// A reachable node that has not reported its time.
     pub fn new(node: NodeId, address: impl Into<String>) -> Self {
-        Self { address: address.into(), node, unreached: None, clock: None }
+        Self { address: address.into(), node, unreached: None, clock: None, reports_time: false }
     }
 }
 
@@ -50,6 +56,12 @@ pub(crate) struct NodeConnectionState {
     /// The last clock sample, and when it was taken. A failure clears it: a node that died with a wrong clock must not
     /// count towards the median for as long as it is down.
     clock: Option<(Timestamp, Instant)>,
+    /// Whether the node's status lacked its time.
+    omits_time: bool,
+    /// How long the last status request took, whether or not it succeeded.
+    status_time: Duration,
+    /// Whether a response was late since then.
+    was_late: bool,
     /// Whether the node was logged as unreachable.
     is_logged: bool,
 }
@@ -77,7 +89,7 @@ impl GrpcCluster {
             contacts.entry(member.address.clone()).or_default().node = member.node;
         }
         let contact = contacts.entry(address.to_owned()).or_default();
-        contact.node = status.node;
+        (contact.node, contact.omits_time) = (status.node, status.now == 0);
         contact.identity =
             Some(NodeIdentity { cluster: status.cluster.clone(), incarnation: status.incarnation.clone() });
         if status.now > 0 && took <= ROUND_TRIP_MAX {
@@ -101,9 +113,30 @@ impl GrpcCluster {
         }
     }
 
-    /// Whether the last calls to the node got no answer.
-    pub(crate) fn is_unreachable(&self, address: &str) -> bool {
-        lock(&self.contacts).get(address).is_some_and(|contact| contact.failing.is_some())
+    /// Records that a response did not arrive in time. The next status shows whether the link is slow.
+    pub(super) fn record_late_response(&self, address: &str) {
+        lock(&self.contacts).entry(address.to_owned()).or_default().was_late = true;
+    }
+
+    pub(super) fn record_status_time(&self, address: &str, time: Duration) {
+        let mut contacts = lock(&self.contacts);
+        let contact = contacts.entry(address.to_owned()).or_default();
+        (contact.status_time, contact.was_late) = (time, false);
+    }
+
+    /// Whether the node should be polled before its turn.
+    pub(super) fn is_suspect(&self, address: &str) -> bool {
+        lock(&self.contacts).get(address).is_some_and(|contact| contact.was_late) || self.is_avoided(address)
+    }
+
+    /// Whether requests should go through another node, because this one gives no answer or its link is slow.
+    pub(super) fn is_avoided(&self, address: &str) -> bool {
+        let contacts = lock(&self.contacts);
+        let Some(contact) = contacts.get(address) else { return false };
+        let is_faster = |other: &NodeConnectionState| {
+            other.identity.is_some() && other.status_time * SLOW_RATIO < contact.status_time
+        };
+        contact.failing.is_some() || contact.status_time > SLOW_STATUS && contacts.values().any(is_faster)
     }
 
     /// The nodes that have reported their status since their last failure.
@@ -127,12 +160,18 @@ impl GrpcCluster {
         let seeds = self.seeds();
         let contacts = lock(&self.contacts);
         let known = seeds.into_iter().filter_map(|address| {
-            let NodeConnectionState { node, failing, clock, .. } = contacts.get(&address)?;
+            let NodeConnectionState { node, failing, clock, omits_time, .. } = contacts.get(&address)?;
             let unreached = failing.as_ref().map(|(why, since)| (why.clone(), since.elapsed()));
             let now = |(said, at): &(Timestamp, Instant)| {
                 Timestamp(said.0.saturating_add(u64::try_from(at.elapsed().as_millis()).unwrap_or(u64::MAX)))
             };
-            Some(NodeReach { address, node: *node, unreached, clock: clock.as_ref().map(now) })
+            Some(NodeReach {
+                address,
+                node: *node,
+                unreached,
+                clock: clock.as_ref().map(now),
+                reports_time: !omits_time,
+            })
         });
         known.collect()
     }

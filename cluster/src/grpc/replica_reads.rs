@@ -1,6 +1,6 @@
 //! Monotonic reads from any replica.
 
-use crate::cluster::Position;
+use crate::cluster::{Cluster, Position};
 use crate::grpc::{Attempt, BACKOFF_MAX, GrpcCluster, QUERY_ATTEMPT_TIMEOUT, SendError, lock};
 use std::time::Duration;
 use tokio::time::Instant;
@@ -64,7 +64,7 @@ impl GrpcCluster {
             let consistency = v1::query::Consistency::AppliedMin(applied_min.max(point.index));
             let body = v1::request::Body::Query(v1::Query { query: query.clone(), consistency: Some(consistency) });
             // Do not wait long for a lagging replica: another may be more up to date.
-            let share = left.min(QUERY_ATTEMPT_TIMEOUT);
+            let share = left.min(self.scale_timeout(QUERY_ATTEMPT_TIMEOUT));
             match self.attempt(&self.route(&point.address), group, body, (now, share), false).await {
                 Attempt::Answered(answer, position, _) => {
                     self.record_position(group, position);

@@ -32,6 +32,10 @@ impl CorrectedClock {
         self.local.now()
     }
 
+    pub(crate) fn is_measured(&self) -> bool {
+        self.offset_ms.load(Ordering::Relaxed) != UNMEASURED
+    }
+
     /// Sets how far the local clock is ahead of the nodes.
     pub(crate) fn set_skew(&self, ahead_ms: i64) {
         let local = self.local.now();

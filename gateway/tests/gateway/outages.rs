@@ -162,6 +162,25 @@ async fn gateway_reports_unreachable_nodes_and_clock_skew() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn gateway_is_ready_only_once_its_clock_is_confirmed_or_corrected() {
+    let wrong = Some(START - 86_400_000);
+    for (clocks, status) in
+        [([None, None], 503), ([wrong, None], 503), ([Some(START), None], 200), ([wrong, wrong], 200)]
+    {
+        let world = World::new();
+        let node = |(node, clock): (u64, Option<u64>)| {
+            let mut seen = NodeReach::new(node, format!("10.0.0.{node}:7101"));
+            (seen.clock, seen.reports_time) = (clock.map(Timestamp), true);
+            seen
+        };
+        *world.cluster.reach.lock() = (1..).zip(clocks).map(node).collect();
+        for path in ["/health/ready", "/health/serving"] {
+            assert_eq!(world.get(path).send().await.status, status, "{path} with {clocks:?}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn cached_queue_can_be_joined_during_directory_outage() {
     let world = World::new().with_public_url(ORIGIN);
     let page = format!(

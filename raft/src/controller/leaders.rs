@@ -56,7 +56,7 @@ pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
     let burdens = &leader_loads(view);
     let settled = view.groups.iter().filter_map(|(id, group)| {
         let led = group.leader_view.as_ref()?;
-        let may_move = view.freeze.is_none() || view.is_unhealthy(led.leader);
+        let may_move = view.freeze.is_none() && !view.has_slow_disks || view.is_unhealthy(led.leader);
         (!led.is_joint && led.voters == group.desired_voters && may_move).then_some((*id, group, led))
     });
     let transfers = settled.flat_map(|(id, group, led)| {

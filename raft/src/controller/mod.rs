@@ -222,6 +222,12 @@ impl Controller {
         });
         let reports: BTreeMap<NodeId, v1::StatusResponse> = join_all(asked).await.into_iter().flatten().collect();
         View::new(desired, &reports, &plan, directory_applied, (self.clock.now(), self.settings.freeze_window))
+            .with_health(&self.peers.health.reports())
+    }
+
+    /// [`FINISH_TIMEOUT`], with the time that slow disks and links need.
+    fn finish_timeout(&self) -> Duration {
+        (FINISH_TIMEOUT.max(self.peers.deadline) + 3 * self.peers.health.sync_time()).min(TIMEOUT)
     }
 
     async fn execute_step(&self, view: &View, step: Step) {
@@ -290,7 +296,7 @@ impl Controller {
             return self.propose_to_directory("raise its level", DirectoryCommand::RaiseLevel(command)).await;
         }
         let envelope = Envelope { request: None, command: ShardCommand::RaiseLevel(command) };
-        let result = (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, FINISH_TIMEOUT).await;
+        let result = (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, self.finish_timeout()).await;
         log_failure("raise the level of a group", result);
     }
 
@@ -339,7 +345,7 @@ impl Controller {
             return;
         };
         // End the sales that this showtime replaces, so that no seat is sold twice.
-        let inheritance = match inherit(&*self.cluster, showtime, FINISH_TIMEOUT).await {
+        let inheritance = match inherit(&*self.cluster, showtime, self.finish_timeout()).await {
             Ok(inheritance) => inheritance,
             Err(error) => {
                 return tracing::info!(
@@ -359,8 +365,9 @@ impl Controller {
             draw_secret: record.draw_secret,
         };
         let envelope = Envelope { request: None, command: ShardCommand::CreateShowtime(create) };
-        let propose =
-            async |envelope| (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, FINISH_TIMEOUT).await;
+        let propose = async |envelope| {
+            (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, self.finish_timeout()).await
+        };
         let mut made = propose(envelope).await;
         if let Ok((reply, _)) = &mut made
             && inheritance.is_created(&reply.result)

@@ -37,7 +37,7 @@ fn explain_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Optio
         view.groups.values().any(|it| it.is_reserved && it.leader_view.as_ref().is_some_and(|led| led.leader == from))
     };
     Some(explain_node_state(view, from).unwrap_or_else(|| match busy_cost(group) {
-        _ if view.is_unhealthy(from) => format!("node {from} has trouble with its disk, its clock or its certificate"),
+        _ if view.is_unhealthy(from) => format!("node {from} has trouble with its disk, network, clock or certificate"),
         _ if !group.desired_voters.contains(&from) => format!("node {from} leaves the group"),
         Some(_) if leads_kept() => {
             format!("node {from} leads a group reserved for a high-demand sale, and another busy or reserved group")

@@ -6,6 +6,7 @@ use crate::host::steps::LAG_MAX;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
+use vestibule_cluster::node_health::HealthReports;
 use vestibule_cluster::placement::Zones;
 use vestibule_engine::{GroupId, GroupPlan, Level, NodeState, Timestamp};
 use vestibule_proto::v1;
@@ -26,8 +27,8 @@ pub(crate) struct ObservedNode {
     pub(crate) is_low_on_memory: bool,
     /// Whether the node's directory replica is as recent as the controller's.
     pub(crate) is_current: bool,
-    /// Whether the node may lead: its clock is in sync, its certificate is valid, and its disk is neither full nor
-    /// slow.
+    /// Whether the node may lead: its clock is in sync, its certificate is valid, its disk is not full, and it is
+    /// not degraded.
     pub(crate) is_healthy: bool,
     /// Whether its disk is full, so that it must not get more replicas.
     pub(crate) is_disk_full: bool,
@@ -61,18 +62,6 @@ pub(crate) struct LeaderView {
 
 /// A leader has heard from a follower if it answered within this many milliseconds.
 const HEARD_WITHIN_MS: u64 = 3_000;
-/// The minimum log sync time at which a node can count as slow, in microseconds.
-const SLOW_SYNC_MICROS: u64 = 50_000;
-/// A slow node's syncs must also take this many times as long as the fastest node's. If all disks are equally slow, no
-/// node is worse than the others.
-const SLOW_SYNC_RATIO: u64 = 4;
-
-/// Nodes with disks so much slower than the others' that their groups suffer.
-fn slow_nodes(reports: &BTreeMap<NodeId, v1::StatusResponse>) -> BTreeSet<NodeId> {
-    let quickest = reports.values().map(|report| report.log_sync_micros).min().unwrap_or_default();
-    let limit = quickest.saturating_mul(SLOW_SYNC_RATIO).max(SLOW_SYNC_MICROS);
-    reports.iter().filter(|(_, report)| report.log_sync_micros > limit).map(|(node, _)| *node).collect()
-}
 
 impl LeaderView {
     /// Whether a member is close behind the leader.
@@ -111,6 +100,8 @@ pub(crate) struct View {
     pub(crate) directory_applied: u64,
     /// Whether a node whose replicas were rebuilt elsewhere is back, and should get its share again.
     pub(crate) is_rebalance_due: bool,
+    /// Whether most disks are so slow that a leadership transfer interrupts sales.
+    pub(crate) has_slow_disks: bool,
 }
 
 impl View {
@@ -122,7 +113,6 @@ impl View {
         directory_applied: u64,
         (now, calm): (Timestamp, Duration),
     ) -> Self {
-        let slow = slow_nodes(reports);
         let led = reports.values().flat_map(|report| report.groups.iter().filter(|it| it.leader == report.node));
         let followers = led.flat_map(|status| &status.followers);
         let heard: BTreeSet<NodeId> = followers.filter(|it| it.silent_ms < HEARD_WITHIN_MS).map(|it| it.node).collect();
@@ -139,7 +129,7 @@ impl View {
                 is_current: report.is_some_and(|report| directory_applied_index(report) >= Some(directory_applied)),
                 is_disk_full: report.is_some_and(|report| report.disk_full),
                 level_max: report.map_or(1, level_max),
-                is_healthy: report.is_some_and(can_lead) && !slow.contains(&record.node.0),
+                is_healthy: report.is_some_and(can_lead),
             };
             (record.node.0, seen)
         };
@@ -189,7 +179,17 @@ impl View {
         };
         let calm = groups.iter().filter_map(calm_left).max_by_key(|(_, left)| *left);
         let (group_count, zones) = (plan.count, Zones::of(reports.values()));
-        Self { nodes, groups, group_count, zones, freeze: calm, directory_applied, is_rebalance_due: false }
+        Self { nodes, groups, group_count, zones, freeze: calm, directory_applied, ..Self::default() }
+    }
+
+    /// Adds the nodes' own measurements.
+    pub(crate) fn with_health(mut self, health: &HealthReports) -> Self {
+        for (id, node) in &mut self.nodes {
+            node.is_healthy &= !health.nodes.get(id).is_some_and(|report| report.is_degraded);
+        }
+        self.has_slow_disks =
+            2 * health.nodes.values().filter(|it| it.sync_ms > it.heartbeat_ms).count() > health.nodes.len();
+        self
     }
 
     /// Whether a group is planned but not yet activated for showtimes.
@@ -317,18 +317,5 @@ mod tests {
             view.freeze.map(|(_, left)| left.as_secs() / 60)
         };
         assert_eq!([5, 6, 10, 14, 15].map(left), [None, Some(9), Some(5), Some(1), None]);
-    }
-
-    #[test]
-    fn disk_is_slow_only_relative_to_others() {
-        let slow = |syncs: &[u64]| {
-            let report = |log_sync_micros| v1::StatusResponse { log_sync_micros, ..v1::StatusResponse::default() };
-            slow_nodes(&(1..).zip(syncs.iter().map(|micros| report(*micros))).collect())
-        };
-        assert!(slow(&[]).is_empty());
-        assert!(slow(&[300, 900, 49_000]).is_empty());
-        assert_eq!(slow(&[300, 900, 51_000]), BTreeSet::from([3]));
-        assert!(slow(&[100_000, 120_000, 390_000]).is_empty(), "no node is flagged if all are slow");
-        assert_eq!(slow(&[100_000, 120_000, 410_000]), BTreeSet::from([3]));
     }
 }

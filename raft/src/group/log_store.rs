@@ -1,5 +1,6 @@
 //! A group's log, as openraft's storage.
 
+use crate::group::election_backoff::ElectionBackoff;
 use crate::instruments::Instruments;
 use crate::types::{Entry, LogId, TypeConfig, Vote, to_ballot, to_body, to_entry, to_log_id, to_position, to_vote};
 use crate::wal::WalGroup;
@@ -19,12 +20,18 @@ const READ_BYTES_MAX: usize = 1 << 20;
 pub struct LogStore {
     log: WalGroup,
     instruments: Arc<Instruments>,
+    backoff: Arc<ElectionBackoff>,
 }
 
 impl LogStore {
     /// Creates a store backed by a group's part of the write-ahead log.
     pub fn new(log: WalGroup) -> Self {
-        Self { log, instruments: Arc::default() }
+        Self { log, instruments: Arc::default(), backoff: Arc::default() }
+    }
+
+    /// Reports votes and commits to `backoff`.
+    pub(crate) fn with_backoff(self, backoff: Arc<ElectionBackoff>) -> Self {
+        Self { backoff, ..self }
     }
 
     /// Records how long appends take.
@@ -85,10 +92,13 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     }
 
     async fn save_vote(&mut self, vote: &Vote) -> io::Result<()> {
-        self.log.save_vote(to_ballot(vote)).await
+        self.log.save_vote(to_ballot(vote)).await?;
+        self.backoff.record_vote(vote.leader_id.term);
+        Ok(())
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {
+        self.backoff.record_commit();
         self.log.save_committed(committed.as_ref().map(to_position))
     }
 

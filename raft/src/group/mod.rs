@@ -2,6 +2,7 @@
 
 mod commit_notices;
 pub(crate) mod contradiction;
+pub(crate) mod election_backoff;
 mod freshness;
 pub(crate) mod leadership;
 pub mod log_store;
@@ -14,6 +15,7 @@ pub mod state_machine;
 use crate::config::{Bounds, Timing};
 pub(crate) use proposal::{Proposal, ProposalError, ProposalResult, SessionResults};
 
+use crate::group::election_backoff::ElectionBackoff;
 use crate::group::quiescence::{Quiescence, RaftView};
 use crate::group::state_machine::MachineStore;
 use crate::instruments::Instruments;
@@ -28,10 +30,10 @@ use bytes::Bytes;
 use freshness::{CatchUpTracker, LeaderContact};
 use openraft::async_runtime::WatchReceiver;
 use openraft::raft::AppendEntriesRequest;
-use openraft::{Instant as _, Raft, ReadPolicy, ServerState};
+use openraft::{Instant as _, Raft, RaftMetrics, ReadPolicy, ServerState};
 use proposer::{BusyGroups, ProposerContext, run_proposer, run_ticker};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 use std::time::Duration;
 use tokio::sync::{oneshot, watch};
@@ -40,9 +42,6 @@ use tonic::Status;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1;
 use vestibule_sync::proposal_queue::{Asker, ProposalQueue};
-
-/// How long confirming the current leader may take when another node asks for a vote.
-const LEASE_TIMEOUT: Duration = Duration::from_millis(50);
 
 /// Resources shared by all groups of a node.
 #[derive(Clone)]
@@ -70,6 +69,10 @@ pub(crate) struct Group {
     pub(crate) log: WalGroup,
     proposals: Arc<ProposalQueue<Proposal>>,
     pub(crate) quiescence: Quiescence,
+    pub(crate) timing: Timing,
+    pub(crate) election_backoff: Arc<ElectionBackoff>,
+    /// The last term in which this node resigned, or 0. openraft may be waiting for a hung disk, and never report that.
+    resigned_term: AtomicU64,
     /// Whether this node has asked Raft to stop.
     is_shut_down: AtomicBool,
     timers: Mutex<TimerConditions>,
@@ -85,6 +88,8 @@ pub(crate) struct Group {
 struct TimerConditions {
     is_quiescent: bool,
     may_campaign: bool,
+    /// Whether elections are left to clearly better voters.
+    defers: bool,
 }
 
 /// The groups with a replica on this node.
@@ -125,6 +130,7 @@ impl Group {
         raft: Raft<TypeConfig, MachineStore>,
         state: Arc<GroupState>,
         log: WalGroup,
+        election_backoff: Arc<ElectionBackoff>,
         shared: &Shared,
     ) -> Arc<Self> {
         let proposals = Arc::new(ProposalQueue::new(shared.proposals));
@@ -142,6 +148,9 @@ impl Group {
             log,
             proposals,
             quiescence,
+            timing: shared.timing,
+            election_backoff,
+            resigned_term: AtomicU64::new(0),
             is_shut_down: AtomicBool::new(false),
             timers: Mutex::default(),
             leader_contact: received,
@@ -225,7 +234,7 @@ impl Group {
             let metrics = self.raft.metrics();
             let metrics = metrics.borrow_watched();
             let is_alone = metrics.membership_config.membership().voter_ids().count() == 1;
-            (metrics.current_leader?, is_alone, metrics.last_quorum_acked)
+            (self.leader_in(&metrics)?, is_alone, metrics.last_quorum_acked)
         };
         let is_there = if leader == self.node {
             is_alone
@@ -298,14 +307,34 @@ impl Group {
     /// The leader that this node knows, and its address.
     pub(crate) fn leader(&self) -> Option<(NodeId, String)> {
         let metrics = self.raft.metrics().borrow_watched().clone();
-        let leader = metrics.current_leader?;
+        let leader = self.leader_in(&metrics)?;
         let as_formed = || metrics.membership_config.membership().get_node(&leader).map(|node| node.addr.clone());
         let address = self.roster.address(leader).or_else(as_formed);
         Some((leader, address.unwrap_or_default()))
     }
 
     pub(crate) fn is_leader(&self) -> bool {
-        self.raft.metrics().borrow_watched().current_leader == Some(self.node)
+        self.leader_in(&self.raft.metrics().borrow_watched()) == Some(self.node)
+    }
+
+    /// The leader in openraft's metrics, unless that is this node and it has resigned.
+    pub(crate) fn leader_in(&self, metrics: &RaftMetrics<TypeConfig>) -> Option<NodeId> {
+        let has_resigned = self.resigned_term.load(Ordering::Relaxed) == metrics.current_term;
+        metrics.current_leader.filter(|leader| *leader != self.node || !has_resigned)
+    }
+
+    /// Stops leading at once, and asks `successor` to take over. If that request is lost, the voters hold an election,
+    /// because the heartbeats have ended.
+    pub(crate) fn resign(&self, successor: NodeId) {
+        let (term, raft) = (self.raft_state().term, self.raft.clone());
+        self.resigned_term.store(term, Ordering::Relaxed);
+        self.quiescence.record_transfer(term);
+        // An error means that the group has stopped.
+        tokio::spawn(async move { raft.trigger().transfer_leader(successor).await });
+    }
+
+    pub(crate) fn voters(&self) -> BTreeSet<NodeId> {
+        self.raft.metrics().borrow_watched().membership_config.membership().voter_ids().collect()
     }
 
     fn raft_state(&self) -> RaftView {
@@ -335,17 +364,17 @@ impl Group {
         u32::try_from((place + self.id.0 as usize) % others.len().max(1)).unwrap_or(u32::MAX)
     }
 
-    /// The heartbeat and its recipients, if this node leads the group and the group is idle. Records that their
-    /// acknowledgements are pending.
-    pub(crate) fn heartbeat(&self, now: Instant) -> Option<(v1::Beat, BTreeSet<NodeId>)> {
+    /// If this node leads the group and the group is idle, calls `send` with each other member and its heartbeat. Records
+    /// that their acknowledgements are pending.
+    pub(crate) fn heartbeat(&self, now: Instant, mut send: impl FnMut(NodeId, v1::Beat)) {
         let view = self.raft_state();
-        let last_index = self.quiescence.heartbeat(now, &view)?;
+        let Some(last_index) = self.quiescence.heartbeat(now, &view) else { return };
         let metrics = self.raft.metrics();
         let metrics = metrics.borrow_watched();
-        let members = metrics.membership_config.membership().nodes().map(|(node, _)| *node);
-        let others = members.filter(|node| *node != self.node).collect();
-        self.quiescence.record_heartbeat_sent(now, &others);
-        Some((v1::Beat { group: self.id.0, term: view.term, last_index }, others))
+        let membership = metrics.membership_config.membership();
+        let others = || membership.nodes().map(|(node, _)| *node).filter(|node| *node != self.node);
+        self.quiescence.record_heartbeat_sent(now, others);
+        others().for_each(|other| send(other, v1::Beat { group: self.id.0, term: view.term, last_index }));
     }
 
     /// Handles the heartbeat of node `from`, which leads the group in `term` with a log that ends at `last_index`.
@@ -374,6 +403,11 @@ impl Group {
         self.change_timers(|timers| timers.may_campaign = may_campaign);
     }
 
+    /// Leaves elections to the other voters, or takes part again.
+    pub(crate) fn set_defers(&self, defers: bool) {
+        self.change_timers(|timers| timers.defers = defers);
+    }
+
     fn change_timers(&self, change: impl FnOnce(&mut TimerConditions)) {
         let mut timers = self.timers.lock().expect("no holder of this lock panics");
         let before = *timers;
@@ -381,7 +415,7 @@ impl Group {
         // Skip redundant calls, because each one wakes an openraft task.
         if *timers != before {
             self.raft.runtime_config().tick(!timers.is_quiescent);
-            self.raft.runtime_config().elect(timers.may_campaign && !timers.is_quiescent);
+            self.raft.runtime_config().elect(timers.may_campaign && !timers.defers && !timers.is_quiescent);
         }
     }
 
@@ -402,9 +436,10 @@ impl Group {
                 leader_commit: None,
             };
             // If this fails, the vote may be granted, which is safe.
-            let _ = tokio::time::timeout(LEASE_TIMEOUT, self.raft.append_entries(heartbeat)).await;
+            let _ = tokio::time::timeout(self.timing.heartbeat, self.raft.append_entries(heartbeat)).await;
         } else if self.quiescence.oldest_agreement_age(Instant::now()).is_some() {
-            let _ = tokio::time::timeout(LEASE_TIMEOUT, self.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
+            let _ =
+                tokio::time::timeout(self.timing.heartbeat, self.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The network of one group, for openraft: appends, votes, snapshots and transfers of leadership.
 
 use crate::group::commit_notices;
+use crate::group::election_backoff::ElectionBackoff;
 use crate::group::state_machine::{Snapshot, SnapshotHandle};
 use crate::peers::{Call, ConnectionKind, Peers, Rpc, convert, snapshot, to_rpc_error, unreachable};
 use crate::types::{LogId, NodeId, TypeConfig, Vote};
@@ -28,6 +29,8 @@ use vestibule_proto::v1;
 /// The timeout for an append response, as a multiple of the RPC deadline. Slow disks are normal, and closing the stream
 /// would only force a resend.
 const APPEND_TIMEOUT_FACTOR: u32 = 8;
+/// The same for a vote, which the voter must sync.
+const VOTE_TIMEOUT_FACTOR: u32 = 16;
 /// Pauses between attempts to reach a node.
 const BACKOFF: [Duration; 4] =
     [Duration::from_millis(20), Duration::from_millis(50), Duration::from_millis(100), Duration::from_millis(200)];
@@ -36,11 +39,16 @@ const BACKOFF: [Duration; 4] =
 pub struct GroupNetwork {
     peers: Arc<Peers>,
     group: GroupId,
+    backoff: Arc<ElectionBackoff>,
 }
 
 impl GroupNetwork {
     pub(crate) fn new(peers: Arc<Peers>, group: GroupId) -> Self {
-        Self { peers, group }
+        Self { peers, group, backoff: Arc::default() }
+    }
+
+    pub(crate) fn with_backoff(self, backoff: Arc<ElectionBackoff>) -> Self {
+        Self { backoff, ..self }
     }
 }
 
@@ -48,7 +56,7 @@ impl RaftNetworkFactory<TypeConfig> for GroupNetwork {
     type Network = Peer;
 
     async fn new_client(&mut self, target: NodeId, node: &BasicNode) -> Peer {
-        Peer { call: self.peers.call(target, node.addr.clone()), group: self.group }
+        Peer { call: self.peers.call(target, node.addr.clone()), group: self.group, backoff: self.backoff.clone() }
     }
 }
 
@@ -56,6 +64,7 @@ impl RaftNetworkFactory<TypeConfig> for GroupNetwork {
 pub struct Peer {
     call: Call,
     group: GroupId,
+    backoff: Arc<ElectionBackoff>,
 }
 
 impl Peer {
@@ -63,6 +72,9 @@ impl Peer {
     where
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
     {
+        if self.call.peers.health.is_silent(self.call.to) {
+            return Err(unreachable(format!("node {} does not answer probes", self.call.to)));
+        }
         let sent = Arc::new(SendState::default());
         let (group, to, peers) = (self.group, self.call.to, self.call.peers.clone());
         // Clear any abort request left over from an earlier stream.
@@ -191,7 +203,8 @@ impl NetStreamAppend<TypeConfig> for Peer {
             if input.size_hint() != (1, Some(1)) {
                 return Ok(self.open_append(input).await? as BoxStream<'s, _>);
             }
-            // openraft sends no heartbeat while the previous one is in flight, so a slow answer must not delay the next.
+            // openraft sends no heartbeat while the previous one is in flight, so a lost answer must not delay the next
+            // beyond the follower's election timeout.
             let answered = async {
                 match self.open_append(input).await {
                     Ok(mut answers) => Ok(futures::stream::iter(answers.next().await).boxed()),
@@ -202,7 +215,7 @@ impl NetStreamAppend<TypeConfig> for Peer {
                     }
                 }
             };
-            let (to, limit) = (self.call.to, option.hard_ttl());
+            let (to, limit) = (self.call.to, option.hard_ttl().max(self.call.peers.deadline));
             let late = |_| unreachable(format!("node {to} has not answered a heartbeat within {limit:?}"));
             tokio::time::timeout(limit, answered).await.map_err(late)?
         })
@@ -213,11 +226,16 @@ impl NetVote<TypeConfig> for Peer {
     async fn vote(&mut self, rpc: VoteRequest<TypeConfig>, _option: RPCOption) -> Rpc<VoteResponse<TypeConfig>> {
         let mut client = self.call.client(ConnectionKind::Appends)?;
         let request = self.call.request(convert::vote_request_to_proto(self.group, &rpc));
-        let response = self.call.with_deadline(client.vote(request)).await?;
+        let timeout = self.call.peers.deadline * VOTE_TIMEOUT_FACTOR;
+        let response = self.call.with_timeout(timeout, client.vote(request)).await?;
         convert::vote_response_from_proto(response).map_err(|status| to_rpc_error(&status))
     }
 
     async fn pre_vote(&mut self, rpc: VoteRequest<TypeConfig>, _option: RPCOption) -> Rpc<VoteResponse<TypeConfig>> {
+        let health = &self.call.peers.health;
+        if self.backoff.is_waiting(&health.timing, health.sync_time()) {
+            return Err(unreachable("the last election may still succeed"));
+        }
         let mut client = self.call.client(ConnectionKind::Appends)?;
         let request = self.call.request(convert::vote_request_to_proto(self.group, &rpc));
         let response = self.call.with_deadline(client.pre_vote(request)).await?;

@@ -95,13 +95,16 @@ impl Quiescence {
         end
     }
 
-    /// Records that a heartbeat is being sent to all other members.
-    pub(crate) fn record_heartbeat_sent(&self, now: Instant, others: &BTreeSet<NodeId>) {
+    /// Records that a heartbeat is being sent to all other members, which `others` lists in order.
+    pub(crate) fn record_heartbeat_sent<I: IntoIterator<Item = NodeId>>(&self, now: Instant, others: impl Fn() -> I) {
         let mut state = self.state();
-        state.acknowledged.retain(|member, _| others.contains(member));
         match &mut state.last_sent {
-            Some((at, state)) if state == others => *at = now,
-            asked => *asked = Some((now, others.clone())),
+            Some((at, known)) if known.iter().copied().eq(others()) => *at = now,
+            _ => {
+                let others = BTreeSet::from_iter(others());
+                state.acknowledged.retain(|member, _| others.contains(member));
+                state.last_sent = Some((now, others));
+            }
         }
     }
 
@@ -248,7 +251,7 @@ mod tests {
 
     /// Both other members agree to the current heartbeat.
     fn agree(quiescence: &Quiescence, now: Instant) {
-        quiescence.record_heartbeat_sent(now, &BTreeSet::from([2, 3]));
+        quiescence.record_heartbeat_sent(now, || [2, 3]);
         [2, 3].into_iter().for_each(|member| quiescence.record_agreement(member, Some(now)));
     }
 
@@ -268,7 +271,7 @@ mod tests {
 
         // One member gives no more answers.
         let late = now + Timing::default().election_max;
-        quiescence.record_heartbeat_sent(late, &BTreeSet::from([2, 3]));
+        quiescence.record_heartbeat_sent(late, || [2, 3]);
         quiescence.record_agreement(2, Some(late));
         assert!(may_stop(late - Duration::from_millis(1)));
         assert!(!may_stop(late));
@@ -280,20 +283,20 @@ mod tests {
         assert!(!may_stop(late));
         assert_eq!(quiescence.oldest_agreement_age(late), None);
         agree(&quiescence, late);
-        quiescence.record_heartbeat_sent(late, &BTreeSet::from([2, 3, 4]));
+        quiescence.record_heartbeat_sent(late, || [2, 3, 4]);
         assert!(!may_stop(late));
         agree(&quiescence, late);
         assert!(may_stop(late));
         quiescence.heartbeat(late, &RaftView { last_index: Some(11), ..raft_view(true) });
         assert!(!may_stop(late));
-        quiescence.record_heartbeat_sent(late, &BTreeSet::from([2, 3]));
+        quiescence.record_heartbeat_sent(late, || [2, 3]);
         assert!(!may_stop(late), "earlier agreements no longer count");
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_group_with_one_member_can_be_quiescent() {
         let (quiescence, now) = start();
-        quiescence.record_heartbeat_sent(now, &BTreeSet::new());
+        quiescence.record_heartbeat_sent(now, || []);
         assert!(quiescence.may_stop_timer(now, &raft_view(true), || 0));
         let late = now + Timing::default().election_max;
         assert!(!quiescence.may_stop_timer(late, &raft_view(true), || 0), "nobody has looked since");

@@ -223,7 +223,7 @@ impl Access for AccessService {
         let (terms, now) = (self.peers.connector().terms(), self.clock_watch.reported_time(&*self.clock));
         let held = self.holds_level.then(|| self.directory_level());
         let ControllerStatus { obstacles, moves } = self.controller_status.borrow().clone();
-        Ok(Response::new(v1::StatusResponse {
+        let mut response = Response::new(v1::StatusResponse {
             node: self.peers.roster().own_id(),
             cluster: self.cluster.clone(),
             groups,
@@ -251,7 +251,9 @@ impl Access for AccessService {
             forwards_to: self.sessions.forwarding.recent_targets(),
             clock_leap_ms: self.clock_watch.jump_ms(&*self.clock),
             caller_certificates: self.caller_certificates(&request, now),
-        }))
+        });
+        self.peers.health.own().attach(response.metadata_mut());
+        Ok(response)
     }
 
     async fn transfer_leader(
@@ -333,7 +335,8 @@ impl AccessService {
         let stored = &metrics.membership_config;
         let membership = stored.membership();
         let progress = group.state.progress();
-        let (now, leads) = (self.clock_watch.reported_time(&*self.clock), metrics.current_leader == Some(group.node));
+        let leader = group.leader_in(&metrics);
+        let (now, leads) = (self.clock_watch.reported_time(&*self.clock), leader == Some(group.node));
         let received = metrics.heartbeat.unwrap_or_default();
         let agreed_ago = group.quiescence.oldest_agreement_age(Instant::now());
         let follower = |(node, matched): (u64, Option<LogId>)| v1::Follower {
@@ -351,7 +354,7 @@ impl AccessService {
         };
         v1::GroupStatus {
             group: group.id.0,
-            leader: metrics.current_leader.unwrap_or(0),
+            leader: leader.unwrap_or(0),
             term: metrics.current_term,
             last_log_index: metrics.last_log_index.unwrap_or(0),
             applied_index: progress.next_index.saturating_sub(1),

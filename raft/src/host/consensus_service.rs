@@ -21,6 +21,7 @@ use std::pin::Pin;
 use std::sync::Arc;
 use tokio::time::Instant;
 use tonic::{Request, Response, Status, Streaming};
+use vestibule_cluster::node_health::NodeHealth;
 use vestibule_cluster::wire::level_of;
 use vestibule_engine::{GroupId, Level};
 use vestibule_proto::v1;
@@ -247,6 +248,7 @@ impl Consensus for ConsensusService {
             let refusal = "this node's log tail was truncated, and it has not caught up yet".to_owned();
             return Ok(Response::new(v1::TransferLeaderResponse { refusal }));
         }
+        group.election_backoff.record_transfer();
         let answer =
             group.raft.handle_transfer_leader(convert::transfer_from_proto(request)?).await.map_err(stopped_status)?;
         let refusal = answer.err().map(|error| error.to_string()).unwrap_or_default();
@@ -282,9 +284,12 @@ impl Consensus for ConsensusService {
         Ok(Response::new(tokio_stream::wrappers::ReceiverStream::new(outbound).map(Ok).boxed()))
     }
     async fn ping(&self, request: Request<v1::PingRequest>) -> Result<Response<v1::PingResponse>, Status> {
-        self.check_caller_and_target(&request)?;
-        let shared = &self.replicas.shared;
-        Ok(Response::new(v1::PingResponse { now: shared.clock_watch.reported_time(&*shared.clock).0 }))
+        let from = self.check_caller_and_target(&request)?;
+        let (shared, health) = (&self.replicas.shared, &self.replicas.peers.health);
+        health.record_report(from, NodeHealth::of(request.metadata()));
+        let mut response = Response::new(v1::PingResponse { now: shared.clock_watch.reported_time(&*shared.clock).0 });
+        health.own().attach(response.metadata_mut());
+        Ok(response)
     }
 
     async fn change_group(

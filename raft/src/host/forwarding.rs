@@ -64,8 +64,8 @@ impl Forwarding {
             .collect()
     }
 
-    /// Forwards a request to its group's leader and returns the response. `None` if no other leader is known, or too
-    /// many requests are being forwarded.
+    /// Forwards a request to its group's leader and returns the response. `None` if no other leader is known, another
+    /// node reaches it much better, or too many requests are being forwarded.
     pub(crate) async fn forward(
         &self,
         group: &Group,
@@ -74,7 +74,11 @@ impl Forwarding {
         sender: v1::Sender,
     ) -> Option<v1::Response> {
         let (leader, address) = group.leader()?;
-        if self.program_level < FORWARDING_LEVEL || leader == group.node || address.is_empty() {
+        if self.program_level < FORWARDING_LEVEL
+            || leader == group.node
+            || address.is_empty()
+            || self.peers.health.has_better_forwarder(leader)
+        {
             return None;
         }
         let _place = self.in_flight.try_acquire().ok()?;

@@ -86,9 +86,10 @@ impl Heartbeats {
     /// Collects the heartbeats for each peer, and records in each idle group that agreement is pending.
     fn collect_heartbeats(&self, now: Instant) -> BTreeMap<NodeId, Vec<v1::Beat>> {
         let mut beats: BTreeMap<NodeId, Vec<v1::Beat>> = BTreeMap::new();
-        for (beat, others) in self.groups.all().into_iter().filter_map(|group| group.heartbeat(now)) {
-            others.into_iter().for_each(|other| beats.entry(other).or_default().push(beat));
+        for group in self.groups.all() {
+            group.heartbeat(now, |other, beat| beats.entry(other).or_default().push(beat));
         }
+        beats.retain(|node, _| !self.peers.health.is_silent(*node));
         beats
     }
 
@@ -152,6 +153,7 @@ impl Heartbeats {
         let answer = timeout(time_limit, asked).await.ok().flatten();
         self.record_agreement(node, now, &groups, answer.as_ref().map_or(&[], |answer| &answer.agreed));
         let answer = answer?;
+        self.peers.health.record_round_trip(node, now.elapsed());
         self.memory.record_peer_state(node, answer.memory());
         let ahead_ms = if answer.now > 0 { reading.end(&*self.clock, answer.now) } else { None };
         self.clock_watch.record_sample(node, ahead_ms);

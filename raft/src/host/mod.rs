@@ -8,7 +8,7 @@
 //!   operators.
 //! - [`session`]: a client's commands and queries. [`forwarding`]: forwards them if the client cannot reach a leader.
 //! - [`heartbeats`]: one coalesced heartbeat between two nodes for all quiescent groups.
-//! - [`step_down`]: a node that cannot serve transfers its leaderships.
+//! - [`step_down`]: a node that cannot serve transfers its leaderships. [`health_monitor`]: so does a slow one.
 //! - [`vote_recovery`]: a node with a truncated log tail does not vote yet.
 //! - [`memory_watch`]: rejects growth while nodes are low on memory.
 //! - [`log_retention`]: limits the log's length. [`reporter`]: logs changes in reachability and leadership.
@@ -20,6 +20,7 @@ pub(crate) mod compaction;
 pub(crate) mod consensus_service;
 pub(crate) mod desired_placement;
 pub(crate) mod forwarding;
+pub(crate) mod health_monitor;
 pub(crate) mod heartbeats;
 pub(crate) mod log_retention;
 pub(crate) mod memory_watch;

@@ -15,6 +15,7 @@ use crate::checkpoint::{Checkpoints, is_group_corruption};
 use crate::checkpoint::{delete_group_data, drop_superseded};
 use crate::config::StartError;
 use crate::group::Shared;
+use crate::group::election_backoff::ElectionBackoff;
 use crate::group::log_store::LogStore;
 use crate::group::network::GroupNetwork;
 use crate::group::state_machine::MachineStore;
@@ -175,19 +176,22 @@ impl Replicas {
         let id = state.group();
         let applied = state.applied().0.as_ref().map(to_position);
         drop_superseded(&self.wal.group(id), applied).await?;
-        let log = LogStore::new(self.wal.group(id)).with_instruments(self.shared.instruments.clone());
+        let backoff = Arc::new(ElectionBackoff::default());
+        let log = LogStore::new(self.wal.group(id))
+            .with_backoff(backoff.clone())
+            .with_instruments(self.shared.instruments.clone());
         let store = MachineStore::new(state.clone(), self.checkpoints.clone())
             .with_instruments(self.shared.instruments.clone());
         let raft = Raft::new(
             self.shared.node,
             self.raft_config.clone(),
-            GroupNetwork::new(self.peers.clone(), id),
+            GroupNetwork::new(self.peers.clone(), id).with_backoff(backoff.clone()),
             log,
             store,
         )
         .await
         .map_err(|error| StartError::Raft(error.to_string()))?;
-        let group = Group::start(id, raft, state, self.wal.group(id), &self.shared);
+        let group = Group::start(id, raft, state, self.wal.group(id), backoff, &self.shared);
         group.set_may_campaign(!self.vote_recovery.is_recovering());
         self.groups.insert(group.clone());
         let monitor = supervise_group(group, self.snapshot_entries, self.stop.clone(), self.shared.fail.clone());

@@ -130,7 +130,7 @@ impl ClusterView {
             disk: Disk {
                 name: context.wal.disk_name(),
                 syncs: (stats.frames, Duration::from_nanos(stats.sync_nanos)),
-                current_sync_time: context.wal.instruments().current_sync(),
+                current_sync_time: context.wal.instruments().sync_times().pending(),
             },
         }
     }

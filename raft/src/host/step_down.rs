@@ -30,7 +30,7 @@ pub(crate) fn can_lead(report: &v1::StatusResponse) -> bool {
     !report.disk_full && !report.clock_is_wild && !report.certificate_seconds_left.is_some_and(runs_out)
 }
 
-/// The dependencies of the step-down task.
+/// The dependencies of the step-down task and the health monitor.
 pub(crate) struct StepDown {
     pub(crate) wal: Wal,
     pub(crate) clock: Arc<dyn Clock>,
@@ -46,6 +46,10 @@ impl StepDown {
         terms.is_some_and(|terms| runs_out(seconds_left(terms.own, self.clock.now())))
     }
 
+    pub(super) fn cannot_lead(&self) -> bool {
+        *self.wal.watch_full().borrow() || self.clock_watch.skew_status().is_skewed || self.is_certificate_expiring()
+    }
+
     async fn wait_until_certificate_expiring(&self) {
         while !self.is_certificate_expiring() {
             tokio::time::sleep(EXPIRY_CHECK_INTERVAL).await;
@@ -53,7 +57,7 @@ impl StepDown {
     }
 
     /// While this node cannot serve, transfers the leadership of every group to a voter that can, if there is one.
-    pub(crate) async fn run(self) {
+    pub(crate) async fn run(self: Arc<Self>) {
         let (mut full, mut verdict) = (self.wal.watch_full(), self.clock_watch.subscribe());
         loop {
             // An error means that the log or the clock monitor was dropped, so the node has stopped.
@@ -78,7 +82,7 @@ impl StepDown {
                 );
             }
             let mut stuck = BTreeSet::new();
-            while *full.borrow() || verdict.borrow().is_skewed || self.is_certificate_expiring() {
+            while self.cannot_lead() {
                 let left = transfer_all_leaderships(&self.groups, &self.peers).await;
                 // Log each group once.
                 for (group, reason) in left.iter().filter(|(group, _)| !stuck.contains(group)) {
@@ -111,12 +115,14 @@ pub(crate) async fn transfer_all_leaderships(groups: &Groups, peers: &Arc<Peers>
         can_lead(&status).then_some((node, applied))
     });
     let fit: BTreeMap<NodeId, BTreeMap<GroupId, u64>> = join_all(asked).await.into_iter().flatten().collect();
+    let reports = peers.health.reports();
+    let is_degraded = |node: &NodeId| reports.nodes.get(node).is_some_and(|report| report.is_degraded);
     let offers = successors.into_iter().map(|(group, next_index, successors)| {
         let can_serve = |successor: &NodeId| {
             let applied = fit.get(successor).and_then(|applied| applied.get(&group.id));
             applied.is_some_and(|applied| steps::is_caught_up(next_index, *applied))
         };
-        let successor = successors.into_iter().find(can_serve);
+        let successor = successors.into_iter().filter(can_serve).min_by_key(is_degraded);
         async move {
             let Some(successor) = successor else {
                 return Some((group.id, "no other voter can lead it".to_owned()));

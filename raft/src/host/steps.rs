@@ -157,7 +157,7 @@ pub(crate) async fn transfer(group: &Group, to: NodeId) -> Result<(), String> {
     if !now.membership_config.membership().voter_ids().any(|voter| voter == to) {
         return Err(format!("node {to} is not a voter of {}", group.id));
     }
-    let deadline = Instant::now() + READY_TIMEOUT;
+    let deadline = Instant::now() + READY_TIMEOUT.max(group.timing.election_max);
     while let Some(lack) = transfer_obstacle(group, to) {
         if Instant::now() >= deadline {
             return Err(lack);
@@ -166,6 +166,7 @@ pub(crate) async fn transfer(group: &Group, to: NodeId) -> Result<(), String> {
     }
     let term = metrics.borrow_watched().current_term;
     group.quiescence.record_transfer(term);
+    group.election_backoff.record_transfer();
     group.raft.trigger().transfer_leader(to).await.map_err(|error| error.to_string())?;
     let done = async {
         loop {
@@ -179,8 +180,10 @@ pub(crate) async fn transfer(group: &Group, to: NodeId) -> Result<(), String> {
             }
         }
     };
-    let timeout = tokio::time::timeout(TRANSFER_TIMEOUT, done).await;
-    timeout.unwrap_or_else(|_| Err(format!("node {to} did not take over in {TRANSFER_TIMEOUT:?}")))
+    let timeout = TRANSFER_TIMEOUT.max(4 * group.timing.election_max);
+    tokio::time::timeout(timeout, done)
+        .await
+        .unwrap_or_else(|_| Err(format!("node {to} did not take over in {timeout:?}")))
 }
 
 /// Whether a member with this `applied_index` was close behind the leader. A member that has just started may have the
@@ -218,7 +221,7 @@ fn transfer_obstacle(group: &Group, to: NodeId) -> Option<String> {
 fn responsive_voters(group: &Group) -> BTreeMap<NodeId, Option<LogId>> {
     let metrics = group.raft.metrics().borrow_watched().clone();
     let received = metrics.heartbeat.unwrap_or_default();
-    let is_fresh = |age: Duration| age < Duration::from_secs(1);
+    let is_fresh = |age: Duration| age < READY_TIMEOUT.max(group.timing.election_max);
     let all_are_alive = group.quiescence.oldest_agreement_age(Instant::now()).is_some_and(is_fresh);
     let is_alive = |node: &NodeId| {
         all_are_alive || received.get(node).copied().flatten().is_some_and(|received| is_fresh(received.elapsed()))

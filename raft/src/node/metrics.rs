@@ -337,6 +337,12 @@ impl MetricSources {
             "Whether the clock is more than 500 ms off, so that the node leads no group",
             i64::from(clock.is_skewed),
         )?;
+        let now = self.clock_watch.reported_time(&*self.clock);
+        let ahead = self.groups.all().iter().map(|group| group.state.log_time().0.saturating_sub(now.0)).max();
+        let help = "How far the latest log time of any group is ahead of the node's clock, in milliseconds";
+        scrape.gauge("log_time_ahead_milliseconds", help, signed(ahead.unwrap_or(0)))?;
+        let help = "Whether the node's disk or network is so much slower than its peers' that it leads no group";
+        scrape.gauge("degraded", help, i64::from(self.peers.health.own().is_degraded))?;
         let waiting = signed(count(&instruments.groups_waiting));
         scrape.gauge("groups_waiting", "Groups that wait for a peer's checkpoint", waiting)
     }

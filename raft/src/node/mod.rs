@@ -21,6 +21,7 @@ use crate::host::clients::Clients;
 use crate::host::compaction::run_memory_compaction;
 use crate::host::consensus_service::ConsensusService;
 use crate::host::forwarding::Forwarding;
+use crate::host::health_monitor::HealthMonitor;
 use crate::host::heartbeats::Heartbeats;
 use crate::host::log_retention::run_log_retention;
 use crate::host::memory_watch::MemoryWatch;
@@ -38,6 +39,7 @@ use crate::node::registration::{keep_name, register};
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
 use crate::peers::guard::CertificateGuard;
+use crate::peers::health::PeerHealth;
 use crate::peers::rollback::RollbackDetector;
 use crate::peers::roster::Roster;
 use crate::seams::Connector;
@@ -166,11 +168,10 @@ impl Node {
         roster.set_names(
             founders.map(|it| (it.node, it.name.clone())).chain(options.name.clone().map(|it| (config.id, it))),
         );
-        // RPCs must time out before an election starts, which takes the lease plus the election timeout.
-        let deadline = config.timing.election_max.mul_f64(0.8);
+        let health = PeerHealth::new(config.id, config.timing, wal.clone());
         let ages = Arc::new(RollbackDetector::new(roster.clone(), wal.clone(), run));
         let connector = seams.connector.clone();
-        let peers = Peers::new(&config.cluster, &config.address, roster.clone(), ages, connector, deadline)
+        let peers = Peers::new(&config.cluster, &config.address, roster.clone(), ages, connector, health)
             .map_err(|error| StartError::Config(error.to_string()))?;
         let peers = Arc::new(peers.with_instruments(instruments.clone()).with_program_level(program_level));
         let (stop, follower) = stop::channel();
@@ -292,7 +293,7 @@ impl Node {
     pub async fn shutdown(&self) -> io::Result<()> {
         // If the transfers time out, the other nodes elect new leaders shortly afterwards.
         match tokio::time::timeout(
-            HAND_OVER_TIMEOUT,
+            HAND_OVER_TIMEOUT.max(3 * self.config.timing.election_max),
             step_down::transfer_all_leaderships(&self.replicas.groups, &self.replicas.peers),
         )
         .await
@@ -374,7 +375,9 @@ fn spawn_tasks(
     let server = serve(config, replicas, options, heartbeats.clone(), notes, incoming);
 
     let run = |name: &str, task: BoxFuture<'static, ()>| supervise(fail.clone(), name, task);
-    run("clock monitor", clock_watch.clone().run(peers.clone(), clock.clone(), stop.clone()).boxed());
+    let hosted = groups.clone();
+    let shares_groups = move || hosted.all().iter().any(|group| group.voters().len() > 1);
+    run("clock monitor", clock_watch.clone().run(peers.clone(), clock.clone(), shares_groups, stop.clone()).boxed());
     let recovery_context = RecoveryContext {
         node,
         founders,
@@ -399,7 +402,9 @@ fn spawn_tasks(
             .run_until_stopped(run_memory_compaction(groups.clone(), clock.clone(), options.pack_after))
             .boxed(),
     );
-    let step_down = StepDown { wal: wal.clone(), clock, clock_watch, groups: groups.clone(), peers: peers.clone() };
+    let step_down =
+        Arc::new(StepDown { wal: wal.clone(), clock, clock_watch, groups: groups.clone(), peers: peers.clone() });
+    run("health monitor", stop.clone().run_until_stopped(HealthMonitor::new(step_down.clone()).run()).boxed());
     run("step-down", stop.clone().run_until_stopped(step_down.run()).boxed());
     run("controller", stop.clone().run_until_stopped(controller.run()).boxed());
     let retention =

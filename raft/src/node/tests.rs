@@ -86,7 +86,7 @@ async fn panic_in_a_proposer_ends_the_node() {
     let shared = Shared { clock: Arc::new(BrokenClock), ..node.replicas.shared.clone() };
     let healthy = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node hosts the directory");
     let (raft, state, log) = (healthy.raft.clone(), healthy.state.clone(), healthy.log.clone());
-    let broken = crate::group::Group::start(healthy.id, raft, state, log, &shared);
+    let broken = crate::group::Group::start(healthy.id, raft, state, log, Default::default(), &shared);
     let proposing = async {
         loop {
             let _ = broken.propose(bytes::Bytes::from_static(b"x"));

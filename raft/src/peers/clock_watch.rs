@@ -8,8 +8,7 @@
 //! early expires nothing.
 //!
 //! Between checks, the clock is compared with the monotonic clock. After a step of more than [`SKEW_MAX_MS`], and after
-//! startup, the node timestamps nothing until peers have confirmed its time. It trusts its clock unchecked only if no
-//! peer responds for [`SAMPLE_AGE_MAX`].
+//! startup, the node timestamps nothing until it has compared its clock with a peer's, however long that takes.
 //!
 //! A faulty time server moves all clocks at once, so they still agree. Therefore a node whose clock jumps by more than
 //! [`JUMP_MIN_MS`] keeps reporting the time without the jump. It trusts its clock again when the jump is reverted, or most
@@ -43,7 +42,7 @@ const INTERVAL: Duration = Duration::from_millis(500);
 const RETRY: Duration = Duration::from_millis(100);
 /// How long a sample stays valid.
 const SAMPLE_AGE_MAX: Duration = Duration::from_secs(10);
-/// An answer that takes longer is too imprecise to use.
+/// An answer that takes longer is less precise, and counts with a wider tolerance.
 const ROUND_TRIP_MAX: Duration = Duration::from_millis(400);
 
 /// The result of checking this node's clock.
@@ -214,24 +213,31 @@ impl ClockWatch {
         nodes.filter(|node| !is_fresh(node)).collect()
     }
 
-    /// Checks the clock periodically until the node stops.
-    pub(crate) async fn run(self: Arc<Self>, peers: Arc<Peers>, clock: Arc<dyn Clock>, mut stop: Stop) {
+    /// Checks the clock periodically until the node stops. `shares_groups` reveals peers that the roster does not list yet.
+    pub(crate) async fn run(
+        self: Arc<Self>,
+        peers: Arc<Peers>,
+        clock: Arc<dyn Clock>,
+        shares_groups: impl Fn() -> bool,
+        mut stop: Stop,
+    ) {
+        let mut previous = ClockCheck::now(&*clock);
         loop {
             let begun = ClockCheck::now(&*clock);
-            if self.lock().last_check.is_some_and(|judged| judged.has_stepped(begun.wall_time)) {
+            if std::mem::replace(&mut previous, begun).has_stepped(begun.wall_time) {
                 self.lock().reset_samples();
             }
             let others: Vec<NodeId> =
                 peers.roster().members().into_keys().filter(|node| *node != peers.roster().own_id()).collect();
             let asked = self.nodes_to_poll(others.iter().copied()).into_iter().map(async |node| {
                 let reading = OffsetProbe::begin(&*clock);
-                let peer_time = peers.ping(node, ROUND_TRIP_MAX).await;
+                let peer_time = peers.ping(node, ROUND_TRIP_MAX).await.ok();
                 (node, peer_time.and_then(|peer_time| reading.end(&*clock, peer_time)))
             });
             for (node, ahead) in join_all(asked).await {
                 self.record_sample(node, ahead);
             }
-            let is_checked = self.finish_round(begun, clock.now(), others.is_empty());
+            let is_checked = self.finish_round(begun, clock.now(), others.is_empty() && !shares_groups());
             // The first other node may join at any time, so check often while there is none.
             let pause = if is_checked && !others.is_empty() { INTERVAL } else { RETRY };
             tokio::select! {
@@ -257,11 +263,8 @@ impl ClockWatch {
         state.was_alone = is_alone;
         state.samples.retain(|_, (_, at)| at.elapsed() < SAMPLE_AGE_MAX);
         let has_evidence = is_alone || !state.samples.is_empty();
-        // Trust the clock if no usable sample arrives for this long, for example on a very slow link.
-        let is_timed_out =
-            !has_evidence && state.last_check.is_none() && state.unchecked_since.elapsed() > SAMPLE_AGE_MAX;
         // Update the skew status first, so that no reader sees a checked clock with a stale status.
-        if has_evidence || is_timed_out {
+        if has_evidence {
             let others: Vec<i64> = state.samples.values().map(|(ahead, _)| *ahead).collect();
             // One peer alone cannot confirm a jump: a restart by its supervisor may have erased its record of the same
             // jump.
@@ -272,7 +275,7 @@ impl ClockWatch {
                 state.last_verified = begun.is_steady.then_some(begun);
             }
         }
-        if has_evidence || is_timed_out || state.last_check.is_some() {
+        if has_evidence || state.last_check.is_some() {
             state.last_check = Some(begun);
         }
         state.last_check.is_some()
@@ -321,17 +324,17 @@ impl OffsetProbe {
     }
 
     /// How many milliseconds the peer's clock, which showed `peer_time`, is ahead of the local clock. `None` if the
-    /// response was too slow or the local clock stepped.
+    /// local clock stepped.
     pub(crate) fn end(self, clock: &dyn Clock, peer_time: u64) -> Option<i64> {
-        if self.started.elapsed() > ROUND_TRIP_MAX {
-            return None;
-        }
         let received = clock.now().0;
         if has_stepped(Timestamp(self.sent), self.started, Timestamp(received)) {
             return None;
         }
         let here = self.sent / 2 + received / 2;
-        Some(peer_time.cast_signed().saturating_sub(here.cast_signed()))
+        let ahead = peer_time.cast_signed().saturating_sub(here.cast_signed());
+        // The peer may have read its clock at any moment of a slow round trip. Count only the offset that is certain.
+        let tolerance = i64::from(super::health::millis(self.started.elapsed().saturating_sub(ROUND_TRIP_MAX) / 2));
+        Some(ahead - ahead.clamp(-tolerance, tolerance))
     }
 }
 
@@ -421,12 +424,10 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn unsampled_clock_is_trusted_after_timeout_or_when_alone() {
+    async fn unsampled_clock_is_trusted_only_when_alone() {
         let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
-        tokio::time::advance(SAMPLE_AGE_MAX).await;
-        assert!(!run_check(&watch, &clock, false));
-        tokio::time::advance(Duration::from_millis(1)).await;
-        assert!(run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_ok());
+        tokio::time::advance(1_000 * SAMPLE_AGE_MAX).await;
+        assert!(!run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_err());
         let alone = ClockWatch::new();
         assert!(run_check(&alone, &clock, true) && alone.log_timestamp(&clock).is_ok());
         alone.record_sample(2, Some(-600));
@@ -434,13 +435,13 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_corrected_clock_is_trusted_again_without_samples() {
-        let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
-        watch.record_sample(2, Some(-600));
-        assert!(run_check(&watch, &clock, false) && watch.skew_status().is_skewed);
-        watch.lock().reset_samples();
-        tokio::time::advance(SAMPLE_AGE_MAX + Duration::from_millis(1)).await;
-        assert!(run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_ok());
+    async fn slow_sample_counts_with_a_wider_tolerance() {
+        for (ahead, counted) in [(250, 0), (700, 400), (-3_600_000, -3_599_700)] {
+            let clock = FakeClock(Instant::now(), AtomicI64::new(10_000_000));
+            let (probe, halfway) = (OffsetProbe::begin(&clock), clock.now().0 + 500);
+            tokio::time::advance(Duration::from_secs(1)).await;
+            assert_eq!(probe.end(&clock, halfway.saturating_add_signed(ahead)), Some(counted));
+        }
     }
 
     #[tokio::test(start_paused = true)]

@@ -7,8 +7,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::unreached::Unreached;
 
-/// The contact of this node with each other node. Any two nodes exchange a message at least twice a second
-/// ([`crate::host::heartbeats`]).
+/// The contact of this node with each other node. Any two nodes exchange a message at least once a second
+/// ([`crate::host::health_monitor`]).
 #[derive(Debug, Default)]
 pub(crate) struct Contacts {
     nodes: Mutex<BTreeMap<NodeId, Contact>>,

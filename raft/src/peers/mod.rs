@@ -9,6 +9,7 @@ pub(crate) mod clock_watch;
 mod contacts;
 pub(crate) mod convert;
 pub(crate) mod guard;
+pub(crate) mod health;
 pub(crate) mod metadata;
 pub(crate) mod rollback;
 pub(crate) mod roster;
@@ -18,6 +19,7 @@ use crate::checkpoint::Checkpoints;
 use crate::expulsion::Expulsion;
 use crate::instruments::Instruments;
 use crate::peers::contacts::Contacts;
+use crate::peers::health::{PeerHealth, ProbeResult};
 use crate::peers::metadata::{
     CLUSTER_KEY, EXPELLED_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, FROM_NAME_KEY, TO_INCARNATION_KEY,
     TO_KEY,
@@ -32,9 +34,11 @@ use openraft::raft::{VoteRequest, VoteResponse};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
+use tokio::time::Instant;
 use tonic::metadata::{Ascii, MetadataValue};
 use tonic::transport::Channel;
 use tonic::{Request, Status};
+use vestibule_cluster::node_health::NodeHealth;
 use vestibule_cluster::unreached::Unreached;
 use vestibule_cluster::wire::{LEVEL_KEY, MESSAGE_LEN_MAX, with_level};
 use vestibule_engine::{GroupId, LEVEL_MAX, Level};
@@ -69,6 +73,7 @@ pub struct Peers {
     pub(crate) instruments: Arc<Instruments>,
     program_level: Level,
     pub(crate) contacts: Contacts,
+    pub(crate) health: PeerHealth,
 }
 
 /// A node with the address and the name under which it was dialled.
@@ -93,7 +98,7 @@ impl Peers {
         roster: Arc<Roster>,
         ages: Arc<RollbackDetector>,
         connector: Arc<dyn Connector>,
-        deadline: Duration,
+        health: PeerHealth,
     ) -> Result<Self, tonic::metadata::errors::InvalidMetadataValue> {
         let (channels, instruments) = (Mutex::default(), Arc::default());
         let (cluster, address) = (cluster.parse()?, address.parse()?);
@@ -107,7 +112,9 @@ impl Peers {
             roster,
             rollback_detector: ages,
             connector,
-            deadline,
+            // RPCs must time out before an election starts, which takes the lease plus the election timeout.
+            deadline: health.timing.election_max.mul_f64(0.8),
+            health,
             channels,
             abort_requests: broken_off,
             instruments,
@@ -179,19 +186,22 @@ impl Peers {
         Call { peers: self.clone(), to, address }
     }
 
-    /// The time at a node, in milliseconds since the Unix epoch.
-    pub(crate) async fn ping(self: &Arc<Self>, node: NodeId, timeout: Duration) -> Option<u64> {
-        let call = self.call(node, String::new());
-        let mut client = call.client(ConnectionKind::Appends).ok()?;
-        let asked = client.ping(call.request(v1::PingRequest {}));
-        match tokio::time::timeout(timeout, asked).await.ok()? {
+    /// Exchanges health reports with a node. Returns its time, in milliseconds since the Unix epoch.
+    pub(crate) async fn ping(self: &Arc<Self>, node: NodeId, timeout: Duration) -> Result<u64, ProbeResult> {
+        let (call, begun) = (self.call(node, String::new()), Instant::now());
+        let mut client = call.client(ConnectionKind::Appends).map_err(|_| ProbeResult::Failed)?;
+        let mut request = call.request(v1::PingRequest {});
+        self.health.own().attach(request.metadata_mut());
+        match tokio::time::timeout(timeout, client.ping(request)).await.map_err(|_| ProbeResult::TimedOut)? {
             Ok(response) => {
                 self.contacts.record_contact(node);
-                Some(response.into_inner().now)
+                self.health.record_round_trip(node, begun.elapsed());
+                self.health.record_report(node, NodeHealth::of(response.metadata()));
+                Ok(response.into_inner().now)
             }
             Err(status) => {
                 call.record_failure(&status);
-                None
+                Err(ProbeResult::Failed)
             }
         }
     }
@@ -341,7 +351,15 @@ impl Call {
         &self,
         call: impl Future<Output = Result<tonic::Response<T>, Status>>,
     ) -> Rpc<T> {
-        match tokio::time::timeout(self.peers.deadline, call).await {
+        self.with_timeout(self.peers.deadline, call).await
+    }
+
+    pub(crate) async fn with_timeout<T>(
+        &self,
+        timeout: Duration,
+        call: impl Future<Output = Result<tonic::Response<T>, Status>>,
+    ) -> Rpc<T> {
+        match tokio::time::timeout(timeout, call).await {
             Ok(Ok(response)) => {
                 self.peers.contacts.record_contact(self.to);
                 Ok(response.into_inner())
@@ -350,7 +368,7 @@ impl Call {
                 self.record_failure(&status);
                 Err(to_rpc_error(&status))
             }
-            Err(_) => Err(unreachable(format!("node {} gave no answer in {:?}", self.to, self.peers.deadline))),
+            Err(_) => Err(unreachable(format!("node {} gave no answer in {timeout:?}", self.to))),
         }
     }
 }

@@ -318,7 +318,7 @@ impl GroupState {
     }
 
     /// The latest time that any entry was stamped with.
-    pub(crate) fn log_time(&self) -> Timestamp {
+    pub fn log_time(&self) -> Timestamp {
         self.read().machine.now()
     }
 

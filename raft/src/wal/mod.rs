@@ -28,6 +28,7 @@ mod run_history;
 mod segment;
 mod space;
 mod stamp;
+mod sync_times;
 mod syncer;
 #[cfg(test)]
 mod tests;
@@ -58,9 +59,7 @@ use std::collections::BTreeMap;
 use std::io;
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
-use std::time::Duration;
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore, oneshot, watch};
-use tokio::time::Instant;
 use vestibule_engine::GroupId;
 use vestibule_sync::distribution::Distribution;
 use vestibule_sync::hand_off::HandOff;
@@ -131,14 +130,12 @@ pub(crate) struct WalInstruments {
     pub(crate) sync: Distribution,
     /// The numbers of records per sync.
     pub(crate) records: Distribution,
-    /// When the sync in progress began.
-    current_sync: Mutex<Option<Instant>>,
+    sync_times: Mutex<sync_times::SyncTimes>,
 }
 
 impl WalInstruments {
-    /// The elapsed time of the current sync, or zero if none is running.
-    pub(crate) fn current_sync(&self) -> Duration {
-        lock(&self.current_sync).map_or(Duration::ZERO, |begun| begun.elapsed())
+    pub(crate) fn sync_times(&self) -> sync_times::SyncTimes {
+        *lock(&self.sync_times)
     }
 }
 

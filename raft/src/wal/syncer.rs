@@ -178,6 +178,7 @@ impl Syncer {
             self.shared.queue.take(|queue, is_last| take_batch(queue, is_last, frame_bytes_max)).await
         {
             let (records, waiting) = split(items);
+            lock(&self.shared.instruments.sync_times).set_busy(true);
             if let Err(error) = self.write(records).await {
                 self.shared.fail(&error);
                 fail_waiters(waiting, &error);
@@ -190,6 +191,7 @@ impl Syncer {
                 self.shared.fail(&error);
                 break;
             }
+            lock(&self.shared.instruments.sync_times).set_busy(false);
         }
         if self.shared.failure.get().is_none() {
             // Record the synced position, so that recovery can distinguish a corrupt last frame from a torn write.
@@ -314,10 +316,8 @@ impl Syncer {
         self.frame[..FRAME_HEADER_LEN].copy_from_slice(&header);
         segment.file.write_at(self.head.offset, &self.frame).await?;
         let before_sync = tokio::time::Instant::now();
-        *lock(&self.shared.instruments.current_sync) = Some(before_sync);
-        let synced = segment.file.sync_data().await;
-        *lock(&self.shared.instruments.current_sync) = None;
-        synced?;
+        segment.file.sync_data().await?;
+        lock(&self.shared.instruments.sync_times).record_sync();
         let sync_nanos = u64::try_from(before_sync.elapsed().as_nanos()).unwrap_or(u64::MAX);
         self.shared.instruments.sync.observe_duration(before_sync.elapsed());
         self.shared.instruments.records.observe(records.len() as u64);

@@ -59,14 +59,20 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     gateway.spawn_drand_fetcher();
     // Background tasks may be aborted at any point: another gateway resumes their work.
     let mut background = JoinSet::new();
-    let reconciler = gateway.clone();
-    background.spawn(async move { reconciler.reconcile_payments().await });
-    let reporter = gateway.clone();
-    background.spawn(async move { reporter.report_presence().await });
-    let finisher = gateway.clone();
-    background.spawn(async move { finisher.finish_jobs().await });
-    let app = Arc::clone(&gateway.app);
-    background.spawn(async move { app.accounts.run_data_retention().await });
+    let tasks: [fn(Gateway) -> BoxFuture<'static, ()>; 4] = [
+        |gateway| Box::pin(async move { gateway.reconcile_payments().await }),
+        |gateway| Box::pin(async move { gateway.report_presence().await }),
+        |gateway| Box::pin(async move { gateway.finish_jobs().await }),
+        |gateway| Box::pin(async move { gateway.app.accounts.run_data_retention().await }),
+    ];
+    for task in tasks {
+        let gateway = gateway.clone();
+        background.spawn(async move {
+            // With a wrong clock, these would end payments and erase data early.
+            gateway.app.operations.wait_for_clock_check().await;
+            task(gateway).await;
+        });
+    }
     background.spawn(monitor_clock_skew(Arc::downgrade(&gateway.app.operations)));
     let permits = Arc::new(Semaphore::new(config.connections_max.min(Semaphore::MAX_PERMITS)));
     let mut builder = Builder::new(TokioExecutor::new());

@@ -15,23 +15,28 @@ use vestibule_engine::{DirectoryQuery, Timestamp};
 const READY_TIMEOUT: Duration = Duration::from_millis(800);
 /// How often the clock is compared with those of the nodes.
 const CLOCK_CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// How often that is tried until it first succeeds.
+const FIRST_CHECK_INTERVAL: Duration = Duration::from_millis(20);
+/// How long a health check waits for that. The nodes report their time along with the first connections.
+const FIRST_CHECK_TIMEOUT: Duration = Duration::from_millis(200);
 
 impl OperationsService {
-    /// Checks that the token keys are loaded and the directory has a leader and a quorum. Returns the unreachable
+    /// Checks that the token keys are loaded, the clock is checked, and the directory has a leader and a quorum. Returns the unreachable
     /// nodes, or the reason why the gateway is not ready.
     pub(crate) async fn readiness(&self) -> Result<Vec<NodeId>, String> {
         self.require_running()?;
+        let timeout = self.ctx.cluster.scale_timeout(READY_TIMEOUT);
         let check = async {
             self.ctx.tokens.ring().await?;
             Ok::<_, ServiceError>(
                 self.ctx.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?,
             )
         };
-        match tokio::time::timeout(READY_TIMEOUT, check).await {
-            Ok(Ok(_)) => Ok(self.unreachable_nodes()),
+        match tokio::time::timeout(timeout, check).await {
+            Ok(Ok(_)) => self.require_checked_clock().await.map(|()| self.unreachable_nodes()),
             Ok(Err(error)) => Err(error.to_string()),
             Err(_) => Err(self.ctx.cluster.isolation().unwrap_or_else(|| {
-                let timeout = READY_TIMEOUT.as_millis();
+                let timeout = timeout.as_millis();
                 format!(
                     "the metadata group did not respond within {timeout} ms: \
                      quorum lost or leader election in progress"
@@ -40,7 +45,7 @@ impl OperationsService {
         }
     }
 
-    /// Checks that the token keys are loaded and at least one node is reachable. No group is queried: a group outage
+    /// Checks that the token keys are loaded, the clock is checked, and at least one node is reachable. No group is queried: a group outage
     /// would fail the check on every gateway, and a load balancer that removed them all would stop the other groups'
     /// sales too.
     pub(crate) async fn gateway_health(&self) -> Result<Vec<NodeId>, String> {
@@ -48,9 +53,35 @@ impl OperationsService {
         let keys = tokio::time::timeout(READY_TIMEOUT, self.ctx.tokens.ring()).await;
         match (self.ctx.cluster.isolation(), keys) {
             (Some(isolation), _) => Err(isolation),
-            (None, Ok(Ok(_))) => Ok(self.unreachable_nodes()),
+            (None, Ok(Ok(_))) => self.require_checked_clock().await.map(|()| self.unreachable_nodes()),
             (None, _) => Err("the token keys are not loaded yet".to_owned()),
         }
+    }
+
+    async fn require_checked_clock(&self) -> Result<(), String> {
+        let checked = tokio::time::timeout(FIRST_CHECK_TIMEOUT, self.wait_for_clock_check()).await;
+        checked.map_err(|_| "the gateway's clock has not been confirmed by the nodes yet".to_owned())
+    }
+
+    /// Waits until the clock has been compared with the nodes' clocks once.
+    pub(crate) async fn wait_for_clock_check(&self) {
+        // Nodes that never report their time leave nothing to compare with.
+        let is_possible = || self.ctx.cluster.nodes().iter().map(|node| node.reports_time).min().unwrap_or(false);
+        while !self.common_clock.is_measured() && is_possible() && self.correct_clock().is_none() {
+            tokio::time::sleep(FIRST_CHECK_INTERVAL).await;
+        }
+    }
+
+    /// Compensates for clock skew, and returns the skew. `None` if too few nodes have reported their time.
+    fn correct_clock(&self) -> Option<i64> {
+        let ahead_ms = self.clock_skew_ms()?;
+        let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
+        // One node cannot correct the local clock, but it can confirm it at the start.
+        let is_confirmed = !is_off && !self.common_clock.is_measured();
+        (is_confirmed || has_enough_clock_samples(&self.ctx.cluster.nodes())).then(|| {
+            self.common_clock.set_skew(if is_off { ahead_ms } else { 0 });
+            ahead_ms
+        })
     }
 
     fn require_running(&self) -> Result<(), String> {
@@ -112,12 +143,8 @@ pub(crate) async fn monitor_clock_skew(service: Weak<OperationsService>) {
     loop {
         tokio::time::sleep(CLOCK_CHECK_INTERVAL).await;
         let Some(service) = service.upgrade() else { return };
-        let Some(ahead_ms) = service.clock_skew_ms().filter(|_| has_enough_clock_samples(&service.ctx.cluster.nodes()))
-        else {
-            continue;
-        };
+        let Some(ahead_ms) = service.correct_clock() else { continue };
         let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
-        service.common_clock.set_skew(if is_off { ahead_ms } else { 0 });
         if is_off && !was_off {
             tracing::warn!(
                 event = "gateway_clock_skewed",

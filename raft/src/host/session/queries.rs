@@ -32,6 +32,10 @@ pub(super) async fn query(
         return Err(unavailable(format!("node {}: {reason}", group.node)));
     }
     match query.consistency {
+        // openraft would say the same, but not while it waits for a hung disk.
+        Some(v1::query::Consistency::Linearizable(true)) if !group.is_leader() => {
+            return Err(not_leader(group.leader()));
+        }
         Some(v1::query::Consistency::Linearizable(true)) => {
             let confirmed = tokio::time::timeout(timeout, group.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
             match confirmed {

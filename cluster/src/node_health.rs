@@ -1,0 +1,158 @@
+//! What a node measures of its disk and links, and which voters that makes fit to lead.
+//!
+//! Nodes exchange these reports with their probes, and attach them to their status. They only influence who leads:
+//! no safety rule depends on them.
+
+use crate::ids::NodeId;
+use prost::Message;
+use std::collections::{BTreeMap, BTreeSet};
+use tonic::metadata::{MetadataMap, MetadataValue};
+
+/// The gRPC metadata key of a report. The released messages cannot get new fields.
+const METADATA_KEY: &str = "vestibule-health-bin";
+/// The round trip of a link on which calls fail.
+pub const UNREACHABLE_MS: u32 = u32::MAX;
+/// A voter is clearly better than another if it commits this many times as fast.
+const CLEARLY_BETTER: u32 = 4;
+
+/// A node's report on itself.
+#[derive(Clone, PartialEq, Eq, Message)]
+#[non_exhaustive]
+pub struct NodeHealth {
+    /// The shortest of the last log syncs, or the age of the write in progress if that is longer.
+    #[prost(uint32, tag = "1")]
+    pub sync_ms: u32,
+    /// The longest of the last log syncs.
+    #[prost(uint32, tag = "2")]
+    pub sync_max_ms: u32,
+    /// The round trip of this node's calls to each peer, or [`UNREACHABLE_MS`].
+    #[prost(btree_map = "uint64, uint32", tag = "3")]
+    pub round_trips_ms: BTreeMap<NodeId, u32>,
+    /// The configured heartbeat interval.
+    #[prost(uint32, tag = "4")]
+    pub heartbeat_ms: u32,
+    /// The configured election timeout.
+    #[prost(uint32, tag = "5")]
+    pub election_timeout_ms: u32,
+    /// Whether the node is, or recently was, clearly slower than another voter. It then gets no leaderships.
+    #[prost(bool, tag = "6")]
+    pub is_degraded: bool,
+    /// Whether its clock, disk space or certificate keeps the node from serving as a leader.
+    #[prost(bool, tag = "7")]
+    pub cannot_lead: bool,
+    /// Whether the node has yet to compare its clock with a peer's.
+    #[prost(bool, tag = "8")]
+    pub is_clock_unchecked: bool,
+}
+
+impl NodeHealth {
+    /// Adds the report to a request or response.
+    pub fn attach(&self, metadata: &mut MetadataMap) {
+        metadata.insert_bin(METADATA_KEY, MetadataValue::from_bytes(&self.encode_to_vec()));
+    }
+
+    /// The report in a request or response. Older releases send none.
+    pub fn of(metadata: &MetadataMap) -> Option<Self> {
+        Self::decode(metadata.get_bin(METADATA_KEY)?.to_bytes().ok()?).ok()
+    }
+}
+
+/// The latest reports of a cluster's nodes.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct HealthReports {
+    /// The reports, by node.
+    pub nodes: BTreeMap<NodeId, NodeHealth>,
+}
+
+impl HealthReports {
+    /// The round trip of the calls from one node to another, if it is known.
+    pub fn round_trip_ms(&self, from: NodeId, to: NodeId) -> Option<u32> {
+        self.nodes.get(&from)?.round_trips_ms.get(&to).copied()
+    }
+
+    /// The worse direction of a link. A leader needs both: one to replicate, and one for forwarded requests.
+    fn link_ms(&self, one: NodeId, other: NodeId) -> Option<u32> {
+        self.round_trip_ms(one, other).max(self.round_trip_ms(other, one))
+    }
+
+    /// The other voters that would commit clearly faster than `leader`, and without its help. Empty if `leader` needs
+    /// less than `tolerated_ms`. Whatever is uncertain counts in the leader's favour.
+    pub fn better_leaders(&self, leader: NodeId, voters: &BTreeSet<NodeId>, tolerated_ms: u32) -> Vec<NodeId> {
+        let others = || voters.iter().copied().filter(move |voter| *voter != leader);
+        // A commit waits for the slowest of the followers that complete a quorum.
+        let quorum_ms = |mut followers: Vec<u32>| {
+            followers.push(0);
+            followers.sort_unstable();
+            followers.get(voters.len() / 2).copied().unwrap_or(UNREACHABLE_MS)
+        };
+        let best_sync = |node| self.nodes.get(&node).map_or(0, |it| it.sync_ms);
+        let worst_sync = |node| self.nodes.get(&node).map_or(UNREACHABLE_MS, |it| it.sync_max_ms.max(it.sync_ms));
+        let followers = others().map(|to| self.link_ms(leader, to).unwrap_or(0).saturating_add(best_sync(to)));
+        let leader_ms = quorum_ms(followers.collect()).max(best_sync(leader));
+        let is_better = |&voter: &NodeId| {
+            let time = |to| self.link_ms(voter, to).unwrap_or(UNREACHABLE_MS).saturating_add(worst_sync(to));
+            let voter_ms = quorum_ms(others().filter(|to| *to != voter).map(time).collect()).max(worst_sync(voter));
+            voter_ms.saturating_mul(CLEARLY_BETTER) < leader_ms
+                && self.nodes.get(&voter).is_some_and(|it| !it.cannot_lead)
+        };
+        if leader_ms < tolerated_ms { Vec::new() } else { others().filter(is_better).collect() }
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use super::*;
+
+    /// Three nodes with the default timing and these syncs. Links that are not listed take a millisecond.
+    pub(crate) fn reports(syncs_ms: [u32; 3], links: &[(NodeId, NodeId, u32)]) -> HealthReports {
+        let report = |(node, sync_ms): (NodeId, u32)| {
+            let link = |to| (to, links.iter().find(|it| (it.0, it.1) == (node, to)).map_or(1, |it| it.2));
+            let round_trips_ms = (1..=3).filter(|to| *to != node).map(link).collect();
+            (
+                node,
+                NodeHealth {
+                    sync_ms,
+                    round_trips_ms,
+                    heartbeat_ms: 100,
+                    election_timeout_ms: 350,
+                    ..Default::default()
+                },
+            )
+        };
+        HealthReports { nodes: (1..).zip(syncs_ms).map(report).collect() }
+    }
+
+    fn better(reports: &HealthReports) -> Vec<NodeId> {
+        reports.better_leaders(1, &[1, 2, 3].into(), 100)
+    }
+
+    #[test]
+    fn slow_or_unreachable_leader_has_better_voters() {
+        assert_eq!(better(&reports([300, 2, 2], &[])), [2, 3]);
+        assert_eq!(better(&reports([2; 3], &[(1, 2, 110), (1, 3, 110)])), [2, 3]);
+        assert_eq!(better(&reports([2; 3], &[(2, 1, UNREACHABLE_MS), (3, 1, UNREACHABLE_MS)])), [2, 3]);
+    }
+
+    #[test]
+    fn leader_stays_unless_another_voter_is_clearly_better() {
+        for (why, reports) in [
+            ("it is fast enough", reports([90, 2, 2], &[])),
+            ("all disks are slow", reports([900, 300, 300], &[])),
+            ("the others' quorum is slow too", reports([300, 2, 300], &[])),
+            ("one link is enough", reports([2; 3], &[(1, 2, UNREACHABLE_MS), (2, 1, UNREACHABLE_MS)])),
+            ("the others need it", reports([300, 2, 2], &[(2, 3, UNREACHABLE_MS)])),
+        ] {
+            assert!(better(&reports).is_empty(), "{why}");
+        }
+    }
+
+    #[test]
+    fn unfit_or_unknown_voter_is_not_better() {
+        let mut reports = reports([300, 2, 2], &[]);
+        reports.nodes.entry(2).or_default().cannot_lead = true;
+        assert_eq!(better(&reports), [3]);
+        reports.nodes.remove(&2);
+        assert!(better(&reports).is_empty());
+    }
+}

@@ -1,0 +1,135 @@
+//! Probes this node's links, and resigns its leaderships when another voter would clearly serve better.
+//!
+//! Raft replaces only a leader that falls silent. A leader with a slow link, a hung disk or an unreachable port keeps
+//! sending heartbeats, so it has to notice by itself. It compares the voters' health reports
+//! ([`HealthReports::better_leaders`]). Gateways have no say, so that one gateway's bad link moves no leader.
+
+use crate::group::Group;
+use crate::host::step_down::StepDown;
+use crate::host::steps;
+use crate::peers::clock_watch::{ClockError, OffsetProbe};
+use crate::types::NodeId;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::task::JoinSet;
+use tokio::time::{Instant, MissedTickBehavior};
+use vestibule_cluster::node_health::HealthReports;
+use vestibule_engine::GroupId;
+
+const INTERVAL: Duration = Duration::from_millis(200);
+/// How long a node stays degraded after the last finding. It also resigns from a group at most once in this time.
+const HOLD_DOWN: Duration = Duration::from_secs(10);
+/// A node stands for election after all if the better voters have found no leader for this many election timeouts.
+const DEFER_TIMEOUTS_MAX: u32 = 10;
+
+pub(crate) struct HealthMonitor {
+    node: Arc<StepDown>,
+    groups: BTreeMap<GroupId, Findings>,
+    /// When this node was last found to be degraded.
+    degraded_at: Option<Instant>,
+}
+
+/// How this node compares with the other voters of one group.
+#[derive(Default)]
+struct Findings {
+    /// Since when another voter is clearly better.
+    worse_since: Option<Instant>,
+    /// The same with half the tolerance. This keeps leaderships away from a node that is close to resigning.
+    nearly_worse_since: Option<Instant>,
+    leaderless_since: Option<Instant>,
+    resigned_at: Option<Instant>,
+}
+
+/// Tracks since when a condition holds, and returns for how long it has.
+fn track(since: &mut Option<Instant>, holds: bool) -> Duration {
+    *since = holds.then(|| since.unwrap_or_else(Instant::now));
+    since.map_or(Duration::ZERO, |since| since.elapsed())
+}
+
+impl HealthMonitor {
+    pub(crate) fn new(node: Arc<StepDown>) -> Self {
+        Self { node, groups: BTreeMap::new(), degraded_at: None }
+    }
+
+    pub(crate) async fn run(mut self) {
+        let (mut ticks, mut probes) = (tokio::time::interval(INTERVAL), JoinSet::new());
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        loop {
+            ticks.tick().await;
+            self.check();
+            while probes.try_join_next().is_some() {}
+            let members: Vec<NodeId> = self.node.peers.roster().members().into_keys().collect();
+            for peer in self.node.peers.health.begin_probes(&members) {
+                probes.spawn(probe(self.node.clone(), peer));
+            }
+        }
+    }
+
+    fn check(&mut self) {
+        let node = self.node.clone();
+        let (health, was_degraded) = (&node.peers.health, self.degraded_at.is_some());
+        if health.has_suspects() || !self.groups.is_empty() {
+            let (reports, mut earlier) = (health.reports(), std::mem::take(&mut self.groups));
+            for group in node.groups.all() {
+                self.check_group(&group, &reports, earlier.remove(&group.id).unwrap_or_default());
+            }
+        }
+        self.degraded_at.take_if(|at| at.elapsed() >= HOLD_DOWN);
+        let is_degraded = self.degraded_at.is_some();
+        if is_degraded && !was_degraded {
+            tracing::warn!(
+                event = "node_degraded",
+                sync_ms = health.own().sync_ms,
+                "this node's disk or network is much slower than its peers': it gives up its leaderships"
+            );
+        } else if was_degraded && !is_degraded {
+            tracing::info!(event = "node_recovered", "this node is as fast as its peers again");
+        }
+        let is_unchecked = node.clock_watch.trusted_time(&*node.clock) == Err(ClockError::Unchecked);
+        let cannot_lead = node.cannot_lead();
+        health.update_own(|own| {
+            (own.is_degraded, own.cannot_lead, own.is_clock_unchecked) = (is_degraded, cannot_lead, is_unchecked)
+        });
+    }
+
+    fn check_group(&mut self, group: &Group, reports: &HealthReports, mut found: Findings) {
+        let (voters, tolerated_ms) = (group.voters(), self.node.peers.health.tolerated_ms());
+        let better_than = |tolerated_ms| match voters.contains(&group.node) {
+            true => reports.better_leaders(group.node, &voters, tolerated_ms),
+            false => Vec::new(),
+        };
+        // A finding must outlast a hiccup, and the reports from before the whole cluster became slow.
+        let lasting = (group.timing.election_max * 2).max(Duration::from_secs(1));
+        if track(&mut found.nearly_worse_since, !better_than(tolerated_ms / 2).is_empty()) >= lasting {
+            self.degraded_at = Some(Instant::now());
+        }
+        let better = better_than(tolerated_ms);
+        found.resigned_at.take_if(|at| at.elapsed() >= HOLD_DOWN);
+        if track(&mut found.worse_since, !better.is_empty()) >= lasting
+            && found.resigned_at.is_none()
+            && group.is_leader()
+        {
+            let successor = steps::successors(group).into_iter().find(|voter| better.contains(voter));
+            let successor = successor.unwrap_or(better[group.id.0 as usize % better.len()]);
+            tracing::info!(event = "leader_resigned", group = %group.id, to = successor, "another voter serves clearly faster");
+            group.resign(successor);
+            found.resigned_at = Some(Instant::now());
+        }
+        let is_worse = !better.is_empty() || found.resigned_at.is_some_and(|at| at.elapsed() < lasting);
+        let leaderless = track(&mut found.leaderless_since, is_worse && !group.has_leader(group.timing.election_max));
+        group.set_defers(is_worse && leaderless < group.timing.election_max * DEFER_TIMEOUTS_MAX);
+        if found.nearly_worse_since.or(found.resigned_at).is_some() {
+            self.groups.insert(group.id, found);
+        }
+    }
+}
+
+/// Measures a link. This also samples the clock of a peer that is too slow for the clock's own checks.
+async fn probe(node: Arc<StepDown>, peer: NodeId) {
+    let StepDown { peers, clock, clock_watch, .. } = &*node;
+    let offset = OffsetProbe::begin(&**clock);
+    let answer = peers.ping(peer, peers.health.probe_timeout()).await;
+    peers.health.end_probe(peer, answer.err());
+    clock_watch.record_sample(peer, answer.ok().and_then(|time| offset.end(&**clock, time)));
+}
