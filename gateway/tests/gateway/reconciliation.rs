@@ -228,6 +228,28 @@ async fn reconciler_finds_unrecorded_charge() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn retry_is_not_refused_while_its_first_attempt_may_charge() {
+    let bank = Arc::new(Bank::default());
+    let fixture = PaymentFixture::new(&bank).await;
+    let order = fixture.order(json!({"seats": ["Stalls-A-1"]})).await;
+    // The provider takes longer than a request waits.
+    bank.seconds.store(25, Ordering::SeqCst);
+    fixture.pay(&order).await.expect_problem(503, "outcome_unknown");
+    fixture
+        .world
+        .post(&format!("{order}/cancel"))
+        .token(&fixture.ann)
+        .key("cancel")
+        .send()
+        .await
+        .expect(StatusCode::OK);
+    fixture.pay(&order).await.expect_problem(503, "outcome_unknown");
+    bank.seconds.store(0, Ordering::SeqCst);
+    fixture.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!(fixture.pay(&order).await.expect(StatusCode::OK)["status"], "succeeded");
+}
+
+#[tokio::test(start_paused = true)]
 async fn late_payment_is_refunded() {
     let bank = Arc::new(Bank::default());
     let fixture = PaymentFixture::new(&bank).await;

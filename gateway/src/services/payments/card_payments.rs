@@ -4,14 +4,14 @@
 use super::service::PaymentService;
 use crate::cache::SeatWrite;
 use crate::common::config::PROVIDER_CALL_MAX;
-use crate::common::error::{ServiceError, unexpected};
+use crate::common::error::{ServiceError, no_such_order, unexpected};
 use crate::common::idempotency::{IdempotencyKey, digest};
 use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
     BeginPayment, BoughtView, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView,
     Outcome, PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery,
@@ -47,13 +47,18 @@ impl PaymentService {
         let payment = payment_id(id, key.required()?);
         let BoughtView { order, name, .. } = *self.ctx.get_own_order(caller, id).await?;
         let is_known = order.payments.iter().any(|known| known.payment == payment);
-        if order.state != OrderState::PendingPayment && !is_known {
-            return Err(Refusal::WrongOrderState { state: order.state }.into());
-        }
-
-        let outcome = match order.total.amount {
-            0 => PaymentOutcome::Succeeded,
-            _ => self.charge_card(&order, payment, card, is_known).await?,
+        let charged = match order.total.amount {
+            _ if order.state != OrderState::PendingPayment && !is_known => {
+                Err(Refusal::WrongOrderState { state: order.state }.into())
+            }
+            0 => Ok(PaymentOutcome::Succeeded),
+            _ => self.charge_card(&order, payment, card, is_known).await,
+        };
+        let outcome = match charged {
+            Err(refusal) if !refusal.is_server_error() && !is_known => {
+                earlier_outcome(&self.ctx.cluster, id, payment).await?.ok_or(refusal)?
+            }
+            charged => charged?,
         };
         let request = key.request_id(&*self.ctx.ids, caller.user);
         let WriteResult { value: order, replayed, index } =
@@ -235,6 +240,23 @@ impl PaymentService {
         }
         Err(ServiceError::NoPaymentProvider)
     }
+}
+
+/// The outcome of an earlier attempt at this payment, if there was one. Fails with an unknown outcome while that
+/// attempt may still charge the card, because a refusal would tell the client that nothing was charged.
+async fn earlier_outcome(
+    cluster: &ClusterCalls,
+    order: OrderId,
+    payment: PaymentId,
+) -> Result<Option<PaymentOutcome>, ServiceError> {
+    let view = match cluster.order_payments(order).await {
+        Err(CallError::Upgrading) => return Ok(None),
+        view => view?.ok_or_else(no_such_order)?,
+    };
+    if view.payment.is_some_and(|(open, _)| open == payment) {
+        return Err(ServiceError::ProviderTimeout);
+    }
+    Ok(view.order.payments.iter().find(|known| known.payment == payment).map(|known| known.outcome))
 }
 
 /// Extracts the order from the outcome of recording a new or duplicate payment.

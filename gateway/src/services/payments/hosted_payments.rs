@@ -97,7 +97,7 @@ impl PaymentService {
                 return Ok(HostedPayment { payment, stage, loaded });
             }
             Ok(_) => {}
-            // The order has ended since this request was first made.
+            // The order has ended since this request was first made, and its payment may have too.
             Err(error)
                 if !error.is_server_error()
                     && self
@@ -105,7 +105,7 @@ impl PaymentService {
                         .await?
                         .dealings
                         .get(payment)
-                        .is_some_and(|it| it.is_under_way()) => {}
+                        .is_some_and(|it| it.state != TransactionState::Ended || !it.reference.is_empty()) => {}
             Err(error) => return Err(error),
         }
         let (view, _) = self.poll_payment_for_buyer(self.get_order_transactions(id).await?).await?;
