@@ -3,13 +3,15 @@
 use crate::cli::Nodes;
 use crate::cluster_admin::{POLL_INTERVAL, admin, utc};
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::IsTerminal;
 use std::mem::{Discriminant, discriminant};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 use vestibule_cluster::admin::{
     Admin, HealthIssue, LeaderReport, Overview, Processes, WaitingEmail, is_short_of_memory, version, voters,
 };
+use vestibule_cluster::node_health::{HealthReports, UNREACHABLE_MS};
 use vestibule_engine::{GroupId, NodeRecord, NodeState, PlacementRecord, Timestamp};
 use vestibule_proto::v1::{ClientProcess, GroupStatus, Move, StatusResponse};
 
@@ -26,6 +28,7 @@ const EMAIL_DELAY_MAX_SECONDS: u64 = 60;
 struct Status {
     overview: Overview,
     faults: Vec<HealthIssue>,
+    health: HealthReports,
     processes: Processes,
     email: WaitingEmail,
     names: BTreeMap<u64, String>,
@@ -35,7 +38,10 @@ struct Status {
 }
 
 impl Status {
-    async fn complete(admin: &Admin, overview: Overview, faults: Vec<HealthIssue>) -> Self {
+    async fn complete(admin: &Admin, overview: Overview, mut faults: Vec<HealthIssue>, health: HealthReports) -> Self {
+        faults.retain(
+            |fault| !matches!(fault, HealthIssue::NoLeader(group) if overview.unseen_leader(*group, &health).is_some()),
+        );
         let stored = async {
             if overview.silence.is_some() {
                 return Default::default();
@@ -50,7 +56,46 @@ impl Status {
         let (processes, email, (mut names, last_backup, paused)) =
             futures::join!(admin.processes(&overview), admin.waiting_email(&overview), stored);
         names.extend(processes.0.values().filter(|it| !it.name.is_empty()).map(|it| (it.node, it.name.clone())));
-        Self { overview, faults, processes, email, names, last_backup, paused }
+        Self { overview, faults, health, processes, email, names, last_backup, paused }
+    }
+
+    /// Says how many groups have no leader.
+    fn leaders(&self) -> String {
+        let led = self.overview.led();
+        let lacks_leader = |(group, led): &(&GroupId, &Option<_>)| {
+            led.is_none() && self.overview.unseen_leader(**group, &self.health).is_none()
+        };
+        match led.iter().filter(lacks_leader).count() {
+            _ if led.is_empty() => "nothing is known of the groups".to_owned(),
+            0 => "every group still has a leader".to_owned(),
+            count => format!("{count} of {} groups have no leader: requests that need one fail", led.len()),
+        }
+    }
+
+    /// The last line of the table.
+    fn verdict(&self) -> String {
+        match self.problems().len() {
+            0 => "The cluster is healthy.".to_owned(),
+            1 => format!("The cluster has 1 problem, and {}.", self.leaders()),
+            count => format!("The cluster has {count} problems, and {}.", self.leaders()),
+        }
+    }
+
+    /// The groups that a problem concerns.
+    fn troubled_groups(&self) -> BTreeSet<GroupId> {
+        let leaderless = self.overview.led().into_iter().filter_map(|(group, led)| led.is_none().then_some(group));
+        let mut troubled: BTreeSet<GroupId> = leaderless.chain(self.overview.under_replicated()).collect();
+        for fault in &self.faults {
+            match fault {
+                HealthIssue::Changing(group)
+                | HealthIssue::Misplaced { group, .. }
+                | HealthIssue::Lacking { group, .. }
+                | HealthIssue::TimeAhead { group, .. } => troubled.extend([group]),
+                HealthIssue::Behind { groups, .. } => troubled.extend(groups),
+                _ => {}
+            }
+        }
+        troubled
     }
 
     /// The problems, most urgent first. The cluster is healthy if there are none.
@@ -61,16 +106,14 @@ impl Status {
         }
         let (led, silent, mut problems) = (overview.led(), overview.silent(), Vec::new());
         if !silent.is_empty() {
-            let leaders = match led.values().filter(|led| led.is_none()).count() {
-                0 => "every group still has a leader".to_owned(),
-                count => format!("{count} of {} groups have no leader: requests that need one fail", led.len()),
-            };
+            let leaders = self.leaders();
             problems.push(format!(
                 "{} of {} nodes do not answer, and {leaders}",
                 silent.len(),
                 overview.present().len()
             ));
         }
+        problems.extend(self.health.problems());
         let weak = overview.under_replicated();
         if !weak.is_empty() {
             let listed: Vec<String> = weak.iter().take(LISTED_MAX).map(ToString::to_string).collect();
@@ -112,6 +155,7 @@ impl Status {
         let Self { overview, email, .. } = self;
         let mut notices: Vec<String> =
             overview.filling().iter().chain(&overview.ending()).map(ToString::to_string).collect();
+        notices.extend(self.health.notices());
         notices.extend(self.is_relay_stopped().then(|| "no relay is running, so no email is sent".to_owned()));
         notices.extend(
             self.paused
@@ -137,7 +181,7 @@ impl Status {
     }
 }
 
-pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, json: bool) -> anyhow::Result<ExitCode> {
+pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, all: bool, json: bool) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let deadline = Instant::now() + Duration::from_secs(wait_seconds.unwrap_or(0).into()).max(ELECTION_GRACE);
     let mut earlier = admin.quick_overview().await;
@@ -145,15 +189,22 @@ pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, json: bool) 
         let overview = admin.quick_overview().await;
         let faults = [overview.faults(), overview.behind(&earlier)].concat();
         earlier = overview.clone();
-        let is_last = Instant::now() >= deadline || (faults.is_empty() && wait_seconds.is_none());
-        if is_last || (faults.is_empty() && overview.silent().is_empty()) {
-            let status = Status::complete(&admin, overview, faults).await;
+        let health = admin.health(&overview);
+        let is_sound = faults.is_empty() && health.problems().is_empty();
+        let is_last = Instant::now() >= deadline || (is_sound && wait_seconds.is_none());
+        if is_last || (is_sound && overview.silent().is_empty()) {
+            let status = Status::complete(&admin, overview, faults, health).await;
             let is_healthy = status.problems().is_empty();
             if is_healthy || is_last {
                 if json {
                     println!("{}", status_json(&status));
+                } else if std::io::stdout().is_terminal() {
+                    print_table(&status, all);
+                    println!("\n{}", status.verdict());
                 } else {
-                    print_table(&status);
+                    // Scripts parse the table, so it keeps its released form.
+                    print_table(&status, true);
+                    eprintln!("{}", status.verdict());
                 }
                 return Ok(if is_healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE });
             }
@@ -218,11 +269,16 @@ fn group_json(status: &GroupStatus, leader: u64) -> Value {
 }
 
 fn status_json(whole: &Status) -> Value {
-    let Status { overview, faults, processes, email, names, last_backup, paused } = whole;
+    let Status { overview, faults, health, processes, email, names, last_backup, paused } = whole;
     let led = overview.led();
     let group = |status: &GroupStatus| {
-        let is_led = led.get(&GroupId(status.group)).is_some_and(Option::is_some);
+        let is_led = led.get(&GroupId(status.group)).is_some_and(Option::is_some)
+            || overview.unseen_leader(GroupId(status.group), health).is_some();
         group_json(status, if is_led { status.leader } else { 0 })
+    };
+    let round_trips = |node| {
+        let links = health.nodes.get(&node).into_iter().flat_map(|it| &it.round_trips_ms);
+        links.map(|(to, &time)| (to.to_string(), (time != UNREACHABLE_MS).then_some(time))).collect::<BTreeMap<_, _>>()
     };
     let report = |(address, report): &(String, Result<StatusResponse, String>)| match report {
         Err(error) => json!({ "address": address, "error": error }),
@@ -234,6 +290,7 @@ fn status_json(whole: &Status) -> Value {
             "certificateSecondsLeft": status.certificate_seconds_left,
             "authoritySecondsLeft": status.authority_seconds_left,
             "memoryUsedBytes": status.memory_used_bytes, "memoryLimitBytes": status.memory_limit_bytes,
+            "roundTripsMs": round_trips(status.node),
             "zone": zone(status), "groups": status.groups.iter().map(group).collect::<Vec<_>>(),
         }),
     };
@@ -261,6 +318,7 @@ fn status_json(whole: &Status) -> Value {
         "email": {
             "relayStopped": whole.is_relay_stopped(), "delaySeconds": email.delay_seconds, "deadLetters": email.dead_letters,
         },
+        "slowness": health.notices(),
         "detours": overview.detours(),
         "advice": overview.advice().iter().map(ToString::to_string).collect::<Vec<_>>(),
         "moves": overview.moves().into_iter().map(moved).collect::<Vec<_>>(),
@@ -287,7 +345,7 @@ fn memory(status: &StatusResponse) -> String {
 }
 
 /// Lists members by id, and then the addresses that belong to no member.
-fn print_nodes(Status { overview, faults, names, .. }: &Status) {
+fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
     // These columns are there only if a node has a zone or a name.
     let column = |len: Option<usize>| move |text: &str| len.map_or_else(String::new, |len| format!("{text:<len$}  "));
     let zone_column = column(overview.answers().filter_map(zone).map(|zone| zone.len().max("zone".len())).max());
@@ -305,7 +363,14 @@ fn print_nodes(Status { overview, faults, names, .. }: &Status) {
         let state = if faults.iter().any(is_behind) { "behind!" } else { state };
         let clock = format!("{:+} ms{}", status.clock_ahead_ms, if status.clock_is_wild { "!" } else { "" });
         let (hosts, leads) = (status.groups.len(), overview.leads(status.node));
-        let disk = if status.disk_full { "full!" } else { "ok" };
+        let is_slow = health.nodes.get(&status.node).is_some_and(|it| it.sync_ms >= it.election_timeout_ms / 2);
+        let disk = if status.disk_full {
+            "full!"
+        } else if is_slow {
+            "slow"
+        } else {
+            "ok"
+        };
         let (memory, zone, version) = (memory(status), zone_column(&status.zone), version(status));
         println!("{head} {state:<9} {hosts:>6} {leads:>6} {clock:>10}  {disk:<5} {memory:>6}  {zone}{version}");
     };
@@ -346,19 +411,26 @@ fn print_processes(processes: &Processes) {
     }
 }
 
-fn print_table(whole: &Status) {
-    let overview = &whole.overview;
-    print_nodes(whole);
-    print_processes(&whole.processes);
+fn print_groups(whole: &Status, all: bool) {
+    let (mut groups, troubled) = (whole.overview.led(), whole.troubled_groups());
+    let count = groups.len();
+    groups.retain(|group, _| all || troubled.contains(group));
     println!();
+    if groups.len() < count {
+        println!("{} of {count} groups need no attention: `--all` lists them", count - groups.len());
+    }
+    if groups.is_empty() && !all {
+        return;
+    }
     println!(
         "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8}  {:<12} learners",
         "group", "leader", "term", "log", "applied", "saved", "lag", "level", "cost", "voters"
     );
     let list = |nodes: &[u64]| nodes.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
-    for (group, led) in overview.led() {
+    for (group, led) in groups {
         let Some(led) = led else {
-            println!("{:>6} {:>7}", group.to_string(), "none");
+            let leader = whole.overview.unseen_leader(group, &whole.health).map(|node| node.to_string());
+            println!("{:>6} {:>7}", group.to_string(), leader.as_deref().unwrap_or("none"));
             continue;
         };
         let LeaderReport { leader, status } = led;
@@ -377,6 +449,13 @@ fn print_table(whole: &Status) {
             list(&status.learners),
         );
     }
+}
+
+fn print_table(whole: &Status, all: bool) {
+    let overview = &whole.overview;
+    print_nodes(whole);
+    print_processes(&whole.processes);
+    print_groups(whole, all);
     print_certificates(overview);
     if let Some(at) = whole.last_backup {
         println!("\nlast backup: {}", utc(at));

@@ -43,7 +43,7 @@ async fn warn_if_created<T>(
 
 pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
     match command {
-        CtlCommand::Status { nodes, wait, json } => cluster_status::status(nodes, wait, json).await,
+        CtlCommand::Status { nodes, wait, all, json } => cluster_status::status(nodes, wait, all, json).await,
         CtlCommand::Init { nodes, until } => cluster_admin::init(nodes, until).await,
         CtlCommand::OkToStop { nodes, stopping, wait, json } => {
             cluster_status::ok_to_stop(nodes, &stopping, wait, json).await

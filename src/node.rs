@@ -179,6 +179,9 @@ fn config(args: &NodeArgs) -> NodeConfig {
         None => NodeConfig::joining(id, &args.cluster, args.listen.to_string(), join),
     };
     config.groups = args.groups;
+    config.timing.heartbeat = Duration::from_millis(args.heartbeat_interval_ms);
+    config.timing.election_min = Duration::from_millis(args.election_timeout_ms * 4 / 7);
+    config.timing.election_max = Duration::from_millis(args.election_timeout_ms);
     config.address = address.unwrap_or(config.address);
     args.sizes.apply(&mut config);
     config
@@ -227,6 +230,13 @@ pub(crate) fn prepare(args: &NodeArgs) -> anyhow::Result<(Security, NodeConfig, 
     let security = Security::new(&args.security)?;
     security.check_listen(args.listen).map_err(invalid_config)?;
     metrics::check_address(args.metrics, args.insecure_metrics || args.security.insecure_plaintext)?;
+    let (election_ms, least_ms) = (args.election_timeout_ms, 3 * args.heartbeat_interval_ms);
+    if election_ms < least_ms {
+        let reason = format!(
+            "invalid --election-timeout-ms {election_ms}: expected at least {least_ms}, three heartbeat intervals"
+        );
+        return Err(StartError::Config(reason).into());
+    }
     let mut options = options(memory(args), Duration::from_secs(60 * args.rebalance_freeze_minutes));
     options.zone = args.zone.clone().filter(|zone| !zone.is_empty());
     options.pack_after = Duration::from_secs(args.compress_after_hours * 60 * 60);

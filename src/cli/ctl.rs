@@ -19,6 +19,9 @@ pub(crate) enum CtlCommand {
         /// Wait up to this many seconds for the cluster to become healthy [default with no number: 300].
         #[arg(long, value_name = "SECONDS", num_args = 0..=1, default_missing_value = "300")]
         wait: Option<u32>,
+        /// List every group. By default, a terminal shows only the groups that need attention.
+        #[arg(long)]
+        all: bool,
         /// Print JSON.
         #[arg(long)]
         json: bool,

@@ -27,6 +27,15 @@ pub(crate) struct NodeArgs {
     /// value on all nodes.
     #[arg(long, env = "VESTIBULE_REPLACE_DEAD_AFTER", value_name = "SECONDS", default_value_t = 300)]
     pub(crate) replace_dead_after: u32,
+    /// Milliseconds between a leader's heartbeats. Use the same value on all nodes; `ctl status` says when to raise it.
+    #[arg(long, env = "VESTIBULE_HEARTBEAT_INTERVAL_MS", value_name = "MILLISECONDS", default_value_t = 100)]
+    #[arg(value_parser = clap::value_parser!(u64).range(20..=1_000))]
+    pub(crate) heartbeat_interval_ms: u64,
+    /// Milliseconds without a heartbeat after which a leader counts as lost; an election begins within as long again. At
+    /// least three heartbeat intervals. Use the same value on all nodes. The timeouts of gateways follow it.
+    #[arg(long, env = "VESTIBULE_ELECTION_TIMEOUT_MS", value_name = "MILLISECONDS", default_value_t = 350)]
+    #[arg(value_parser = clap::value_parser!(u64).range(100..=10_000))]
+    pub(crate) election_timeout_ms: u64,
     /// Keep the cluster version after an upgrade until `ctl finalize-upgrade`, so that binaries can be rolled back.
     #[arg(long, env = "VESTIBULE_HOLD_CLUSTER_VERSION")]
     pub(crate) hold_cluster_version: bool,

@@ -73,6 +73,7 @@ fn errors_that_a_restart_cannot_fix_have_their_own_exit_codes() {
     cluster.stop_node(1);
     assert_eq!(code(&["--id", "1", "--zone", "a b"]), Some(2));
     assert_eq!(code(&["--name", "Pod", "--seeds", &address]), Some(2));
+    assert_eq!(code(&["--id", "1", "--heartbeat-interval-ms", "300"]), Some(2), "the election timeout is too short");
     assert_eq!(code(&["--id", "2"]), Some(4));
 }
 
