@@ -81,6 +81,7 @@ pub mod host;
 mod keys;
 mod kind;
 mod ledger;
+mod liveness;
 pub mod memory;
 mod moment;
 mod names;

@@ -2,7 +2,7 @@
 
 use crate::clock::SimClock;
 use crate::kind::Kind;
-use crate::stalls::{ByteCounts, Side};
+use crate::stalls::{Addresses, ByteCounts, Side};
 use crate::tally::Tally;
 use crate::trace::Trace;
 use futures::Stream;
@@ -26,24 +26,35 @@ pub struct Connection {
     stream: TcpStream,
     trace: Trace,
     counts: Arc<ByteCounts>,
+    /// Set for a connection to a node.
+    addresses: Option<Addresses>,
 }
 
 impl Connection {
     /// A connection over this stream.
     pub(crate) fn new(stream: TcpStream, trace: Trace) -> Self {
-        Self { stream, trace, counts: Arc::default() }
+        Self { stream, trace, counts: Arc::default(), addresses: None }
     }
 
     /// One end of a connection to a node. These connections are watched for stalls.
     fn to_node(stream: TcpStream, trace: Trace, side: Side) -> io::Result<Self> {
         let (local, peer) = (stream.local_addr()?, stream.peer_addr()?);
-        let counts = trace.stalls.register(if side == Side::Client { (local, peer) } else { (peer, local) }, side);
-        Ok(Self { stream, trace, counts })
+        let addresses = if side == Side::Client { (local, peer) } else { (peer, local) };
+        let counts = trace.stalls.register(addresses, side);
+        Ok(Self { stream, trace, counts, addresses: Some(addresses) })
+    }
+
+    fn is_blocked(&self) -> bool {
+        self.addresses.is_some_and(|addresses| self.trace.stalls.is_blocked(addresses))
     }
 }
 
 impl AsyncRead for Connection {
     fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+        if self.is_blocked() {
+            // Nothing wakes the reader, because a block never ends.
+            return Poll::Pending;
+        }
         let before = buf.filled().len();
         let polled = Pin::new(&mut self.stream).poll_read(cx, buf);
         self.trace.record_network_bytes(&buf.filled()[before..]);
@@ -163,7 +174,11 @@ impl Connector for SimConnector {
                 let host = uri.host().unwrap_or_default().to_owned();
                 let stream = TcpStream::connect((host, uri.port_u16().unwrap_or_default())).await?;
                 certificate.as_ref().map_or(Ok(()), Certificate::check)?;
-                Connection::to_node(stream, trace, Side::Client).map(TokioIo::new)
+                let connection = Connection::to_node(stream, trace, Side::Client)?;
+                if connection.is_blocked() {
+                    std::future::pending::<()>().await;
+                }
+                io::Result::Ok(TokioIo::new(connection))
             }
         };
         Ok(endpoint("http", address)?.connect_with_connector_lazy(tower::service_fn(connect)))

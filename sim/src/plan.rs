@@ -2,6 +2,7 @@
 
 use crate::dice::Dice;
 use crate::options::Options;
+use crate::options::lasting::LastingFault;
 use crate::sentence::{Meaning, Sentence, Span, Who};
 use std::collections::BTreeSet;
 use std::fmt;
@@ -62,6 +63,8 @@ pub(crate) struct Plan {
     pub(crate) has_staff: bool,
     /// Whether the run ends with the [back office](crate::back_office).
     pub(crate) has_back_office: bool,
+    /// The fault with which the run ends in the [liveness mode](crate::liveness).
+    pub(crate) liveness: Option<LastingFault>,
 }
 
 impl Plan {
@@ -77,6 +80,7 @@ impl Plan {
             browsers: seed.map_or(0, browsers_of_seed),
             has_staff: true,
             has_back_office: seed.is_some_and(|seed| seed % 5 == 4),
+            liveness: seed.and_then(LastingFault::of_seed),
             options,
             steps: Vec::new(),
             lull,

@@ -27,7 +27,7 @@ pub(crate) enum Side {
 }
 
 /// The addresses of a connection's client and server.
-type Addresses = (SocketAddr, SocketAddr);
+pub(crate) type Addresses = (SocketAddr, SocketAddr);
 
 /// The connections to nodes. Clones share state.
 #[derive(Clone, Default)]
@@ -37,6 +37,8 @@ pub(crate) struct Stalls(Arc<Mutex<Inner>>);
 struct Inner {
     sockets: BTreeMap<(Addresses, Side), Weak<ByteCounts>>,
     suspects: BTreeMap<Addresses, Suspect>,
+    /// The clients and servers between which a firewall drops everything.
+    blocked: BTreeSet<(IpAddr, IpAddr)>,
 }
 
 /// A connection that was open when its link healed, with the bytes that each end had written by then.
@@ -58,9 +60,18 @@ impl Stalls {
         counts
     }
 
+    /// Stalls all present and future connections from `client` to `server`.
+    pub(crate) fn block(&self, client: IpAddr, server: IpAddr) {
+        self.lock().blocked.insert((client, server));
+    }
+
+    pub(crate) fn is_blocked(&self, (client, server): Addresses) -> bool {
+        self.lock().blocked.contains(&(client.ip(), server.ip()))
+    }
+
     /// Records that a link has stopped losing packets.
     pub(crate) fn link_healed(&self, one: IpAddr, other: IpAddr, now: Duration) {
-        let Inner { sockets, suspects } = &mut *self.lock();
+        let Inner { sockets, suspects, .. } = &mut *self.lock();
         sockets.retain(|_, counts| counts.strong_count() > 0);
         for &(addresses, _) in sockets.keys() {
             if [(one, other), (other, one)].contains(&(addresses.0.ip(), addresses.1.ip())) {
@@ -76,7 +87,7 @@ impl Stalls {
 
     /// The client and server of each connection that still lacks bytes from before its link healed.
     pub(crate) fn stalled(&self, now: Duration) -> BTreeSet<(IpAddr, IpAddr)> {
-        let Inner { sockets, suspects } = &mut *self.lock();
+        let Inner { sockets, suspects, .. } = &mut *self.lock();
         suspects.retain(|addresses, suspect| {
             let read = |side| Some(sockets.get(&(*addresses, side))?.upgrade()?.read.load(Ordering::Relaxed));
             let Some(by_client) = read(Side::Client) else { return false };

@@ -1,5 +1,6 @@
 //! The seating plan of a run's venue.
 
+use serde_json::{Value, json};
 use vestibule_engine::plan::{self, ExtraArea};
 use vestibule_engine::{SeatId, SeatMap};
 
@@ -14,6 +15,16 @@ pub(crate) fn layout(seats: usize) -> SeatMap {
         ExtraArea { name, capacity, category }
     });
     plan::import_with_areas(plan.as_bytes(), &areas).expect("the generated plan is valid")
+}
+
+/// The request that creates a venue with one row of seats, from `Stalls-1-1` on.
+pub(crate) fn hall(seats: u64) -> Value {
+    let seat = |number| json!({"seat_guid": format!("s{number}"), "seat_number": format!("{number}"), "position": {"x": 25 * number, "y": 0}, "category": "A"});
+    let row = json!({"row_number": "1", "position": {"x": 0, "y": 0}, "seats": Vec::from_iter((1..=seats).map(seat))});
+    let zones = [json!({"name": "Stalls", "position": {"x": 0, "y": 0}, "rows": [row]})];
+    let plan =
+        json!({"name": "Hall", "categories": [{"name": "A"}], "size": {"width": 900, "height": 600}, "zones": zones});
+    json!({"name": "Hall", "city": "Ulm", "country": "DE", "timeZone": "Europe/Berlin", "plan": plan})
 }
 
 /// Finds a seat such as `B3`, the third of the second row, in the first section that has one.

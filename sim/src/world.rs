@@ -32,6 +32,7 @@ use crate::extension::{Extensions, FirstHostError};
 use crate::faults::Faults;
 use crate::history::History;
 use crate::kind::Kind;
+use crate::liveness;
 use crate::names::BROWSERS_HOST;
 use crate::options::Options;
 use crate::plan::Plan;
@@ -216,6 +217,13 @@ impl World {
             back_office::run(&self.plan.options, &mut self.plant, &trace)
                 .map_err(Failure::Panic)?
                 .map_err(|what| Violation { checker: "back office", what })?;
+        }
+        if let Some(fault) = self.plan.liveness {
+            self.begin("liveness", "a new cluster must sell although its fault never heals");
+            liveness::run(fault, &self.options, &mut self.plant, &self.trace)
+                .map_err(Failure::Panic)?
+                .map_err(|what| Violation { checker: "liveness", what })?;
+            self.summary.operations.insert(format!("liveness/{}", fault.name()), 1);
         }
         self.summary.elapsed = self.plant.elapsed();
         self.summary.faults = self.plant.tally.counts();

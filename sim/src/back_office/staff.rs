@@ -53,12 +53,7 @@ pub(super) struct Staff<'a> {
 }
 
 pub(super) fn venue() -> Value {
-    let seat = |number| json!({"seat_guid": format!("s{number}"), "seat_number": format!("{number}"), "position": {"x": 25 * number, "y": 0}, "category": "A"});
-    let row = json!({"row_number": "1", "position": {"x": 0, "y": 0}, "seats": Vec::from_iter((1..=SEATS).map(seat))});
-    let zones = [json!({"name": "Stalls", "position": {"x": 0, "y": 0}, "rows": [row]})];
-    let plan =
-        json!({"name": "Hall", "categories": [{"name": "A"}], "size": {"width": 900, "height": 600}, "zones": zones});
-    json!({"name": "Hall", "city": "Ulm", "country": "DE", "timeZone": "Europe/Berlin", "plan": plan})
+    crate::venue::hall(SEATS)
 }
 
 fn tax_terms(rate: u64) -> Value {

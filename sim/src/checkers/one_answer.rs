@@ -36,9 +36,9 @@ fn is_done(said: &Said) -> bool {
 fn is_final(action: &HttpAction, said: &Said) -> bool {
     match said {
         // An expired token says nothing about the request.
-        Said::Refused(status, _) => {
-            // A payment may be refused because of the order's state, while an earlier attempt at it is still under way.
-            *status != 401 && !matches!(action, HttpAction::Pay(..))
+        Said::Refused(status, code) => {
+            // A payment that had to wait for another one may succeed later, but an order that has ended stays so.
+            *status != 401 && (!matches!(action, HttpAction::Pay(..)) || code == "wrong_order_state")
         }
         said => is_done(said),
     }

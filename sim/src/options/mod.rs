@@ -1,12 +1,14 @@
 //! The options of a run: everything that its seed decides beforehand.
 //!
 //! - One seed in three performs a rolling upgrade. Another one in three keeps selling for ten seconds after its faults.
+//! - One seed in two ends in the liveness mode.
 //! - One seed in ten has two or three relays.
 //! - One seed in seven, from 14 on, has buyers with accounts.
 //! - One seed in five, and every seed from 1,000,000 on, grows the cluster by nodes, zones and up to four groups. Every
 //!   other node then compresses unchanged state immediately, and is compared with those that do not. In the end, all
 //!   groups must be formed and span as many zones as possible.
 
+pub(crate) mod lasting;
 pub(crate) mod market;
 pub(crate) mod mix;
 pub mod web;

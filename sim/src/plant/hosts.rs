@@ -40,6 +40,16 @@ impl Plant {
         self.services.extend(is_service.then(|| name.to_owned()));
     }
 
+    /// Gives every packet between two hosts the same latency.
+    pub(crate) fn set_round_trip(&mut self, one: &str, other: &str, round_trip: std::time::Duration) {
+        self.sim.set_link_latency(one, other, round_trip / 2);
+    }
+
+    /// Drops all packets of the connections that `client` opens to the node `server`, as a firewall would.
+    pub(crate) fn block_connections(&mut self, client: &str, server: &str) {
+        self.trace.stalls.block(self.sim.lookup(client), self.sim.lookup(server));
+    }
+
     /// The pauser of a node or a gateway.
     pub(crate) fn pauser(&self, host: &str) -> Option<&Pauser> {
         self.pausers.get(host).map(|pauser| &**pauser)

@@ -31,7 +31,9 @@ impl Script {
         let mut plan = plain();
         for setting in SETTINGS {
             // Even with `like`, a scenario has these only if it asks for them.
-            let unset = ["faults", "clerks", "adapter", "browsers"].contains(&setting.name).then_some(setting.plain);
+            let unset = ["faults", "clerks", "adapter", "browsers", "liveness"]
+                .contains(&setting.name)
+                .then_some(setting.plain);
             if let Some(value) = self.settings.get(setting.name).map(String::as_str).or(unset) {
                 (setting.apply)(&mut plan, value).map_err(|error| format!("`{} = {value}`: {error}", setting.name))?;
             }

@@ -1,6 +1,7 @@
 //! Parses and formats scenario files.
 
 use super::settings::{ADAPTERS, FORMER_NAMES, SETTINGS};
+use crate::options::lasting::LastingFault;
 use crate::plan::{Step, When, adapter_of_seed, browsers_of_seed, clerks_of_seed};
 use crate::sentence::{Meaning, Sentence, Span, Who, read_span};
 use std::collections::BTreeMap;
@@ -34,6 +35,7 @@ impl Script {
             .with("like", format!("seed {seed}"))
             .with("faults", "random")
             .with("clerks", clerks_of_seed(seed))
+            .with("liveness", LastingFault::of_seed(seed).map_or("no", LastingFault::name))
     }
 
     /// Overrides one setting.

@@ -1,5 +1,6 @@
 //! Scenario settings and their defaults.
 
+use crate::options::lasting::LASTING_FAULTS;
 use crate::options::market::{Market, Opening};
 use crate::options::mix::Mix;
 use crate::options::web::{PageOptions, ProviderOptions};
@@ -79,6 +80,16 @@ pub(crate) const SETTINGS: &[Setting] = &[
         "no",
         "whether staff then work on a new cluster, through lost gateways and two restores",
         |plan, value| { plan.has_back_office = choice(value, YES)? }
+    ),
+    setting!(
+        "liveness",
+        "no",
+        "a fault such as `hung-disk`, which a new cluster must then survive unhealed",
+        |plan, value| {
+            let faults: Vec<_> =
+                LASTING_FAULTS.iter().map(|&(name, fault)| (name, Some(fault))).chain([("no", None)]).collect();
+            plan.liveness = choice(value, &faults)?;
+        }
     ),
     setting!("gateways", "1", "1 to 4", |plan, value| plan.options.gateways = number(value, 1..=4)? as usize),
     setting!("buyers", "3", "unnamed buyers per gateway, which call the cluster directly", |plan, value| {

@@ -1,0 +1,139 @@
+//! The liveness mode: a fault never heals, and a healthy quorum must sell all the same.
+//!
+//! The bounds hold for the default settings, which the sale's cluster does not have, so this mode has its own
+//! `cluster`. `faults` breaks it, and `buyers` buy in every group over HTTP and never retry. In half of the runs, all
+//! groups are quiescent when the fault begins.
+
+mod buyers;
+mod cluster;
+mod faults;
+
+use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
+use crate::options::Options;
+use crate::options::lasting::LastingFault;
+use crate::plant::Plant;
+use crate::trace::Trace;
+use buyers::{Buyers, Stage};
+use cluster::Cluster;
+use faults::Expectation;
+use std::rc::Rc;
+use std::time::Duration;
+
+/// How long the cluster may take to put its shows on sale, and the buyers to finish.
+const STAGE_MAX: Duration = Duration::from_secs(120);
+/// Idle groups become quiescent in this time.
+const WARM_UP: Duration = Duration::from_secs(3);
+/// How long sales must continue after they have resumed. A node that stepped down may lead again sooner.
+const WATCH: Duration = Duration::from_secs(12);
+/// Every purchase that begins in this last part of the run must succeed.
+const STEADY: Duration = Duration::from_secs(6);
+
+/// Why the mode has failed.
+enum Failure {
+    Panic(String),
+    Violation(String),
+}
+
+struct Run<'a> {
+    plant: &'a mut Plant,
+    cluster: Rc<Cluster>,
+    buyers: Rc<Buyers>,
+}
+
+/// Replaces the sale's cluster, and runs the mode. The outer error is a panic, and the inner one a violation.
+pub(crate) fn run(
+    fault: LastingFault,
+    options: &Options,
+    plant: &mut Plant,
+    trace: &Trace,
+) -> Result<Result<(), String>, String> {
+    plant.kill_all();
+    let cluster = Cluster::start(fault, options, plant, trace);
+    let buyers = Buyers::start(cluster.clone(), plant);
+    match (Run { plant, cluster, buyers }).check(fault) {
+        Ok(()) => Ok(Ok(())),
+        Err(Failure::Violation(what)) => Ok(Err(format!("{}: {what}", fault.name()))),
+        Err(Failure::Panic(what)) => Err(what),
+    }
+}
+
+fn require(holds: bool, what: impl FnOnce() -> String) -> Result<(), Failure> {
+    if holds { Ok(()) } else { Err(Failure::Violation(what())) }
+}
+
+impl Run<'_> {
+    fn check(&mut self, fault: LastingFault) -> Result<(), Failure> {
+        self.wait_until_idle()?;
+        if self.cluster.dice().percent(50) {
+            self.buyers.stage.set(Stage::Buying);
+        }
+        self.wait(WARM_UP + self.cluster.dice().millis(0..=1_000))?;
+
+        let terms = self.cluster.terms();
+        let expected = self.inject(fault)?;
+        let begun = self.plant.elapsed();
+        self.buyers.stage.set(Stage::Buying);
+        self.wait(expected.recovery_max)?;
+        while self.plant.elapsed() < begun + expected.recovery_max + WATCH {
+            self.check_deposed(&expected)?;
+            self.wait(Duration::from_millis(20))?;
+        }
+        let ended = self.plant.elapsed();
+        self.buyers.stage.set(Stage::Verifying);
+        self.wait_until_idle()?;
+
+        self.check_sales(&expected, begun, ended)?;
+        let now = self.cluster.terms();
+        require(!expected.keeps_leaders || now == terms, || format!("the terms rose from {terms:?} to {now:?}"))
+    }
+
+    fn check_deposed(&self, expected: &Expectation) -> Result<(), Failure> {
+        let Some(node) = expected.deposed else { return Ok(()) };
+        self.buyers.groups().into_iter().try_for_each(|group| {
+            require(self.cluster.leader(group) != Some(node), || format!("the faulty node {node} leads {group}"))
+        })
+    }
+
+    fn check_sales(&self, expected: &Expectation, begun: Duration, ended: Duration) -> Result<(), Failure> {
+        let mut longest = Duration::ZERO;
+        for group in self.buyers.groups() {
+            let all = self.buyers.purchases.borrow();
+            let purchases = all.iter().filter(|it| it.group == group && it.begun >= begun);
+            let sales = purchases.clone().filter(|it| it.result.is_ok()).map(|it| it.ended.min(ended));
+            let mut times: Vec<Duration> = sales.chain([begun, ended]).collect();
+            times.sort_unstable();
+            let gap = times.windows(2).map(|pair| pair[1] - pair[0]).max().unwrap_or_default();
+            require(gap <= expected.recovery_max, || format!("{group} sold nothing for {gap:?}"))?;
+            longest = longest.max(gap);
+            if let Some(error) =
+                purchases.filter(|it| it.begun + STEADY >= ended).find_map(|it| it.result.as_ref().err())
+            {
+                return Err(Failure::Violation(format!("a purchase in {group} failed after the recovery: {error}")));
+            }
+        }
+        self.cluster.trace.note("world", format!("the longest time without a sale was {} ms", longest.as_millis()));
+        Ok(())
+    }
+
+    fn wait_until_idle(&mut self) -> Result<(), Failure> {
+        let deadline = self.plant.elapsed() + STAGE_MAX;
+        while self.buyers.stage.get() != Stage::Idle {
+            require(self.plant.elapsed() < deadline, || {
+                format!("{:?} took over {STAGE_MAX:?}", self.buyers.stage.get())
+            })?;
+            self.wait(Duration::from_millis(20))?;
+        }
+        Ok(())
+    }
+
+    /// Lets time pass. Fails if a host reports an error, or log time is in the future.
+    fn wait(&mut self, span: Duration) -> Result<(), Failure> {
+        let until = self.plant.elapsed() + span;
+        while self.plant.elapsed() < until {
+            self.plant.step().map_err(Failure::Panic)?;
+        }
+        let ahead = self.cluster.log_time().saturating_sub(EPOCH + until);
+        require(ahead <= LOG_TIME_AHEAD_MAX, || format!("log time is {ahead:?} ahead"))?;
+        self.cluster.error.take().map_or(Ok(()), |error| Err(Failure::Violation(error)))
+    }
+}
