@@ -76,27 +76,35 @@ impl HealthReports {
         self.round_trip_ms(one, other).max(self.round_trip_ms(other, one))
     }
 
-    /// The other voters that would commit clearly faster than `leader`, and without its help. Empty if `leader` needs
+    /// The other voters that would serve clearly better than `leader`, and without its help. Empty if `leader` commits in
     /// less than `tolerated_ms`. Whatever is uncertain counts in the leader's favour.
     pub fn better_leaders(&self, leader: NodeId, voters: &BTreeSet<NodeId>, tolerated_ms: u32) -> Vec<NodeId> {
-        let others = || voters.iter().copied().filter(move |voter| *voter != leader);
+        let Some(&NodeHealth { election_timeout_ms, .. }) = self.nodes.get(&leader) else { return Vec::new() };
         // A commit waits for the slowest of the followers that complete a quorum.
-        let quorum_ms = |mut followers: Vec<u32>| {
-            followers.push(0);
-            followers.sort_unstable();
-            followers.get(voters.len() / 2).copied().unwrap_or(UNREACHABLE_MS)
+        let commit_ms = |node: NodeId, sync_ms: &dyn Fn(&NodeHealth) -> u32| {
+            let unknown = if node == leader { 0 } else { UNREACHABLE_MS };
+            let sync_ms = |node| self.nodes.get(&node).map_or(unknown, sync_ms);
+            let followers = voters.iter().filter(|to| ![leader, node].contains(to));
+            let times = followers.map(|&to| self.link_ms(node, to).unwrap_or(unknown).saturating_add(sync_ms(to)));
+            let mut times: Vec<u32> = times.chain([0]).collect();
+            times.sort_unstable();
+            times.get(voters.len() / 2).map_or(UNREACHABLE_MS, |time| sync_ms(node).max(*time))
         };
-        let best_sync = |node| self.nodes.get(&node).map_or(0, |it| it.sync_ms);
-        let worst_sync = |node| self.nodes.get(&node).map_or(UNREACHABLE_MS, |it| it.sync_max_ms.max(it.sync_ms));
-        let followers = others().map(|to| self.link_ms(leader, to).unwrap_or(0).saturating_add(best_sync(to)));
-        let leader_ms = quorum_ms(followers.collect()).max(best_sync(leader));
+        let (leader_ms, leader_link_ms) = (commit_ms(leader, &|it| it.sync_ms), commit_ms(leader, &|_| 0));
         let is_better = |&voter: &NodeId| {
-            let time = |to| self.link_ms(voter, to).unwrap_or(UNREACHABLE_MS).saturating_add(worst_sync(to));
-            let voter_ms = quorum_ms(others().filter(|to| *to != voter).map(time).collect()).max(worst_sync(voter));
-            voter_ms.saturating_mul(CLEARLY_BETTER) < leader_ms
-                && self.nodes.get(&voter).is_some_and(|it| !it.cannot_lead)
+            let voter_ms = commit_ms(voter, &|it| it.sync_ms.max(it.sync_max_ms));
+            // A read needs two round trips within an election timeout. So slow links stop a leader, and slow disks do not.
+            let has_better_links = leader_link_ms >= election_timeout_ms / 2
+                && commit_ms(voter, &|_| 0) < leader_link_ms.min(election_timeout_ms) / 2
+                && commit_ms(voter, &|it| it.sync_ms) < election_timeout_ms.saturating_mul(CLEARLY_BETTER);
+            has_better_links || voter_ms.saturating_mul(CLEARLY_BETTER) < leader_ms
         };
-        if leader_ms < tolerated_ms { Vec::new() } else { others().filter(is_better).collect() }
+        let is_fit = |voter: &NodeId| *voter != leader && self.nodes.get(voter).is_some_and(|it| !it.cannot_lead);
+        if leader_ms < tolerated_ms {
+            Vec::new()
+        } else {
+            voters.iter().copied().filter(is_fit).filter(is_better).collect()
+        }
     }
 }
 
@@ -113,6 +121,7 @@ pub(crate) mod tests {
                 node,
                 NodeHealth {
                     sync_ms,
+                    sync_max_ms: sync_ms,
                     round_trips_ms,
                     heartbeat_ms: 100,
                     election_timeout_ms: 350,
@@ -132,6 +141,14 @@ pub(crate) mod tests {
         assert_eq!(better(&reports([300, 2, 2], &[])), [2, 3]);
         assert_eq!(better(&reports([2; 3], &[(1, 2, 110), (1, 3, 110)])), [2, 3]);
         assert_eq!(better(&reports([2; 3], &[(2, 1, UNREACHABLE_MS), (3, 1, UNREACHABLE_MS)])), [2, 3]);
+    }
+
+    #[test]
+    fn link_that_is_too_slow_to_serve_outweighs_slow_followers() {
+        assert_eq!(better(&reports([150, 150, 400], &[(1, 2, 400), (1, 3, 400)])), [2, 3]);
+        assert_eq!(better(&reports([2; 3], &[(1, 2, 300), (1, 3, 300), (2, 3, 90)])), [2, 3]);
+        assert!(better(&reports([2, 2, 60_000], &[(1, 2, 200), (1, 3, 200)])).is_empty(), "a disk hangs");
+        assert!(better(&reports([2; 3], &[(1, 2, 220), (1, 3, 220), (2, 3, 170)])).is_empty(), "all links are slow");
     }
 
     #[test]

@@ -98,7 +98,10 @@ impl HealthReports {
             times.sort_unstable();
             times.get(times.len().saturating_sub(1) / 2).copied().unwrap_or(0)
         };
-        let sync_ms = median(self.nodes.values().map(|it| it.sync_ms).filter(|time| *time < HUNG_MS).collect());
+        // One stalled write says nothing about the usual speed.
+        let sync_ms = median(
+            self.nodes.values().map(|it| it.sync_ms.min(it.sync_max_ms)).filter(|time| *time < HUNG_MS).collect(),
+        );
         let round_trip_ms = median(self.nodes.keys().filter_map(|node| self.fastest_link_ms(*node)).collect());
         // A heartbeat must return within its interval, and a sync must take well under an election timeout.
         let needed_ms = (round_trip_ms.saturating_mul(5) / 4).max(sync_ms * 11 / 20).min(HEARTBEAT_MAX_MS);

@@ -13,7 +13,7 @@ use tokio::time::Instant;
 const SYNCS_PER_ELECTION: u32 = 8;
 /// The backoff doubles at most this many times.
 const DOUBLINGS_MAX: u32 = 3;
-/// A sync counts as at most this many election timeouts, so that one stall does not delay elections for long.
+/// A sync counts as at most this many election timeouts, so that a disk that was slow does not delay elections for long.
 const SYNC_TIMEOUTS_MAX: u32 = 4;
 
 #[derive(Debug, Default)]

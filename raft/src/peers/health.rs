@@ -81,7 +81,7 @@ impl PeerHealth {
 
     /// How long a log sync takes here.
     pub(crate) fn sync_time(&self) -> Duration {
-        self.wal.instruments().sync_times().latest()
+        self.wal.instruments().sync_times().median()
     }
 
     pub(crate) fn update_own(&self, change: impl FnOnce(&mut NodeHealth)) {

@@ -33,8 +33,9 @@ impl SyncTimes {
         self.last.into_iter().min().unwrap_or_default().max(self.pending())
     }
 
-    pub(crate) fn latest(&self) -> Duration {
-        self.last[2]
+    pub(crate) fn median(mut self) -> Duration {
+        self.last.sort_unstable();
+        self.last[1]
     }
 
     pub(crate) fn longest(&self) -> Duration {
