@@ -108,7 +108,10 @@ async fn replacement_that_would_not_end_the_old_sale_is_refused() {
     let later = with(&first, json!({"startsAt": "2026-12-24T21:30:00Z"}));
     assert_eq!(it.send("POST /showtimes", later).await.code(), "out_of_bounds");
     it.replace().await;
-    assert_eq!(it.send("POST /showtimes", with(&first, json!({"alongside": [it.sales[1]]}))).await.code(), "replaced");
+    assert_eq!(
+        it.send("POST /showtimes", with(&first, json!({"alongside": [it.sales[1]]}))).await.code(),
+        "out_of_bounds"
+    );
 }
 
 #[tokio::test(start_paused = true)]

@@ -65,7 +65,10 @@ impl SalesService {
             // On a retry, the current sale is the one that this request created.
             let current = current_sale(&self.ctx.cluster, old).await?;
             if current != old && overlaps.alongside.contains(&current) {
-                return Err(ServiceError::Replaced { successor: current });
+                return Err(out_of_bounds(
+                    "replaces",
+                    format!("{old} was replaced by {current}: name that one instead"),
+                ));
             }
             if overlapping.iter().all(|record| record.showtime != current)
                 && self
