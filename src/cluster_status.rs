@@ -65,8 +65,10 @@ impl Status {
         let lacks_leader = |(group, led): &(&GroupId, &Option<_>)| {
             led.is_none() && self.overview.unseen_leader(**group, &self.health).is_none()
         };
+        let stalled = led.values().flatten().filter(|led| led.status.is_late).count();
         match led.iter().filter(lacks_leader).count() {
             _ if led.is_empty() => "nothing is known of the groups".to_owned(),
+            0 if stalled > 0 => format!("the leaders of {stalled} of {} groups reach no quorum in time", led.len()),
             0 => "every group still has a leader".to_owned(),
             count => format!("{count} of {} groups have no leader: requests that need one fail", led.len()),
         }
@@ -74,10 +76,9 @@ impl Status {
 
     /// The last line of the table.
     fn verdict(&self) -> String {
-        match self.problems().len() {
-            0 => "The cluster is healthy.".to_owned(),
-            1 => format!("The cluster has 1 problem, and {}.", self.leaders()),
-            count => format!("The cluster has {count} problems, and {}.", self.leaders()),
+        match self.problems().is_empty() {
+            true => "The cluster is healthy.".to_owned(),
+            false => format!("The cluster needs attention; {}.", self.leaders()),
         }
     }
 
@@ -120,7 +121,16 @@ impl Status {
             let (count, more) = (weak.len(), if weak.len() > LISTED_MAX { ", …" } else { "" });
             problems.push(format!("{count} of {} groups are under-replicated: {}{more}", led.len(), listed.join(", ")));
         }
-        problems.extend(list_by_kind(silent.iter().chain(faults)));
+        let mut issues: Vec<&HealthIssue> = silent.iter().chain(faults).collect();
+        let is_clock_off = faults.iter().any(|fault| matches!(fault, HealthIssue::ClockOff { .. }));
+        if let ([one, other], true) = (&overview.answers().collect::<Vec<_>>()[..], is_clock_off) {
+            issues.retain(|issue| !matches!(issue, HealthIssue::ClockOff { .. } | HealthIssue::TimeAhead { .. }));
+            let (one, other, apart_ms) = (one.node, other.node, one.now.abs_diff(other.now));
+            problems.push(format!(
+                "the clocks of node {one} and node {other} differ by {apart_ms} ms: check both; the earlier one counts"
+            ));
+        }
+        problems.extend(list_by_kind(issues.into_iter()));
         if email.delay_seconds > EMAIL_DELAY_MAX_SECONDS && !self.paused.contains(&"email") {
             problems.push(format!("email has been waiting for {} s: check the relays", email.delay_seconds));
         }
@@ -204,7 +214,6 @@ pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, all: bool, j
                 } else {
                     // Scripts parse the table, so it keeps its released form.
                     print_table(&status, true);
-                    eprintln!("{}", status.verdict());
                 }
                 return Ok(if is_healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE });
             }
@@ -366,7 +375,7 @@ fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
         let is_slow = health.nodes.get(&status.node).is_some_and(|it| it.sync_ms >= it.election_timeout_ms / 2);
         let disk = if status.disk_full {
             "full!"
-        } else if is_slow {
+        } else if is_slow && std::io::stdout().is_terminal() {
             "slow"
         } else {
             "ok"
