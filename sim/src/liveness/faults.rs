@@ -37,6 +37,13 @@ impl Run<'_> {
         let mut expected =
             Expectation { recovery_max: Duration::from_secs(5), deposed: Some(victim), keeps_leaders: false };
         match fault {
+            LastingFault::SlowLink if delay_ms >= 400 && dice.percent(50) => {
+                // The other voters are slow too, but they can serve.
+                nodes.iter().for_each(|node| self.slow_disk(*node, 150));
+                self.wait(Duration::from_secs(2))?;
+                others.for_each(|other| self.slow_link(&name, other, delay_ms));
+                expected.recovery_max = Duration::from_secs(20);
+            }
             LastingFault::SlowLink => others.for_each(|other| self.slow_link(&name, other, delay_ms)),
             LastingFault::SlowDisk => self.slow_disk(victim, delay_ms),
             LastingFault::HungDisk if dice.percent(50) => self.slow_disk(victim, DAY_MS),

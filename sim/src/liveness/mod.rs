@@ -14,10 +14,11 @@ use crate::options::lasting::LastingFault;
 use crate::plant::Plant;
 use crate::trace::Trace;
 use buyers::{Buyers, Stage};
-use cluster::Cluster;
+use cluster::{Cluster, GROUPS};
 use faults::Expectation;
 use std::rc::Rc;
 use std::time::Duration;
+use vestibule_engine::GroupId;
 
 /// How long the cluster may take to put its shows on sale, and the buyers to finish.
 const STAGE_MAX: Duration = Duration::from_secs(120);
@@ -89,7 +90,7 @@ impl Run<'_> {
 
     fn check_deposed(&self, expected: &Expectation) -> Result<(), Failure> {
         let Some(node) = expected.deposed else { return Ok(()) };
-        self.buyers.groups().into_iter().try_for_each(|group| {
+        (0..=GROUPS).map(GroupId).try_for_each(|group| {
             require(self.cluster.leader(group) != Some(node), || format!("the faulty node {node} leads {group}"))
         })
     }
