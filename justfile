@@ -11,7 +11,7 @@ ci $VESTIBULE_SERVERS="required":
     {{just_executable()}} guard --strict
 
 # What does not fit into CI, in independent parts. All of them run even if one fails. `just nightly engine` runs one.
-nightly *parts="tests engine upgrades chaos chart openapi":
+nightly *parts="tests engine upgrades chaos availability chart openapi":
     #!/usr/bin/env bash
     export VESTIBULE_SERVERS=required
     failed=()
@@ -32,6 +32,9 @@ nightly-upgrades:
 
 [private]
 nightly-chaos: chaos
+
+[private]
+nightly-availability: (deploy "--pattern" "nightly_availability.py")
 
 [private]
 nightly-chart: (deploy "--pattern" "nightly_chart_lifecycle.py")

@@ -247,6 +247,48 @@ tests:
       - alertname: VestibuleMemoryLow
         eval_time: 1h
         exp_alerts: []
+  - name: log time is a day ahead
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_node_log_time_ahead_milliseconds{job="vestibule-node",instance="n1"}', values: 86400000x60}
+      - {series: 'vestibule_node_clock_off{job="vestibule-node",instance="n1"}', values: 0x60}
+    alert_rule_test:
+      - alertname: VestibuleLogTimeAhead
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: critical, job: vestibule-node, instance: n1}
+            exp_annotations:
+              summary: Log time is in the future, so queues are frozen and holds do not expire.
+              runbook_url: docs/operations/messages.md#log-time-is-in-the-future
+  - name: only one node's clock is a day behind
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_node_log_time_ahead_milliseconds{job="vestibule-node",instance="n1"}', values: 86400000x60}
+      - {series: 'vestibule_node_clock_off{job="vestibule-node",instance="n1"}', values: 1x60}
+    alert_rule_test:
+      - alertname: VestibuleLogTimeAhead
+        eval_time: 1h
+        exp_alerts: []
+  - name: a node is degraded
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_node_degraded{job="vestibule-node",instance="n1"}', values: 1x60}
+    alert_rule_test:
+      - alertname: VestibuleNodeDegraded
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vestibule-node, instance: n1}
+            exp_annotations:
+              summary: A node's disk or network is much slower than its peers', so it leads no group.
+              runbook_url: docs/operations/messages.md#leaders-keep-changing-or-a-node-leads-nothing
+  - name: no node is degraded
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_node_degraded{job="vestibule-node",instance="n1"}', values: 0x60}
+    alert_rule_test:
+      - alertname: VestibuleNodeDegraded
+        eval_time: 1h
+        exp_alerts: []
   - name: a node's clock is off
     interval: 1m
     input_series:

@@ -100,6 +100,20 @@ groups:
         annotations:
           summary: A machine's clock differs from the cluster's.
           runbook_url: docs/operations/messages.md#leaders-keep-changing-or-a-node-leads-nothing
+      - alert: VestibuleLogTimeAhead
+        expr: vestibule_node_log_time_ahead_milliseconds > 5000 and vestibule_node_clock_off == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Log time is in the future, so queues are frozen and holds do not expire.
+          runbook_url: docs/operations/messages.md#log-time-is-in-the-future
+      - alert: VestibuleNodeDegraded
+        expr: vestibule_node_degraded == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A node's disk or network is much slower than its peers', so it leads no group.
+          runbook_url: docs/operations/messages.md#leaders-keep-changing-or-a-node-leads-nothing
       - alert: VestibuleCertificateExpiring
         expr: (vestibule_node_certificate_left_seconds or vestibule_gateway_certificate_left_seconds) < 14 * 86400
         for: 10m
