@@ -16,6 +16,8 @@ use std::fmt::Debug;
 /// This command is tested in separate runs, with the seeds below.
 const STAFF: &str = "Staff";
 const STAFF_SEEDS: std::ops::Range<u64> = 10_000..10_040;
+/// The last seeds of the long tests aim at limits that the others rarely reach.
+const CAPACITY_SEEDS: std::ops::Range<u64> = 2_200..2_300;
 
 /// One step of a run.
 #[derive(Debug, Clone)]
@@ -310,6 +312,10 @@ impl CommandGenerator {
         };
         if is_long {
             like(|command| matches!(command, DirectoryCommand::AcknowledgeEvents(_)));
+        } else if CAPACITY_SEEDS.contains(&seed) {
+            // Create many users and publish many drafts, to reach the limits on users, events and showtimes.
+            like(|command| matches!(command, DirectoryCommand::CreateUser(_) | DirectoryCommand::CreateEvent(_)));
+            like(|command| matches!(command, DirectoryCommand::PutDraft(_) | DirectoryCommand::PublishDraft(_)));
         } else if seed % 20 < 2 {
             // Fill sinks and keys almost to their limits.
             let sink = |number| DirectoryCommand::RegisterSink(RegisterSink { sink: format!("full {number}") });
@@ -332,10 +338,6 @@ impl CommandGenerator {
             // Grant many roles, to reach their limit.
             like(|command| matches!(command, DirectoryCommand::GrantRole(_)));
             like(|command| matches!(command, DirectoryCommand::CreateOrganisation(_)));
-        } else if seed % 40 / 2 == 7 {
-            // Create many users and publish many drafts, to reach the limits on users, events and showtimes.
-            like(|command| matches!(command, DirectoryCommand::CreateUser(_) | DirectoryCommand::CreateEvent(_)));
-            like(|command| matches!(command, DirectoryCommand::PutDraft(_) | DirectoryCommand::PublishDraft(_)));
         }
         let envelope = |(command, number)| Envelope { request: is_long.then_some(RequestId(number)), command };
         let mut planned: Vec<_> = planned.into_iter().zip(1 << 50..).map(envelope).collect();
@@ -434,7 +436,7 @@ fn run_seeds(seeds: impl Iterator<Item = u64>) -> Coverage {
 
 /// Runs half of the seeds, so that two tests can run in parallel. Together they apply over 100,000 commands.
 fn run_half_of_seeds(number: u64) {
-    let tally = run_seeds((number..2_200).step_by(2));
+    let tally = run_seeds((number..CAPACITY_SEEDS.end).step_by(2));
     assert!(tally.commands >= 50_000, "{} commands", tally.commands);
     assert_eq!(tally.granted.len() + 1, variants::<DirectoryCommand>().len(), "commands granted: {:?}", tally.granted);
     assert!(tally.granted.values().all(|&count| count >= 100), "some were hardly granted: {:?}", tally.granted);
