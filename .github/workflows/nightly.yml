@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        recipe: [nightly-tests, nightly-engine, nightly-upgrades, nightly-chaos, nightly-chart, nightly-openapi, mutants, advisories]
+        recipe: [nightly-tests, nightly-engine, nightly-upgrades, nightly-chaos, nightly-availability, nightly-chart, nightly-openapi, mutants, advisories]
     uses: ./.github/workflows/suite.yml
     with:
       recipes: ${{ matrix.recipe }}
