@@ -130,6 +130,16 @@ impl Status {
                 "the clocks of node {one} and node {other} differ by {apart_ms} ms: check both; the earlier one counts"
             ));
         }
+        // A leader is never behind itself.
+        issues.retain(|issue| {
+            let HealthIssue::Behind { node, groups } = issue else { return true };
+            let leads = |group| led.get(group).copied().flatten().is_some_and(|it| it.leader.node == *node);
+            let is_stalled = groups.iter().all(leads);
+            problems.extend(is_stalled.then(|| {
+                format!("node {node} reaches no quorum in time in {} of the groups that it leads", groups.len())
+            }));
+            !is_stalled
+        });
         problems.extend(list_by_kind(issues.into_iter()));
         if email.delay_seconds > EMAIL_DELAY_MAX_SECONDS && !self.paused.contains(&"email") {
             problems.push(format!("email has been waiting for {} s: check the relays", email.delay_seconds));

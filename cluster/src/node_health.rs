@@ -40,7 +40,7 @@ pub struct NodeHealth {
     /// Whether its clock, disk space or certificate keeps the node from serving as a leader.
     #[prost(bool, tag = "7")]
     pub cannot_lead: bool,
-    /// Whether the node has yet to compare its clock with a peer's.
+    /// Whether the node has yet to compare its clock with a peer's. Only the report in a status says so.
     #[prost(bool, tag = "8")]
     pub is_clock_unchecked: bool,
 }

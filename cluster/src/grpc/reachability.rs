@@ -35,12 +35,21 @@ pub struct NodeReach {
     pub clock: Option<Timestamp>,
     /// Whether the node is expected to report its time. The oldest releases never do.
     pub reports_time: bool,
+    /// Whether the node itself considers its clock skewed or unchecked.
+    pub is_clock_untrusted: bool,
 }
 
 impl NodeReach {
     /// A reachable node that has not reported its time.
     pub fn new(node: NodeId, address: impl Into<String>) -> Self {
-        Self { address: address.into(), node, unreached: None, clock: None, reports_time: false }
+        Self {
+            address: address.into(),
+            node,
+            unreached: None,
+            clock: None,
+            reports_time: false,
+            is_clock_untrusted: false,
+        }
     }
 }
 
@@ -58,6 +67,7 @@ pub(crate) struct NodeConnectionState {
     clock: Option<(Timestamp, Instant)>,
     /// Whether the node's status lacked its time.
     omits_time: bool,
+    is_clock_untrusted: bool,
     /// How long the last status request took, whether or not it succeeded.
     status_time: Duration,
     /// Whether a response was late since then.
@@ -84,6 +94,7 @@ impl GrpcCluster {
     pub(crate) fn record_status(&self, address: &str, status: &v1::StatusResponse, begun: Instant) {
         record_response(&self.contacts, address);
         let took = begun.elapsed();
+        let is_unchecked = lock(&self.health).nodes.get(&status.node).is_some_and(|it| it.is_clock_unchecked);
         let mut contacts = lock(&self.contacts);
         for member in &status.members {
             contacts.entry(member.address.clone()).or_default().node = member.node;
@@ -94,6 +105,7 @@ impl GrpcCluster {
             Some(NodeIdentity { cluster: status.cluster.clone(), incarnation: status.incarnation.clone() });
         if status.now > 0 && took <= ROUND_TRIP_MAX {
             contact.clock = Some((Timestamp(status.now), begun + took / 2));
+            contact.is_clock_untrusted = is_unchecked || status.clock_is_wild;
         }
     }
 
@@ -126,7 +138,8 @@ impl GrpcCluster {
 
     /// Whether the node should be polled before its turn.
     pub(super) fn is_suspect(&self, address: &str) -> bool {
-        lock(&self.contacts).get(address).is_some_and(|contact| contact.was_late) || self.is_avoided(address)
+        lock(&self.contacts).get(address).is_some_and(|it| it.was_late || it.is_clock_untrusted)
+            || self.is_avoided(address)
     }
 
     /// Whether requests should go through another node, because this one gives no answer or its link is slow.
@@ -160,7 +173,8 @@ impl GrpcCluster {
         let seeds = self.seeds();
         let contacts = lock(&self.contacts);
         let known = seeds.into_iter().filter_map(|address| {
-            let NodeConnectionState { node, failing, clock, omits_time, .. } = contacts.get(&address)?;
+            let NodeConnectionState { node, failing, clock, omits_time, is_clock_untrusted, .. } =
+                contacts.get(&address)?;
             let unreached = failing.as_ref().map(|(why, since)| (why.clone(), since.elapsed()));
             let now = |(said, at): &(Timestamp, Instant)| {
                 Timestamp(said.0.saturating_add(u64::try_from(at.elapsed().as_millis()).unwrap_or(u64::MAX)))
@@ -171,6 +185,7 @@ impl GrpcCluster {
                 unreached,
                 clock: clock.as_ref().map(now),
                 reports_time: !omits_time,
+                is_clock_untrusted: *is_clock_untrusted,
             })
         });
         known.collect()

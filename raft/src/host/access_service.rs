@@ -9,7 +9,7 @@ use crate::host::session::{RequestBatches, ResponseBatch, STALENESS_MAX, Session
 use crate::host::steps;
 use crate::instruments::Instruments;
 use crate::peers::Peers;
-use crate::peers::clock_watch::ClockWatch;
+use crate::peers::clock_watch::{ClockError, ClockWatch};
 use crate::peers::convert;
 use crate::peers::guard::CertificateGuard;
 use crate::peers::roster::RosterEntry;
@@ -252,7 +252,9 @@ impl Access for AccessService {
             clock_leap_ms: self.clock_watch.jump_ms(&*self.clock),
             caller_certificates: self.caller_certificates(&request, now),
         });
-        self.peers.health.own().attach(response.metadata_mut());
+        let mut health = self.peers.health.own();
+        health.is_clock_unchecked = self.clock_watch.trusted_time(&*self.clock) == Err(ClockError::Unchecked);
+        health.attach(response.metadata_mut());
         Ok(response)
     }
 

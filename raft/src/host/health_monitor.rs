@@ -7,7 +7,7 @@
 use crate::group::Group;
 use crate::host::step_down::StepDown;
 use crate::host::steps;
-use crate::peers::clock_watch::{ClockError, OffsetProbe};
+use crate::peers::clock_watch::OffsetProbe;
 use crate::types::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -86,11 +86,8 @@ impl HealthMonitor {
         } else if was_degraded && !is_degraded {
             tracing::info!(event = "node_recovered", "this node is as fast as its peers again");
         }
-        let is_unchecked = node.clock_watch.trusted_time(&*node.clock) == Err(ClockError::Unchecked);
         let cannot_lead = node.cannot_lead();
-        health.update_own(|own| {
-            (own.is_degraded, own.cannot_lead, own.is_clock_unchecked) = (is_degraded, cannot_lead, is_unchecked)
-        });
+        health.update_own(|own| (own.is_degraded, own.cannot_lead) = (is_degraded, cannot_lead));
     }
 
     fn check_group(&mut self, group: &Group, reports: &HealthReports, mut found: Findings) {

@@ -74,11 +74,17 @@ impl OperationsService {
 
     /// Compensates for clock skew, and returns the skew. `None` if too few nodes have reported their time.
     fn correct_clock(&self) -> Option<i64> {
-        let ahead_ms = self.clock_skew_ms()?;
+        let mut nodes = self.ctx.cluster.nodes();
+        let can_correct = has_enough_clock_samples(&nodes);
+        // The first node to answer may run on this machine, and share its wrong clock.
+        if !self.common_clock.is_measured() && nodes.iter().any(|node| node.clock.is_none()) {
+            nodes.retain(|node| !node.is_clock_untrusted);
+        }
+        let ahead_ms = median_skew_ms(self.common_clock.uncorrected(), &nodes)?;
         let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
         // One node cannot correct the local clock, but it can confirm it at the start.
         let is_confirmed = !is_off && !self.common_clock.is_measured();
-        (is_confirmed || has_enough_clock_samples(&self.ctx.cluster.nodes())).then(|| {
+        (is_confirmed || can_correct).then(|| {
             self.common_clock.set_skew(if is_off { ahead_ms } else { 0 });
             ahead_ms
         })
