@@ -7,7 +7,7 @@ default:
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
 ci $VESTIBULE_SERVERS="required":
-    {{just_executable()}} fmt-check clippy check-shipped check-fuzz types unused features proto-check deny package test integration browser brokers graphql deploy long sim kiosk loom
+    {{just_executable()}} fmt-check clippy check-shipped check-fuzz types unused features proto-check deny package test providers integration browser brokers graphql deploy long sim kiosk loom
     {{just_executable()}} guard --strict
 
 # What does not fit into CI, in independent parts. All of them run even if one fails. `just nightly engine` runs one.
@@ -56,6 +56,7 @@ types:
     tsc --noEmit --project web
     mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py sim/seeds/*.py docs/pictures/*.py
     mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports benches/*.py
+    mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports --no-site-packages tests/fakes/*.py
 
 # Lints everything; a warning is a failure. It also checks that released Rust items compile, and that new public types can grow.
 clippy:
@@ -98,12 +99,17 @@ test:
     set -euo pipefail
     mkdir -p "{{target}}"
     export VESTIBULE_ROUTES_LOG="$(realpath "{{target}}")/routes.log"
-    : >"$VESTIBULE_ROUTES_LOG"
+    export VESTIBULE_PROVIDER_LOG="$(realpath "{{target}}")/providers.log"
+    : >"$VESTIBULE_ROUTES_LOG" && : >"$VESTIBULE_PROVIDER_LOG"
     cargo test --locked --no-fail-fast 2>&1 | tee "{{target}}/test.log"
     if grep -a ERROR "{{target}}/test.log"; then echo "Passing tests printed these lines: capture that output." && exit 1; fi
     routes() { sed -n "s/^$1 //p" "$VESTIBULE_ROUTES_LOG" | sort -u; }
     grep -q '^exists' "$VESTIBULE_ROUTES_LOG"
     if comm -23 <(routes exists) <(routes succeeded) | grep .; then echo "No gateway test succeeds with these routes." && exit 1; fi
+
+# Checks every request that `test` sent to the fake payment providers against the providers' SDKs.
+providers:
+    {{env("VESTIBULE_PYTHON", "python3")}} -B tests/fakes/check_requests.py {{target}}/providers.log
 
 # The tests that need more than Rust: mail servers, PDF readers, HAProxy, an OpenID Connect provider, root.
 integration:

@@ -341,6 +341,21 @@ tests:
       - alertname: VestibuleCertificateExpiring
         eval_time: 1h
         exp_alerts: []
+  - name: a payment account is missing
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_gateway_payment_accounts_missing{job="vestibule-gateway",instance="g1"}', values: 0x10 1x10}
+    alert_rule_test:
+      - alertname: VestibulePaymentAccountMissing
+        eval_time: 10m
+        exp_alerts: []
+      - alertname: VestibulePaymentAccountMissing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: Unrefunded orders were paid through an account that a gateway's configuration lacks.
+              runbook_url: docs/operations/payments.md#daily-checks
   - name: a job is stuck
     interval: 1m
     input_series:

@@ -24,6 +24,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "doors" => crate::DOORS_MAX,
         "drafts" => bounds.drafts_max,
         "entries of the waitlist" => bounds.waitlist_len_max,
+        "former ticket types" => crate::FORMER_TICKET_TYPES_MAX,
         "events" => bounds.events_max,
         "former selves of the account" => guest_merge::MERGED_GUESTS_MAX,
         "invitation codes" => gates::CODES_MAX,

@@ -146,6 +146,16 @@ pub struct Rules {
     pub skips_after_restores: bool,
     /// Buyers on the waitlist are told of a new date or a cancellation, which also ends their offers.
     pub informs_waitlists: bool,
+    /// An exchange applies the order's promo code again. Without this rule it inherits the old discount as an amount.
+    pub reprices_exchanges: bool,
+    /// Each order records what the counter gave away, and which lines each refund took back.
+    pub keeps_order_accounts: bool,
+    /// A reversed transfer always leaves the order its seats, and the recipients of its passes are told.
+    pub reversals_keep_seats: bool,
+    /// Documents and sold tickets keep their content, and every surcharge gets a receipt.
+    pub freezes_documents: bool,
+    /// A typed promo code also matches without its dashes and invisible characters.
+    pub folds_promo_codes: bool,
 }
 
 impl Rules {
@@ -205,6 +215,11 @@ impl Rules {
             blocks_occupied_seats: is_fifth,
             skips_after_restores: is_fifth,
             informs_waitlists: is_fifth,
+            reprices_exchanges: is_fifth,
+            keeps_order_accounts: is_fifth,
+            reversals_keep_seats: is_fifth,
+            freezes_documents: is_fifth,
+            folds_promo_codes: is_fifth,
         }
     }
 

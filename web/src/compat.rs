@@ -195,6 +195,8 @@ pub struct OfficeDetails {
 
 fn page_details(old: Details) -> PageDetails {
     PageDetails {
+        member_keys: Vec::new(),
+        refund_warnings: Vec::new(),
         about: old.about,
         brand: Default::default(),
         is_branding_page: false,
@@ -248,6 +250,9 @@ fn page_details(old: Details) -> PageDetails {
             },
             order_list: OrderListDetails { selection: old.office.ticks, summary: Default::default() },
             order: OrderDetails {
+                places: Vec::new(),
+                price_groups: Vec::new(),
+                seller: Vec::new(),
                 corrections: Default::default(),
                 audit_entries: old.deeds,
                 can_exchange: false,

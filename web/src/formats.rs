@@ -54,6 +54,19 @@ pub fn minor_digits(currency: &str) -> u32 {
     iso_currency::Currency::from_code(currency).and_then(iso_currency::Currency::exponent).map_or(2, u32::from)
 }
 
+/// Rounds an amount in minor units to the currency's smallest coin, with halves away from zero.
+pub fn round_cash(amount: i64, currency: &str) -> i64 {
+    let coin = match currency {
+        "AUD" | "CAD" | "CHF" | "MYR" => 5,
+        "ILS" | "NZD" => 10,
+        "DKK" => 50,
+        "CZK" | "NOK" | "SEK" => 100,
+        "HUF" => 500,
+        _ => 1,
+    };
+    amount.saturating_add(amount.signum() * (coin / 2)) / coin * coin
+}
+
 /// Well-known currency symbols. Other currencies use their ISO code.
 fn symbol(currency: &str) -> Option<&'static str> {
     Some(match currency {

@@ -348,6 +348,7 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     });
     // `money_column(price)` keeps zero decimals, for tables and totals: `€95.00`.
     let words = with(texts);
+    pages.add_function("round_cash", |amount: i64, currency: &str| formats::round_cash(amount, currency));
     pages.add_function("money_column", move |value: Value| -> Result<String, Error> {
         let amount = value.get_attr("amount")?.as_i64().ok_or_else(|| template_error("money without an amount"))?;
         Ok(formats::money_column(amount, value.get_attr("currency")?.as_str().unwrap_or_default(), words.language))

@@ -39,6 +39,10 @@ pub struct CashUpSumBody {
     /// The amount paid out or voided.
     pub paid_out: MoneyBody,
     pub net: MoneyBody,
+    /// The value that was waived or given away.
+    pub given_away: MoneyBody,
+    /// What cash rounding added to the drawer. The other amounts are exact.
+    pub rounding: MoneyBody,
 }
 
 impl CashUpSumBody {
@@ -52,7 +56,8 @@ impl CashUpSumBody {
     ) -> Self {
         let [received, paid_out, net] = amounts.map(MoneyBody::from);
         let (clerk_id, method) = (clerk.map(|id| id.to_string()), method_name(method));
-        Self { clerk_id, clerk_name, method, tickets, received, paid_out, net }
+        let [given_away, rounding] = [Money::zero(amounts[0].currency); 2].map(MoneyBody::from);
+        Self { clerk_id, clerk_name, method, tickets, received, paid_out, net, given_away, rounding }
     }
 }
 
@@ -74,6 +79,10 @@ pub struct CashUpEntryBody {
     pub order_id: String,
     pub showtime_id: String,
     pub payment_id: String,
+    /// The value that was waived or given away.
+    pub given_away: MoneyBody,
+    /// What cash rounding added to the drawer. The other amounts are exact.
+    pub rounding: MoneyBody,
 }
 
 impl From<&CounterEntry> for CashUpEntryBody {
@@ -88,6 +97,8 @@ impl From<&CounterEntry> for CashUpEntryBody {
             order_id: entry.order.to_string(),
             showtime_id: entry.showtime.to_string(),
             payment_id: entry.payment.to_string(),
+            given_away: Money::zero(entry.amount.currency).into(),
+            rounding: Money::zero(entry.amount.currency).into(),
         }
     }
 }

@@ -119,6 +119,9 @@ pub struct ExchangeInput {
     /// The quoted difference, also if it is waived.
     pub expected_difference: MoneyInput,
     pub settlement: ExchangeSettlement,
+    /// Why money is waived or paid out, for the audit log.
+    #[schema(max_length = 200)]
+    pub reason: Option<String>,
 }
 
 /// What happens to the difference: `cash` and `terminal` take it or pay it out at the counter, `refund` makes a negative
@@ -149,18 +152,22 @@ impl From<ExchangeSettlement> for Settlement {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ExchangeQuoteBody {
-    /// The new tickets, which inherit the discount of the old ones.
+    /// The new tickets. The order's promo code applies again, but an earlier waiver does not.
     pub quote: QuoteBody,
     /// The price of the old tickets.
     pub old_total: MoneyBody,
     /// Positive if the customer owes it, negative if the customer gets it back.
     pub difference: MoneyBody,
+    /// The difference in cash, if the currency's smallest coin requires rounding. Only at the counter.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub cash_difference: Option<MoneyBody>,
 }
 
 impl ExchangeQuoteBody {
     /// Describes a quote. The prices of `seating` are not used.
     pub fn new(quote: &ExchangeQuote, seating: Seating<'_>) -> Self {
         let (old_total, difference) = (quote.old.into(), quote.difference.into());
-        Self { quote: QuoteBody::new(&quote.new, seating), old_total, difference }
+        Self { quote: QuoteBody::new(&quote.new, seating), old_total, difference, cash_difference: None }
     }
 }

@@ -75,6 +75,8 @@ pub struct BalanceBody {
     pub unallocated: Vec<MoneyBody>,
     /// Up to 200 unresolved payments whose records were lost in a restore from a backup.
     pub unmatched_payments: Vec<UnmatchedPaymentBody>,
+    /// The orders with a shortfall, whether it is owed or written off.
+    pub shortfalls: Vec<super::accounting::OrderBalanceBody>,
 }
 
 /// Money that a provider took, although no order has a record of it. Refund it in the provider's dashboard.
@@ -114,7 +116,7 @@ impl BalanceBody {
     /// Creates a balance without debts.
     pub fn new(time_zone: String, currency: Option<String>) -> Self {
         let (debts, refund_due, unallocated, unmatched_payments) = Default::default();
-        Self { time_zone, currency, debts, refund_due, unallocated, unmatched_payments }
+        Self { shortfalls: Vec::new(), time_zone, currency, debts, refund_due, unallocated, unmatched_payments }
     }
 }
 

@@ -5,6 +5,7 @@
 #![allow(missing_docs, reason = "self-explanatory fields need no OpenAPI description")]
 
 pub mod about;
+pub mod accounting;
 pub mod accounts;
 pub mod address_records;
 pub mod amend;

@@ -177,6 +177,10 @@ pub struct ReversalInput {
     pub payment_id: String,
     #[schema(max_length = 100)]
     pub reason: Option<String>,
+    /// Whether the bank has recalled the transfer. The part that was already paid back then becomes a shortfall, which the
+    /// buyer owes. Without this, such a reversal is refused.
+    #[serde(default)]
+    pub recalled: bool,
 }
 
 /// The payment method of a manual refund.

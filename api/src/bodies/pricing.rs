@@ -200,6 +200,12 @@ pub struct PromoCodeInput {
     #[schema(minimum = 1)]
     pub max_uses: Option<u32>,
     pub ends_at: Option<Time>,
+    /// How many tickets of an order get the discount or the unlocked type. A discount goes to the dearest ones.
+    pub max_tickets: Option<u32>,
+    /// The ticket types that get no discount. 0 is the full price.
+    #[schema(value_type = Vec<u32>, max_items = 31)]
+    #[serde(default)]
+    pub excluded_ticket_types: Vec<u8>,
 }
 
 /// A promo code of one showtime.
@@ -215,6 +221,11 @@ pub struct PromoCodeBody {
     pub ends_at: Option<Time>,
     /// The orders that use the code. An order that ends unpaid or is voided gives its use back; a refunded one does not.
     pub uses: u32,
+    /// How many tickets of an order get the discount or the unlocked type. A discount goes to the dearest ones.
+    pub max_tickets: Option<u32>,
+    /// The ticket types that get no discount. 0 is the full price.
+    #[schema(value_type = Vec<u32>, max_items = 31)]
+    pub excluded_ticket_types: Vec<u8>,
 }
 
 impl PromoCodeBody {
@@ -225,7 +236,17 @@ impl PromoCodeBody {
             PromoEffect::Unlock(ticket_type) => (None, None, Some(ticket_type.0)),
         };
         let (code, max_uses, ends_at) = (view.promo.code.clone(), view.promo.uses_max, view.promo.until.map(Time));
-        Self { code, percent_off, amount_off, unlocks_ticket_type, max_uses, ends_at, uses: view.uses }
+        Self {
+            code,
+            percent_off,
+            amount_off,
+            unlocks_ticket_type,
+            max_uses,
+            ends_at,
+            uses: view.uses,
+            max_tickets: None,
+            excluded_ticket_types: Vec::new(),
+        }
     }
 }
 

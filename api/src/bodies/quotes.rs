@@ -50,6 +50,10 @@ pub struct QuoteBody {
     pub discount: MoneyBody,
     /// The promo code, if an order would use it.
     pub promo_code: Option<String>,
+    /// The total in cash, if the currency's smallest coin requires rounding. Only at the counter.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub cash_total: Option<MoneyBody>,
 }
 
 /// The price of a seat or standing place.
@@ -85,6 +89,7 @@ impl QuoteBody {
         Self {
             tickets: quote.lines.iter().map(ticket).collect(),
             total: quote.total.into(),
+            cash_total: None,
             discount: quote.discount.into(),
             promo_code: quote.promo.as_ref().filter(|_| quote.uses_promo).map(|promo| promo.code.clone()),
         }

@@ -1,5 +1,6 @@
 //! Tax terms, receipts, credit notes and billing addresses.
 
+use super::accounting::PostalAddressBody;
 use super::ledger::{LedgerBody, LedgerLineBody, LedgerSums};
 use super::pricing::TaxPercent;
 use crate::money::MoneyBody;
@@ -16,9 +17,11 @@ pub struct TaxTermsInput {
     /// Your legal name.
     #[schema(min_length = 1, max_length = 200)]
     pub seller: String,
-    /// Your postal address, in up to 8 lines.
-    #[schema(min_length = 1, max_length = 500)]
+    /// Your postal address, in up to 8 lines. Prefer `postalAddress`, which takes precedence.
+    #[serde(default)]
+    #[schema(max_length = 500)]
     pub address: String,
+    pub postal_address: Option<PostalAddressBody>,
     /// Your VAT or tax number.
     #[schema(max_length = 50)]
     pub tax_id: Option<String>,
@@ -27,10 +30,13 @@ pub struct TaxTermsInput {
     pub prefix: String,
     /// The rate of full-price tickets, and of ticket types without their own.
     pub rate: TaxPercent,
+    /// Why tickets at rate 0 are exempt from VAT. Their documents show it.
+    #[schema(max_length = 200)]
+    pub exemption_note: Option<String>,
 }
 
 impl From<TaxTermsInput> for TaxTerms {
-    fn from(TaxTermsInput { seller, address, tax_id, prefix, rate }: TaxTermsInput) -> Self {
+    fn from(TaxTermsInput { seller, address, tax_id, prefix, rate, .. }: TaxTermsInput) -> Self {
         Self { seller, address, tax_id: tax_id.unwrap_or_default(), prefix, rate: rate.0 }
     }
 }
@@ -46,6 +52,13 @@ pub struct TaxTermsBody {
     pub tax_id: String,
     pub prefix: String,
     pub rate: TaxPercent,
+    /// Missing if the address was given as free text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub postal_address: Option<PostalAddressBody>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub exemption_note: Option<String>,
 }
 
 /// An organisation's tax settings.
@@ -57,6 +70,8 @@ pub struct TaxSettingsBody {
     pub terms: Option<TaxTermsBody>,
     /// The ids of the current showtimes that are not known to have these terms. Save the terms again to update them.
     pub showtimes_behind: Vec<String>,
+    /// The fields that a valid invoice needs and the terms lack: `taxId` and `exemptionNote`. Sales continue without them.
+    pub missing: Vec<&'static str>,
 }
 
 impl TaxSettingsBody {
@@ -67,8 +82,10 @@ impl TaxSettingsBody {
             tax_id,
             prefix,
             rate: TaxPercent(rate),
+            postal_address: None,
+            exemption_note: None,
         });
-        Self { terms, showtimes_behind }
+        Self { terms, showtimes_behind, missing: Vec::new() }
     }
 }
 
@@ -105,7 +122,7 @@ pub struct TaxReceiptBody {
     /// The amount including tax. Negative for a credit note.
     pub gross: MoneyBody,
     pub taxes: Vec<TaxSumBody>,
-    /// The numbers of the receipts that a credit note corrects.
+    /// The numbers of the receipts that a credit note corrects, or that a corrected invoice replaces.
     pub corrects: Vec<String>,
 }
 
@@ -171,16 +188,18 @@ pub struct BillingAddressInput {
     /// The person or company.
     #[schema(min_length = 1, max_length = 200)]
     pub name: String,
-    /// The postal address, in up to 8 lines.
-    #[schema(min_length = 1, max_length = 500)]
+    /// The postal address, in up to 8 lines. Prefer `postalAddress`, which takes precedence.
+    #[serde(default)]
+    #[schema(max_length = 500)]
     pub address: String,
+    pub postal_address: Option<PostalAddressBody>,
     /// The buyer's VAT number.
     #[schema(max_length = 50)]
     pub tax_id: Option<String>,
 }
 
 impl From<BillingAddressInput> for BillingAddress {
-    fn from(BillingAddressInput { name, address, tax_id }: BillingAddressInput) -> Self {
+    fn from(BillingAddressInput { name, address, tax_id, .. }: BillingAddressInput) -> Self {
         Self { name, address, tax_id: tax_id.unwrap_or_default() }
     }
 }
@@ -195,11 +214,15 @@ pub struct BillingAddressBody {
     pub address: String,
     /// May be empty.
     pub tax_id: String,
+    /// Missing if the address was given as free text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub postal_address: Option<PostalAddressBody>,
 }
 
 impl BillingAddressBody {
     pub fn new(order: OrderId, BillingAddress { name, address, tax_id }: BillingAddress) -> Self {
-        Self { order_id: order.to_string(), name, address, tax_id }
+        Self { order_id: order.to_string(), name, address, tax_id, postal_address: None }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::call::{Call, Group, call, file, one_of, text};
 use super::money::XLSX;
+use crate::bodies::accounting::ShowtimeTax;
 use crate::bodies::receipts::{BillingAddressInput, OrderReceiptsBody, TaxReceiptList, TaxSettingsBody, TaxTermsInput};
 use crate::code::Code;
 use serde_json::json;
@@ -25,6 +26,13 @@ fn receipts() -> Vec<Call> {
             }))
             .returns::<TaxSettingsBody>(200, "The settings")
             .errors(&[Code::OutOfBounds, Code::AtCapacity]),
+        call("getShowtimeTax", "GET /showtimes/{showtime}/tax", "Returns a showtime's own tax rate.")
+            .returns::<ShowtimeTax>(200, "The rate"),
+        call("changeShowtimeTax", "PATCH /showtimes/{showtime}/tax", "Sets the rate of a showtime's future receipts.")
+            .takes_idempotency_key()
+            .takes::<ShowtimeTax>(json!({"rate": "19"}))
+            .returns::<ShowtimeTax>(200, "The rate")
+            .errors(&[Code::OutOfBounds]),
         call("listReceipts", "GET /receipts", "Lists your receipts and credit notes for a date range.")
             .about("Limited to 200,000 documents. A file has one row for each document and rate.")
             .query("from", text(), "The first day, such as `2027-01-01`. Default: the start of the month of `to`.")
@@ -44,7 +52,7 @@ fn receipts() -> Vec<Call> {
         call("setBillingAddress", "POST /orders/{order}/billing-address", "Turns an order's receipts into invoices.")
             .about(
                 "The order must have a receipt, or await its payment in a showtime with tax terms. The address can be \
-                 corrected five times.",
+                 corrected five times. Each correction issues a credit note and a new invoice.",
             )
             .takes_idempotency_key()
             .takes::<BillingAddressInput>(json!({"name": "Acme Ltd", "address": "2 Mill Lane\nCork"}))

@@ -5,9 +5,10 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
 use vestibule_engine::{
-    CounterFilter, CounterPage, Exchange, ExchangeQuote, GroupId, OrderId, OrderLines, OrderReceipts,
-    PRICED_ORDERS_MAX, PricingOptions, PromoCodeView, Quote, QuoteRequest, ReceiptFilter, ReceiptPage, Refusal,
-    SalesBreakdown, Shard, ShardAnswer, ShardQuery, ShowtimeId,
+    CancellationTasks, CounterFilter, CounterPage, DocumentContent, Exchange, ExchangeQuote, GroupId, Money,
+    OrderAccount, OrderId, OrderLines, OrderReceipts, OrganisationId, PRICED_ORDERS_MAX, PricingDetails,
+    PricingOptions, PromoCodeView, ProviderUse, Quote, QuoteRequest, ReceiptFilter, ReceiptPage, Refusal,
+    SalesBreakdown, Shard, ShardAnswer, ShardQuery, ShowtimeId, Timestamp,
 };
 
 fn unexpected(what: &str) -> CallError {
@@ -111,5 +112,101 @@ impl ClusterCalls {
             _ => Err(unexpected("receipts")),
         };
         self.query_or_default(group, ShardQuery::Receipts(filter), pick).await
+    }
+
+    /// An organisation's orders with a shortfall in one group.
+    pub async fn shortfalls(
+        &self,
+        group: GroupId,
+        organisation: OrganisationId,
+    ) -> Result<Vec<OrderAccount>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::OrderAccounts(it) => Ok(it),
+            _ => Err(unexpected("order accounts")),
+        };
+        self.query_or_default(group, ShardQuery::Shortfalls(organisation), pick).await
+    }
+
+    /// The stored content of an order's documents. Empty if the node is of an older release.
+    pub async fn document_contents(&self, order: OrderId) -> Result<Vec<DocumentContent>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::DocumentContents(it) => Ok(it),
+            _ => Err(unexpected("document contents")),
+        };
+        self.query_or_default(order.group(), ShardQuery::DocumentContents(order), pick).await
+    }
+
+    /// A showtime's promo limits, own tax rate and former ticket types.
+    pub async fn pricing_details(&self, id: ShowtimeId) -> Result<PricingDetails, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::PricingDetails(it) => Ok(*it),
+            _ => Err(unexpected("pricing details")),
+        };
+        self.query_or_default(id.group(), ShardQuery::PricingDetails(id), pick).await
+    }
+
+    /// One page of what a group's orders need from payment providers.
+    pub async fn provider_use(&self, group: GroupId, since: Timestamp, before: u64) -> Result<ProviderUse, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::ProviderUse(it) => Ok(it),
+            _ => Err(unexpected("provider use")),
+        };
+        self.query_or_default(group, ShardQuery::ProviderUse(since, before), pick).await
+    }
+
+    /// Everything that a showtime's cancellation leaves to staff.
+    pub async fn cancellation_tasks(&self, id: ShowtimeId) -> Result<CancellationTasks, CallError> {
+        let (mut all, mut next) = (CancellationTasks::default(), Some(0));
+        while let Some(from) = next {
+            let ShardAnswer::CancellationTasks(page) =
+                self.query_without_fallback(id.group(), ShardQuery::CancellationTasks(id, from)).await?
+            else {
+                return Err(unexpected("cancellation tasks"));
+            };
+            all.unreachable.extend(page.unreachable);
+            all.payouts.iter_mut().zip(page.payouts).for_each(|(sum, more)| *sum = sum.saturating_add(more));
+            next = page.next;
+        }
+        Ok(all)
+    }
+
+    /// The accounts of orders of one group. Empty if the node is of an older release.
+    pub async fn order_accounts(&self, group: GroupId, orders: &[OrderId]) -> Result<Vec<OrderAccount>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::OrderAccounts(found) => Ok(found),
+            _ => Err(unexpected("order accounts")),
+        };
+        let mut all = Vec::new();
+        for chunk in orders.chunks(PRICED_ORDERS_MAX) {
+            all.extend(self.query_or_default(group, ShardQuery::OrderAccounts(chunk.to_vec()), pick).await?);
+        }
+        Ok(all)
+    }
+
+    /// The account of one order.
+    pub async fn order_account(&self, order: OrderId) -> Result<Option<OrderAccount>, CallError> {
+        Ok(self.order_accounts(order.group(), &[order]).await?.pop())
+    }
+
+    /// The answer to a query for an [amount](ShardAnswer::Amount). `None` if the node is of an older release.
+    pub async fn quoted_amount(&self, group: GroupId, query: ShardQuery) -> Result<Option<Money>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::Amount(it) => it.map(Some).map_err(refused),
+            _ => Err(unexpected("an amount")),
+        };
+        self.query_or_default(group, query, pick).await
+    }
+
+    /// One page of a showtime's orders with their numbers of scanned tickets, and the next cursor.
+    pub async fn check_in_counts(
+        &self,
+        id: ShowtimeId,
+        from: u64,
+    ) -> Result<(Vec<(OrderId, u32)>, Option<u64>), CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::CheckInCounts(counts, next) => Ok((counts, next)),
+            _ => Err(unexpected("check in counts")),
+        };
+        self.query_or_default(id.group(), ShardQuery::CheckInCounts(id, from), pick).await
     }
 }

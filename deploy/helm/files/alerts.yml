@@ -121,7 +121,13 @@ groups:
         annotations:
           summary: A certificate expires within 14 days.
           runbook_url: docs/operations/run.md#certificates
-      # A cluster that was never backed up reports 0, and fires too.
+      - alert: VestibulePaymentAccountMissing
+        expr: max by (namespace) (vestibule_gateway_payment_accounts_missing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Unrefunded orders were paid through an account that a gateway's configuration lacks.
+          runbook_url: docs/operations/payments.md#daily-checks
       - alert: VestibuleJobStuck
         expr: max by (namespace) (vestibule_gateway_oldest_job_age_seconds) > 300
         for: 5m
@@ -129,6 +135,7 @@ groups:
         annotations:
           summary: A change to a sale, or an erasure, has been unfinished for ten minutes.
           runbook_url: docs/operations/messages.md#a-job-is-stuck
+      # A cluster that was never backed up reports 0, and fires too.
       - alert: VestibuleBackupOverdue
         expr: time() - max by (namespace) (vestibule_node_last_backup_timestamp_seconds) > 26 * 3600
         for: 1h

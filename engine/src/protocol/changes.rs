@@ -22,6 +22,9 @@ pub struct ApplyChanges {
 }
 
 impl ApplyChanges {
+    /// The job number of changes that a request makes directly. They are never skipped.
+    pub const NO_JOB: u64 = u64::MAX;
+
     /// Creates the command.
     pub const fn new(showtime: ShowtimeId, job: u64, changes: Vec<ShowtimeChange>) -> Self {
         Self { showtime, job, changes }
@@ -64,6 +67,12 @@ pub enum ShowtimeChange {
     Replace,
     /// Lets every valid pass admit its holder again. Earlier scans stop counting, even if they sync later.
     ResetScans,
+    /// The details of the documents that are issued from now on. The first ones also apply to all earlier documents.
+    DocumentDetails(Box<crate::DocumentDetails>),
+    /// A tax rate that replaces the one in the terms, and its exemption note, which rate 0 requires.
+    OwnTaxRate(Option<(crate::TaxRate, String)>),
+    /// A promo code with its limits. It keeps its uses.
+    LimitedPromoCode(PromoCode, crate::PromoLimits),
 }
 
 impl ShowtimeChange {
@@ -86,6 +95,9 @@ impl ShowtimeChange {
             Self::Cancel(..) => 13,
             Self::Replace => 14,
             Self::ResetScans => 15,
+            Self::DocumentDetails(..) => 16,
+            Self::OwnTaxRate(..) => 17,
+            Self::LimitedPromoCode(..) => 18,
         }
     }
 }

@@ -94,7 +94,7 @@ pub enum CounterMethod {
 /// What a [`CounterEntry`] records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum CounterEntryKind {
-    /// A sale.
+    /// A sale or, without tickets, the payment of an earlier order.
     Sale,
     /// A voided sale.
     Void,
@@ -262,7 +262,7 @@ pub struct Exchange {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ExchangeQuote {
-    /// The new lines. They inherit the discount of the old ones.
+    /// The new lines. The order's promo code applies to them, and a complimentary order's are free.
     pub new: Quote,
     /// The price of the old lines.
     pub old: Money,

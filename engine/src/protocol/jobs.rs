@@ -67,6 +67,12 @@ pub enum FirstCommand {
     MoveShowtimeFrom(MoveShowtimeFrom),
     /// See [`PutSetting`].
     PutSetting(PutSetting),
+    /// See [`UpdateEvent`](crate::UpdateEvent).
+    UpdateEvent(crate::UpdateEvent),
+    /// See [`AmendVenue`](crate::AmendVenue).
+    AmendVenue(crate::AmendVenue),
+    /// See [`ChangeProfile`](crate::ChangeProfile).
+    ChangeProfile(crate::ChangeProfile),
 }
 
 impl FirstCommand {

@@ -1,6 +1,7 @@
 //! The types that enter and leave the state machines, with one module per feature: its commands, views and limits.
 //! [`command`], [`query`], [`event`], [`outcome`] and [`refusal`] list them. The crate root exports them all.
 
+pub(crate) mod accounting;
 pub(crate) mod buyers;
 pub(crate) mod catalogue;
 pub(crate) mod changes;

@@ -99,7 +99,7 @@ pub struct OrderView {
     pub channel: Option<String>,
     /// The queue ticket used for the hold. `None` for a sale without a queue or a waitlist offer.
     pub ticket: Option<TicketNumber>,
-    /// The price of everything that was ordered.
+    /// The price of everything that was ordered. A reversal sets it to what the order costs after its refunds and exchanges.
     pub total: Money,
     /// Its state.
     pub state: OrderState,

@@ -88,6 +88,29 @@ pub fn normalise_promo_code(typed: &str) -> String {
     typed.chars().filter(|letter| !letter.is_whitespace()).map(|letter| letter.to_ascii_uppercase()).collect()
 }
 
+/// The characters by which typed codes are compared: upper case, without spaces, dashes and invisible characters.
+pub fn fold_code(typed: &str) -> impl Iterator<Item = char> {
+    let is_dash = |it| {
+        matches!(
+            it,
+            '-' | '\u{58a}' | '\u{5be}' | '\u{2010}'
+                ..='\u{2015}'
+                    | '\u{2043}'
+                    | '\u{2212}'
+                    | '\u{2e3a}'
+                    | '\u{2e3b}'
+                    | '\u{fe58}'
+                    | '\u{fe63}'
+                    | '\u{ff0d}'
+        )
+    };
+    let is_invisible = |it| matches!(it, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}');
+    typed
+        .chars()
+        .filter(move |&it| !(it.is_whitespace() || is_dash(it) || is_invisible(it)))
+        .flat_map(char::to_uppercase)
+}
+
 /// A promo code and its number of uses.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -251,5 +274,16 @@ impl TicketTypeId {
     /// This type in a showtime's list. `None` for the full price.
     pub fn find_in(self, types: &[TicketType]) -> Option<&TicketType> {
         types.get(usize::from(self.0).checked_sub(1)?)
+    }
+}
+
+impl PromoEffect {
+    /// The discount on tickets that cost `subtotal` together.
+    pub(crate) fn discount_on(self, subtotal: i64) -> i64 {
+        match self {
+            Self::Percent(percent) => ((i128::from(subtotal) * i128::from(percent) + 50) / 100) as i64,
+            Self::Amount(amount) => amount.min(subtotal),
+            Self::Unlock(_) => 0,
+        }
     }
 }

@@ -115,7 +115,7 @@ pub struct TaxReceipt {
     pub lines: Vec<ReceiptLine>,
     /// The sums, ordered by rate.
     pub taxes: Vec<TaxTotal>,
-    /// For a credit note, the numbers of the receipts that it corrects.
+    /// For a credit note or a corrected invoice, the numbers of the receipts that it corrects.
     pub corrects: Vec<String>,
 }
 

@@ -1,8 +1,11 @@
-//! The attribute table of showtimes. Only permanent showtimes have a row.
+//! The attribute tables of showtimes and orders. Only permanent showtimes have a row.
 
 use super::Shard;
 use crate::storage::attributes::attributes;
-use crate::{ShowtimeId, Timestamp, UserId};
+use crate::{
+    DocumentDetails, Invoice, LineId, OrderId, PaymentId, PostalAddress, PromoEffect, PromoLimits, ShowtimeId, TaxRate,
+    Timestamp, UserId,
+};
 use std::collections::BTreeMap;
 
 attributes! {
@@ -16,15 +19,58 @@ attributes! {
         scan_resets: (u32, Timestamp),
         /// When the next batch of the waitlist is informed, and the buyer with whom it begins.
         waitlist_notice: Option<(Timestamp, UserId)>,
+        promo_limits: BTreeMap<String, PromoLimits>,
+        /// The showtime's own tax rate and exemption note.
+        own_tax: Option<(TaxRate, String)>,
+        documents: Option<DocumentDetails>,
+        /// Oldest first.
+        former_types: Vec<super::pricing::FormerType>,
+    }
+}
+
+attributes! {
+    pub(super) struct OrderAttributes {
+        /// The promo code as it was when the order was placed.
+        promo_rule: Option<(PromoEffect, PromoLimits)>,
+        /// The code's share of the discount, for lines from an exchange. The rest was waived.
+        promo_shares: BTreeMap<LineId, i64>,
+        /// How many former ticket types the showtime had when an exchange added a line.
+        type_versions: BTreeMap<LineId, u32>,
+        given_away: BTreeMap<PaymentId, i64>,
+        refunds: Vec<(i64, Vec<LineId>)>,
+        /// Whether a reversal has set the total, which then need not be the price of the lines.
+        has_adjusted_total: bool,
+/// See [`OrderAccount::returned`](crate::OrderAccount::returned).
+returned: i64,
+        /// The money that an order with documents keeps from before its showtime had tax terms.
+        undocumented: i64,
+        buyer_address: Option<Box<PostalAddress>>,
+        /// Each corrected address, after the number of documents up to its credit note.
+        former_invoices: Vec<(u32, Invoice, Option<PostalAddress>)>,
+        /// When the bank booked the transfer that a document is for, by the document's index.
+        paid_at: BTreeMap<u32, Timestamp>,
     }
 }
 
 impl Shard {
+    pub(super) fn attributes_of(&self, id: OrderId) -> Option<&OrderAttributes> {
+        self.order_attributes.get(&[id.counter()])
+    }
+
+    pub(super) fn attributes_mut(&mut self, id: OrderId) -> &mut OrderAttributes {
+        self.order_attributes.get_or_default([id.counter()])
+    }
+
     pub(super) fn is_replaced(&self, id: ShowtimeId) -> bool {
         self.attributes.get(&id).is_some_and(|it| it.is_replaced)
     }
 
     pub(super) fn audit_attributes(&self) -> Result<(), String> {
+        if let Some([counter]) =
+            self.order_attributes.keys().chain(self.shortfalls.keys()).find(|it| self.orders.get(it[0]).is_none())
+        {
+            return Err(format!("order {counter} has attributes and is missing"));
+        }
         match self.attributes.keys().find(|id| self.seated_showtime(**id).is_err()) {
             Some(id) => Err(format!("{id} has attributes and is missing")),
             None => Ok(()),

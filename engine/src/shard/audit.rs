@@ -193,7 +193,7 @@ impl Shard {
             if order.placed_at > self.state.now {
                 return Err(format!("{id} was placed in the future"));
             }
-            audit_payments(order, self.older_payments.of(id), &self.state.bounds)
+            audit_payments(order, self.older_payments.of(id), self.shortfall(id), &self.state.bounds)
                 .map_err(|reason| format!("{id}: {reason}"))?;
             self.audit_total(order, self.price_of_order(order)).map_err(|reason| format!("{id}: {reason}"))?;
             let gone = i128::from(order.refunded.amount) + i128::from(order.refund_due.amount);
@@ -294,13 +294,18 @@ impl Shard {
         let paid = |payment: &PaymentView| {
             payment.outcome == PaymentOutcome::Succeeded && !payment.refund && payment.amount == order.total
         };
-        let fits = if is_whole {
+        let fits = if self.attributes_of(order.order).is_some_and(|it| it.has_adjusted_total) {
+            order.total.amount > 0 && (!is_whole || order.total.amount <= price.amount)
+        } else if is_whole {
             order.total == price
         } else {
             let older = self.older_payments.of(order.order);
             let mut transactions = self.transactions.of(order.order).into_iter().flat_map(|it| &it.transactions);
             let is_covered = order.captured.amount >= order.total.amount;
-            let has_added_up = transactions.any(|it| it.way == BY_TRANSFER && (is_covered || it.is_reversed()));
+            let has_added_up = transactions.any(|it| {
+                [BY_TRANSFER, crate::BY_CASH, crate::BY_TERMINAL].contains(&&*it.way)
+                    && (is_covered || it.is_reversed())
+            });
             let is_within_total = order.total.amount >= price.amount || self.has_exchanged_lines(order.order);
             is_within_total && (has_added_up || older.chain(&order.payments).any(paid))
         };
@@ -312,9 +317,14 @@ impl Shard {
 fn audit_payments<'a>(
     order: &'a OrderView,
     older: impl Iterator<Item = &'a PaymentView>,
+    shortfall: super::orders::account::Shortfall,
     bounds: &Bounds,
 ) -> Result<(), String> {
-    let mut moved: BTreeMap<[u8; 3], (i128, i128)> = BTreeMap::new();
+    if shortfall.open < 0 || shortfall.written_off < 0 {
+        return Err("its shortfall is negative".into());
+    }
+    let recalled = i128::from(shortfall.open) + i128::from(shortfall.written_off);
+    let mut moved = BTreeMap::from([(order.captured.currency.0, (recalled, 0_i128))]);
     let (failures, mut successes) = (failures(&order.payments), [0, 0]);
     let has_succeeded = |payment: &&PaymentView| payment.outcome == PaymentOutcome::Succeeded;
     let named = order.payments.iter().filter(has_succeeded);

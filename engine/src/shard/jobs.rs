@@ -30,7 +30,10 @@ impl Shard {
         // A refused change is tried again, so that every run of the job learns of the refusal.
         let complete =
             is_complete.into_iter().filter_map(|(kind, is_complete)| is_complete.then_some((kind, args.job)));
-        self.attributes.get_or_default(args.showtime).last_jobs.extend(complete);
+        self.attributes
+            .get_or_default(args.showtime)
+            .last_jobs
+            .extend(complete.filter(|_| args.job != ApplyChanges::NO_JOB));
         Ok(Outcome::ChangesApplied { refused })
     }
 
@@ -48,6 +51,11 @@ impl Shard {
             ShowtimeChange::PromoCode(promo, uses) => self.inherit_promo_uses(id, &promo.code, *uses),
             ShowtimeChange::Replace => self.attributes.get_or_default(id).is_replaced = true,
             ShowtimeChange::ResetScans => self.reset_scans(id),
+            ShowtimeChange::DocumentDetails(details) => self.set_document_details(id, details)?,
+            ShowtimeChange::OwnTaxRate(own) => self.set_own_tax_rate(id, own.as_ref())?,
+            ShowtimeChange::LimitedPromoCode(promo, limits) => {
+                self.put_limited_promo_code(id, promo, limits, events)?
+            }
             _ => {}
         }
         Ok(())

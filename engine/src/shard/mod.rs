@@ -16,6 +16,7 @@ mod compression;
 mod counter;
 mod deadlines;
 mod dispatch;
+mod documents;
 mod holds;
 pub(crate) mod identity;
 mod jobs;
@@ -122,6 +123,10 @@ pub struct Shard {
     attributes: StoredMap<ShowtimeId, attributes::ShowtimeAttributes>,
     /// The latest job of each organisation whose bookings are refused.
     booking_fences: StoredMap<crate::OrganisationId, u64>,
+    /// By order counter.
+    order_attributes: StoredMap<[u64; 1], attributes::OrderAttributes>,
+    /// By order counter.
+    shortfalls: StoredMap<[u64; 1], orders::account::Shortfall>,
     epoch: OptionalField<restore::RestoreEpoch>,
     counters: Counters,
     counters_dirty: bool,
@@ -180,6 +185,8 @@ impl Shard {
             changes: shops::order_changes::ChangeTracker::default(),
             attributes: StoredMap::default(),
             booking_fences: StoredMap::default(),
+            order_attributes: StoredMap::default(),
+            shortfalls: StoredMap::default(),
             epoch: OptionalField::default(),
             counters: Counters::default(),
             counters_dirty: false,

@@ -73,6 +73,20 @@ impl Shard {
             &ShardQuery::RefundReaching { order, total } => {
                 ShardAnswer::RefundReaching(self.refund_reaching(order, total))
             }
+            ShardQuery::OrderAccounts(ids) => ShardAnswer::OrderAccounts(
+                ids.iter().take(crate::PRICED_ORDERS_MAX).filter_map(|&id| self.order_account(id)).collect(),
+            ),
+            ShardQuery::Shortfalls(organisation) => ShardAnswer::OrderAccounts(self.shortfalls_of(*organisation)),
+            ShardQuery::DocumentContents(id) => ShardAnswer::DocumentContents(self.document_contents(*id)),
+            ShardQuery::PricingDetails(id) => ShardAnswer::PricingDetails(Box::new(self.pricing_details(*id))),
+            ShardQuery::ReturnQuote(args) => ShardAnswer::Amount(self.quote_return(args)),
+            ShardQuery::GivenAwayBySale(args) => ShardAnswer::Amount(self.given_away_by_sale(args)),
+            ShardQuery::GivenAwayByExchange(args) => ShardAnswer::Amount(self.given_away_by_exchange(args)),
+            &ShardQuery::ProviderUse(since, before) => ShardAnswer::ProviderUse(self.provider_use(since, before)),
+            &ShardQuery::CancellationTasks(id, from) => {
+                ShardAnswer::CancellationTasks(self.cancellation_tasks(id, from))
+            }
+            &ShardQuery::CheckInCounts(id, from) => self.check_in_counts(id, from),
             ShardQuery::SoldByChannel(id) => return self.sold_by_channel(*id),
             &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.has_cached_reply(request)),
             ShardQuery::AreaSizes(id) => {

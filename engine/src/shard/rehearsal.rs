@@ -107,6 +107,8 @@ impl Shard {
         self.refunded.remove(counter);
         self.refunded_but_kept.remove(counter);
         self.names.remove(counter);
+        self.order_attributes.remove([counter]);
+        self.shortfalls.remove([counter]);
         self.links.remove(counter);
         self.notifications.remove_language(id);
         self.counter.remove(id, organisation);

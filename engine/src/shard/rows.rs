@@ -70,6 +70,9 @@ const TABLES: Schema<Shard> = Schema(&[
     table!(0xb1, passes.attributes),
     table!(0xb2, booking_fences),
     table!(0xb3, epoch),
+    table!(0xb4, order_attributes),
+    table!(0xb5, shortfalls),
+    table!(0xb6, receipts.details),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE

@@ -1,4 +1,4 @@
-//! `SetTaxTerms` and `SetBillingAddress`, and the receipts and credit notes that sales and refunds issue.
+//! `SetTaxTerms`, and the receipts and credit notes that sales and refunds issue.
 //!
 //! A number is drawn in the command that moves the money, so a crash leaves no gap. An order's documents always add up to
 //! the money that it keeps, and their tax at each rate is the rounded tax on that sum. The last credit note therefore
@@ -15,9 +15,9 @@ use crate::protocol::validation::check_user_text;
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
-    Event, GroupId, INVOICE_CORRECTIONS_MAX, INVOICE_RETENTION, Invoice, LineId, OrderId, OrderReceipts, OrderState,
-    Outcome, ReceiptFilter, ReceiptKind, ReceiptLine, ReceiptPage, Refusal, Rules, Sequence, SetBillingAddress,
-    SetTaxTerms, ShowtimeId, TAX_VERSIONS_MAX, TaxRate, TaxReceipt, TaxTerms, TaxTotal, Timestamp, allocate,
+    Event, GroupId, INVOICE_RETENTION, Invoice, LineId, OrderId, OrderReceipts, Outcome, ReceiptFilter, ReceiptKind,
+    ReceiptLine, ReceiptPage, Refusal, Rules, Sequence, SetTaxTerms, ShowtimeId, TAX_VERSIONS_MAX, TaxRate, TaxReceipt,
+    TaxTerms, TaxTotal, Timestamp, allocate,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,6 +32,8 @@ pub(super) struct Receipts {
     pub(super) invoices: StoredMap<[u64; 1], Invoice>,
     /// The series of each showtime, oldest first.
     pub(super) series: StoredMap<[u64; 1], Vec<Series>>,
+    /// By showtime, number of series and last sequence number at the change. They apply to the documents after that.
+    pub(super) details: StoredMap<[u64; 3], crate::DocumentDetails>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -41,7 +43,7 @@ pub(super) struct Series {
     history_from: Sequence,
     /// When its first number was drawn. This tells apart the series of two restores from one backup.
     begun_at: Timestamp,
-    last: u64,
+    pub(super) last: u64,
 }
 
 impl Receipts {
@@ -53,8 +55,13 @@ impl Receipts {
         self.issued.get(order.counter()).map_or(&[], Vec::as_slice)
     }
 
+    /// The latest of the documents that another one corrects.
+    pub(super) fn original_of(&self, order: OrderId, corrects: &[String]) -> Option<&TaxReceipt> {
+        self.of(order).iter().rfind(|it| corrects.contains(&it.number))
+    }
+
     /// What an order's documents add up to, by rate.
-    fn balance_of(&self, order: OrderId) -> Vec<TaxTotal> {
+    pub(super) fn balance_of(&self, order: OrderId) -> Vec<TaxTotal> {
         TaxTotal::sum(self.of(order).iter().flat_map(|receipt| &receipt.taxes))
     }
 
@@ -71,7 +78,12 @@ impl Receipts {
 }
 
 /// Checks the seller or the buyer of a document.
-fn check_party(rules: Rules, (field, name): (&str, &str), address: &str, tax_id: &str) -> Result<(), Refusal> {
+pub(super) fn check_party(
+    rules: Rules,
+    (field, name): (&str, &str),
+    address: &str,
+    tax_id: &str,
+) -> Result<(), Refusal> {
     check_line(rules, field, name, 200)?;
     check_user_text(rules, "address", address, 1, 500)?;
     if address.contains(|letter: char| letter.is_control() && letter != '\n') || address.lines().count() > 8 {
@@ -104,63 +116,26 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn set_billing_address(&mut self, args: &SetBillingAddress) -> Result<Outcome, Refusal> {
-        let SetBillingAddress { order: id, ref billing } = *args;
-        check_party(self.state.rules(), ("name", &billing.name), &billing.address, &billing.tax_id)?;
-        let order = self.order(id)?;
-        let is_coming = order.state == OrderState::PendingPayment && self.receipts.terms_of(order.showtime).is_some();
-        if !is_coming && self.receipts.of(id).is_empty() {
-            return Err(Refusal::WrongOrderState { state: order.state });
-        }
-        let known = self.receipts.invoices.get(&[id.counter()]);
-        if known.is_some_and(|known| known.billing == *billing) {
-            return Ok(Outcome::Done);
-        }
-        // Until a receipt exists, no invoice has shown the address.
-        let corrections = known.map_or(0, |known| known.corrections + u32::from(!self.receipts.of(id).is_empty()));
-        if corrections > INVOICE_CORRECTIONS_MAX {
-            return Err(Refusal::AtCapacity { what: "corrections of the invoice".into() });
-        }
-
-        let (before, at) = (known.map(|known| known.at + INVOICE_RETENTION), self.state.now);
-        self.receipts.invoices.insert([id.counter()], Invoice { billing: billing.clone(), at, corrections });
-        self.deadlines.replace(before, Some(at + INVOICE_RETENTION), Due::Invoice(id));
-        Ok(Outcome::Done)
-    }
-
-    /// Deletes an invoice's address at the end of its retention period. The caller has already removed the deadline.
-    pub(super) fn expire_invoice(&mut self, id: OrderId) {
-        self.receipts.invoices.remove([id.counter()]);
-    }
-
-    /// Whether an order has a billing address that no document shows, so that an erasure removes it.
-    pub(super) fn has_unused_billing_address(&self, id: OrderId) -> bool {
-        self.receipts.invoices.contains_key(&[id.counter()]) && self.receipts.of(id).is_empty()
-    }
-
-    pub(super) fn erase_unused_billing_address(&mut self, id: OrderId) {
-        if self.has_unused_billing_address(id)
-            && let Some(invoice) = self.receipts.invoices.remove([id.counter()])
-        {
-            self.deadlines.remove(invoice.at + INVOICE_RETENTION, Due::Invoice(id));
-        }
-    }
-
     /// Issues a receipt for `amount`, spread by price over the order's lines or over `only` of them. It does nothing
     /// without an amount or tax terms, or if the order keeps other money for which it has no receipt.
     pub(super) fn issue_receipt(&mut self, id: OrderId, amount: i64, only: Option<&[LineId]>) {
         let order = self.order(id).expect("the caller found the order");
         let Some(terms) = self.receipts.terms_of(order.showtime) else { return };
-        if amount == 0 || self.receipts.gross_of(id) + amount != net_captured(order) {
+        if amount == 0 || self.receipts.gross_of(id) + self.undocumented(id) + amount != net_captured(order) {
             return;
         }
         let mut prices = self.line_prices(order);
         prices.retain(|(line_id, _)| only.is_none_or(|only| only.contains(line_id)));
+        // An order that is paid again after a reversal may have refunded tickets.
+        if self.state.rules().reversals_keep_seats && prices.iter().any(|(_, it)| !it.is_refunded) {
+            prices.retain(|(_, it)| !it.is_refunded);
+        }
+        let own_rate = self.attributes.get(&order.showtime).and_then(|it| Some(it.own_tax.as_ref()?.0));
         let shares = allocate(amount, &prices.iter().map(|(_, it)| it.price).collect::<Vec<_>>());
         let lines = prices.iter().zip(shares).map(|(&(line_id, price), gross)| {
             let ticket_type = price.ticket_type.find_in(self.pricing.types_of(order.showtime));
-            let type_name = ticket_type.map(|it| it.name.clone()).unwrap_or_default();
-            let rate = ticket_type.and_then(|it| it.tax_rate).unwrap_or(terms.rate);
+            let type_name = self.sold_type(order, line_id, price.ticket_type).name.to_owned();
+            let rate = ticket_type.and_then(|it| it.tax_rate).or(own_rate).unwrap_or(terms.rate);
             ReceiptLine { spot: Some(line_id), type_name, gross, rate }
         });
         let lines = lines.collect();
@@ -168,12 +143,36 @@ impl Shard {
         self.append_receipt(id, ReceiptKind::Sale, lines, Vec::new());
     }
 
+    fn undocumented(&self, id: OrderId) -> i64 {
+        self.attributes_of(id).map_or(0, |it| it.undocumented)
+    }
+
+    /// Issues the receipt for an exchange's new lines, even if the order was paid before its showtime had tax terms.
+    pub(super) fn issue_exchange_receipt(&mut self, id: OrderId, amount: i64, added: &[LineId]) {
+        let order = self.order(id).expect("the caller found the order");
+        if self.receipts.terms_of(order.showtime).is_some() && (amount > 0 || !self.receipts.of(id).is_empty()) {
+            let undocumented = net_captured(order) - self.receipts.gross_of(id) - amount;
+            self.attributes_mut(id).undocumented = undocumented;
+            self.issue_receipt(id, amount, Some(added));
+        }
+    }
+
     /// Issues a credit note for `amount`, if the order has receipts. It credits `tickets` up to their prices, at the
     /// rates of their receipts, and spreads the rest over the rates in proportion to what the order keeps.
-    pub(super) fn issue_credit_note(&mut self, id: OrderId, amount: i64, tickets: &[(LineId, i64)]) {
+    /// Returns the credited amount, which leaves out money that had no receipt.
+    pub(super) fn issue_credit_note(&mut self, id: OrderId, mut amount: i64, tickets: &[(LineId, i64)]) -> i64 {
+        if self.undocumented(id) > 0 {
+            let lines = self.receipts.of(id).iter().flat_map(|it| &it.lines);
+            let of_tickets: i64 =
+                lines.filter(|line| tickets.iter().any(|it| Some(it.0) == line.spot)).map(|it| it.gross).sum();
+            let without_receipt =
+                (amount - of_tickets.clamp(0, self.receipts.gross_of(id))).clamp(0, self.undocumented(id));
+            self.attributes_mut(id).undocumented -= without_receipt;
+            amount -= without_receipt;
+        }
         let issued = self.receipts.of(id);
         if amount == 0 || issued.is_empty() {
-            return;
+            return 0;
         }
         let sales = || issued.iter().filter(|receipt| receipt.kind == ReceiptKind::Sale);
         let mut left: BTreeMap<TaxRate, i64> =
@@ -195,9 +194,16 @@ impl Shard {
         }
         let corrects = corrects.into_iter().cloned().collect();
         self.append_receipt(id, ReceiptKind::CreditNote, lines, corrects);
+        amount
     }
 
-    fn append_receipt(&mut self, id: OrderId, kind: ReceiptKind, lines: Vec<ReceiptLine>, corrects: Vec<String>) {
+    pub(super) fn append_receipt(
+        &mut self,
+        id: OrderId,
+        kind: ReceiptKind,
+        lines: Vec<ReceiptLine>,
+        corrects: Vec<String>,
+    ) {
         let order = self.order(id).expect("the caller found the order");
         let (showtime, currency, at) = (order.showtime, order.total.currency, self.state.now);
         let balance = self.receipts.balance_of(id);
@@ -219,7 +225,8 @@ impl Shard {
         self.receipts.series.insert([showtime.0], all);
 
         let versions = &self.receipts.terms[&[showtime.0]];
-        let terms_version = versions.len() - 1;
+        let original = self.receipts.original_of(id, &corrects).filter(|_| self.state.rules().freezes_documents);
+        let terms_version = original.map_or(versions.len() - 1, |it| it.terms_version as usize);
         let restore = if history_from > 1 { format!("R{:X}-", begun_at.0 / 1_000) } else { String::new() };
         let (prefix, group, counter) = (&versions[terms_version].prefix, showtime.group().0, showtime.counter());
         let receipt = TaxReceipt {
@@ -258,9 +265,12 @@ impl Shard {
         let before = if showtimes.is_empty() { 0 } else { filter.before.map_or(u64::MAX, |order| order.counter()) };
         let (mut page, mut budget) = (ReceiptPage::default(), QueryBudget::new(&self.state.bounds));
         for (counter, issued) in self.receipts.issued.iter_before(before) {
-            let is_found =
-                |it: &&TaxReceipt| showtimes.contains(&it.showtime) && (filter.from..filter.until).contains(&it.at);
-            for receipt in issued.iter().filter(is_found) {
+            // Tax is due for the period in which the money arrived.
+            let is_found = |&(it, index): &(&TaxReceipt, u32)| {
+                showtimes.contains(&it.showtime)
+                    && (filter.from..filter.until).contains(&self.paid_at(it.order, index).unwrap_or(it.at))
+            };
+            for (receipt, _) in issued.iter().zip(0..).filter(is_found) {
                 budget.spend(cost::COPY * (1 + receipt.lines.len()));
                 page.receipts.push(receipt.clone());
             }
@@ -275,7 +285,7 @@ impl Shard {
 
     /// Verifies that no series has a gap, and that each order's documents add up to the money that it keeps.
     pub(super) fn audit_receipts(&self) -> Result<(), String> {
-        let Receipts { terms, issued, invoices, series } = &self.receipts;
+        let Receipts { terms, issued, invoices, series, .. } = &self.receipts;
         let mut drawn: BTreeMap<(u64, usize), Vec<u64>> = BTreeMap::new();
         for (counter, receipts) in issued.iter() {
             let order =
@@ -292,7 +302,7 @@ impl Shard {
                 drawn.entry((it.showtime.0, it.series as usize)).or_default().push(it.sequence);
             }
             let is_taxed = |it: &TaxTotal| it.gross >= 0 && it.tax == it.rate.included_in(it.gross);
-            let adds_up = self.receipts.gross_of(id) == net_captured(order);
+            let adds_up = self.receipts.gross_of(id).saturating_add(self.undocumented(id)) == net_captured(order);
             if !adds_up || !self.receipts.balance_of(id).iter().all(is_taxed) || !self.has_line_prices(id) {
                 return Err(format!("the receipts of {id} do not add up to the money that it keeps"));
             }

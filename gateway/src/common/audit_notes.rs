@@ -98,6 +98,15 @@ pub(crate) fn price(band: &str, before: Money, after: Money) {
     }
 }
 
+/// Notes the reason that staff gave. A long one takes several notes.
+pub(crate) fn reason(mut text: &str) {
+    while !text.is_empty() {
+        let label = cut(text, NOTE_LEN_MAX - "@reason|||".len());
+        add(&Note { field: "reason", before: "", after: "", label });
+        text = &text[label.len()..];
+    }
+}
+
 /// Notes a changed IBAN, with only its first and last four characters.
 pub(crate) fn iban(before: &str, after: &str) {
     let masked = |iban: &str| match iban.get(..4).zip(iban.get(iban.len().saturating_sub(4)..)) {

@@ -61,3 +61,8 @@ pub(crate) fn record(result: Result<&Applied, &CallError>) {
         _ => {}
     });
 }
+
+/// Records that the request has changed nothing, although its command was accepted.
+pub(crate) fn discard() {
+    update(|effects| effects.has_changed = false);
+}

@@ -32,6 +32,8 @@ pub(crate) enum ServiceError {
     WrongRole(&'static str),
     #[error("this role or API key lacks the required scope {}", .0.as_str())]
     LacksScope(vestibule_api::rights::Scope),
+    #[error("{0}: this needs the scope money")]
+    NeedsMoneyScope(&'static str),
     #[error("second factor required: an authenticator (TOTP) code, a recovery code or a passkey")]
     SecondFactor,
     #[error("this requires a sign-in within the last ten minutes, with a second factor if the account has one")]
@@ -258,7 +260,7 @@ impl ServiceError {
             Self::Token(TokenError::Expired) => Code::TokenExpired,
             Self::Token(_) => Code::InvalidToken,
             Self::WrongToken(_) => Code::WrongToken,
-            Self::WrongRole(_) | Self::LacksScope(_) => Code::WrongRole,
+            Self::WrongRole(_) | Self::LacksScope(_) | Self::NeedsMoneyScope(_) => Code::WrongRole,
             Self::SecondFactor => Code::SecondFactorRequired,
             Self::SignInAgain => Code::SignInAgain,
             Self::WeakPassword(_) => Code::WeakPassword,

@@ -45,6 +45,7 @@ struct Counters {
     refunds_due: Gauge,
     jobs_unfinished: Gauge,
     oldest_job_age: Gauge,
+    missing_accounts: Gauge,
     provider_errors: Family<AccountLabels, Counter>,
     provider_webhooks: Family<AccountLabels, Counter>,
     unmatched_payments: Family<[(&'static str, String); 1], Counter>,
@@ -240,6 +241,12 @@ impl Metrics {
             "Age of the oldest unfinished job or erasure",
             oldest_job_age.clone(),
         );
+        let missing_accounts = Gauge::default();
+        registry.register(
+            "payment_accounts_missing",
+            "Payment accounts that unrefunded orders need and the configuration lacks",
+            missing_accounts.clone(),
+        );
         let unmatched_payments = Family::default();
         let help = "Payments that a provider took although no order has a record of them, by `account`";
         registry.register("unmatched_payments", help, unmatched_payments.clone());
@@ -271,6 +278,7 @@ impl Metrics {
             jobs_unfinished,
             oldest_job_age,
             unmatched_payments,
+            missing_accounts,
             certificates,
         }))
     }
@@ -335,6 +343,10 @@ impl Metrics {
             drop(self.0.provider_webhooks.get_or_create(&labels(outcome)));
         }
         drop(self.0.unmatched_payments.get_or_create(&[("account", account.to_owned())]));
+    }
+
+    pub(crate) fn set_missing_accounts(&self, count: usize) {
+        self.0.missing_accounts.set(count as i64);
     }
 
     pub(crate) fn set_unfinished_jobs(&self, count: usize, oldest_age: Duration) {

@@ -137,6 +137,7 @@ impl From<ServiceError> for Problem {
             ServiceError::InField { field, error: service_error } => Self::from(*service_error).with("field", field),
             ServiceError::CodeRequired | ServiceError::NoSuchCode => problem.with("field", "code"),
             ServiceError::LacksScope(scope) => problem.with("scope", scope.as_str()),
+            ServiceError::NeedsMoneyScope(_) => problem.with("scope", "money"),
             ServiceError::WeakPassword(weakness) => problem.with("field", "password").with("reason", weakness.as_str()),
             ServiceError::OAuth(code, detail) => problem.with("error", code.as_str()).with("error_description", detail),
             ServiceError::Throttled(secs)
@@ -207,7 +208,10 @@ fn with_refusal_fields(problem: Problem, refusal: Refusal, seats: Vec<String>) -
         }
         Refusal::Pricing(PricingRefusal::TypeNotAvailable(ticket_type)) => problem.with("ticketType", ticket_type.0),
         Refusal::Pricing(PricingRefusal::AmountChanged(amount)) => {
-            problem.with("amount", json!({"amount": amount.amount, "currency": amount.currency.to_string()}))
+            let money = vestibule_web::views::Money { amount: amount.amount, currency: amount.currency.to_string() };
+            let written = vestibule_web::Words::of(vestibule_web::Language::English).money_column(&money);
+            Problem::new(problem.code(), format!("the amount has changed to {written}"))
+                .with("amount", json!({"amount": amount.amount, "currency": amount.currency.to_string()}))
         }
         Refusal::Pricing(
             PricingRefusal::PromoCodeUnknown | PricingRefusal::PromoCodeExpired | PricingRefusal::PromoCodeUsedUp,

@@ -146,6 +146,12 @@ async fn guard(
         {
             if caller.organiser().is_ok() { caller.as_customer() } else { caller }
         }
+        // The seller's fields need either scope, which the service checks for each of them.
+        (_, Some((Scope::Sales, Some("seller"))))
+            if parts.method == http::Method::PATCH && caller.require_scope(Scope::Money).is_ok() =>
+        {
+            caller
+        }
         (_, Some((scope, _))) => caller.require_scope(scope).map(|_| caller)?,
         _ => caller.admin().map(|()| caller)?,
     };
@@ -178,6 +184,10 @@ async fn begin_audit(
         PathParams::from_request_parts(parts, app).await.map_err(|error| Problem::malformed(error.body_text()))?;
     app.sessions.check_api_key_showtime(caller, session::showtime_of(app, &params)).await?;
     let Some(action) = action else { return Ok(None) };
+    if parts.uri.path().ends_with("/copy") {
+        // The copy is a new showtime, which no restricted key covers.
+        app.sessions.check_api_key_showtime(caller, async { Ok(None) }).await?;
+    }
     let organisation = match caller.organiser()?.organisation() {
         Ok(organisation) => organisation,
         // An operator acts for the organisation that owns the showtime.

@@ -22,6 +22,7 @@
 //! - Other: `scanner` (check-in), `mailbox` (demo), `email_frame`, `api_docs`.
 
 mod about;
+mod address_form;
 mod api_docs;
 mod assets;
 mod catalogue;
@@ -181,6 +182,7 @@ table! {
     POST "/organiser/showtimes/{showtime}/waitlist" Organisation(Sales, "sale") => organiser::waitlist::save;
     GET "/organiser/showtimes/{showtime}/pricing" Organisation(Sales) => organiser::pricing::show_page;
     POST "/organiser/showtimes/{showtime}/pricing/type" Organisation(Sales, "ticket-types") => organiser::pricing::save_type;
+    POST "/organiser/showtimes/{showtime}/pricing/tax" Organisation(Money, "tax") => organiser::pricing::save_rate;
     POST "/organiser/showtimes/{showtime}/pricing/code" Organisation(Sales, "promo-code") => organiser::pricing::save_code;
     GET "/organiser/showtimes/{showtime}/change" Organisation(Sales) => organiser::change::show_page;
     POST "/organiser/showtimes/{showtime}/change/move" Organisation(Sales, "move") => organiser::change::reschedule;
@@ -244,6 +246,8 @@ table! {
     POST "/organiser/orders/{order}/deadline" Organisation(Orders, "deadline") => organiser::finance::booking::extend_deadline;
     POST "/organiser/orders/{order}/link" Organisation(Orders, "link") => organiser::order::link;
     POST "/organiser/orders/{order}/transfer" Organisation(Money, "transfer") => organiser::finance::booking::confirm_transfer;
+    POST "/organiser/orders/{order}/counter-payment" Organisation(Counter, "counter-payment") => organiser::finance::corrections::take_payment;
+    POST "/organiser/orders/{order}/write-off" Organisation(Money, "write-off") => organiser::finance::corrections::write_off;
     POST "/organiser/orders/{order}/sync" Organisation(Money, "sync") => organiser::finance::corrections::sync_order;
     POST "/organiser/orders/{order}/reverse" Organisation(Money, "reversal") => organiser::finance::corrections::reverse_entry;
     POST "/organiser/orders/{order}/own-refund" Organisation(Money, "refund") => organiser::finance::booking::record_manual_refund;

@@ -50,6 +50,11 @@ pub(super) async fn add_receipts(
         for ((field, _), value) in BILLING_FIELDS.into_iter().zip(values) {
             view.forms.values.entry(field.to_owned()).or_insert(value);
         }
+        for (field, value) in
+            super::address_form::values(app.receipts.get_postal_address(order).await.ok().flatten(), "billing")
+        {
+            view.forms.values.entry(field).or_insert(value);
+        }
     }
     visit.details.ticket.receipts = Some(view);
 }

@@ -9,7 +9,8 @@ use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{
-    AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, parse_pass_ids, ticket_types_by_line,
+    AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, parse_pass_ids, rounded_for_cash,
+    ticket_types_by_line,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -79,7 +80,9 @@ pub(super) async fn quote(
     let types = ticket_types_by_line(&input.tickets, &showtime.layout)?;
     let selection = TicketSelection { types, promo_code: input.promo_code };
     let quote = app.counter.quote(caller, id, parse_hold_id(&input.hold_id)?, selection).await?;
-    json(StatusCode::OK, &QuoteBody::new(&quote, showtime.seating(&[])))
+    let mut body = QuoteBody::new(&quote, showtime.seating(&[]));
+    body.cash_total = rounded_for_cash(quote.total).map(Into::into);
+    json(StatusCode::OK, &body)
 }
 
 /// `POST /showtimes/{id}/counter-sales`
@@ -157,7 +160,9 @@ pub(super) async fn quote_exchange(
     let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
     let quote = app.counter.quote_exchange(caller, &order, wanted).await?;
-    json(StatusCode::OK, &ExchangeQuoteBody::new(&quote, order.showtime.seating(&[])))
+    let mut body = ExchangeQuoteBody::new(&quote, order.showtime.seating(&[]));
+    body.cash_difference = rounded_for_cash(quote.difference).map(Into::into);
+    json(StatusCode::OK, &body)
 }
 
 /// `POST /orders/{id}/exchanges`
@@ -170,7 +175,8 @@ pub(super) async fn exchange_seats(
 ) -> Result<Response, Problem> {
     let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
-    let terms = (input.expected_difference.into(), input.settlement.into());
+    let terms =
+        (input.expected_difference.into(), input.settlement.into(), input.reason.as_deref().unwrap_or_default());
     let written = app.counter.exchange_seats(caller, &order, wanted, terms, &key).await?;
     order_response(&app, &written.value, written.replayed).await
 }

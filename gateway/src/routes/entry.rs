@@ -122,7 +122,8 @@ pub(super) async fn withdraw_codes(
     caller: Caller,
     Body(input): Body<WithdrawCodesInput>,
 ) -> HandlerResult {
-    let mut codes: Vec<_> = input.codes.iter().map(|code| invitation_code_id(id, code)).collect();
+    let mut codes: Vec<_> =
+        input.codes.iter().flat_map(|code| crate::services::invitation_code_ids(id, code)).collect();
     for (index, text) in input.code_ids.iter().enumerate() {
         codes.push(parse_id(text).ok_or_else(|| out_of_bounds("codeIds", format!("index {index} is not a codeId")))?);
     }

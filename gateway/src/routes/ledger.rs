@@ -68,6 +68,7 @@ pub(super) async fn balance(
     let zone = app.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned());
     let currency = app.ctx.organisation_currency(organisation).await?.map(|currency| currency.to_string());
     let (debts, mut body) = (app.back_office.list_debts(caller).await?, BalanceBody::new(zone, currency));
+    body.shortfalls = app.counter.list_shortfalls(caller).await?.into_iter().map(Into::into).collect();
     for (id, payment) in app.back_office.list_unmatched_payments(caller).await? {
         body.unmatched_payments.push(UnmatchedPaymentBody::new(id, order_number(payment.order), payment));
     }

@@ -1,6 +1,7 @@
 //! The public JSON API: the route table, and one file of handlers per resource.
 
 mod about;
+mod accounting;
 mod accounts;
 mod address_records;
 mod admin;
@@ -272,6 +273,14 @@ table! {
     POST "/orders/{order}/counter-refunds" Organisation(Counter, "refund") => payments::refund_at_counter;
     GET "/ledger/balance" Organisation(Money) => ledger::balance;
     POST "/ledger/unmatched-payments/resolve" Organisation(Money, "resolve-payment") => ledger::resolve_unmatched;
+    GET "/orders/{order}/balance" Organisation(Orders) => accounting::show_balance;
+    POST "/orders/{order}/counter-payments" Organisation(Counter, "counter-payment") => accounting::take_payment;
+    POST "/orders/{order}/write-offs" Organisation(Money, "write-off") => accounting::write_off;
+    GET "/counter-settings" Organisation(Money) => accounting::show_counter_settings;
+    PATCH "/counter-settings" Organisation(Money, "seller") => accounting::change_counter_settings;
+    GET "/showtimes/{showtime}/cancellation-tasks" Organisation(Reports) => accounting::show_cancellation_tasks;
+    GET "/showtimes/{showtime}/tax" Organisation(Money) => accounting::show_rate;
+    PATCH "/showtimes/{showtime}/tax" Organisation(Money, "tax") => accounting::change_rate;
     GET "/tax" Organisation(Money) => receipts::show_tax;
     POST "/tax" Organisation(Money, "tax") => receipts::set_tax;
     GET "/receipts" Organisation(Money) => receipts::list;

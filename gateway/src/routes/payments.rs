@@ -155,7 +155,8 @@ pub(super) async fn reverse_entry(
     let entry = input.payment_id.parse();
     let entry =
         entry.map_err(|_| Problem::malformed("paymentId: not a payment id".to_owned()).with("field", "paymentId"))?;
-    let written = app.payments.reverse_entry(caller, id, entry, &input.reason.unwrap_or_default()).await?;
+    let written =
+        app.payments.reverse_entry(caller, id, entry, &input.reason.unwrap_or_default(), input.recalled).await?;
     order_response(&app, &written.value, written.replayed).await
 }
 

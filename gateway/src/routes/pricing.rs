@@ -15,7 +15,7 @@ use vestibule_api::bodies::pricing::{
     PromoCodeBody, PromoCodeInput, PromoCodeList, TicketTypeBody, TicketTypeList, TicketTypesInput,
 };
 use vestibule_cluster::CallError;
-use vestibule_engine::{Money, PromoCode, PromoEffect, ShowtimeId, TicketTypeId, normalise_promo_code};
+use vestibule_engine::{Money, PromoCode, PromoEffect, PromoLimits, ShowtimeId, TicketTypeId, normalise_promo_code};
 
 /// `GET /showtimes/{id}/ticket-types`, also of a draft.
 pub(super) async fn list_types(
@@ -80,7 +80,13 @@ pub(super) async fn list_codes(
     caller: Caller,
 ) -> Result<Response, Problem> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
-    json(StatusCode::OK, &PromoCodeList::new(&app.pricing.list_promo_codes(caller, id).await?, showtime.info.currency))
+    let mut list = PromoCodeList::new(&app.pricing.list_promo_codes(caller, id).await?, showtime.info.currency);
+    let mut limits = app.pricing.list_promo_limits(caller, id).await?;
+    for item in &mut list.items {
+        let own = limits.remove(&item.code).unwrap_or_default();
+        add_limits(item, own);
+    }
+    json(StatusCode::OK, &list)
 }
 
 /// `POST /showtimes/{id}/promo-codes`
@@ -104,9 +110,19 @@ pub(super) async fn save_code(
     };
     let (code, until) = (normalise_promo_code(&input.code), input.ends_at.map(|time| time.0));
     let promo = PromoCode { code, effect, uses_max: input.max_uses, until };
-    let written = app.pricing.save_promo_code(caller, id, &key, &promo).await?;
+    let mut limits = PromoLimits::default();
+    (limits.tickets_max, limits.excluded_types) =
+        (input.max_tickets, input.excluded_ticket_types.into_iter().map(TicketTypeId).collect());
+    let written = app.pricing.save_promo_code(caller, id, &key, &promo, &limits).await?;
     let codes = app.pricing.list_promo_codes(caller, id).await?;
     let saved = codes.iter().find(|view| view.promo.code == promo.code);
     let saved = saved.ok_or_else(|| Problem::internal("a saved promo code is missing"))?;
-    Ok(replayed(json(StatusCode::OK, &PromoCodeBody::new(saved, currency))?, written.replayed))
+    let mut body = PromoCodeBody::new(saved, currency);
+    add_limits(&mut body, limits);
+    Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
+}
+
+fn add_limits(body: &mut PromoCodeBody, limits: PromoLimits) {
+    (body.max_tickets, body.excluded_ticket_types) =
+        (limits.tickets_max, limits.excluded_types.into_iter().map(|it| it.0).collect());
 }

@@ -8,7 +8,7 @@ use crate::http::extract::{Body, Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::{download, json, replayed};
-use crate::services::{AppState, LedgerSelection, ReceiptJournal, TaxSettings};
+use crate::services::{AppState, LedgerSelection, OrganisationTax, ReceiptJournal, TaxSettings};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -30,14 +30,28 @@ pub(super) async fn set_tax(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(input): Body<TaxTermsInput>,
+    Body(mut input): Body<TaxTermsInput>,
 ) -> Result<Response, Problem> {
-    let written = app.receipts.set_tax_terms(caller, &key, input.into()).await?;
+    let (exemption_note, postal_address) =
+        (input.exemption_note.take().unwrap_or_default(), input.postal_address.take().map(Into::into));
+    let written = app
+        .receipts
+        .set_tax_terms(caller, &key, OrganisationTax { terms: input.into(), exemption_note, postal_address })
+        .await?;
     Ok(replayed(settings_response(written.value)?, written.replayed))
 }
 
-fn settings_response(TaxSettings { terms, behind }: TaxSettings) -> Result<Response, Problem> {
-    json(StatusCode::OK, &TaxSettingsBody::new(terms, behind.iter().map(|it| it.showtime.to_string()).collect()))
+fn settings_response(TaxSettings { terms: tax, behind, missing }: TaxSettings) -> Result<Response, Problem> {
+    let mut body = TaxSettingsBody::new(
+        tax.as_ref().map(|it| it.terms.clone()),
+        behind.iter().map(|it| it.showtime.to_string()).collect(),
+    );
+    if let Some((terms, tax)) = body.terms.as_mut().zip(tax) {
+        (terms.exemption_note, terms.postal_address) =
+            (Some(tax.exemption_note).filter(|it| !it.is_empty()), tax.postal_address.map(Into::into));
+    }
+    body.missing = missing;
+    json(StatusCode::OK, &body)
 }
 
 /// `GET /receipts`
@@ -96,16 +110,20 @@ pub(super) async fn set_billing_address(
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(input): Body<BillingAddressInput>,
+    Body(mut input): Body<BillingAddressInput>,
 ) -> Result<Response, Problem> {
     let order = app.checkout.get_order(caller, id).await?.order;
-    let written = app.receipts.set_billing_address(&order, caller.user, &key, &input.into()).await?;
+    let fields = input.postal_address.take().map(Into::into);
+    let written = app.receipts.set_billing_address(&order, caller.user, &key, (input.into(), fields)).await?;
     Ok(replayed(order_response(&app, &order).await?, written.replayed))
 }
 
 async fn order_response(app: &AppState, order: &OrderView) -> Result<Response, Problem> {
     let found = app.receipts.get_order_receipts(order).await?;
     let receipts = found.receipts.iter().map(|(receipt, _)| TaxReceiptBody::from(receipt)).collect();
-    let address = found.invoice.map(|invoice| BillingAddressBody::new(order.order, invoice.billing));
+    let mut address = found.invoice.map(|invoice| BillingAddressBody::new(order.order, invoice.billing));
+    if let Some(address) = &mut address {
+        address.postal_address = app.receipts.get_postal_address(order).await?.map(Into::into);
+    }
     json(StatusCode::OK, &OrderReceiptsBody::new(receipts, address))
 }

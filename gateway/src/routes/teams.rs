@@ -132,9 +132,11 @@ pub(super) async fn remove(
     State(app): State<Arc<AppState>>,
     Id(user): Id<UserId>,
     caller: Caller,
+    query: Query,
     _: NoBody,
 ) -> HandlerResult {
-    change(&app, caller, TeamChange::Remove(user)).await
+    app.organisations.remove_member(caller, user, query.parsed("revokeKeys")?.unwrap_or(false)).await?;
+    Ok(StatusCode::NO_CONTENT.into_response())
 }
 
 /// `DELETE /members/{id}/sessions`
@@ -197,6 +199,10 @@ pub(super) async fn add_key(
 pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
     let (organisation, mut keys) =
         (caller.organiser()?.organisation()?, app.organisations.get_team(caller).await?.keys);
+    if let Some(user) = query.parsed::<UserId>("createdBy")? {
+        let own = app.organisations.keys_by_creator(caller).await?.remove(&user).unwrap_or_default();
+        keys.retain(|id, _| own.iter().any(|it| it.0 == *id));
+    }
     if let Some(wanted) = query.parsed::<bool>("suspended")? {
         let suspended = app.organisations.list_suspended_keys(caller).await?;
         keys.retain(|&id, _| suspended.contains(&KeyId(organisation, id)) == wanted);

@@ -254,7 +254,7 @@ impl Gateway {
     /// pays due refunds. [`serve`](crate::serve) runs this task; callers that serve the [`router`](Self::router)
     /// themselves must run it too.
     pub async fn reconcile_payments(&self) {
-        self.app.payments.run_reconciler().await;
+        tokio::join!(biased; self.app.payments.run_reconciler(), Box::pin(crate::services::run_daily_checks(&self.app.payments)));
     }
 
     /// Periodically reports active buyers to the cluster, so that idle admitted buyers stop counting against capacity.

@@ -81,7 +81,7 @@ fn kind_of(job: &Job) -> &'static str {
         Ok(Task::Reschedule(_)) => "reschedule",
         Ok(Task::Cancel(_)) => "cancel",
         Ok(Task::Relocate(_)) => "relocate",
-        Ok(Task::CopyTaxTerms) => "tax",
+        Ok(Task::CopyTaxTerms | Task::CopyDocumentDetails(_)) => "tax",
         Ok(Task::BookStatement) => "statement",
         Err(_) => "other",
     }
@@ -233,6 +233,7 @@ impl JobService {
                 Some(record) => Err(ServiceError::internal(format!("{} lacks the tax terms", record.showtime))),
                 None => Ok(()),
             },
+            Task::CopyDocumentDetails(scope) => self.ctx.run_documents_job(&job, scope).await,
             Task::BookStatement => self.bank_transfers.fence_bookings(organisation, number).await,
             Task::Publish(_) | Task::Reschedule(_) | Task::Cancel(_) | Task::Relocate(_) => {
                 self.sales.run_job(&job).await

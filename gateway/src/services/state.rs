@@ -86,7 +86,7 @@ impl AppState {
         let checkout = CheckoutService::new(&ctx, &notifications, &sessions, &queue, &sales, &inventory, &payments);
         let passes = PassService::new(&ctx, &notifications, &payments, &checkout);
         let back_office = BackOfficeService::new(&ctx, &sales, &payments);
-        let counter = CounterService::new(&ctx, &notifications, &sales, &payments);
+        let counter = CounterService::new(&ctx, &notifications, &sales, &payments, &organisations);
         let check_in = CheckInService::new(&ctx, &organisations);
         let receipts = ReceiptService::new(&ctx, &notifications, &back_office);
         Self {

@@ -133,6 +133,7 @@ async fn tickets_go_to_the_canonical_form_of_a_stored_address() {
     fixture.expect_emails::<1>().await;
     store_as_typed(&fixture, &order, "\"bob\"@my–office.example").await;
     fixture.world.advance(SECOND).await;
+    assert_eq!(fixture.expect_emails::<1>().await[0].to, "ann@example.org");
     fixture.book(&order, "resend", Null).await.expect(StatusCode::ACCEPTED);
     fixture.world.ok("", "POST /ticket-links", json!({"email": "bob@my-office.example"})).await;
     assert_eq!(fixture.expect_emails::<2>().await.map(|email| email.to.clone()), ["bob@my-office.example"; 2]);

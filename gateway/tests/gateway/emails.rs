@@ -95,8 +95,8 @@ async fn ticket_email_uses_buyer_language_and_custom_template() {
     fixture.staff("PATCH", &path, json!({"email": "joerg@example.org"})).await.expect(StatusCode::OK);
     fixture.world.advance(SECOND).await;
     fixture.book(&order, "resend", Value::Null).await.expect(StatusCode::ACCEPTED);
-    let [again] = fixture.expect_emails().await;
-    assert_eq!(again.to, "joerg@example.org");
+    let [notice, again] = fixture.expect_emails().await;
+    assert_eq!([&notice.to, &again.to], ["de@example.org", "joerg@example.org"]);
     assert_contains_all(&again.subject, &["Ihre Karten für Hamlet"]);
     fixture.book(&fixture.order("B-2").await, "resend", Value::Null).await.expect_problem(409, "wrong_order_state");
 }

@@ -187,7 +187,11 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> V
         ("POST", "/orders/{order}/reversals") => json!({"paymentId": "pay_0000000000007"}),
         ("POST", "/orders/{order}/own-refunds") => json!({"amount": support::eur(100), "way": "cash"}),
         ("POST", "/tax") => json!({"seller": "Theatre Royal Ltd", "address": "Cork", "prefix": "TR", "rate": "9"}),
-        ("POST", "/orders/{order}/counter-refunds") => json!({"amount": support::eur(100), "method": "cash"}),
+        ("POST", "/orders/{order}/write-offs") => json!({"amount": support::eur(100), "reason": "Goodwill"}),
+        ("PATCH", "/showtimes/{showtime}/tax") => json!({"rate": "7"}),
+        ("POST", "/orders/{order}/counter-refunds" | "/orders/{order}/counter-payments") => {
+            json!({"amount": support::eur(100), "method": "cash"})
+        }
         ("POST", "/ledger/unmatched-payments/resolve") => json!({"id": "5f3a9c01d2e4b687"}),
         ("POST", "/showtimes/{showtime}/group") => json!({"own": false}),
         ("POST", "/showtimes/{showtime}/transfer") => json!({"days": 7, "until": "2026-12-20T00:00:00Z"}),

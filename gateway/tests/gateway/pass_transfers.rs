@@ -115,7 +115,7 @@ async fn giver_never_sees_the_new_code() {
     assert!(staff.open(&format!("/organiser/orders/{}", order.id)).await.contains("Accepted by bob@example.org"));
     assert!(staff.open(&format!("/organiser/showtimes/{}/guests", fixture.showtime)).await.contains("1 transferred"));
     let export = fixture.staff("GET", &format!("/showtimes/{}/guests?format=csv", fixture.showtime), Value::Null).await;
-    assert_contains_all(&String::from_utf8_lossy(&export.body), &["Seats sent to others", ",1,\"Stalls A 1\"\r\n"]);
+    assert_contains_all(&String::from_utf8_lossy(&export.body), &["Seats sent to others", ",1,\"Stalls A 1\","]);
 
     // With both tickets sent, there is nothing left to print.
     fixture.send_pass(&order, &before[1], BOB).await.expect(StatusCode::OK);

@@ -61,7 +61,7 @@ async fn new_showtimes_get_the_terms() {
     let first = Shop::open(world, ORGANISATION).await;
     let saved = first.staff("POST", "/tax", terms("8,875")).await.expect(StatusCode::OK);
     let expected = json!({"seller": "Theatre Royal Ltd", "address": "1 King Street\nCork", "taxId": "", "prefix": "TR", "rate": "8.875"});
-    assert_eq!(saved, json!({"terms": expected, "showtimesBehind": []}));
+    assert_eq!(saved, json!({"terms": expected, "showtimesBehind": [], "missing": ["taxId"]}));
     first.world.showtime(json!({"method": "passthrough"})).await;
     assert_eq!(first.read("/tax").await, saved);
 }
@@ -95,7 +95,14 @@ async fn settings_page_validates_and_saves() {
     let mut staff = signed_in(&fixture.world, ORGANISATION).await;
     staff.open(TAX_PAGE).await;
     let typed = |rate: &'static str| {
-        [("sellerName", "<b>Royal</b>"), ("sellerAddress", "Cork"), ("receiptPrefix", "TR"), ("standardRate", rate)]
+        [
+            ("sellerName", "<b>Royal</b>"),
+            ("seller-line1", "1 King Street"),
+            ("seller-city", "Cork"),
+            ("seller-country", "IE"),
+            ("receiptPrefix", "TR"),
+            ("standardRate", rate),
+        ]
     };
     let page = staff.submit(TAX_PAGE, &typed("seven")).await;
     assert!(page.status == 422 && page.contains("standardRate-wrong") && !page.contains("<b>Royal"), "{}", page.html);
@@ -119,7 +126,15 @@ async fn buyer_requests_an_invoice_through_the_ticket_link() {
         "{}",
         page.html
     );
-    let body = ann.fill(&action, &[("billingName", "Acme"), ("billingAddress", "2 Mill Lane\r\nCork")]);
+    let body = ann.fill(
+        &action,
+        &[
+            ("billingName", "Acme"),
+            ("billing-line1", "2 Mill Lane"),
+            ("billing-city", "Cork"),
+            ("billing-country", "ie"),
+        ],
+    );
     assert_eq!(ann.send_once("POST", &action, body).await.status, 303);
     assert!(ann.open(&link).await.contains("Download invoice"));
     assert!(!ann.open(&format!("{link}?gift=1")).await.contains("Mill Lane"));
@@ -174,7 +189,10 @@ async fn showtime_that_missed_the_terms_is_listed_and_updated() {
     let mut staff = signed_in(&fixture.world, ORGANISATION).await;
     assert!(staff.open(TAX_PAGE).await.contains("One performance may not have these settings"));
     assert!(staff.submit(TAX_PAGE, &[]).await.contains("saved your tax settings"));
-    assert_eq!(fixture.read("/tax").await, json!({"terms": saved["terms"], "showtimesBehind": []}));
+    assert_eq!(
+        fixture.read("/tax").await,
+        json!({"terms": saved["terms"], "showtimesBehind": [], "missing": ["taxId"]})
+    );
 }
 
 #[tokio::test(start_paused = true)]

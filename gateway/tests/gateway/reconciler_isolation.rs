@@ -98,7 +98,8 @@ async fn manual_refunds_cause_no_background_work() {
         shop.run(10 * SECOND, SECOND).await;
         let count = || [&shop.world.cluster.queries, &shop.world.cluster.commands].map(|it| it.load(Ordering::SeqCst));
         let before = count();
-        shop.run(10 * HOUR, HOUR).await;
+        // Both periods end before the daily reconciliation.
+        shop.run(8 * HOUR, HOUR).await;
         [count()[0] - before[0], count()[1] - before[1]]
     };
     let order = shop.order("A-1").await;
@@ -119,9 +120,9 @@ async fn nothing_is_polled_for_ever() {
     shop.refund(&refunded, json!({})).await;
     shop.until_transactions(&refunded, "payment done 5000, refund pending 5000").await;
     shop.run(130 * DAY, 5 * DAY).await;
-    let calls = fake.calls();
+    let calls = fake.calls_about_payments();
     shop.run(30 * DAY, 5 * DAY).await;
-    assert_eq!(fake.calls(), calls);
+    assert_eq!(fake.calls_about_payments(), calls);
 }
 
 #[tokio::test(start_paused = true)]

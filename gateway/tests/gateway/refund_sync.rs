@@ -125,9 +125,12 @@ async fn refused_refund_shows_the_reason_and_goes_to_staff_after_a_day() {
     shop.until_transactions(&order, "payment done 10000, refund failed 10000").await;
     assert!(order_page(&shop, &order).await.contains("<bdi>400 "));
     shop.run(2 * DAY, HOUR).await;
-    let calls = fake.calls();
+    let calls = fake.calls_about_payments();
     shop.run(9 * DAY, 6 * HOUR).await;
-    assert_eq!((fake.calls(), shop.transaction_summary(&order).await.matches("failed").count()), (calls, 8));
+    assert_eq!(
+        (fake.calls_about_payments(), shop.transaction_summary(&order).await.matches("failed").count()),
+        (calls, 8)
+    );
     assert!(order_page(&shop, &order).await.contains("Manual refund due"));
 }
 
@@ -198,4 +201,30 @@ async fn reversed_manual_refund_is_not_sent_to_the_provider() {
     shop.run(MINUTE, SECOND).await;
     assert_eq!(fake.refund_count(), 0);
     shop.book(&order, "own-refunds", cash(10_000)).await.expect(StatusCode::OK);
+}
+
+#[tokio::test(start_paused = true)]
+async fn daily_reconciliation_finds_a_dispute_and_its_late_outcome_without_webhooks() {
+    let (shop, fake, order) = sold(Service::Stripe).await;
+    fake.dispute(&fake.last_payment());
+    let path = format!("/orders/{}/transactions", order.id);
+    for wanted in ["pending", "done"] {
+        shop.world.jump(2 * DAY);
+        shop.run(3 * MINUTE, 10 * SECOND).await;
+        assert_eq!(shop.read(&path).await["items"][1]["state"], wanted);
+        if wanted == "pending" {
+            fake.end_dispute(&fake.last_payment(), false);
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn gateway_reports_an_account_that_orders_need_and_it_lacks() {
+    let (shop, ..) = sold(Service::Stripe).await;
+    let other = shop.through(shop.world.another_gateway());
+    shop.run(3 * MINUTE, 10 * SECOND).await;
+    assert_eq!(
+        (shop.count(&["payment_accounts_missing"]).await, other.count(&["payment_accounts_missing"]).await),
+        (0, 1)
+    );
 }

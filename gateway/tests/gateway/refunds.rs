@@ -184,9 +184,9 @@ async fn manually_paid_refund_is_not_retried() {
 
         fake.next_refunds(RefundFate::Arrives);
         shop.deliver_webhooks(&fake).await;
-        let calls = fake.calls();
+        let calls = fake.calls_about_payments();
         shop.run(2 * DAY, 6 * HOUR).await;
-        assert_eq!((fake.calls(), fake.kept()), (calls, 5_000));
+        assert_eq!((fake.calls_about_payments(), fake.kept()), (calls, 5_000));
         let ledger = shop.read("/ledger?from=2026-11-21&to=2026-11-21").await;
         assert_eq!(lines(&ledger["items"], &["/kind", "/way", "/reference"]), ["refund transfer No. 17"]);
     }

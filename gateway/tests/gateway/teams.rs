@@ -27,7 +27,13 @@ async fn roles_grant_their_scopes_and_no_cluster_routes() {
                 .join("/");
             let answer = fixture.world.plain(right.method, &path).token(&member.token).send().await;
             let is_refused = answer.status == 403 && answer.code() == "wrong_role";
-            assert_eq!(is_refused, duty.is_none_or(|duty| !Scopes::of(rank).has(duty.scope)), "{rank:?}: {right:?}");
+            // The fields of the seller have different scopes.
+            let sets_bank = (rank, right.method, right.path) == (MemberRole::Finance, "PATCH", "/api/v1/seller");
+            assert_eq!(
+                is_refused,
+                duty.is_none_or(|duty| !Scopes::of(rank).has(duty.scope)) && !sets_bank,
+                "{rank:?}: {right:?}"
+            );
         }
     }
     expect_test::expect![[r#"

@@ -10,8 +10,8 @@ use crate::organisation::bank_details;
 use crate::passes::{RETURN_REASON, lines_if_supported};
 use crate::reader::ShowtimeSeats;
 use vestibule_engine::{
-    BY_CASH, BY_TERMINAL, BY_TRANSFER, CounterEntryKind, Event, EventRecord, Money, News, OrderChanged, OrderId,
-    OrderState, OrderView, PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction,
+    Addressee, BY_CASH, BY_TERMINAL, BY_TRANSFER, CounterEntryKind, Event, EventRecord, Money, News, OrderChanged,
+    OrderId, OrderState, OrderView, PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction,
     TransactionKind, TransactionState,
 };
 use vestibule_payments::bank::payee::Payee;
@@ -30,6 +30,9 @@ impl Composer {
         }
         let Some(found) = self.cluster().addressee(id).await? else { return Ok(None) };
         let order = &found.bought.order;
+        if matches!(record.event, Event::BuyerChanged { .. }) {
+            return self.about_new_address(&found, record).await;
+        }
         let history = match record.event {
             // These are the most frequent emails, and they say nothing about payments.
             Event::OrderCompleted { .. } if order.captured == order.total => PaymentHistory::default(),
@@ -104,6 +107,23 @@ impl Composer {
                 .then_some(EmailReason::Reminder),
             _ => None,
         })
+    }
+
+    /// Tells the former address of an order with tickets about the change. The email has no link and no ticket, because
+    /// that address may have been a stranger's.
+    async fn about_new_address(&self, found: &Addressee, record: &EventRecord) -> Result<Option<Email>, ComposeError> {
+        let order = &found.bought.order;
+        let was_paid = order.payments.iter().any(|it| it.outcome == PaymentOutcome::Succeeded && it.at <= record.at);
+        let mut notes =
+            self.cluster().order_notes(order.order).await?.into_iter().filter(|note| was_paid && note.at == record.at);
+        let former =
+            notes.find_map(|note| if let OrderChanged::Readdressed { from } = note.change { Some(from) } else { None });
+        let Some(to) = former.filter(|it| it.contains('@')) else { return Ok(None) };
+        let booking = self.facts(&found.bought, found.link, language_of(found.language)).await?;
+        let booking = BookingDetails { name: None, paid: None, tickets: Vec::new(), link: self.url("/"), ..booking };
+        let notice = Notice { name: "readdressed", lines: Vec::new(), transfer: None, shows_tickets: false };
+        Email::compose(booking, &EmailReason::PassTransfer { notice, button: None, has_calendar: false }, None, to)
+            .map(Some)
     }
 }
 

@@ -8,7 +8,7 @@ use crate::error::ComposeError;
 use crate::links::{order_number, received_pass_path};
 use crate::notice::Notice;
 use vestibule_engine::{
-    Addressee, BoughtView, ERASED_ADDRESS, Event, News, OrderId, OrderLines, PassHolder, PassTransfer,
+    Addressee, BoughtView, ERASED_ADDRESS, Event, LineState, News, OrderId, OrderLines, PassHolder, PassTransfer,
     PassTransferState, canonical_email,
 };
 use vestibule_web::Language;
@@ -180,7 +180,19 @@ fn recipient_reason(
         Event::PassTransferChanged { state: PassTransferState::Cancelled, .. } => {
             Some(email("pass-taken-back", vec![Some(seat)], None, false))
         }
-        Event::TransferredPassVoided { .. } => Some(email("pass-voided", vec![Some(seat)], None, false)),
+        Event::TransferredPassVoided { .. } => {
+            match facts.lines.lines.iter().find(|it| it.spot == facts.transfer.spot)?.state {
+                LineState::Void => Some(email("pass-voided", vec![Some(seat)], None, false)),
+                LineState::Unpaid => Some(email("pass-unpaid", vec![Some(seat)], None, false)),
+                LineState::Valid | LineState::RefundedButKept => None,
+            }
+        }
+        Event::TransferredPassRestored { .. } if is_live => Some(email(
+            "pass-restored",
+            vec![Some(seat)],
+            Some(if is_pending { ACCEPT_BUTTON } else { OPEN_BUTTON }),
+            false,
+        )),
         Event::RecipientInformed { news: News::CalledOff, .. } => {
             Some(email("pass-canceled", vec![reason], None, !is_pending))
         }

@@ -6,7 +6,7 @@ use crate::email::Email;
 use crate::error::ComposeError;
 use crate::links::order_number;
 use crate::organisation::OrganisationSettings;
-use vestibule_engine::{Event, MemberRole, OrderId, TransactionKind, TransactionState};
+use vestibule_engine::{Event, MemberRole, OrderId, OrganisationId, TransactionKind, TransactionState};
 use vestibule_web::Language;
 
 impl Composer {
@@ -53,5 +53,28 @@ impl Composer {
             }
         };
         to.map(|to| Email::organiser_alert(organisation, to, text, values, link, self.now())).transpose()
+    }
+
+    /// The email address of each admin, after a number that identifies them.
+    pub async fn admins(
+        &self,
+        organisation: OrganisationId,
+    ) -> Result<Vec<(u64, String)>, vestibule_cluster::CallError> {
+        let members = self.cluster().team(organisation).await?.members.into_iter();
+        Ok(members.filter(|(_, it)| it.rank == MemberRole::Admin).map(|(user, it)| (user.0 as u64, it.email)).collect())
+    }
+
+    /// Tells one of the [admins](Self::admins) that the bank account has changed.
+    pub async fn about_bank_account(
+        &self,
+        id: OrganisationId,
+        admin: u64,
+        last_digits: &str,
+    ) -> Result<Option<Email>, ComposeError> {
+        let Some((_, to)) = self.admins(id).await?.into_iter().find(|it| it.0 == admin) else { return Ok(None) };
+        let organisation = self.reader().organisation(id).await?;
+        let values = [("house", &*organisation.name), ("digits", last_digits)];
+        Email::organiser_alert(&organisation, to, "email-bank", &values, self.url("/organiser/log"), self.now())
+            .map(Some)
     }
 }

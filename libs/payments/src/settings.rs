@@ -146,6 +146,7 @@ impl Entry {
                     secrets.ok_or("webhook_secrets: expected a list of one or more secrets that begin with whsec_")?;
                 let limits = limits(if stripe::is_test_key(&key) { 25 } else { 100 });
                 let version = version.as_deref().unwrap_or(stripe::VERSION);
+                stripe::check_version(version)?;
                 Ok(Arc::new(
                     Stripe::new(transport, &base(stripe::URL)?, (&key, version), secrets, limits)
                         .map_err(invalid_header)?,

@@ -27,6 +27,8 @@ pub(crate) struct Column {
     pub(crate) field: Option<Field>,
     /// How well the title matches the field. Among several columns for one field, the highest score wins.
     score: u8,
+    /// Whether its first cells are only 0 and 1, under a title that names no price.
+    has_marks: bool,
 }
 
 /// The columns of a list, best match first.
@@ -77,6 +79,13 @@ const REDUCED_FOR: &str = "child children kids junior youth student students sen
                            jugend schuler studenten studierende senioren";
 /// Header words that are ignored.
 const FILLERS: &str = "der the of in inkl incl brutto gross mwst vat eur euro chf usd gbp";
+/// Titles of the full price. They count only above amounts, because “Adult” or “Standard” may also mark seats.
+const FULL: &str = "full fullprice adult adults standard regular normal normalpreis vollpreis vollzahler voll regularer \
+    standardpreis grundpreis erwachsene erwachsener erw";
+const PRICE_WORDS: &str = "price prices preis preise prix kinderpreis";
+/// The other words that the title of a price can have.
+const QUALIFIERS: &str =
+    "ticket tickets rate tarif karte karten and und for fur under over unter bis ab to years jahre";
 
 /// Lower-cases the text, strips accents, and replaces everything but letters and digits with spaces.
 pub(crate) fn normalise(text: &str) -> String {
@@ -100,6 +109,21 @@ fn title_keyword(title: &str) -> String {
 }
 
 impl Column {
+    pub(crate) fn names_price(&self) -> bool {
+        words(&self.title).iter().any(|word| is_in(word, PRICE_WORDS))
+    }
+
+    /// Whether the title has such a word, and otherwise only words that belong to a price. “Reduced view” has another.
+    fn is_titled(&self, is_meant: impl Fn(&str) -> bool) -> bool {
+        let title = normalise(&self.title);
+        let fits = |word: &str| {
+            is_meant(word)
+                || word.contains(char::is_numeric)
+                || [FILLERS, PRICE_WORDS, QUALIFIERS].iter().any(|it| is_in(word, it))
+        };
+        !self.has_marks && title.split_whitespace().any(&is_meant) && title.split_whitespace().all(fits)
+    }
+
     /// The ticket type of a column with reduced prices: “Child” for “Child price (€)”. `None` if the column may hold
     /// the amounts taken off instead of prices.
     pub(crate) fn ticket_type_name(&self) -> Option<String> {
@@ -126,7 +150,7 @@ impl Column {
             });
         let is_number = matches!(&all[..], [word] if is_in(word, "number nummer numero"));
         let (field, score) = found.or(is_number.then_some((Field::Seat, 2))).unzip();
-        Self { at, title: title.to_owned(), field, score: score.unwrap_or_default() }
+        Self { at, title: title.to_owned(), field, score: score.unwrap_or_default(), has_marks: false }
     }
 }
 
@@ -149,6 +173,14 @@ impl Columns {
                 cells(column.at).any(|text| text == "x" || is_in(&text.to_lowercase(), "yes ja true false"));
             if has_ticks || !is_full(column.at) && sections.iter().any(|&other| is_full(other)) {
                 column.field = None;
+            }
+        }
+        for column in columns.0.iter_mut().filter(|column| column.field.is_none()) {
+            let numbers: Vec<_> = cells(column.at).filter(|text| text.contains(char::is_numeric)).collect();
+            column.has_marks =
+                !column.names_price() && !numbers.is_empty() && numbers.iter().all(|it| it == "0" || it == "1");
+            if !numbers.is_empty() && column.is_titled(|word| is_in(word, FULL)) {
+                (column.field, column.score) = (Some(Field::Price), 3);
             }
         }
         columns.0.sort_by_key(|column| std::cmp::Reverse(column.score));
@@ -196,16 +228,16 @@ impl Columns {
     /// Columns with reduced prices.
     pub(crate) fn reduced_price_columns(&self) -> impl Iterator<Item = &Column> {
         // “Kind” means child only in German.
-        let is_german = self.at(Field::Price).is_some_and(|price| normalise(&price.title).contains("preis"));
+        let is_german = self
+            .at(Field::Price)
+            .is_some_and(|price| ["preis", "erw", "voll"].iter().any(|it| normalise(&price.title).contains(it)));
         let is_reduced = move |word: &str| {
             word == "erm"
                 || is_german && word == "kind"
                 || is_in(word, REDUCED_FOR)
                 || REDUCED.split(' ').any(|stem| word.starts_with(stem))
         };
-        self.0
-            .iter()
-            .filter(move |column| column.field.is_none() && normalise(&column.title).split(' ').any(is_reduced))
+        self.0.iter().filter(move |column| column.field.is_none() && column.is_titled(is_reduced))
     }
 
     /// Columns that are unused because another column matches their field better.

@@ -52,6 +52,9 @@ impl TicketTypeColumns {
     pub(crate) fn record(&mut self, line: &Line, category: &str, warnings: &mut PlanProblems) {
         for TypeColumn { column, prices: by_category, .. } in &mut self.0 {
             let message = match prices::of_cell(column, line) {
+                Some(Ok(_)) if line.cell(column.at).text() == "1" && !column.names_price() => {
+                    "1 may mark these seats: add “price” to the title if it is a price".to_owned()
+                }
                 Some(Ok(price)) => {
                     let entry = by_category.entry(category.to_owned());
                     let (stored, first) = entry.or_insert_with(|| (Some(price.clone()), line.number));

@@ -11,8 +11,8 @@ use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    ERASED_ADDRESS, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, OutboxMessage,
-    RelayJob, ShardCommand,
+    AccountNotice, ERASED_ADDRESS, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId,
+    OutboxMessage, RelayJob, ShardCommand,
 };
 use vestibule_mail::{FailureScope, Mail, OutgoingMail, Part, Smtp, Unsent, is_hard_bounce};
 use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, sinks};
@@ -95,6 +95,7 @@ impl MailDeliverer {
                 | Event::TicketsWithdrawn { order }
                 | Event::SeatsExchanged { order, .. }
                 | Event::SaleVoided { order }
+                | Event::BuyerChanged { order }
                 | Event::PassesReturned { order, .. }
                 | Event::RefundDue { order, .. }
                 | Event::PaymentRefunded { order, .. }
@@ -104,7 +105,7 @@ impl MailDeliverer {
                 | Event::OrderExpired { order, .. },
             ) => Some(order.counter()),
             (Stream::Accounts, Event::AccountNotified { notice }) => Some(match **notice {
-                vestibule_engine::AccountNotice::Changed(user, _) => user.0 as u64,
+                AccountNotice::Changed(user, _) => user.0 as u64,
                 // Lists of ticket links need no order.
                 _ => vestibule_engine::fingerprint(&[&vestibule_engine::codec::encode(notice)]) as u64,
             }),
@@ -136,7 +137,12 @@ impl MailDeliverer {
                     _ => None,
                 }
             }
-            (Event::AccountNotified { notice }, _) => self.composer.about_notice(notice).await?,
+            (Event::AccountNotified { notice }, _) => match &**notice {
+                AccountNotice::BankAccountChanged(organisation, digits) => {
+                    self.composer.about_bank_account(*organisation, lane.key, &String::from_utf8_lossy(digits)).await?
+                }
+                notice => self.composer.about_notice(notice).await?,
+            },
             (Event::ErrandAsked { organisation, errand: job }, _) => {
                 self.compose_for_job(*organisation, job, id).await?
             }
@@ -285,6 +291,12 @@ impl Deliverer for MailDeliverer {
                 let stream =
                     if pass_transfers::is_announcement(&record.event) { Stream::Announcements } else { Stream::Orders };
                 return Ok(if self.stream == stream { pass_transfers::route(record, transfer) } else { Vec::new() });
+            }
+            if let (Stream::Accounts, Event::AccountNotified { notice }) = (self.stream, &record.event)
+                && let AccountNotice::BankAccountChanged(organisation, _) = &**notice
+            {
+                let admins = self.composer.admins(*organisation).await?.into_iter();
+                return Ok(admins.map(|(key, _)| (Lane { receiver: 0, showtime: None, key }, key)).collect());
             }
             let lane = |key| (Lane { receiver: 0, showtime: record.showtime, key }, 0);
             Ok(self.lane_key(&record.event).map(lane).into_iter().collect())

@@ -19,6 +19,7 @@ pub(super) fn transfer_of(event: &Event) -> Option<(OrderId, u32)> {
     match *event {
         Event::PassTransferChanged { order, transfer, .. }
         | Event::RecipientInformed { order, transfer, .. }
+        | Event::TransferredPassRestored { order, transfer }
         | Event::TransferredPassVoided { order, transfer } => Some((order, transfer)),
         _ => None,
     }

@@ -16,6 +16,7 @@ fn is_suppressible(event: &Event) -> bool {
         | Event::WaitlistInformed { .. }
         | Event::TicketsWithdrawn { .. }
         | Event::SaleVoided { .. }
+        | Event::BuyerChanged { .. }
         | Event::TransferredPassVoided { .. }
         | Event::PassesReturned { .. }
         | Event::RefundDue { .. }

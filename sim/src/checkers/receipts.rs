@@ -58,7 +58,10 @@ pub(crate) fn check_documents(order: &OrderView, documents: &OrderReceipts, is_o
         let mut are_right = receipt.order == order.order
             && receipt.lines.iter().map(|line| line.gross).sum::<i64>() == receipt.gross()
             && receipt.lines.iter().all(|line| match is_sale {
-                true => line.gross >= 0 && (!line.type_name.is_empty() || line.rate == terms.rate),
+                true => {
+                    line.gross >= 0
+                        && (!line.type_name.is_empty() || !receipt.corrects.is_empty() || line.rate == terms.rate)
+                }
                 false => line.gross <= 0,
             });
         for total in &receipt.taxes {
@@ -76,7 +79,8 @@ pub(crate) fn check_documents(order: &OrderView, documents: &OrderReceipts, is_o
     }
     let gross: i64 = balance.values().map(|(gross, _)| gross).sum();
     let kept = order.captured.amount - order.refunded.amount - order.refund_due.amount;
-    if gross != kept && (is_owed || !documents.receipts.is_empty()) {
+    // An order that was paid before the tax terms has receipts only for its surcharges.
+    if gross > kept || is_owed && gross != kept {
         return Err(format!("{} keeps {kept}, but its receipts add up to {gross}", order.order));
     }
     Ok(())

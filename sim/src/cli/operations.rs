@@ -33,6 +33,7 @@ const BY_OTHERS: &[&str] = &[
     // Sent by gateways for orders, and for the changes of the back office.
     "CreateOrder",
     "CorrectEmail",
+    "AmendOrder",
     "BeginJob",
     "FinishJob",
     "ApplyChanges",

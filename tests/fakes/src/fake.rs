@@ -303,6 +303,12 @@ impl Fake {
         self.0.door.lock().calls
     }
 
+    /// Like [`Self::calls`], but without the lists that the daily reconciliation reads.
+    pub fn calls_about_payments(&self) -> u64 {
+        let door = self.0.door.lock();
+        door.calls - door.listings
+    }
+
     /// The number of requests that the rate limit rejected with 429.
     pub fn limited(&self) -> u64 {
         self.0.door.lock().limits.refused

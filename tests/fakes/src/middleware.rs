@@ -16,6 +16,8 @@ pub(crate) struct Middleware {
     pub(crate) trouble_of_refunds: ActiveFault,
     pub(crate) limits: Limits,
     pub(crate) calls: u64,
+    /// The calls that list everything of a period.
+    pub(crate) listings: u64,
     keys: Keys,
 }
 
@@ -45,6 +47,10 @@ impl Middleware {
     /// Handles a request. Returns the response or a transport error, and the delay.
     pub(crate) fn receive(&mut self, books: &mut Books, call: &Call<'_>) -> (Result<Reply, String>, Duration) {
         self.calls += 1;
+        self.listings += u64::from(
+            call.method == Method::GET && (call.query.contains("created") || matches!(call.path[..], ["v2", _])),
+        );
+        call.log();
         let makes_refund = call.method == Method::POST && call.path.last() == Some(&"refunds");
         let of_refunds = if makes_refund { self.trouble_of_refunds.take() } else { None };
         let trouble = of_refunds.or_else(|| self.trouble.take());
@@ -131,6 +137,21 @@ impl Call<'_> {
         };
         fields.sort_unstable();
         format!("{}?{} {}", self.path.join("/"), self.query, String::from_utf8_lossy(&fields.join(&b'&')))
+    }
+
+    /// Appends the request to the file `$VESTIBULE_PROVIDER_LOG`, which `check_requests.py` reads.
+    fn log(&self) {
+        let Some(path) = std::env::var_os("VESTIBULE_PROVIDER_LOG") else { return };
+        let line = serde_json::json!([
+            self.method.as_str(),
+            self.path,
+            self.query,
+            String::from_utf8_lossy(self.body),
+            self.header("stripe-version")
+        ]);
+        let file = std::fs::OpenOptions::new().create(true).append(true).open(path);
+        file.and_then(|mut it| std::io::Write::write_all(&mut it, format!("{line}\n").as_bytes()))
+            .expect("the log is writable");
     }
 }
 

@@ -230,7 +230,7 @@ async fn a_wrong_key_or_version_is_refused() {
         assert!(matches!(other.begin(&rig.begin_request(1)).await, Err(ProviderError::BadKey(_))));
     }
     let rig = Fixture::new(Service::Stripe);
-    let other = adapter(&rig.fake, &format!("{}version = '2020-01-01'", rig.fake.settings("main")));
+    let other = adapter(&rig.fake, &format!("{}version = '2025-03-31.basil'", rig.fake.settings("main")));
     assert!(matches!(other.begin(&rig.begin_request(1)).await, Err(ProviderError::Refused(_))));
 }
 

@@ -21,9 +21,9 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \
-    complimentary void exchange exchange-waived something-new";
+    complimentary void exchange exchange-waived counter-payment write-off undo-scan something-new";
 /// Each change as `action|field|before|after|label`.
-const CHANGES: [&str; 17] = [
+const CHANGES: [&str; 20] = [
     "prices|price|€48|€52.50|Stalls",
     "prices|price|€30|€32|",
     "move|starts|Fri 12 March 2027, 19:30|Fri 19 March 2027, 19:30|",
@@ -38,6 +38,10 @@ const CHANGES: [&str; 17] = [
     "refund|refund||€48|",
     "own-refund|refund||€12|",
     "transfer|payment||€96|",
+    "exchange-waived|given-away||€60|",
+    "exchange-waived|retained||€20|",
+    "seller|counter-limit|100|200|",
+    "tax|tax-rate|7|19|",
     "bank|holder|Abbey Theatre|Abbey Theatre Ltd|",
     "bank|iban|DE89…3000|IE29…5678|",
     "something-new|something-new|1|2|",

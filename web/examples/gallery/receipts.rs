@@ -29,9 +29,14 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("sellerAddress", "1 King Street\nCork"),
         ("receiptPrefix", "TR"),
         ("standardRate", "9"),
+        ("missing", "taxId exemptionNote"),
     ];
-    let wrong =
-        [("sellerAddress", "postal-address"), ("receiptPrefix", "receipt-prefix"), ("standardRate", "standard-rate")];
+    let wrong = [
+        ("sellerAddress", "postal-address"),
+        ("seller-country", "country-code"),
+        ("receiptPrefix", "receipt-prefix"),
+        ("standardRate", "standard-rate"),
+    ];
     let mut saved = forms(&values, &[]);
     (saved.saved, saved.done) = (saved.values.clone(), Some("tax".to_owned()));
     for (name, forms, is_supported, behind_count) in [

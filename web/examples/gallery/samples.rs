@@ -2,6 +2,8 @@
 
 #[path = "about.rs"]
 mod about;
+#[path = "accounting.rs"]
+mod accounting;
 #[path = "api.rs"]
 mod api;
 #[path = "box_office.rs"]
@@ -194,6 +196,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     rooms::add_all(&mut samples);
     settings::add_all(&mut samples);
     receipts::add_all(&mut samples);
+    accounting::add_all(&mut samples);
     // Without a number, pages would show the order's id.
     for Sample { page, details, .. } in &mut samples {
         if details.ticket.number.is_empty() {

@@ -142,3 +142,4 @@ place-tickets = Ihre Karten
 place-tickets-text = Öffnen Sie Ihre Karten auf diesem Gerät. Auf Ihren anderen Geräten bleiben sie verfügbar.
 place-tickets-button = Meine Karten öffnen
 place-tickets-secret = Wer diesen Link hat, kann Ihre Karten nutzen. Geben Sie ihn deshalb nicht weiter.
+office-counter-payment = An der Kasse bezahlt

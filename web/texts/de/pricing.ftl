@@ -82,3 +82,6 @@ form-error-promo-unlock = Lassen Sie dieses Feld leer. Die freigeschaltete Ticke
 form-error-promo-max = Der Code wurde schon öfter eingelöst.
 form-done-promo-code = Wir haben den Aktionscode gespeichert.
 form-done-promo-ended = Wir haben den Aktionscode beendet. Bestehende Bestellungen behalten ihre Preise.
+form-promo-tickets = Höchstzahl der Karten pro Bestellung
+form-promo-tickets-hint = Der Rabatt gilt für die teuersten Karten. Ohne Angabe gibt es keine Grenze.
+pricing-exclude = Kein Rabatt auf

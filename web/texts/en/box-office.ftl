@@ -142,3 +142,4 @@ place-tickets = Your tickets
 place-tickets-text = Open your tickets on this device. They’ll still be available on your other devices.
 place-tickets-button = Open my tickets
 place-tickets-secret = Anyone with this link can use your tickets, so don’t share it.
+office-counter-payment = Paid at the box office

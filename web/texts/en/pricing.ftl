@@ -82,3 +82,6 @@ form-error-promo-unlock = Leave this empty. The unlocked ticket type has its own
 form-error-promo-max = The code has already been used more often than this.
 form-done-promo-code = We’ve saved the promo code.
 form-done-promo-ended = We’ve ended the promo code. Existing orders keep their prices.
+form-promo-tickets = Maximum tickets per order
+form-promo-tickets-hint = The discount goes to the most expensive tickets. Leave empty for no limit.
+pricing-exclude = No discount on

@@ -18,6 +18,9 @@ impl FirstCommand {
             Self::MoveShowtime(args) => DirectoryCommand::MoveShowtime(args),
             Self::MoveShowtimeFrom(args) => DirectoryCommand::MoveShowtimeFrom(args),
             Self::PutSetting(args) => DirectoryCommand::PutSetting(args),
+            Self::UpdateEvent(args) => DirectoryCommand::UpdateEvent(args),
+            Self::AmendVenue(args) => DirectoryCommand::AmendVenue(args),
+            Self::ChangeProfile(args) => DirectoryCommand::ChangeProfile(args),
         }
     }
 }
@@ -53,7 +56,9 @@ impl ShowtimeChange {
             Self::Cancel(reason) => ShardCommand::CancelShowtime(CancelShowtime { showtime, reason }),
             Self::Replace => ShardCommand::CloseQueue(CloseQueue { showtime }),
             Self::TaxTerms(terms) => ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms: *terms })),
-            Self::ResetScans => return None,
+            Self::ResetScans | Self::DocumentDetails(_) | Self::OwnTaxRate(_) | Self::LimitedPromoCode(..) => {
+                return None;
+            }
         })
     }
 }

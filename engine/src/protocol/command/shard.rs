@@ -238,6 +238,8 @@ pub enum ShardCommand {
     BookStatementLine(Box<crate::BookStatementLine>),
     /// See [`FenceBookings`](crate::FenceBookings).
     FenceBookings(crate::FenceBookings),
+    /// See [`AmendOrder`](crate::AmendOrder).
+    AmendOrder(Box<crate::AmendOrder>),
 }
 
 impl ShardCommand {
@@ -279,6 +281,7 @@ impl ShardCommand {
             Self::SetLimits(_) => (Sender::Operator, Needs::level(1)),
             Self::PutRehearsal(_) => (Sender::Operator, Needs::level(4)),
             Self::CreateShowtime(args) => (Sender::Any, args.seat_map.needs()),
+            Self::People(args) if args.is_level_5() => (Sender::Any, Needs::level(5)),
             Self::People(args) if args.is_level_4() => (Sender::Any, Needs::level(4)),
             Self::Tick
             | Self::UpdateSale(_)
@@ -380,6 +383,7 @@ impl ShardCommand {
             Self::ApplyChanges(_)
             | Self::CreateOrder(_)
             | Self::CorrectEmail(_)
+            | Self::AmendOrder(_)
             | Self::BookStatementLine(_)
             | Self::FenceBookings(_) => (Sender::Any, Needs::level(5)),
         }

@@ -109,6 +109,7 @@ impl Event {
             Self::SaleVoided { .. } => "orders.voided",
             Self::SeatsExchanged { .. } => "orders.exchanged",
             Self::WaitlistInformed { .. } => "waitlist.news",
+            Self::TransferredPassRestored { .. } => "passes.transferred.restored",
             Self::AccountNotified { .. } => "accounts.notified",
         }
     }

@@ -701,4 +701,11 @@ pub enum Event {
         /// What has happened.
         news: crate::News,
     },
+    /// A pass that was sent to somebody is valid again, because its order was paid again.
+    TransferredPassRestored {
+        /// The order.
+        order: OrderId,
+        /// The number of the transfer.
+        transfer: u32,
+    },
 }

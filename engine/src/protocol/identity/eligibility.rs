@@ -129,6 +129,10 @@ pub enum IdentityCommand {
 }
 
 impl IdentityCommand {
+    pub(crate) fn is_level_5(&self) -> bool {
+        matches!(self, Self::Notify(_, crate::AccountNotice::BankAccountChanged(..)))
+    }
+
     /// Whether the command requires level 4.
     pub(crate) fn is_level_4(&self) -> bool {
         matches!(

@@ -19,12 +19,14 @@ pub enum AccountNotice {
     TicketLinks(LanguageCode, Vec<TicketRef>),
     /// Confirms to this address that its account was closed, with the links of the account's tickets.
     Closed(String, LanguageCode, Vec<TicketRef>),
+    /// Tells an organisation's admins that its bank account changes to an IBAN with these last characters. Requires level 5.
+    BankAccountChanged(crate::OrganisationId, [u8; 4]),
 }
 
 impl AccountNotice {
     pub(crate) fn check(&self) -> Result<(), Refusal> {
         let (language, tickets) = match self {
-            Self::Changed(..) => return Ok(()),
+            Self::Changed(..) | Self::BankAccountChanged(..) => return Ok(()),
             Self::TicketLinks(language, tickets) => (language, tickets),
             Self::Closed(email, language, tickets) => check_email(email).map(|()| (language, tickets))?,
         };

@@ -300,6 +300,26 @@ pub enum ShardQuery {
     Receipts(crate::ReceiptFilter),
     /// The contact of a buyer who is queued, or was on a cancelled showtime's waitlist: [`ShardAnswer::BuyerContact`].
     BuyerContact(ShowtimeId, UserId),
+    /// The accounts of up to [`PRICED_ORDERS_MAX`](crate::PRICED_ORDERS_MAX) orders: [`ShardAnswer::OrderAccounts`].
+    OrderAccounts(Vec<OrderId>),
+    /// An organisation's first 1,000 orders with a shortfall: [`ShardAnswer::OrderAccounts`].
+    Shortfalls(OrganisationId),
+    /// The content of an order's documents: [`ShardAnswer::DocumentContents`].
+    DocumentContents(OrderId),
+    /// A showtime's further pricing settings: [`ShardAnswer::PricingDetails`].
+    PricingDetails(ShowtimeId),
+    /// What a return would refund: [`ShardAnswer::Amount`].
+    ReturnQuote(crate::ReturnPasses),
+    /// What a counter sale would give away: [`ShardAnswer::Amount`].
+    GivenAwayBySale(Box<crate::SellAtCounter>),
+    /// What an exchange would waive or give away: [`ShardAnswer::Amount`].
+    GivenAwayByExchange(Box<crate::ExchangeSeats>),
+    /// The orders since a time, before a cursor that starts at `u64::MAX`: [`ShardAnswer::ProviderUse`].
+    ProviderUse(Timestamp, u64),
+    /// A showtime's orders from a cursor that starts at 0: [`ShardAnswer::CancellationTasks`].
+    CancellationTasks(ShowtimeId, u64),
+    /// A showtime's orders from a cursor that starts at 0: [`ShardAnswer::CheckInCounts`].
+    CheckInCounts(ShowtimeId, u64),
 }
 
 /// The answer of a shard. Missing entities are `None`.
@@ -486,4 +506,18 @@ pub enum ShardAnswer {
     Receipts(crate::ReceiptPage),
     /// The answer to [`ShardQuery::BuyerContact`].
     BuyerContact(Option<Box<Contact>>),
+    /// The accounts of the orders that exist.
+    OrderAccounts(Vec<crate::OrderAccount>),
+    /// One item for each document, oldest first, and a last one for the next document.
+    DocumentContents(Vec<crate::DocumentContent>),
+    /// The answer to [`ShardQuery::PricingDetails`].
+    PricingDetails(Box<crate::PricingDetails>),
+    /// A quoted amount, or why the command would be refused.
+    Amount(Result<Money, Refusal>),
+    /// The answer to [`ShardQuery::ProviderUse`].
+    ProviderUse(crate::ProviderUse),
+    /// The answer to [`ShardQuery::CancellationTasks`].
+    CancellationTasks(crate::CancellationTasks),
+    /// The orders that have scanned tickets, with their number, and the next cursor.
+    CheckInCounts(Vec<(OrderId, u32)>, Option<u64>),
 }

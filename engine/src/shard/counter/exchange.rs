@@ -6,11 +6,11 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::holds::{apply_place_changes, count};
 use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, net_captured};
-use crate::shard::pricing::{PricedFor, check_selection, require_amount, set_discount};
+use crate::shard::pricing::{PricedFor, apply_promo, check_selection, require_amount, set_discount};
 use crate::{
     CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats, LineId, Money,
-    ORDER_LINES_MAX, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome, PaymentView, Places, Quote, Refusal,
-    SEATS_PER_HOLD_MAX, Settlement, Tender, TicketSelection,
+    ORDER_LINES_MAX, OrderId, OrderState, OrderView, Outcome, PaymentId, PaymentOutcome, PaymentView, Places,
+    PromoEffect, PromoLimits, Quote, Refusal, SEATS_PER_HOLD_MAX, Settlement, Tender, TicketSelection,
 };
 use std::collections::BTreeSet;
 
@@ -22,9 +22,68 @@ struct CheckedExchange {
     quote: ExchangeQuote,
     /// The old lines with their prices, ordered by id.
     old: Vec<(LineId, i64)>,
+    /// The value of the further free or discounted tickets that the order gets.
+    given_away: i64,
+}
+
+impl CheckedExchange {
+    fn given_away(&self, settlement: Settlement) -> i64 {
+        self.given_away + if settlement == Settlement::Waive { self.quote.difference.amount.max(0) } else { 0 }
+    }
 }
 
 impl Shard {
+    pub(crate) fn given_away_by_exchange(&self, args: &ExchangeSeats) -> Result<Money, Refusal> {
+        let checked = self.quote_exchange(&args.exchange)?;
+        require_amount(args.expected_difference, checked.quote.difference)?;
+        Ok(Money { amount: checked.given_away(args.settlement), ..checked.quote.old })
+    }
+
+    pub(crate) fn exchange_within_limit(
+        &mut self,
+        args: &ExchangeSeats,
+        limit: i64,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let more = self.given_away_by_exchange(args)?.amount - args.expected_difference.amount.min(0);
+        let earlier = self.order_account(args.exchange.order).map_or(0, |it| it.counter_outflow());
+        if more > 0 && earlier.saturating_add(more) > limit {
+            return Err(Refusal::AtCapacity { what: "payouts and waivers of the order".into() });
+        }
+        self.exchange_seats(args, events)
+    }
+
+    /// Applies the rule by which an order was discounted to the lines that replace `old`. A waiver is no such rule.
+    fn reapply_discount(&self, order: &OrderView, old: &[LineId], new: &mut Quote) {
+        if self.counter.entries_of(order.order).first().is_some_and(|it| it.method == CounterMethod::Complimentary) {
+            return set_discount(new, new.total.amount);
+        }
+        let Some(current) = self.current_promo_effect(order) else { return };
+        let stored = self.attributes_of(order.order);
+        let rule = stored.and_then(|it| it.promo_rule.as_ref());
+        let (mut effect, mut limits) = rule.cloned().unwrap_or((current, PromoLimits::default()));
+        // The other lines keep their share of the code, even if they were refunded.
+        let (mut listed, mut discounted) = (0, 0);
+        for (line_id, it) in self.unexchanged_prices(order.order) {
+            let share = stored.and_then(|it| it.promo_shares.get(&line_id).copied()).unwrap_or(it.discount);
+            if old.contains(&line_id) {
+                (listed, discounted) = (listed + it.price + it.discount, discounted + share);
+            } else if share > 0 {
+                limits.tickets_max = limits.tickets_max.map(|max| max.saturating_sub(1));
+                if let PromoEffect::Amount(unused) = &mut effect {
+                    *unused = (*unused - share).max(0);
+                }
+            }
+        }
+        let full = new.total.amount;
+        apply_promo(new, effect, &limits);
+        // An order from before level 5 has no stored rule. If the code does not explain its discount, the code was edited.
+        if rule.is_none() && effect.discount_on(listed).abs_diff(discounted) > old.len() as u64 {
+            let at_old_rate = i128::from(full) * i128::from(discounted) / i128::from(listed.max(1));
+            set_discount(new, new.discount.amount.min(at_old_rate as i64));
+        }
+    }
+
     pub(crate) fn answer_exchange_quote(&self, exchange: &Exchange) -> Result<ExchangeQuote, Refusal> {
         self.quote_exchange(exchange).map(|checked| checked.quote)
     }
@@ -51,16 +110,26 @@ impl Shard {
         let line_ids: Vec<LineId> = args.spots.iter().copied().collect::<BTreeSet<_>>().into_iter().collect();
         let prices = self.check_exchange(order, &line_ids, &hold.places)?;
 
-        let inherited = prices.iter().map(|it| it.1.discount).sum::<i64>().min(new.total.amount);
-        set_discount(&mut new, inherited);
+        let old_discount: i64 = prices.iter().map(|it| it.1.discount).sum();
+        if self.state.rules().reprices_exchanges {
+            self.reapply_discount(order, &line_ids, &mut new);
+        } else {
+            let inherited = old_discount.min(new.total.amount);
+            set_discount(&mut new, inherited);
+        }
+        let is_gift = new.lines.len() > prices.len() || new.lines.iter().any(|it| it.price == 0);
+        let more_discount = if is_gift { (new.discount.amount - old_discount).max(0) } else { 0 };
+        let given_away = more_discount + self.value_of_free_types(args.hold, &new);
         let old = Money { amount: prices.iter().map(|it| it.1.price).sum(), ..order.total };
         let difference = Money { amount: (new.total.amount - old.amount).max(-net_captured(order)), ..old };
         let quote = ExchangeQuote { new, old, difference };
-        Ok(CheckedExchange { quote, old: prices.iter().map(|it| (it.0, it.1.price)).collect() })
+        Ok(CheckedExchange { quote, given_away, old: prices.iter().map(|it| (it.0, it.1.price)).collect() })
     }
 
     pub(crate) fn exchange_seats(&mut self, args: &ExchangeSeats, events: &mut Events) -> Result<Outcome, Refusal> {
-        let CheckedExchange { quote, old } = self.quote_exchange(&args.exchange)?;
+        let checked = self.quote_exchange(&args.exchange)?;
+        let (given_away, CheckedExchange { quote, old, .. }) = (checked.given_away(args.settlement), checked);
+        let promo_shares: Vec<i64> = quote.new.lines.iter().map(|it| it.discount).collect();
         let ExchangeQuote { mut new, old: old_price, mut difference } = quote;
         require_amount(args.expected_difference, difference)?;
         let tender = match args.settlement {
@@ -90,12 +159,21 @@ impl Shard {
 
         let (showtime, credited) = (order.showtime, old_price.amount.min(net_captured(order)));
         let voided: Vec<LineId> = old.iter().map(|it| it.0).collect();
-        self.issue_credit_note(id, credited, &old);
+        let documented = self.issue_credit_note(id, credited, &old);
         self.release_unordered_hold(args.exchange.hold, events);
         let added = self.swap_places(id, &voided, &new, events);
         self.settle_difference(id, payment, difference, tender, events);
+        if self.state.rules().reprices_exchanges {
+            let version = self.former_types(showtime).len() as u32;
+            let stored = self.attributes_mut(id);
+            stored.promo_shares.extend(added.iter().copied().zip(promo_shares));
+            stored.type_versions.extend(added.iter().map(|&line_id| (line_id, version)));
+        }
+        self.record_given_away(id, payment, given_away);
         // Money that was taken before the showtime had tax terms gets no receipt later.
-        if credited == 0 || !self.receipts.of(id).is_empty() {
+        if self.state.rules().freezes_documents {
+            self.issue_exchange_receipt(id, (documented + difference.amount).max(0), &added);
+        } else if credited == 0 || !self.receipts.of(id).is_empty() {
             self.issue_receipt(id, credited + difference.amount, Some(&added));
         }
         let method = tender.map_or(CounterMethod::NoPayment, CounterMethod::Tender);
@@ -145,6 +223,7 @@ impl Shard {
             self.order_mut(id).refund_due.amount += amount.amount;
             events.push(showtime, Event::RefundDue { order: id, amount, reason: REASON.to_owned() });
             self.plan_refund(id, None);
+            self.record_refunded_lines(id, amount.amount, Vec::new());
             tender.into_iter().for_each(|tender| self.pay_out(id, payment, amount, tender, events));
         }
     }

@@ -10,8 +10,9 @@ use crate::incremental::{QueryBudget, cost};
 use crate::storage::table::Table;
 use crate::{
     BlockView, COUNTER_ENTRIES_MAX, CounterCursor, CounterEntry, CounterEntryKind, CounterFilter, CounterHistory,
-    CounterMethod, CounterPage, Money, OrderId, OrderView, OrganisationId, Outcome, PaymentId, RecordOwnRefund,
-    RefundAtCounter, Refusal, Tender, Transaction, TransactionKind, TransactionState, UserId,
+    CounterMethod, CounterPage, HoldId, Money, OrderId, OrderView, OrganisationId, Outcome, PaymentId, PaymentOutcome,
+    Quote, RecordOwnRefund, RecordPayment, RefundAtCounter, Refusal, Tender, Transaction, TransactionKind,
+    TransactionState, UserId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -88,6 +89,57 @@ impl Shard {
         let (kind, method) = (CounterEntryKind::Refund, CounterMethod::Tender(tender));
         self.append_entry(order, NewEntry { clerk, kind, method, amount: negated(amount), tickets: 0, payment });
         Ok(outcome)
+    }
+
+    /// Takes everything that an order owes.
+    pub(super) fn pay_at_counter(
+        &mut self,
+        id: OrderId,
+        clerk: UserId,
+        (payment, tender, amount): (PaymentId, Tender, Money),
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let order = self.order(id)?;
+        let outstanding = self.outstanding(order);
+        if outstanding.amount == 0 {
+            return Err(Refusal::WrongOrderState { state: order.state });
+        }
+        super::pricing::require_amount(amount, outstanding)?;
+        let at_provider = self.pending_payments.get(id.counter()).map(|it| (it.payment, it.begun_at));
+        if let Some((payment, begun_at)) = at_provider.or(self.open_refund_of(id).map(|it| (it.id, it.begun_at))) {
+            return Err(Refusal::PaymentInProgress { payment, begun_at });
+        }
+        self.check_new_transaction(order, payment, false)?;
+        self.check_entry_limit(id)?;
+
+        // Only this first step can still be refused.
+        self.book_payment(
+            &RecordPayment { order: id, payment, outcome: PaymentOutcome::Succeeded, amount },
+            true,
+            events,
+        )?;
+        self.put_counter_payment(id, payment, amount, tender);
+        let (kind, method) = (CounterEntryKind::Sale, CounterMethod::Tender(tender));
+        self.append_entry(id, NewEntry { clerk, kind, method, amount, tickets: 0, payment });
+        Ok(self.ordered(id))
+    }
+
+    /// The full price of a quote's tickets that have a free type.
+    fn value_of_free_types(&self, hold: HoldId, quote: &Quote) -> i64 {
+        let Some(held) = self.live_hold(hold) else { return 0 };
+        let prices = self.showtimes[&held.showtime].prices_of(hold);
+        quote
+            .lines
+            .iter()
+            .filter(|it| it.price + it.discount == 0)
+            .map(|it| prices[usize::from(it.category.0)].amount)
+            .sum()
+    }
+
+    fn record_given_away(&mut self, id: OrderId, payment: PaymentId, amount: i64) {
+        if amount > 0 && self.state.rules().keeps_order_accounts {
+            *self.attributes_mut(id).given_away.entry(payment).or_default() += amount;
+        }
     }
 
     /// Cancels the cash-up entry of a refund that was reversed, if it was paid out at the counter.

@@ -11,9 +11,9 @@ use crate::shard::pricing::{PricedFor, check_selection, require_amount, set_disc
 use crate::shard::seating::BLOCKS_MAX;
 use crate::{
     COUNTER_HOLD_TTL, CancelOrder, CounterEntry, CounterEntryKind, CounterMethod, CounterPayment, CounterRefusal,
-    ERASED_ADDRESS, Event, HoldAtCounter, Millis, OrderState, OrderView, Outcome, PaymentOutcome, PlaceOrder, Places,
-    RecordPayment, Refusal, SEATS_PER_HOLD_MAX, SeatChoice, SeatState, SellAtCounter, TRANSFER_DAYS_MAX, UserId,
-    VOID_PERIOD, VoidSale,
+    ERASED_ADDRESS, Event, HoldAtCounter, Millis, Money, OrderState, OrderView, Outcome, PaymentOutcome, PlaceOrder,
+    Places, Quote, QuoteRequest, RecordPayment, Refusal, SEATS_PER_HOLD_MAX, SeatChoice, SeatState, SellAtCounter,
+    TRANSFER_DAYS_MAX, UserId, VOID_PERIOD, VoidSale,
 };
 
 /// The reason of a voided sale's refund.
@@ -78,6 +78,26 @@ impl Shard {
         Ok(Outcome::Held { hold: Box::new(self.live_hold(hold).expect("the hold is live").view(hold)) })
     }
 
+    pub(crate) fn given_away_by_sale(&self, args: &SellAtCounter) -> Result<Money, Refusal> {
+        self.check_sale_bounds(args)?;
+        let quote = self.answer_quote(&QuoteRequest {
+            hold: args.hold,
+            user: args.customer,
+            selection: args.selection.clone(),
+        })?;
+        require_amount(args.expected_total, quote.total)?;
+        Ok(Money { amount: self.value_of_free_tickets(args, &quote), ..quote.total })
+    }
+
+    /// The value of the tickets that a sale hands out for nothing: complimentary, of a free type, or free by a code.
+    fn value_of_free_tickets(&self, args: &SellAtCounter, quote: &Quote) -> i64 {
+        let free = quote
+            .lines
+            .iter()
+            .filter(|it| it.price == 0 || matches!(args.payment, CounterPayment::Complimentary { .. }));
+        free.map(|it| it.price + it.discount).sum::<i64>() + self.value_of_free_types(args.hold, quote)
+    }
+
     pub(crate) fn sell_at_counter(&mut self, args: &SellAtCounter, events: &mut Events) -> Result<Outcome, Refusal> {
         self.check_sale_bounds(args)?;
         let email = args.email.clone().unwrap_or_else(|| ERASED_ADDRESS.to_owned());
@@ -85,6 +105,7 @@ impl Shard {
         let hold = self.check_order(&order)?;
         let mut quote = self.quote(args.hold, hold, &args.selection, PricedFor::Counter)?;
         require_amount(args.expected_total, quote.total)?;
+        let given_away = self.value_of_free_tickets(args, &quote);
         let method = match args.payment {
             CounterPayment::Now(tender) => CounterMethod::Tender(tender),
             CounterPayment::Invoice { .. } => CounterMethod::Invoice,
@@ -100,6 +121,7 @@ impl Shard {
 
         let (id, amount, payment) = (self.insert_order(&order, quote.total, events)?, quote.total, args.payment_id);
         self.store_quote(id, &quote);
+        self.record_given_away(id, payment, given_away);
         args.name.iter().for_each(|name| self.names.insert(id.counter(), name.clone()));
         match args.payment {
             // An invoice over nothing would never be paid, so a free order is completed at once.
@@ -149,8 +171,10 @@ impl Shard {
             self.check_unused(order, &self.line_prices(order).iter().map(|line| line.0).collect::<Vec<_>>())?;
         }
         let entries = self.counter.entries_of(order.order);
-        let sale =
-            entries.first().filter(|it| it.kind == CounterEntryKind::Sale).ok_or(CounterRefusal::NotCounterSale)?;
+        let sale = entries
+            .first()
+            .filter(|it| it.kind == CounterEntryKind::Sale && it.tickets > 0)
+            .ok_or(CounterRefusal::NotCounterSale)?;
         if self.state.now >= sale.at + VOID_PERIOD {
             return Err(CounterRefusal::VoidPeriodOver.into());
         }

@@ -165,6 +165,31 @@ impl Model {
         Ok(self.ordered(order))
     }
 
+    pub(super) fn pay_at_counter(
+        &mut self,
+        id: OrderId,
+        clerk: UserId,
+        (payment, tender, amount): (PaymentId, Tender, Money),
+    ) -> Result<Outcome, Refusal> {
+        let order = self.orders[self.order_index(id)?].clone();
+        if self.outstanding(&order).amount == 0 {
+            return Err(Refusal::WrongOrderState { state: order.state });
+        }
+        if self.outstanding(&order) != amount {
+            return Err(PricingRefusal::AmountChanged(self.outstanding(&order)).into());
+        }
+        let refund = self.submitted_refund(id).map(|it| (it.id, it.begun_at));
+        if let Some((payment, begun_at)) = self.pending_payments.get(&id).copied().or(refund) {
+            return Err(Refusal::PaymentInProgress { payment, begun_at });
+        }
+        self.check_new_transaction(&order, payment, false)?;
+        self.pay(&RecordPayment { order: id, payment, outcome: PaymentOutcome::Succeeded, amount }, true)?;
+        self.store_counter_payment(id, payment, amount, tender);
+        let blank = self.blank_entry(id, CounterEntryKind::Sale, clerk, payment);
+        self.counter.entries.push(CounterEntry { method: CounterMethod::Tender(tender), amount, ..blank });
+        Ok(self.ordered(id))
+    }
+
     fn store_counter_payment(&mut self, order: OrderId, id: PaymentId, amount: Money, tender: Tender) {
         let taken = Transaction::new(id, TransactionKind::Payment, tender.payment_method(), amount, self.now);
         self.store(order, Transaction { state: TransactionState::Done, moved_at: Some(self.now), ..taken }).unwrap();
@@ -238,7 +263,10 @@ impl Model {
             state => return Err(Refusal::WrongOrderState { state }),
         }
         let entries = self.entries_of(order.order);
-        let sale = entries.iter().find(|it| it.kind == CounterEntryKind::Sale).ok_or(CounterRefusal::NotCounterSale)?;
+        let sale = entries
+            .iter()
+            .find(|it| it.kind == CounterEntryKind::Sale && it.tickets > 0)
+            .ok_or(CounterRefusal::NotCounterSale)?;
         if (self.now - sale.at).0 >= 30 * MINUTE {
             return Err(CounterRefusal::VoidPeriodOver.into());
         }
@@ -321,7 +349,12 @@ impl Model {
             return Err(CounterRefusal::SeatRefundedBefore.into());
         }
         let total = (new.total.amount - old.iter().map(|it| it.discount.amount).sum::<i64>()).max(0);
-        set_total(&mut new, total);
+        if self.level >= 5 {
+            self.reprice(order, &old, &others, &mut new);
+        } else {
+            set_total(&mut new, total);
+        }
+        let total = new.total.amount;
         let old = Money { amount: old.iter().map(|it| it.price.amount).sum(), ..order.total };
         let difference = Money { amount: (total - old.amount).max(-money_kept(order)), ..old };
         Ok(ExchangeQuote { new, old, difference })
@@ -335,6 +368,7 @@ impl Model {
         let (id, payment, index) = (args.exchange.order, args.payment_id, self.order_index(args.exchange.order)?);
         let (order, mut entry) =
             (self.orders[index].clone(), self.blank_entry(id, CounterEntryKind::Exchange, args.clerk, payment));
+        let shares: Vec<i64> = new.lines.iter().map(|it| it.discount).collect();
         match args.settlement {
             Settlement::Refund if difference.amount > 0 => return Err(CounterRefusal::DifferenceUnpaid.into()),
             Settlement::Now(tender) if difference.amount != 0 => {
@@ -360,7 +394,7 @@ impl Model {
         let voided: BTreeSet<LineId> = args.exchange.spots.iter().copied().collect();
         let tickets: Vec<_> = voided.iter().map(|&it| (it, self.line(&order, it).unwrap().price.amount)).collect();
         let credited = old.amount.min(money_kept(&order));
-        self.issue_credit_note(id, credited, &tickets);
+        let documented = self.issue_credit_note(id, credited, &tickets);
         self.release_hold(args.exchange.hold);
         let added = self.swap_lines(index, &voided, &new);
         let (showtime, outcome) = (order.showtime, PaymentOutcome::Succeeded);
@@ -386,7 +420,11 @@ impl Model {
                 self.pay_out(id, payment, amount, tender, "").unwrap();
             }
         }
-        if credited == 0 || !self.receipts_of(id).is_empty() {
+        if self.level >= 5 {
+            self.books.promo_shares.extend(added.iter().map(|&it| (id, it)).zip(shares));
+            self.books.sold_types.retain(|key, _| key.0 != id || !added.contains(&key.1));
+            self.issue_receipt(id, (documented + difference.amount).max(0), &added);
+        } else if credited == 0 || !self.receipts_of(id).is_empty() {
             self.issue_receipt(id, credited + difference.amount, &added);
         }
         self.counter.entries.push(CounterEntry { tickets: added.len() as i32 - voided.len() as i32, ..entry });

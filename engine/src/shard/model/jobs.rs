@@ -22,6 +22,10 @@ impl Model {
             ShardCommand::ApplyChanges(args) => self.apply_changes(args),
             ShardCommand::CreateOrder(args) => self.create_order(args),
             ShardCommand::CorrectEmail(args) => self.correct_email(args),
+            ShardCommand::AmendOrder(args) => {
+                let mut after = self.clone();
+                after.amend_order(args).inspect(|_| *self = after)
+            }
             ShardCommand::BookStatementLine(args) => {
                 match self.jobs.fences.iter().filter(|it| it.organisation == args.organisation).map(|it| it.job).max() {
                     Some(actual) if actual >= args.job => Err(Refusal::VersionMismatch { expected: args.job, actual }),

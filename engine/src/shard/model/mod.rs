@@ -9,6 +9,7 @@
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
 
+mod accounting;
 mod amend;
 mod buyer_limits;
 mod counter;
@@ -154,6 +155,7 @@ pub struct Model {
     /// The history id, or 0 if unset.
     pub(crate) history: u64,
     jobs: jobs::ModelJobs,
+    books: accounting::ModelAccounts,
     /// When each waitlist's next batch is informed, and the buyer with whom it begins.
     waitlist_notices: BTreeMap<ShowtimeId, (Timestamp, UserId)>,
 }
@@ -268,6 +270,7 @@ impl Model {
             level: 1,
             history: 0,
             jobs: jobs::ModelJobs::default(),
+            books: accounting::ModelAccounts::default(),
             waitlist_notices: BTreeMap::new(),
         }
     }

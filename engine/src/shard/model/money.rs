@@ -371,6 +371,7 @@ impl Model {
             .filter(|known| known.outcome == PaymentOutcome::Succeeded)
             .map(|known| i128::from(known.amount.amount))
             .sum();
+        let taken = if args.amount.currency == order.total.currency { order.captured.amount.into() } else { taken };
         let is_too_much = taken + i128::from(args.amount.amount) > 10_i128.pow(17);
         if args.outcome == PaymentOutcome::Succeeded && is_too_much {
             return Err(Refusal::AtCapacity { what: "amounts of the order".into() });
@@ -393,6 +394,7 @@ impl Model {
         let is_canceled = self.level >= 3 && (was_canceled || order.state == OrderState::Canceled);
         let is_closed = self.level >= 3 && self.shows[&showtime].state == QueueState::Closed;
         let is_lost = !matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
+        let is_right = is_right && !(is_lost && adds_up && self.shortfall(args.order) > 0);
         let is_refunded = order.places.seats.is_empty() && order.places.areas.is_empty();
         let is_off = self.require_not_cancelled(showtime).is_err();
         let is_free = !is_refunded && !is_off && self.is_all_free(&order);
@@ -428,8 +430,8 @@ impl Model {
         self.emit_for(showtime, Event::PaymentSucceeded { order: args.order, payment, amount });
         if completes {
             self.complete(index);
-            if amount.amount > order.total.amount {
-                let amount = Money { amount: amount.amount - order.total.amount, ..amount };
+            let surplus = Money { amount: (amount.amount - order.total.amount).max(0), ..amount };
+            if let amount @ Money { amount: 1.., .. } = self.offset_shortfall(index, surplus) {
                 let reason = "the amount is more than that of the order".into();
                 self.emit_for(showtime, Event::RefundDue { order: args.order, amount, reason });
             }
@@ -453,7 +455,14 @@ impl Model {
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
             };
-            self.emit_for(showtime, Event::RefundDue { order: args.order, amount, reason: reason.into() });
+            let amount = if adds_up && order.state != OrderState::PendingPayment {
+                self.offset_shortfall(index, amount)
+            } else {
+                amount
+            };
+            if amount.amount > 0 {
+                self.emit_for(showtime, Event::RefundDue { order: args.order, amount, reason: reason.into() });
+            }
             self.plan_refund(args.order, None);
         }
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
@@ -488,6 +497,7 @@ impl Model {
         self.issue_receipt(id, total.amount, &self.live_line_ids(&before));
         self.emit_for(showtime, Event::SeatsPurchased { order: id, places: before.places.clone() });
         self.emit_for(showtime, Event::OrderCompleted { order: id, user, places: before.places.clone(), total });
+        self.tell_recipients(&before, |transfer| Event::TransferredPassRestored { order: id, transfer });
         // A seat that is bought through its channel is unblocked.
         self.show_mut(showtime).unblock_seats(&before.places.seats);
         if let Some(number) = before.ticket {

@@ -95,7 +95,7 @@ impl Model {
         self.transfers_of(order, line_id).iter().rfind(|it| it.state == state).map(|it| it.number)
     }
 
-    fn recipients(&self, order: OrderId, line_id: LineId) -> Vec<u32> {
+    pub(super) fn recipients(&self, order: OrderId, line_id: LineId) -> Vec<u32> {
         let states = [PassTransferState::Accepted, PassTransferState::Pending];
         states.into_iter().filter_map(|state| self.last_transfer(order, line_id, state)).collect()
     }
@@ -132,7 +132,7 @@ impl Model {
         let (visits, generation) = (self.visits(id, line_id), self.generation(id, line_id));
         let price = self.hold_prices[&order.hold][usize::from(category.0)].amount;
         let own = self.own_price(id, line_id).unwrap_or(ModelPrice { price, is_refunded, ..ModelPrice::default() });
-        let named = self.ticket_type(order.showtime, own.ticket_type);
+        let named = self.books.sold_types.get(&(id, line_id)).or(self.ticket_type(order.showtime, own.ticket_type));
         let mut line = OrderLine {
             spot: line_id,
             category,

@@ -12,7 +12,7 @@ const PRICE_LIMIT: i64 = 1_000_000_000_000;
 pub(crate) struct ModelPricing {
     /// Every version of each showtime's types.
     types: BTreeMap<ShowtimeId, Vec<Vec<TicketType>>>,
-    codes: BTreeMap<(ShowtimeId, String), PromoCode>,
+    pub(super) codes: BTreeMap<(ShowtimeId, String), PromoCode>,
     /// The code of each order that was placed with one.
     pub(super) order_codes: BTreeMap<OrderId, String>,
     /// The lines of the orders that have their own prices.
@@ -135,6 +135,13 @@ impl Model {
             if args.types.len() < before.types.len() {
                 return Err(Refusal::InUse);
             }
+            for order in self.orders.iter().filter(|it| it.showtime == args.showtime && self.level >= 5) {
+                for (&line_id, line) in self.pricing.lines.get(&order.order).into_iter().flatten() {
+                    if let Some(sold) = line.ticket_type.find_in(&before.types) {
+                        self.books.sold_types.entry((order.order, line_id)).or_insert(sold.clone());
+                    }
+                }
+            }
             self.pricing.types.entry(args.showtime).or_default().push(args.types.clone());
             self.emit_for(args.showtime, Event::PricingChanged);
         }
@@ -212,6 +219,9 @@ impl Model {
 
     fn find_code(&self, id: ShowtimeId, typed: &str) -> Result<PromoCode, PricingRefusal> {
         let code = typed.split_whitespace().collect::<String>().to_ascii_uppercase();
+        let similar: Vec<_> =
+            self.pricing.codes.keys().filter(|it| it.0 == id && fold_code(&it.1).eq(fold_code(typed))).collect();
+        let code = if let ([only], 5..) = (&similar[..], self.level) { only.1.clone() } else { code };
         let promo = self.pricing.codes.get(&(id, code.clone())).ok_or(PricingRefusal::PromoCodeUnknown)?;
         if promo.until.is_some_and(|until| until <= self.now) {
             return Err(PricingRefusal::PromoCodeExpired);
@@ -318,6 +328,7 @@ impl Model {
         let id = self.insert_order(args, quote.total)?;
         self.names.extend(name.clone().map(|name| (id, name)));
         self.pricing.lines.insert(id, quote.lines.iter().map(|it| (it.spot, ModelPrice::of(it))).collect());
+        self.books.promo_effects.extend(quote.promo.iter().filter(|_| self.level >= 5).map(|it| (id, it.effect)));
         self.pricing.order_codes.extend(quote.promo.clone().filter(|_| quote.uses_promo).map(|it| (id, it.code)));
         Ok(id)
     }

@@ -79,6 +79,9 @@ impl Model {
             Some(known) if has_receipt => known.corrections + 1,
             _ => 0,
         };
+        if corrections > 0 && self.level >= 5 {
+            self.reissue_invoice(id);
+        }
         self.receipts.invoices.insert(id, Invoice { billing: billing.clone(), at: self.now, corrections });
         Ok(())
     }
@@ -92,7 +95,7 @@ impl Model {
     }
 
     /// The sum of the lines of an order's documents, by rate.
-    fn gross_by_rate(&self, id: OrderId) -> BTreeMap<TaxRate, i64> {
+    pub(super) fn gross_by_rate(&self, id: OrderId) -> BTreeMap<TaxRate, i64> {
         let mut sums = BTreeMap::new();
         self.receipts_of(id)
             .iter()
@@ -105,25 +108,38 @@ impl Model {
     pub(super) fn issue_receipt(&mut self, id: OrderId, amount: i64, line_ids: &[LineId]) {
         let order = self.orders[self.order_index(id).unwrap()].clone();
         let Some(usual) = self.tax_terms(order.showtime).last().map(|it| it.rate) else { return };
-        if amount == 0 || self.gross_by_rate(id).values().sum::<i64>() + amount != money_kept(&order) {
+        if amount == 0 || self.level < 5 && self.gross_by_rate(id).values().sum::<i64>() + amount != money_kept(&order)
+        {
             return;
         }
         self.fix_prices(&order);
-        let sold: Vec<OrderLine> = line_ids.iter().map(|&line_id| self.line(&order, line_id).unwrap()).collect();
+        let mut sold: Vec<OrderLine> = line_ids.iter().map(|&line_id| self.line(&order, line_id).unwrap()).collect();
+        if self.level >= 5 && sold.iter().any(|it| it.state != LineState::RefundedButKept) {
+            sold.retain(|it| it.state != LineState::RefundedButKept);
+        }
         let shares = split(amount, &sold.iter().map(|it| it.price.amount).collect::<Vec<_>>());
         let lines = sold.into_iter().zip(shares).map(|(it, gross)| {
             let rate = self.ticket_type(order.showtime, it.ticket_type).and_then(|it| it.tax_rate).unwrap_or(usual);
             ReceiptLine { spot: Some(it.spot), type_name: it.type_name, gross, rate }
         });
-        self.append_receipt(id, ReceiptKind::Sale, lines.collect(), BTreeSet::new());
+        self.append_receipt(id, ReceiptKind::Sale, lines.collect(), Vec::new());
     }
 
     /// Credits `tickets` up to their prices, and spreads the rest of `amount` over the rates.
-    pub(super) fn issue_credit_note(&mut self, id: OrderId, amount: i64, tickets: &[(LineId, i64)]) {
+    pub(super) fn issue_credit_note(&mut self, id: OrderId, amount: i64, tickets: &[(LineId, i64)]) -> i64 {
         let mut sales = self.receipts_of(id);
+        let (documented, kept) =
+            (self.gross_by_rate(id).values().sum::<i64>(), money_kept(&self.orders[self.order_index(id).unwrap()]));
+        let of_tickets =
+            sales.iter().flat_map(|it| &it.lines).filter(|line| tickets.iter().any(|it| line.spot == Some(it.0)));
+        let amount = of_tickets
+            .map(|it| it.gross)
+            .sum::<i64>()
+            .clamp(0, documented.min(amount))
+            .max(amount - (kept - documented));
         sales.retain(|it| it.kind == ReceiptKind::Sale);
         if amount == 0 || sales.is_empty() {
-            return;
+            return 0;
         }
         let latest = |is_it: &dyn Fn(&ReceiptLine) -> bool| {
             sales
@@ -144,11 +160,18 @@ impl Model {
             let line = ReceiptLine { spot: None, type_name: String::new(), gross: -share, rate };
             credited.extend((share > 0).then(|| (latest(&|it| it.rate == rate).unwrap().0, line)));
         }
-        let (corrects, lines) = credited.into_iter().unzip();
-        self.append_receipt(id, ReceiptKind::CreditNote, lines, corrects);
+        let (corrects, lines): (BTreeSet<_>, _) = credited.into_iter().unzip();
+        self.append_receipt(id, ReceiptKind::CreditNote, lines, corrects.into_iter().collect());
+        amount
     }
 
-    fn append_receipt(&mut self, id: OrderId, kind: ReceiptKind, lines: Vec<ReceiptLine>, corrects: BTreeSet<String>) {
+    pub(super) fn append_receipt(
+        &mut self,
+        id: OrderId,
+        kind: ReceiptKind,
+        lines: Vec<ReceiptLine>,
+        corrects: Vec<String>,
+    ) {
         let OrderView { showtime, total, .. } = self.orders[self.order_index(id).unwrap()];
         let (before, versions) = (self.gross_by_rate(id), self.tax_terms(showtime));
         let taxes = lines.iter().map(|it| it.rate).collect::<BTreeSet<_>>().into_iter().map(|rate| {
@@ -157,7 +180,9 @@ impl Model {
             TaxTotal { rate, gross, tax: tax_in(before + gross, rate) - tax_in(before, rate) }
         });
         let sequence = self.receipts.issued.iter().filter(|it| it.showtime == showtime).count() as u64 + 1;
-        let prefix = &versions.last().unwrap().prefix;
+        let original = self.receipts_of(id).into_iter().rfind(|it| self.level >= 5 && corrects.contains(&it.number));
+        let terms_version = original.map_or(versions.len() as u32 - 1, |it| it.terms_version);
+        let prefix = &versions[terms_version as usize].prefix;
         let receipt = TaxReceipt {
             number: format!("{prefix}-{}-{}-{sequence:05}", showtime.group().0, showtime.counter()),
             series: 0,
@@ -166,11 +191,11 @@ impl Model {
             at: self.now,
             order: id,
             showtime,
-            terms_version: versions.len() as u32 - 1,
+            terms_version,
             currency: total.currency,
             taxes: taxes.collect(),
             lines,
-            corrects: corrects.into_iter().collect(),
+            corrects,
         };
         self.receipts.issued.push(receipt);
     }
@@ -186,7 +211,7 @@ impl Model {
         let is_wanted = |it: &&TaxReceipt| {
             self.shows[&it.showtime].created.organisation == filter.organisation
                 && filter.showtime.is_none_or(|id| id == it.showtime)
-                && (filter.from..filter.until).contains(&it.at)
+                && (filter.from..filter.until).contains(self.books.paid_at.get(&it.number).unwrap_or(&it.at))
         };
         self.orders.iter().rev().flat_map(|it| self.receipts_of(it.order)).filter(is_wanted).cloned().collect()
     }

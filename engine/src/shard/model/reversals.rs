@@ -6,7 +6,7 @@ use super::{Model, bounds, check_text_len};
 use crate::*;
 
 impl Model {
-    pub(super) fn reverse_entry(&mut self, args: &ReverseEntry) -> Result<Outcome, Refusal> {
+    pub(super) fn reverse_entry(&mut self, args: &ReverseEntry, is_recall: bool) -> Result<Outcome, Refusal> {
         check_text_len(self.level, "memo", &args.memo, 0, 200)?;
         let (entry, index) = (self.require_transaction(args.order, args.id)?, self.order_index(args.order)?);
         let (before, Transaction { id, kind, amount, .. }) = (self.orders[index].clone(), entry.clone());
@@ -23,6 +23,7 @@ impl Model {
         }
         self.emit_for(before.showtime, Event::EntryReversed { order: args.order, id, kind, amount });
         let foreign = before.foreign.iter().position(|it| it.captured.currency == amount.currency);
+        let mut taken = amount.amount;
         if !is_refund {
             if let Some(open) = self.submitted_refund(args.order) {
                 return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
@@ -30,10 +31,12 @@ impl Model {
             let own = ForeignMoney { captured: before.captured, refunded: before.refunded };
             let money = foreign.map_or(&own, |foreign| &before.foreign[foreign]);
             let held = money.captured.amount - money.refunded.amount;
-            if held < amount.amount {
+            taken = taken.min(held);
+            *self.books.shortfalls.entry(args.order).or_default() += amount.amount - taken;
+            if held < amount.amount && (!is_recall || foreign.is_some()) {
                 return Err(Refusal::MoreThanDue { due: held });
             }
-            if foreign.is_none() && before.refund_due.amount < amount.amount {
+            if foreign.is_none() && before.refund_due.amount < taken {
                 self.withdraw_purchase(index, args.pay_by.max(self.now));
             }
         }
@@ -47,10 +50,10 @@ impl Model {
             (Some(foreign), true) => order.foreign[foreign].refunded.amount -= amount.amount,
             (Some(foreign), false) => order.foreign[foreign].captured.amount -= amount.amount,
             (None, true) => order.refunded.amount -= amount.amount,
-            (None, false) => order.captured.amount -= amount.amount,
+            (None, false) => order.captured.amount -= taken,
         }
         if foreign.is_none() {
-            order.refund_due.amount += if is_refund { amount.amount } else { -amount.amount };
+            order.refund_due.amount += if is_refund { amount.amount } else { -taken };
         }
         order.foreign.retain(|foreign| foreign.captured.amount != 0);
         let slot = order.payments.iter().position(|it| it.payment == id).unwrap_or(OLDER);
@@ -64,6 +67,9 @@ impl Model {
             _ if was_canceled => OrderState::Canceled,
             _ => OrderState::Expired,
         };
+        if is_refund {
+            self.offset_shortfall(index, amount);
+        }
         let (state, returned_at, memo) =
             (TransactionState::Ended, Some(self.now), self.free_text_to_store(args.order, &args.memo));
         self.store(args.order, Transaction { state, returned_at, memo, ..entry })?;
@@ -76,7 +82,7 @@ impl Model {
         let before = self.orders[index].clone();
         let (OrderView { order, hold, showtime, user, total, .. }, places) = (before.clone(), before.places.clone());
         let held = before.captured.amount - before.refunded.amount;
-        self.orders[index].refund_due.amount = held;
+
         let mut lines = self.lines(&before);
         lines.retain(|it| it.state != LineState::Void);
         let valid = lines.iter().filter(|it| it.state == LineState::Valid);
@@ -85,11 +91,16 @@ impl Model {
             money_kept(&before),
             &valid.map(|it| (it.spot, it.price.amount)).collect::<Vec<_>>(),
         );
-        if lines.iter().map(|it| it.price.amount).sum::<i64>() == total.amount
-            && held - before.refund_due.amount == total.amount
-        {
+        self.orders[index].refund_due.amount = held;
+        let is_whole = lines.iter().map(|it| it.price.amount).sum::<i64>() == total.amount
+            && held - before.refund_due.amount == total.amount;
+        if is_whole || self.level >= 5 {
+            if !is_whole {
+                self.fix_prices(&before);
+            }
+            self.orders[index].total.amount = money_kept(&before);
             (self.orders[index].state, self.orders[index].ticket) = (OrderState::PendingPayment, None);
-            let (channel, held_at, order) = (before.channel, self.now, Some(order));
+            let (channel, held_at, order) = (before.channel.clone(), self.now, Some(order));
             let again = ModelHold {
                 showtime,
                 user,
@@ -108,6 +119,7 @@ impl Model {
             self.emit_for(showtime, Event::SeatsReleased { places: places.clone(), reason });
             self.emit_for(showtime, Event::SeatsHeld { hold, user, places: places.clone(), expires_at: pay_by });
             self.emit_for(showtime, Event::OrderReopened { order: before.order, hold, places, pay_by });
+            self.tell_recipients(&before, |transfer| Event::TransferredPassVoided { order: before.order, transfer });
         } else {
             (self.orders[index].state, self.orders[index].places) = (OrderState::RefundDue, Places::default());
             self.kept_after_refund.remove(&order);

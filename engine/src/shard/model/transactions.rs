@@ -26,7 +26,7 @@ impl Model {
                 after.await_transfer(&AwaitTransfer { order, user, latest: pay_by }, false)
             }
             ShardCommand::SetTransferDeadline(args) => after.set_transfer_deadline(args),
-            ShardCommand::ReverseEntry(args) => after.reverse_entry(args),
+            ShardCommand::ReverseEntry(args) => after.reverse_entry(args, false),
             ShardCommand::ParkRefund(args) => after.park_refund(args),
             ShardCommand::RecordTransfer(args) => after.record_transfer(args),
             ShardCommand::RecordOwnRefund(args) => after.record_own_refund(args),
@@ -330,7 +330,7 @@ impl Model {
         if let Some(it) = transfers.iter().find(|it| it.id == payment || has_line(it)) {
             return Ok(Outcome::PaymentKnown { payment: it.id, order: before });
         }
-        if by_hand && before.state == OrderState::Completed {
+        if by_hand && before.state == OrderState::Completed && self.shortfall(order) == 0 {
             return Err(Refusal::WrongOrderState { state: before.state });
         }
         let is_used = self.is_recorded(order, payment) || self.find(order, payment).is_some();
@@ -347,8 +347,12 @@ impl Model {
         (booked.reference, booked.memo) = (args.line.clone(), self.free_text_to_store(args.order, &args.memo));
         self.store(order, booked.clone())?;
         let adds_up = self.submitted_refund(order).is_none();
+        let documents = self.receipts.issued.len();
         let outcome =
             self.pay(&RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount }, adds_up)?;
+        if let Some(receipt) = self.receipts.issued.get(documents).filter(|_| self.level >= 5) {
+            self.books.paid_at.insert(receipt.number.clone(), args.at.min(self.now));
+        }
         self.store(order, booked)?;
         Ok(outcome)
     }

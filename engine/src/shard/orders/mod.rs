@@ -14,6 +14,7 @@
 //! refused with `PaymentIdReused`. A refund of more than is owed is refused with `MoreThanDue`. A seat is refunded at
 //! the price that it had in its order.
 
+pub(super) mod account;
 mod address_limit;
 mod cancel_order;
 mod correct_email;
@@ -242,5 +243,6 @@ impl Shard {
         self.issue_receipt(id, total.amount, None);
         events.push(showtime, Event::SeatsPurchased { order: id, places: places.clone() });
         events.push(showtime, Event::OrderCompleted { order: id, user, places, total });
+        self.report_to_recipients(id, |transfer| Event::TransferredPassRestored { order: id, transfer }, events);
     }
 }

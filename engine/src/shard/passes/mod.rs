@@ -223,7 +223,7 @@ impl Shard {
         let (showtime, all) = (self.showtimes.get(&order.showtime)?, self.lines_of(order));
         let view = |line: &StoredLine| {
             let LinePrice { ticket_type, price, discount, .. } = self.line_price(order, &all, line);
-            let named = ticket_type.find_in(self.pricing.types_of(order.showtime));
+            let named = self.sold_type(order, line.id, ticket_type);
             let presence::Presence { is_used, inside, .. } = self.presence(order, line.id);
             OrderLine {
                 spot: line.id,
@@ -231,8 +231,8 @@ impl Shard {
                 price: Money { amount: price, ..order.total },
                 discount: Money { amount: discount, ..order.total },
                 ticket_type,
-                type_name: named.map(|it| it.name.clone()).unwrap_or_default(),
-                condition: named.map(|it| it.condition.clone()).unwrap_or_default(),
+                type_name: named.name.to_owned(),
+                condition: named.condition.to_owned(),
                 is_exchanged: line.is_exchanged,
                 generation: self.generation(order.order, &all, line.id),
                 state: self.line_state(order, &all, line),
@@ -271,7 +271,7 @@ impl Shard {
                     generation: self.generation(order.order, &all, line.id),
                     state: self.line_state(order, &all, line),
                     is_inside: self.presence(order, line.id).inside.is_some(),
-                    ticket_type: line.ticket_type(),
+                    ticket_type: self.sold_type(order, line.id, line.ticket_type()).listed_id,
                 }));
             }
             budget.spend(3 * self.orders.read_cost(counter) + cost::COPY * all.lines.len());
@@ -281,6 +281,23 @@ impl Shard {
             }
         }
         Some(page)
+    }
+
+    pub(super) fn check_in_counts(&self, id: ShowtimeId, from: u64) -> crate::ShardAnswer {
+        let (mut counts, mut next, mut budget) = (Vec::new(), None, QueryBudget::new(&self.state.bounds));
+        let showtime = self.passes.attendance.get(&[id.0]).and_then(|_| self.showtimes.get(&id));
+        let counters = showtime.and_then(|it| it.orders.get(usize::try_from(from).ok()?..)).unwrap_or_default();
+        for (order, read) in counters.iter().filter_map(|&it| self.orders.get(it)).zip(1..) {
+            let all = self.lines_of(order);
+            let used = all.lines.iter().filter(|it| !it.is_void && self.presence(order, it.id).is_used).count() as u32;
+            counts.extend((used > 0).then_some((order.order, used)));
+            budget.spend(2 * self.orders.read_cost(order.order.counter()) + cost::COPY * all.lines.len());
+            if budget.is_spent() {
+                next = Some(from + read);
+                break;
+            }
+        }
+        crate::ShardAnswer::CheckInCounts(counts, next)
     }
 
     /// Voids the lines of places that an order is about to lose. See [`Self::choose_lines`].

@@ -66,6 +66,12 @@ impl Shard {
         all.lines.iter().filter(|it| !it.is_void).map(|it| (it.id, self.line_price(order, &all, it))).collect()
     }
 
+    /// The stored prices of all lines that no exchange has replaced, including refunded ones.
+    pub(crate) fn unexchanged_prices(&self, id: OrderId) -> impl Iterator<Item = (LineId, LinePrice)> {
+        let lines = self.priced_lines(id).into_iter().flat_map(|all| &all.lines);
+        lines.filter(|it| !it.is_exchanged).filter_map(|it| Some((it.id, it.price?)))
+    }
+
     /// The price of all places that an order has. The sum saturates, so that an audit detects corrupt rows.
     pub(crate) fn price_of_order(&self, order: &OrderView) -> Money {
         let Some(all) = self.priced_lines(order.order) else {
@@ -93,6 +99,10 @@ impl Shard {
         let used = quote.promo.as_ref().filter(|_| quote.uses_promo);
         all.promo = used.map(|promo| PromoUse { code: promo.code.clone(), is_counted: false });
         self.count_promo_use(id, true);
+        if let Some(promo) = used.filter(|_| self.state.rules().reprices_exchanges) {
+            let limits = self.promo_limits(self.order(id).expect("the order was just placed").showtime, &promo.code);
+            self.attributes_mut(id).promo_rule = Some((promo.effect, limits));
+        }
     }
 
     pub(crate) fn promo_use(&self, id: OrderId) -> Option<&PromoUse> {

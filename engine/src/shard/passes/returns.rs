@@ -65,13 +65,23 @@ impl Shard {
         Ok(())
     }
 
-    pub(crate) fn return_passes(&mut self, args: &ReturnPasses, events: &mut Events) -> Result<Outcome, Refusal> {
+    /// Validates a return, and prices it.
+    pub(crate) fn quote_return(&self, args: &ReturnPasses) -> Result<Money, Refusal> {
         let line_ids = distinct_line_ids(&args.spots)?;
         let order = self.order_of(args.order, args.user)?;
-        let (showtime, all) = (order.showtime, self.lines_of(order));
+        let all = self.lines_of(order);
         line_ids.iter().try_for_each(|&line_id| self.check_return(order, &all, line_id))?;
+        Ok(self.refund_of_places(order, line_ids.iter().copied().collect(), Some(&line_ids))?.amount)
+    }
+
+    pub(crate) fn return_passes(&mut self, args: &ReturnPasses, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.quote_return(args)?;
+        let (line_ids, showtime) = (distinct_line_ids(&args.spots)?, self.order(args.order)?.showtime);
 
         let (outcome, amount) = self.refund_lines(args.order, &line_ids, REASON, events)?;
+        if self.state.rules().keeps_order_accounts {
+            self.attributes_mut(args.order).returned += amount.amount;
+        }
         events.push(showtime, Event::PassesReturned { order: args.order, spots: line_ids, amount });
         Ok(outcome)
     }

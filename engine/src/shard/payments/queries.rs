@@ -3,8 +3,9 @@
 use crate::incremental::{QueryBudget, cost};
 use crate::shard::Shard;
 use crate::{
-    LedgerFilter, LedgerLine, Money, MoneyFilter, MoneyPage, MoneyView, OrderId, OrderView, PaymentId, PaymentOutcome,
-    QueryStep, REFERENCES_MAX, ShardAnswer, ShowtimeId, Timestamp, Transaction, TransactionKind as Kind,
+    BY_CASH, BY_TERMINAL, BY_TRANSFER, CancellationTasks, ERASED_ADDRESS, LedgerFilter, LedgerLine, Money, MoneyFilter,
+    MoneyPage, MoneyView, OrderId, OrderState, OrderView, PaymentId, PaymentOutcome, ProviderUse, QueryStep,
+    REFERENCES_MAX, ShardAnswer, ShowtimeId, Timestamp, Transaction, TransactionKind as Kind, TransactionState,
 };
 use std::collections::BTreeSet;
 
@@ -131,5 +132,64 @@ impl Shard {
         }
         lines.retain(|line| line.amount.amount != 0);
         lines
+    }
+
+    pub(in crate::shard) fn provider_use(&self, since: Timestamp, before: u64) -> ProviderUse {
+        let (mut page, mut budget) = (ProviderUse::default(), QueryBudget::new(&self.state.bounds));
+        for (counter, order) in self.orders.iter_before(before).take_while(|(_, it)| it.placed_at >= since) {
+            for it in self
+                .transactions
+                .of(order.order)
+                .filter(|_| !order.showtime.is_rehearsal())
+                .into_iter()
+                .flat_map(|it| &it.transactions)
+            {
+                match (it.kind, it.state) {
+                    (Kind::Payment, TransactionState::Done) if order.captured.amount > order.refunded.amount => {
+                        page.methods.extend([it.way.clone()])
+                    }
+                    (Kind::Dispute, TransactionState::Pending | TransactionState::Done) => {
+                        page.disputed.push(order.order)
+                    }
+                    _ => {}
+                }
+            }
+            budget.spend(2 * self.orders.read_cost(counter) + cost::COPY);
+            if budget.is_spent() {
+                page.next = Some(counter);
+                break;
+            }
+        }
+        page
+    }
+
+    pub(in crate::shard) fn cancellation_tasks(&self, id: ShowtimeId, from: u64) -> CancellationTasks {
+        let (mut page, mut budget) = (CancellationTasks::default(), QueryBudget::new(&self.state.bounds));
+        let counters =
+            self.showtimes.get(&id).and_then(|it| it.orders.get(usize::try_from(from).ok()?..)).unwrap_or_default();
+        for (order, read) in counters.iter().filter_map(|&it| self.orders.get(it)).zip(1..) {
+            if order.email == ERASED_ADDRESS
+                && matches!(order.state, OrderState::PendingPayment | OrderState::Completed | OrderState::RefundDue)
+            {
+                page.unreachable.push(order.order);
+            }
+            let all = self.transactions.of(order.order).into_iter().flat_map(|it| &it.transactions);
+            let done =
+                all.filter(|it| it.state == TransactionState::Done && it.amount.currency == order.total.currency);
+            let signed = |it: &Transaction| if it.kind == Kind::Payment { it.amount.amount } else { -it.amount.amount };
+            let taken = [BY_CASH, BY_TERMINAL, BY_TRANSFER]
+                .map(|method| done.clone().filter(|it| it.way == method).map(signed).sum::<i64>());
+            let mut left = taken.iter().sum::<i64>().min(order.captured.amount - order.refunded.amount);
+            for (sum, taken) in page.payouts.iter_mut().zip(taken) {
+                let share = taken.min(left).max(0);
+                (*sum, left) = (sum.saturating_add(share), left - share);
+            }
+            budget.spend(2 * self.orders.read_cost(order.order.counter()));
+            if budget.is_spent() {
+                page.next = Some(from + read);
+                break;
+            }
+        }
+        page
     }
 }

@@ -88,6 +88,9 @@ impl Shard {
             OrderState::PendingPayment if is_right => PaymentEffect::Complete,
             _ if !is_right => PaymentEffect::Refund("the amount is not that of the order"),
             OrderState::PendingPayment | OrderState::Completed => PaymentEffect::Refund("the order was paid already"),
+            _ if accumulates && self.shortfall(args.order).open > 0 => {
+                PaymentEffect::Refund("the amount is not that of the order")
+            }
             // Orders in these states have lost their hold, whether or not a refund is due.
             OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => {
                 self.check_rebook(order).map_or_else(PaymentEffect::Refund, |()| PaymentEffect::Rebook)
@@ -127,7 +130,12 @@ impl Shard {
                         if !matches!(order.state, OrderState::PendingPayment | OrderState::Completed) {
                             order.state = closed_state(order, order.state);
                         }
-                        events.push(showtime, Event::RefundDue { order: id, amount, reason: reason.to_owned() });
+                        // An unpaid order's tickets come before its shortfall.
+                        let settles = accumulates && order.state != OrderState::PendingPayment;
+                        let amount = if settles { self.offset_shortfall(id, amount) } else { amount };
+                        if amount.amount > 0 {
+                            events.push(showtime, Event::RefundDue { order: id, amount, reason: reason.to_owned() });
+                        }
                         self.plan_refund(id, None);
                     }
                 }
@@ -142,6 +150,7 @@ impl Shard {
     /// Updates the refund after a bank transfer completed an order. `amount` is positive for an overpayment, and
     /// negative if earlier payments covered the difference.
     fn record_surplus(&mut self, order: OrderId, amount: Money, events: &mut Events) {
+        let amount = self.offset_shortfall(order, amount);
         if amount.amount > 0 {
             let reason = "the amount is more than that of the order".to_owned();
             events.push(self.order_mut(order).showtime, Event::RefundDue { order, amount, reason });

@@ -99,6 +99,7 @@ impl Shard {
         self.issue_credit_note(id, amount.amount, &tickets);
         let stored = self.free_text_to_store(id, reason);
         self.record_order_change(id, crate::OrderChanged::Refunded { amount, reason: stored });
+        let taken_back = if keeps_places { Vec::new() } else { line_ids.clone().unwrap_or_else(|| part.line_ids()) };
         let free = apply_place_changes(&part, &Places::default(), &charged);
         if keeps_places {
             self.update_refunded_but_kept(id, &charged, &Places::default());
@@ -117,6 +118,7 @@ impl Shard {
             events.push(showtime, Event::RefundDue { order: id, amount, reason: reason.to_owned() });
             self.plan_refund(id, None);
         }
+        self.record_refunded_lines(id, amount.amount, taken_back);
         self.report_if_refunded(id, OrderState::Completed, events);
         Outcome::Ordered { order }
     }

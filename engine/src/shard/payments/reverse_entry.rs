@@ -5,8 +5,8 @@
 //! | A refund | Any | The amount is due again. |
 //! | A transfer | Owes at least that amount | The order owes less. |
 //! | A transfer | Paid, and nothing refunded | The order awaits its transfer again, and keeps its seats. |
-//! | A transfer | Paid, and partly refunded | The order loses its remaining seats. |
-//! | A transfer | Has paid that money back | Refused: reverse the refund first. |
+//! | A transfer | Paid, and partly refunded or exchanged | The same, with the money that it kept as its total. Below level 5 it loses its seats. |
+//! | A transfer | Has paid that money back | A recall leaves a shortfall. Other reversals are refused. |
 
 use super::transactions::check_memo;
 use crate::group_state::Events;
@@ -23,7 +23,12 @@ use crate::{
 const REASON: &str = "the payment was reversed";
 
 impl Shard {
-    pub(crate) fn reverse_entry(&mut self, args: &ReverseEntry, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(crate) fn reverse_or_recall(
+        &mut self,
+        args: &ReverseEntry,
+        is_recall: bool,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         check_memo(self.state.rules(), &args.memo)?;
         let (id, entry) = (args.order, self.transaction(args.order, args.id)?.clone());
         let order = self.order(id)?;
@@ -38,13 +43,14 @@ impl Shard {
             return Err(Refusal::out_of_bounds("id", "only a bank transfer or a manual refund can be reversed"));
         };
         let (amount, showtime, state_before) = (entry.amount, order.showtime, order.state);
-        let due = due_in(order, amount.currency);
+        let (due, mut shortfall) = (due_in(order, amount.currency), 0);
         if !is_refund {
             if let Some(open) = self.open_refund_of(id) {
                 return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
             }
             let held = due + if amount.currency == order.total.currency { net_captured(order) } else { 0 };
-            if amount.amount > held {
+            shortfall = (amount.amount - held).max(0);
+            if shortfall > 0 && !(is_recall && amount.currency == order.total.currency) {
                 return Err(Refusal::MoreThanDue { due: held });
             }
         }
@@ -54,13 +60,17 @@ impl Shard {
         if is_refund {
             self.undo_refund(id, index, args.id, amount);
             self.reverse_counter_entry(id, args.id);
+            self.offset_shortfall(id, amount);
         } else {
-            if amount.amount > due {
+            if amount.amount - shortfall > due {
                 self.withdraw_purchase(id, args.pay_by, events)?;
             }
             let outcome = PaymentOutcome::Failed;
             self.record_bounce(id, index, PaymentView { payment: args.id, outcome, amount, at: now, refund: false });
-            self.undo_capture(id, amount);
+            self.undo_capture(id, Money { amount: amount.amount - shortfall, ..amount });
+            if shortfall > 0 {
+                self.shortfalls.get_or_default([id.counter()]).open += shortfall;
+            }
         }
         let (state, returned_at, memo) = (TransactionState::Ended, Some(now), self.free_text_to_store(id, &args.memo));
         self.put_transaction(id, Transaction { state, returned_at, memo, ..entry });
@@ -80,6 +90,11 @@ impl Shard {
             self.issue_credit_note(id, kept, &tickets);
         }
         if is_whole {
+            self.reopen_order(id, pay_by, events);
+        } else if self.state.rules().reversals_keep_seats {
+            self.store_line_prices(id);
+            self.attributes_mut(id).has_adjusted_total = true;
+            self.order_mut(id).total.amount = kept;
             self.reopen_order(id, pay_by, events);
         } else {
             self.take_back(id, places, None, REASON, events);
@@ -126,10 +141,11 @@ impl Shard {
         events.push(showtime_id, Event::SeatsReleased { places: places.clone(), reason: REASON.to_owned() });
         events.push(showtime_id, Event::SeatsHeld { hold: hold_id, user, places: places.clone(), expires_at: pay_by });
         events.push(showtime_id, Event::OrderReopened { order: id, hold: hold_id, places, pay_by });
+        self.report_to_recipients(id, |transfer| Event::TransferredPassVoided { order: id, transfer }, events);
     }
 
     /// Removes a captured amount that is due for refund.
-    fn undo_capture(&mut self, id: OrderId, amount: Money) {
+    pub(crate) fn undo_capture(&mut self, id: OrderId, amount: Money) {
         let was_canceled = self.transactions.of(id).is_some_and(|history| history.was_canceled);
         let order = self.order_mut(id);
         if amount.currency == order.total.currency {

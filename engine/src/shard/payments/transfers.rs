@@ -108,7 +108,7 @@ impl Shard {
         {
             return known(booked.id);
         }
-        if !has_line && order.state == OrderState::Completed {
+        if !has_line && order.state == OrderState::Completed && self.shortfall(id).open == 0 {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
         let is_begun = self.pending_payments.get(id.counter()).is_some_and(|begun| begun.payment == args.payment);
@@ -126,8 +126,12 @@ impl Shard {
 
         let paid =
             RecordPayment { order: id, payment: args.payment, outcome: PaymentOutcome::Succeeded, amount: args.amount };
+        let documents = self.receipts.of(id).len();
         // Money that a provider may already be refunding must not count towards the total.
         let outcome = self.book_payment(&paid, self.open_refund_of(id).is_none(), events)?;
+        if self.receipts.of(id).len() > documents && args.at < self.state.now && self.state.rules().freezes_documents {
+            self.attributes_mut(id).paid_at.insert(documents as u32, args.at);
+        }
         let booked = Transaction {
             state: TransactionState::Done,
             moved_at: Some(args.at.min(self.state.now)),

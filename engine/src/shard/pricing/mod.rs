@@ -1,5 +1,6 @@
 //! `SetTicketTypes` and `PlacePricedOrder`. `promo_codes` counts the uses of codes, and `quote` prices a selection.
 
+mod former_types;
 mod promo_codes;
 mod quote;
 
@@ -9,11 +10,12 @@ use super::shops::check_line;
 use crate::group_state::Events;
 use crate::storage::stored_map::StoredMap;
 use crate::{
-    EXTERNAL_REFERENCE_LEN_MAX, Event, Money, Outcome, PRICE_MAX, PlacePricedOrder, PricingOptions, PricingRefusal,
-    PromoCodeView, Refusal, Rules, SetTicketTypes, ShowtimeId, TICKET_TYPE_CONDITION_LEN_MAX, TICKET_TYPE_NAME_LEN_MAX,
-    TICKET_TYPES_MAX, TaxRate, TicketType,
+    EXTERNAL_REFERENCE_LEN_MAX, Event, Money, Outcome, PRICE_MAX, PlacePricedOrder, PricingDetails, PricingOptions,
+    PricingRefusal, PromoCodeView, Refusal, Rules, SetTicketTypes, ShowtimeId, TICKET_TYPE_CONDITION_LEN_MAX,
+    TICKET_TYPE_NAME_LEN_MAX, TICKET_TYPES_MAX, TaxRate, TicketType,
 };
-pub(super) use quote::{PricedFor, check_selection, set_discount};
+pub(super) use former_types::FormerType;
+pub(super) use quote::{PricedFor, apply_promo, check_selection, set_discount};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -92,6 +94,7 @@ impl Shard {
         if args.types.len() < before.len() {
             return Err(Refusal::InUse);
         }
+        self.keep_former_types(id, &args.types)?;
 
         self.pricing.types.insert([id.0], TicketTypes { version: version + 1, types: args.types.clone() });
         events.push(id, Event::PricingChanged);
@@ -127,6 +130,16 @@ impl Shard {
             has_promo_codes: self.pricing.promo_codes.with_prefix(&[id.0]).next().is_some(),
             tax: self.receipts.terms_of(id).cloned(),
         })
+    }
+
+    pub(super) fn pricing_details(&self, id: ShowtimeId) -> PricingDetails {
+        let Some(it) = self.attributes.get(&id) else { return PricingDetails::default() };
+        PricingDetails {
+            promo_limits: it.promo_limits.clone(),
+            own_tax: it.own_tax.clone(),
+            documents: it.documents.clone(),
+            former_types: it.former_types.iter().map(|it| (it.name.clone(), it.condition.clone())).collect(),
+        }
     }
 
     pub(super) fn audit_pricing(&self) -> Result<(), String> {

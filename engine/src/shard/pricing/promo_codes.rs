@@ -4,7 +4,8 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
     Event, OrderId, OrderView, Outcome, PRICE_MAX, PROMO_CODE_LEN_MAX, PROMO_CODES_MAX, PricingRefusal, PromoCode,
-    PromoCodeView, PromoEffect, PutPromoCode, Refusal, ShowtimeId, fingerprint, normalise_promo_code,
+    PromoCodeView, PromoEffect, PromoLimits, PutPromoCode, Refusal, ShowtimeId, fingerprint, fold_code,
+    normalise_promo_code,
 };
 use std::collections::BTreeMap;
 
@@ -63,6 +64,44 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
+    pub(crate) fn put_limited_promo_code(
+        &mut self,
+        id: ShowtimeId,
+        promo: &PromoCode,
+        limits: &PromoLimits,
+        events: &mut Events,
+    ) -> Result<(), Refusal> {
+        if limits.tickets_max == Some(0) {
+            return Err(Refusal::out_of_bounds("maxTickets", "it is 0"));
+        }
+        if limits.excluded_types.last().is_some_and(|it| usize::from(it.0) > self.pricing.types_of(id).len()) {
+            return Err(Refusal::out_of_bounds("excludedTicketTypes", "the showtime has no such ticket type"));
+        }
+        self.put_promo_code(&PutPromoCode { showtime: id, promo: promo.clone() }, events)?;
+
+        let all = &mut self.attributes.get_or_default(id).promo_limits;
+        all.remove(&promo.code);
+        all.extend((*limits != PromoLimits::default()).then(|| (promo.code.clone(), limits.clone())));
+        Ok(())
+    }
+
+    pub(crate) fn promo_limits(&self, id: ShowtimeId, code: &str) -> PromoLimits {
+        self.attributes.get(&id).and_then(|it| it.promo_limits.get(code).cloned()).unwrap_or_default()
+    }
+
+    /// What an order's promo code does today.
+    pub(crate) fn current_promo_effect(&self, order: &OrderView) -> Option<PromoEffect> {
+        Some(self.pricing.promo_codes.get(&key_of(order.showtime, &self.promo_use(order.order)?.code))?.promo.effect)
+    }
+
+    /// The only code that differs from the typed one in nothing but separators.
+    fn similar_promo_code(&self, id: ShowtimeId, typed: &str) -> Option<&PromoCodeView> {
+        let (folded, all) = (String::from_iter(fold_code(typed)), self.pricing.promo_codes.with_prefix(&[id.0]));
+        let mut similar =
+            all.map(|it| it.1).filter(|it| it.promo.code.bytes().filter(|it| *it != b'-').eq(folded.bytes()));
+        similar.next().filter(|_| self.state.rules().folds_promo_codes && similar.next().is_none())
+    }
+
     /// Counts the uses that an existing code had in replaced sales, up to its limit.
     pub(crate) fn inherit_promo_uses(&mut self, id: ShowtimeId, code: &str, uses: u32) {
         let view = self.pricing.promo_codes.get_mut(key_of(id, code)).expect("the caller stored the code");
@@ -85,7 +124,8 @@ impl Shard {
     pub(super) fn usable_promo_code(&self, id: ShowtimeId, typed: &str) -> Result<&PromoCode, PricingRefusal> {
         let code = normalise_promo_code(typed);
         let is_replaced = self.is_replaced(id);
-        match self.pricing.promo_codes.get(&key_of(id, &code)).filter(|view| view.promo.code == code) {
+        let exact = self.pricing.promo_codes.get(&key_of(id, &code)).filter(|view| view.promo.code == code);
+        match exact.or_else(|| self.similar_promo_code(id, typed)) {
             None => Err(PricingRefusal::PromoCodeUnknown),
             Some(view) if view.promo.until.is_some_and(|until| until <= self.state.now) => {
                 Err(PricingRefusal::PromoCodeExpired)

@@ -5,8 +5,8 @@ use crate::shard::Shard;
 use crate::shard::holds::Hold;
 use crate::shard::showtime::Showtime;
 use crate::{
-    HoldId, LineId, Money, PricingRefusal, PromoEffect, Quote, QuoteRequest, QuotedLine, Refusal, SEAT_WHEELCHAIR,
-    SEATS_PER_HOLD_MAX, TicketAudience, TicketSelection, TicketType, TicketTypeId, allocate,
+    HoldId, LineId, Money, PricingRefusal, PromoEffect, PromoLimits, Quote, QuoteRequest, QuotedLine, Refusal,
+    SEAT_WHEELCHAIR, SEATS_PER_HOLD_MAX, TicketAudience, TicketSelection, TicketType, TicketTypeId, allocate,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,6 +39,22 @@ pub(crate) fn set_discount(quote: &mut Quote, discount: i64) {
     }
     quote.total.amount = listed.iter().sum::<i64>() - discount;
     quote.discount.amount = discount.max(0);
+}
+
+/// Discounts the tickets that a promo code applies to. The quote must have no discount yet.
+pub(crate) fn apply_promo(quote: &mut Quote, effect: PromoEffect, limits: &PromoLimits) {
+    let mut lines: Vec<_> =
+        quote.lines.iter_mut().filter(|it| !limits.excluded_types.contains(&it.ticket_type)).collect();
+    if let Some(max) = limits.tickets_max {
+        lines.sort_by_key(|it| -it.price);
+        lines.truncate(max as usize);
+    }
+    let listed: Vec<i64> = lines.iter().map(|it| it.price).collect();
+    let discount = effect.discount_on(listed.iter().sum());
+    for (line, share) in lines.into_iter().zip(allocate(discount, &listed)) {
+        (line.price, line.discount) = (line.price - share, share);
+    }
+    (quote.total.amount, quote.discount.amount) = (quote.total.amount - discount, discount);
 }
 
 impl Shard {
@@ -92,16 +108,20 @@ impl Shard {
             check_limits(showtime, types, &lines)?;
         }
 
-        let subtotal: i64 = lines.iter().map(|line| line.price).sum();
-        let discount = match effect {
-            Some(PromoEffect::Percent(percent)) => (subtotal * i64::from(percent) + 50) / 100,
-            Some(PromoEffect::Amount(amount)) => amount.min(subtotal),
-            Some(PromoEffect::Unlock(_)) | None => 0,
-        };
-        let uses_promo = discount > 0 || lines.iter().any(|it| effect == Some(PromoEffect::Unlock(it.ticket_type)));
-        let zero = Money::zero(hold.total.currency);
-        let mut quote = Quote { lines, total: zero, discount: zero, promo: promo.cloned(), uses_promo };
-        set_discount(&mut quote, discount);
+        let total = Money { amount: lines.iter().map(|line| line.price).sum(), ..hold.total };
+        let mut quote =
+            Quote { lines, total, discount: Money::zero(total.currency), promo: promo.cloned(), uses_promo: false };
+        if let Some(promo) = promo {
+            let limits = self.promo_limits(hold.showtime, &promo.code);
+            let unlocked = quote.lines.iter().filter(|it| promo.effect == PromoEffect::Unlock(it.ticket_type)).count();
+            if let (PromoEffect::Unlock(ticket_type), Some(max)) = (promo.effect, limits.tickets_max)
+                && unlocked > max as usize
+            {
+                return Err(PricingRefusal::TypeLimit { ticket_type, max });
+            }
+            apply_promo(&mut quote, promo.effect, &limits);
+            quote.uses_promo = quote.discount.amount > 0 || unlocked > 0;
+        }
         Ok(quote)
     }
 }

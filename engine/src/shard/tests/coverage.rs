@@ -11,7 +11,8 @@ use crate::testing::precedence::name_of;
 use crate::testing::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 26] = [
+const TRANSCRIPTS: [&str; 27] = [
+    include_str!("accounting.rs"),
     include_str!("jobs.rs"),
     include_str!("pricing.rs"),
     include_str!("counter.rs"),

@@ -358,5 +358,6 @@ pub(super) fn events() -> Vec<Event> {
         Event::PricingChanged,
         Event::SaleVoided { order },
         Event::SeatsExchanged { order, voided: vec![LineId(9)], added: vec![LineId(10)], difference: amount },
+        Event::TransferredPassRestored { order, transfer: 3 },
     ]
 }

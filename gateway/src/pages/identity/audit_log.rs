@@ -41,7 +41,7 @@ const CATEGORIES: [(&str, &str); 3] = [
     (
         "orders",
         "refund transfer reversal sync cancel-order readdress link resend statement statement-undo resolve-payment \
-         complimentary void exchange",
+         complimentary void exchange counter-payment write-off undo-scan",
     ),
     (
         "events",
@@ -68,7 +68,9 @@ pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow 
 fn changes(audit_entry: &AuditEntry, words: Words, zone: &str) -> Vec<AuditChange> {
     let value = |field: &str, text: &str| {
         let formatted = match field {
-            "price" | "refund" | "payment" => audit_notes::parse_money(text).map(|amount| words.money(&money(amount))),
+            "price" | "refund" | "payment" | "given-away" | "retained" => {
+                audit_notes::parse_money(text).map(|amount| words.money(&money(amount)))
+            }
             "starts" | "opens" | "closes" => text.parse().ok().map(|at| words.date(&moment(Timestamp(at), Some(zone)))),
             _ => None,
         };
@@ -81,7 +83,12 @@ fn changes(audit_entry: &AuditEntry, words: Words, zone: &str) -> Vec<AuditChang
         (change.before, change.after) = (value(note.field, note.before), value(note.field, note.after));
         change
     });
-    changes.collect()
+    let (reasons, mut changes): (Vec<AuditChange>, Vec<_>) = changes.partition(|it| it.field == "reason");
+    if let Some(mut reason) = reasons.first().cloned() {
+        (reason.label, reason.after) = (String::new(), reasons.into_iter().map(|it| it.label).collect());
+        changes.push(reason);
+    }
+    changes
 }
 
 struct Filter {

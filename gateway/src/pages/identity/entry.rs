@@ -29,7 +29,15 @@ pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Vis
 pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, form: Form) -> PageResult {
     let app = visit.app.clone();
     with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
-    let own: Vec<_> = form.text("codes").lines().map(str::trim).filter(|code| !code.is_empty()).collect();
+    let own = match crate::services::parse_code_list(form.text("codes")) {
+        Ok(own) => own,
+        Err(line) => {
+            let mut forms = form_with_error(&form, &["codes"], ("codes", "codes"));
+            forms.values.insert("line".to_owned(), line.to_string());
+            return render_gate(id, caller, visit, forms, Vec::new()).await;
+        }
+    };
+    let own: Vec<&str> = own.iter().map(String::as_str).collect();
     let made = match form.text("do") {
         "gate" => {
             let gate = Gate { admits: parse_admits(&form).ok_or_else(unknown_action)?, needs_work: form.has("work") };

@@ -53,7 +53,10 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
         "reset-factors" => {
             (app.accounts.reset_member_factors(caller, member()?).await.map_err(Problem::from), "factors-reset")
         }
-        "remove" => (change(TeamChange::Remove(member()?)).await, "removed"),
+        "remove" => (
+            app.organisations.remove_member(caller, member()?, form.has("revoke")).await.map_err(Problem::from),
+            "removed",
+        ),
         _ => return Err(unknown_action()),
     };
     match changed {
@@ -90,6 +93,9 @@ async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResu
     members.sort_by_cached_key(|member| member.name.to_lowercase());
     invitations.sort_by(|a, b| a.email.cmp(&b.email));
     let roles = MemberRole::ALL.map(|rank| (rank.as_str(), Scopes::of(rank).names())).to_vec();
+    let keys = with_retry(|| visit.app.organisations.keys_by_creator(caller)).await?.into_iter();
+    visit.details.member_keys =
+        keys.map(|(user, keys)| (user.to_string(), keys.into_iter().map(|it| it.1).collect())).collect();
     TEAM.clone_into(&mut visit.path);
     visit.render_identity_page(Topic::Team { members, invitations, roles }, forms).await
 }
@@ -123,6 +129,9 @@ pub(crate) async fn change_keys(caller: Caller, visit: Visit, form: Form) -> Pag
     };
     match made.await {
         Ok((id, secret)) => render_keys(caller, visit, Forms::default(), &[], Some((id.to_string(), secret))).await,
+        Err(problem) if problem.code() == Code::SignInAgain => {
+            visit.redirect_to(&format!("/account/verify?next={KEYS}"))
+        }
         Err(problem) => {
             let forms =
                 form_with_error(&form, &["name", "expiresAt", "showtimeIds", "redirectUris"], to_field_error(problem)?);

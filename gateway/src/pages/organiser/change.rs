@@ -238,6 +238,14 @@ async fn render_page(
         (None, Some(refused)) if !refused.errors.is_empty() => StatusCode::UNPROCESSABLE_ENTITY,
         (None, _) => StatusCode::OK,
     };
+    if (done == Some(CONFIRM_CANCEL) || terms.cancellation.is_some())
+        && let Ok((tasks, currency)) = app.counter.get_cancellation_tasks(caller, id).await
+    {
+        let details = &mut visit.details.organiser.change;
+        details.unreachable = tasks.unreachable.iter().map(|&it| (it.to_string(), order_number(it))).collect();
+        let payouts = ["cash", "terminal", "transfer"].into_iter().zip(tasks.payouts).filter(|it| it.1 > 0);
+        details.payouts = payouts.map(|(method, amount)| (method, money(Money { amount, currency }))).collect();
+    }
     let by_hand = !app.payments.provider_capabilities(showtime.info.organisation).refunds;
     let is_moving = terms.cancellation.is_some() && back.waiting + back.under_way > 0 && !by_hand;
     let failures = back.failures.iter().map(|&(order, due)| (order.to_string(), order_number(order), money(due)));

@@ -79,8 +79,9 @@ pub(crate) async fn show_one(
     visit.details.ticket.renewed = query.text("renewed").is_some();
     visit.details.organiser.order.is_resent = query.text("resent").is_some();
     let written = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|written| written.as_str() == did));
-    let booked =
-        query.text("booked").filter(|what| ["transfer", "own", "cancel", "sync", "reverse", "deadline"].contains(what));
+    let booked = query.text("booked").filter(|what| {
+        ["transfer", "own", "cancel", "sync", "reverse", "deadline", "paid", "write-off"].contains(what)
+    });
     let shows_pro_forma = query.text("invoice").is_some();
     render_order(id, caller, visit, Extras { done: written, booked, shows_pro_forma, ..Extras::default() }).await
 }
@@ -115,7 +116,14 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
         let plan = || app.payments.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
         return match with_retry(plan).await {
             Ok(plan) => {
-                render_refund_confirmation(caller, visit, &form, vec![refund_row(&app, plan).await], path_of(id)).await
+                render_refund_confirmation(
+                    caller,
+                    visit,
+                    &form,
+                    vec![refund_row(&app, caller, plan).await],
+                    path_of(id),
+                )
+                .await
             }
             Err(problem) => {
                 render_order(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await
@@ -277,6 +285,20 @@ pub(super) fn render_order(
         history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
         let is_unbooked = extras.rejected_booking.is_some();
         visit.details.organiser.order.corrections = corrections_view(&found);
+        // Older nodes have no accounts.
+        visit.details.organiser.order.corrections.balance = app
+            .counter
+            .get_account(caller, id)
+            .await
+            .ok()
+            .map(|it| [it.outstanding, it.shortfall, it.written_off].map(money));
+        if extras.shows_pro_forma
+            && let Some(tax) = with_retry(|| app.ctx.pricing_options(&showtime)).await?.tax.clone()
+        {
+            visit.details.organiser.order.seller =
+                [tax.seller, tax.address, tax.tax_id].iter().flat_map(|it| it.lines()).map(str::to_owned).collect();
+        }
+        visit.details.organiser.order.places = format_places(&order.places, &showtime.layout);
         visit.details.organiser.order.payer_ibans = payer_accounts(&found);
         visit.details.organiser.order.payee = payee_fields(&found);
         visit.details.organiser.order.finances =
@@ -345,6 +367,7 @@ pub(super) fn render_order(
                 name_operator(&mut clerks, heading.as_deref());
             }
             visit.details.organiser.order.sale = sale_view(&lines, &found, &clerks, &showtime.layout, zone.as_deref());
+            visit.details.organiser.order.price_groups = super::order_sale::price_groups(&lines);
             omit_exchanged_seats(&mut history, &lines, &showtime.layout);
             visit.details.pay.priced = extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines));
         }

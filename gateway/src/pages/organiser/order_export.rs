@@ -11,6 +11,7 @@ use crate::pages::view_models::{current_total, show};
 use crate::pages::visit::with_retry;
 use crate::routes::{export_response, slug};
 use crate::services::{AppState, OrderList, OrderListFilter, OrderWithShowtime, format_places};
+use crate::services::{count_ticket_types, ticket_types_text};
 use crate::tokens::Caller;
 use axum::response::Response;
 use std::collections::BTreeMap;
@@ -22,7 +23,7 @@ use vestibule_web::views::OrderStatusView;
 
 /// Maximum number of orders in a file.
 const ORDERS_MAX: usize = 100_000;
-const COLUMNS: &str = "number day time status name email event performance seats total received refunded currency id";
+const COLUMNS: &str = "number day time status name email event performance seats total received refunded currency id ticket-types promo-code checked-in";
 
 /// Exports every matching order. Fails if there are too many, because an incomplete file would mislead.
 pub(super) async fn export_orders(
@@ -39,10 +40,11 @@ pub(super) async fn export_orders(
     if !list.is_complete {
         return Err(ServiceError::TooManyOrders.into());
     }
-    let lines = with_retry(|| app.ctx.get_priced_lines(&list.orders)).await?;
-    let mut performances = BTreeMap::new();
+    let lines = with_retry(|| app.ctx.get_all_priced_lines(&list.orders)).await?;
+    let (mut performances, mut checked_in) = (BTreeMap::new(), BTreeMap::new());
     for OrderWithShowtime { order, showtime, .. } in &list.orders {
         if let Entry::Vacant(entry) = performances.entry(order.showtime) {
+            checked_in.extend(with_retry(|| app.back_office.count_check_ins(order.showtime)).await?);
             let shown = show(showtime, load_event(app, showtime).await.as_deref());
             let starts = time_zones::local(showtime.starts_at(), &time_zones::named(shown.starts_at.zone.as_deref()));
             entry.insert([shown.title, starts.unwrap_or_default().strftime("%Y-%m-%d %H:%M").to_string()]);
@@ -50,7 +52,7 @@ pub(super) async fn export_orders(
     }
     let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(Some(&list.zone)));
     let name = slug(&format!("{} {today}", export_text("orders", "file", language)));
-    export_response(app, move || table(&list, &lines, &performances, language), format, &name).await
+    export_response(app, move || table(&list, &lines, &performances, &checked_in, language), format, &name).await
 }
 
 /// `performances` has each showtime's title and local start time.
@@ -58,6 +60,7 @@ fn table(
     list: &OrderList,
     lines: &BTreeMap<OrderId, OrderLines>,
     performances: &BTreeMap<ShowtimeId, [String; 2]>,
+    checked_in: &BTreeMap<OrderId, i64>,
     language: Language,
 ) -> Table {
     let (zone, mut words) = (time_zones::named(Some(&list.zone)), BTreeMap::new());
@@ -81,6 +84,11 @@ fn table(
             Cell::Money(order.refunded),
             Cell::Text(order.total.currency.to_string()),
             Cell::Text(order.order.to_string()),
+            Cell::Text(
+                lines.get(&order.order).map(|it| ticket_types_text(&count_ticket_types(&it.lines))).unwrap_or_default(),
+            ),
+            Cell::Text(lines.get(&order.order).and_then(|it| it.promo_code.clone()).unwrap_or_default()),
+            Cell::Number(checked_in.get(&order.order).copied().unwrap_or(0)),
         ]);
     }
     let mut heads = headers("orders", COLUMNS, language);

@@ -6,9 +6,9 @@ use crate::pages::view_models::{line_item, moment, money};
 use crate::services::{ClerkNames, OrderPaymentStatus, count_ticket_types, counter_payout_max, format_places};
 use crate::tokens::organiser_user_id;
 use std::collections::BTreeMap;
-use vestibule_api::bodies::cash_up::{kind_name, method_name};
+use vestibule_api::bodies::cash_up::method_name;
 use vestibule_engine::{CounterEntry, CounterEntryKind, LineState, OrderLines, Places};
-use vestibule_web::views::{CashUpRow, HoldItem, OrderHistoryEntry, OrderHistoryEvent, OrderSaleDetails};
+use vestibule_web::views::{CashUpRow, HoldItem, Money, OrderHistoryEntry, OrderHistoryEvent, OrderSaleDetails};
 
 /// Gives the user of the organisation's sign-in link, such as the demo's clerk, the organisation's name.
 pub(super) fn name_operator(clerks: &mut ClerkNames, organisation: Option<&str>) {
@@ -19,7 +19,7 @@ pub(super) fn counter_row(entry: &CounterEntry, clerks: &ClerkNames, zone: Optio
     CashUpRow {
         at: moment(entry.at, zone),
         clerk: clerks.get(&entry.clerk).cloned(),
-        kind: kind_name(entry.kind),
+        kind: crate::services::entry_kind(entry),
         method: method_name(entry.method),
         tickets: entry.tickets.into(),
         amount: money(entry.amount),
@@ -78,4 +78,17 @@ pub(super) fn omit_exchanged_seats(history: &mut Vec<OrderHistoryEntry>, lines: 
 fn void_places(lines: &OrderLines, are_exchanged: bool) -> Places {
     let void = lines.lines.iter().filter(|line| line.state == LineState::Void && line.is_exchanged == are_exchanged);
     void.map(|line| line.spot).collect()
+}
+
+/// Groups an order's tickets by type and price, so that the pro forma invoice of a large group stays short.
+pub(super) fn price_groups(all: &OrderLines) -> Vec<(usize, String, Money, Money)> {
+    let mut lines: Vec<_> =
+        all.lines.iter().filter(|it| it.state != LineState::Void).map(|it| (&it.type_name, it.price)).collect();
+    lines.sort_by_key(|it| (it.0, -it.1.amount));
+    let groups = lines.chunk_by(PartialEq::eq).map(|group| (group.len(), group[0]));
+    groups
+        .map(|(count, (name, price))| {
+            (count, name.clone(), money(price), Money { amount: price.amount * count as i64, ..money(price) })
+        })
+        .collect()
 }

@@ -132,7 +132,7 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
         let rows = stream::iter(orders).map(async |id| {
             let plan = || app.payments.preview_refund(caller, id, &[RefundSelection::Whole], false, reason);
             match with_retry(plan).await {
-                Ok(plan) => Ok(refund_row(app, plan).await),
+                Ok(plan) => Ok(refund_row(app, caller, plan).await),
                 Err(problem) if problem.code().is_server_error() => Err(problem),
                 Err(_) => Ok(empty_row(app, &with_retry(|| app.ctx.get_organisation_order(caller, id)).await?.0).await),
             }

@@ -5,7 +5,7 @@ use super::cancelled;
 use super::change::field_of;
 use super::edited_fields::FieldErrors;
 use super::planner::local_time::VenueTimeZone;
-use super::pricing_forms::{audience_name, code_values, parse_code, parse_type, type_values};
+use super::pricing_forms::{audience_name, code_values, limit_values, parse_code, parse_type, type_values};
 use super::terms::other_dates;
 use crate::cache::CachedEvent;
 use crate::common::error::ServiceError;
@@ -48,6 +48,8 @@ impl<'a> PageState<'a> {
             "name" => ("type-name", "type-name"),
             "condition" => ("type-condition", "text"),
             "code" => ("promo-code", "promo-code"),
+            "rate" => ("own-rate", "type-tax"),
+            "exemptionNote" => ("exemptionNote", "needed"),
             "maxUses" => ("promo-max", "promo-max"),
             _ => return Self { problem: Some(problem), ..self },
         };
@@ -115,7 +117,7 @@ pub(crate) async fn save_code(
         return finish(id, caller, visit, state, "promo-ended").await;
     }
     let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
-    let promo = match parse_code(&form, showtime.info.currency, &clock) {
+    let (promo, limits) = match parse_code(&form, showtime.info.currency, &clock) {
         Ok(promo) => promo,
         Err(wrong) => return render(id, caller, visit, PageState { wrong, ..state }).await,
     };
@@ -126,15 +128,36 @@ pub(crate) async fn save_code(
         return render(id, caller, visit, state).await;
     }
     let key = IdempotencyKey::new(None);
-    if let Err(problem) = with_retry(|| app.pricing.save_promo_code(caller, id, &key, &promo)).await {
+    if let Err(problem) = with_retry(|| app.pricing.save_promo_code(caller, id, &key, &promo, &limits)).await {
         return render(id, caller, visit, state.with_problem(problem)).await;
     }
     for other in others {
-        if app.pricing.copy_promo_code(caller, (id, other), &promo).await.is_err() {
+        if app.pricing.copy_promo_code(caller, (id, other), &promo, &limits).await.is_err() {
             state.failed_dates.extend(date_of(&event, other));
         }
     }
     finish(id, caller, visit, state, "promo-code").await
+}
+
+/// `POST /organiser/showtimes/{id}/pricing/tax`
+pub(crate) async fn save_rate(
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let (app, state) = (visit.app.clone(), PageState { submitted: Some(&form), ..PageState::default() });
+    let typed = Some(form.text("own-rate").trim_end_matches(['%', ' '])).filter(|it| !it.is_empty());
+    let saved = match typed.map(|it| it.parse::<TaxPercent>().map(|it| it.0)).transpose() {
+        Ok(rate) => {
+            with_retry(|| app.receipts.set_own_rate(caller, id, (rate, form.text("exemptionNote")), &form.key)).await
+        }
+        Err(why) => Err(Problem::malformed(why).with("field", "rate")),
+    };
+    match saved {
+        Ok(_) => finish(id, caller, visit, state, "own-rate").await,
+        Err(problem) => render(id, caller, visit, state.with_problem(problem)).await,
+    }
 }
 
 fn date_of(event: &CachedEvent, id: ShowtimeId) -> Option<Moment> {
@@ -181,6 +204,21 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
         Some(form) => form.to_resend().into_iter().collect(),
         None => saved.unwrap_or_default(),
     };
+    if state.submitted.is_none() {
+        forms.values.extend(
+            with_retry(|| app.pricing.list_promo_limits(caller, id))
+                .await?
+                .get(&edited)
+                .into_iter()
+                .flat_map(limit_values),
+        );
+        if let Some((rate, note)) = with_retry(|| app.receipts.get_own_rate(caller, id)).await? {
+            forms
+                .values
+                .extend([("own-rate".to_owned(), TaxPercent(rate).to_string()), ("exemptionNote".to_owned(), note)]);
+        }
+    }
+    forms.values.extend(options.tax.as_ref().map(|it| ("usual-rate".to_owned(), TaxPercent(it.rate).to_string())));
     (forms.wrong, forms.done) = (state.wrong, state.done.map(str::to_owned));
     let price = |amount: i64| money(Money { amount, currency });
     let type_row = |it: &TicketType| TicketTypeRow {

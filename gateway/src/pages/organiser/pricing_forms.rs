@@ -9,7 +9,8 @@ use crate::services::TicketTypeSpec;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{
-    Currency, Money, PromoCode, PromoEffect, TicketAudience, TicketType, TicketTypeId, normalise_promo_code,
+    Currency, Money, PromoCode, PromoEffect, PromoLimits, TicketAudience, TicketType, TicketTypeId,
+    normalise_promo_code,
 };
 use vestibule_seatlist::whole_number;
 use vestibule_web::minor_digits;
@@ -114,7 +115,11 @@ pub(super) fn code_values(promo: &PromoCode, currency: Currency, clock: &VenueTi
 }
 
 /// `promo-effect` is `percent`, `amount` or the number of a ticket type. The service validates the code itself.
-pub(super) fn parse_code(form: &Form, currency: Currency, clock: &VenueTimeZone) -> Result<PromoCode, FieldErrors> {
+pub(super) fn parse_code(
+    form: &Form,
+    currency: Currency,
+    clock: &VenueTimeZone,
+) -> Result<(PromoCode, PromoLimits), FieldErrors> {
     let (mut wrong, value) = (FieldErrors::new(), form.text("promo-value"));
     let effect = match form.text("promo-effect") {
         "percent" => (value.trim_end_matches(['%', ' ']).parse::<u8>().ok())
@@ -130,12 +135,26 @@ pub(super) fn parse_code(form: &Form, currency: Currency, clock: &VenueTimeZone)
     };
     let uses_max = optional((form, &mut wrong), ("promo-max", "number"), positive);
     let until = optional((form, &mut wrong), ("promo-until", "time"), |text| clock.parse(text, "first", &[]).ok());
+    let mut limits = PromoLimits::default();
+    limits.tickets_max = optional((form, &mut wrong), ("promo-tickets", "number"), positive);
+    limits.excluded_types = (0..=vestibule_engine::TICKET_TYPES_MAX as u8)
+        .filter(|it| form.has(&format!("promo-exclude-{it}")))
+        .map(TicketTypeId)
+        .collect();
     match effect {
         Ok(effect) if wrong.is_empty() => {
-            return Ok(PromoCode { code: normalise_promo_code(form.text("promo-code")), effect, uses_max, until });
+            return Ok((
+                PromoCode { code: normalise_promo_code(form.text("promo-code")), effect, uses_max, until },
+                limits,
+            ));
         }
         Ok(_) => {}
         Err((name, error)) => wrong.extend([(name.to_owned(), error)]),
     }
     Err(wrong)
+}
+
+pub(super) fn limit_values(limits: &PromoLimits) -> impl Iterator<Item = (String, String)> {
+    let excluded = limits.excluded_types.iter().map(|it| (format!("promo-exclude-{}", it.0), "1".to_owned()));
+    excluded.chain([("promo-tickets".to_owned(), text_of(limits.tickets_max))])
 }

@@ -10,19 +10,24 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::orders::contact_email;
-use vestibule_engine::Places;
+use vestibule_engine::{OrderLine, PassHolder, Places};
 use vestibule_web::Page;
 use vestibule_web::views::{Money, RefundQuestion, RefundRow};
+
+/// How many of the refunded tickets were scanned, and how many were transferred.
+type Warnings = [usize; 2];
 
 /// Shows what would be refunded. Confirming resubmits the same form with the field `sure`.
 pub(super) async fn render_refund_confirmation(
     caller: Caller,
     mut visit: Visit,
     form: &Form,
-    rows: Vec<RefundRow>,
+    rows: Vec<(RefundRow, Warnings)>,
     back: String,
 ) -> Result<Response, Problem> {
     let heading = visit.app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
+    let (rows, warnings): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
+    visit.details.refund_warnings = warnings;
     let action = std::mem::replace(&mut visit.path, back.clone());
     let view = RefundQuestion {
         action,
@@ -47,13 +52,33 @@ fn total(rows: &[RefundRow]) -> Option<Money> {
 }
 
 /// The row for one order's refund.
-pub(super) async fn refund_row(app: &AppState, plan: RefundPreview) -> RefundRow {
-    row(app, &plan.loaded, &plan.places, Some(money(plan.amount))).await
+pub(super) async fn refund_row(app: &AppState, caller: Caller, plan: RefundPreview) -> (RefundRow, Warnings) {
+    let all = app.passes.get_lines_for_staff(caller, plan.loaded.order.order).await.ok().flatten();
+    let lines: Vec<&OrderLine> = all.iter().flat_map(|it| &it.lines).filter(|it| it.state.is_valid()).collect();
+    // An area gives up such tickets last.
+    let count = |is_meant: fn(&OrderLine) -> bool| {
+        let seats = lines
+            .iter()
+            .filter(|it| is_meant(it) && it.spot.as_seat().is_some_and(|seat| plan.places.seats.contains(&seat)));
+        let others = |area| {
+            lines.iter().filter(|it| !is_meant(it) && it.spot.as_standing().is_some_and(|it| it.0 == area)).count()
+        };
+        seats.count()
+            + plan
+                .places
+                .areas
+                .iter()
+                .map(|&(area, count)| (count as usize).saturating_sub(others(area)))
+                .sum::<usize>()
+    };
+    let warnings =
+        if all.is_some() { [count(|it| it.is_used), count(|it| it.holder != PassHolder::Buyer)] } else { [0; 2] };
+    (row(app, &plan.loaded, &plan.places, Some(money(plan.amount))).await, warnings)
 }
 
 /// The row for an order with nothing to refund.
-pub(super) async fn empty_row(app: &AppState, here: &OrderWithShowtime) -> RefundRow {
-    row(app, here, &here.order.places, None).await
+pub(super) async fn empty_row(app: &AppState, here: &OrderWithShowtime) -> (RefundRow, Warnings) {
+    (row(app, here, &here.order.places, None).await, [0; 2])
 }
 
 async fn row(app: &AppState, here: &OrderWithShowtime, places: &Places, amount: Option<Money>) -> RefundRow {

@@ -4,9 +4,11 @@ use super::edited_fields::{FieldErrors, RejectedForm, edited_value, form_state};
 use super::settings::render_settings_page;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::pages::address_form;
 use crate::pages::form::Form;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::OrganisationTax;
 use crate::services::{TaxSettings, rate_text};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -19,12 +21,13 @@ const PATH: &str = "/organiser/settings/tax";
 /// The maximum number of performances listed as behind.
 const BEHIND_MAX: usize = 20;
 /// Each form field with its name in the API, and the suffix of its `form-error-` Fluent key.
-const FIELDS: [(&str, &str, &str); 5] = [
+const FIELDS: [(&str, &str, &str); 6] = [
     ("sellerName", "seller", "text"),
     ("sellerAddress", "address", "postal-address"),
     ("sellerTaxId", "taxId", "text"),
     ("receiptPrefix", "prefix", "receipt-prefix"),
     ("standardRate", "rate", "standard-rate"),
+    ("exemptionNote", "exemptionNote", "text"),
 ];
 
 /// `GET /organiser/settings/tax`
@@ -35,16 +38,28 @@ pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Res
 /// `POST /organiser/settings/tax`: without edits, this only updates the performances that are behind.
 pub(crate) async fn save(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let mut values = field_values(with_retry(|| app.receipts.get_tax_terms(caller)).await?, visit.language);
+    let stored = with_retry(|| app.receipts.get_tax_terms(caller)).await?;
+    let is_edited =
+        form.fields_with_prefix("").any(|(name, _)| name.starts_with("seller-") && edited_value(&form, name).is_some());
+    let postal_address =
+        address_form::parse(&form, "seller").filter(|_| is_edited).or_else(|| stored.clone()?.postal_address);
+    let mut values = field_values(stored, visit.language);
     for ((field, ..), value) in FIELDS.into_iter().zip(&mut values) {
         if let Some(edited) = edited_value(&form, field) {
             *value = edited;
         }
     }
-    let [seller, address, tax_id, prefix, rate] = values.clone();
+    let [seller, address, tax_id, prefix, rate, exemption_note] = values.clone();
     let problem = match rate.trim_end_matches('%').parse::<TaxPercent>() {
+        Ok(TaxPercent(rate)) if rate.0 == 0 && exemption_note.is_empty() => {
+            Problem::malformed("rate 0 requires a note").with("field", "exemptionNote")
+        }
         Ok(TaxPercent(rate)) => {
-            let terms = TaxTerms { seller, address, tax_id, prefix, rate };
+            let terms = OrganisationTax {
+                terms: TaxTerms { seller, address, tax_id, prefix, rate },
+                exemption_note,
+                postal_address,
+            };
             match with_retry(|| app.receipts.set_tax_terms(caller, &form.key, terms.clone())).await {
                 Ok(_) => return visit.redirect(&format!("{PATH}?done=tax"), None, None),
                 Err(problem) => problem,
@@ -52,6 +67,9 @@ pub(crate) async fn save(caller: Caller, visit: Visit, form: Form) -> Result<Res
         }
         Err(why) => Problem::malformed(why).with("field", "rate"),
     };
+    if let Some(error) = address_form::error(&form, "seller", &problem) {
+        return render_page(caller, visit, None, Some(RejectedForm { form: &form, errors: [error].into() })).await;
+    }
     let wrong = problem.member("field").and_then(|field| field.as_str());
     let Some(index) = FIELDS.iter().position(|(_, name, _)| wrong == Some(*name)) else { return Err(problem) };
     let (field, _, why) = FIELDS[index];
@@ -60,8 +78,12 @@ pub(crate) async fn save(caller: Caller, visit: Visit, form: Form) -> Result<Res
 }
 
 /// The values in the order of [`FIELDS`].
-fn field_values(terms: Option<TaxTerms>, language: Language) -> [String; 5] {
-    terms.map(|it| [it.seller, it.address, it.tax_id, it.prefix, rate_text(it.rate, language)]).unwrap_or_default()
+fn field_values(terms: Option<OrganisationTax>, language: Language) -> [String; 6] {
+    terms
+        .map(|OrganisationTax { terms: it, exemption_note, .. }| {
+            [it.seller, it.address, it.tax_id, it.prefix, rate_text(it.rate, language), exemption_note]
+        })
+        .unwrap_or_default()
 }
 
 async fn render_page(
@@ -71,16 +93,18 @@ async fn render_page(
     refused: Option<RejectedForm<'_>>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let TaxSettings { terms, behind: records } = with_retry(|| app.receipts.get_tax_settings(caller)).await?;
+    let TaxSettings { terms, behind: records, missing } = with_retry(|| app.receipts.get_tax_settings(caller)).await?;
     let is_supported = with_retry(|| app.receipts.is_tax_supported()).await?;
     let mut behind = Vec::new();
     for record in records.iter().take(BEHIND_MAX) {
         let event = with_retry(|| app.ctx.cached_event(record.event)).await?;
         behind.push((event.event.details.title.clone(), moment(record.starts_at, event.zone(record.venue))));
     }
+    let address = address_form::values(terms.clone().and_then(|it| it.postal_address), "seller");
     let saved = FIELDS.map(|(field, ..)| field.to_owned()).into_iter().zip(field_values(terms, visit.language));
     let is_refused = refused.is_some();
-    let forms = form_state(saved.collect(), refused, done);
+    let mut forms = form_state(saved.chain(address).collect(), refused, done);
+    forms.values.insert("missing".to_owned(), missing.join(" "));
     let page = SettingsPage::Tax { forms, is_supported, behind, behind_count: records.len() as u64 };
     render_settings_page(caller, visit, PATH.to_owned(), is_refused, page).await
 }

@@ -6,6 +6,7 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::time_zones;
 use crate::common::validation::order_number;
+use crate::services::payments::outflows::rounded_for_cash;
 use crate::services::sessions::api_key_auth::KeyId;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -13,7 +14,8 @@ use jiff::civil::Date;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::cash_up::{kind_name, method_name};
 use vestibule_engine::{
-    CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, GroupId, Money, OrganisationId, ShowtimeId, UserId,
+    CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, GroupId, Money, OrderId, OrganisationId, PaymentId,
+    ShowtimeId, Tender, UserId,
 };
 use vestibule_web::Language;
 
@@ -32,6 +34,7 @@ pub(crate) struct CashUp {
     pub(crate) entries: Vec<CounterEntry>,
     pub(crate) clerks: ClerkNames,
     titles: BTreeMap<ShowtimeId, String>,
+    given_away: BTreeMap<OrderId, BTreeMap<PaymentId, i64>>,
 }
 
 /// The sums of one payment method and currency.
@@ -43,30 +46,61 @@ pub(crate) struct CashUpSum {
     pub(crate) tickets: i64,
     /// The amounts received, paid out and left.
     pub(crate) amounts: [Money; 3],
+    /// Given away, and cash rounding.
+    pub(crate) adjustments: [Money; 2],
+}
+
+/// An entry's kind as pages and files name it. The API calls the payment of an earlier order a sale without tickets.
+pub(crate) fn entry_kind(entry: &CounterEntry) -> &'static str {
+    if (entry.kind, entry.tickets) == (CounterEntryKind::Sale, 0) { "payment" } else { kind_name(entry.kind) }
 }
 
 impl CashUp {
+    /// What an entry gave away, and what its cash rounding added to the drawer.
+    pub(crate) fn adjustments(&self, entry: &CounterEntry) -> [Money; 2] {
+        let given_away = self.given_away.get(&entry.order).map_or(0, |all| match entry.kind {
+            CounterEntryKind::Sale | CounterEntryKind::Exchange => all.get(&entry.payment).copied().unwrap_or(0),
+            CounterEntryKind::Void => -all.values().sum::<i64>(),
+            CounterEntryKind::Refund | CounterEntryKind::Reversal => 0,
+        });
+        let rounded = rounded_for_cash(entry.amount).filter(|_| entry.method == CounterMethod::Tender(Tender::Cash));
+        [given_away, rounded.map_or(0, |it| it.amount - entry.amount.amount)]
+            .map(|amount| Money { amount, ..entry.amount })
+    }
+
     /// The sums of each clerk in order of name, followed by those of all clerks.
     pub(crate) fn sums(&self) -> Vec<CashUpSum> {
-        let mut sums = BTreeMap::<_, [i64; 3]>::new();
+        let mut sums = BTreeMap::<_, [i64; 5]>::new();
         for entry in &self.entries {
             let Money { amount, currency } = entry.amount;
             // A reversal cancels a payout, so it is no income.
             let is_payout = amount < 0 || entry.kind == CounterEntryKind::Reversal;
             let (received, paid_out) = if is_payout { (0, -amount) } else { (amount, 0) };
+            let [given_away, rounding] = self.adjustments(entry).map(|it| it.amount);
             for clerk in [Some(entry.clerk), None] {
                 let name = clerk.and_then(|clerk| self.clerks.get(&clerk));
                 let sum = sums.entry((clerk.is_none(), name, clerk, entry.method, currency)).or_default();
-                for (sum, more) in sum.iter_mut().zip([i64::from(entry.tickets), received, paid_out]) {
+                for (sum, more) in
+                    sum.iter_mut().zip([i64::from(entry.tickets), received, paid_out, given_away, rounding])
+                {
                     *sum = sum.saturating_add(more);
                 }
             }
         }
-        let sums = sums.into_iter().map(|((_, name, clerk, method, currency), [tickets, received, paid_out])| {
-            let amounts =
-                [received, paid_out, received.saturating_sub(paid_out)].map(|amount| Money { amount, currency });
-            CashUpSum { clerk, clerk_name: name.cloned(), method, tickets, amounts }
-        });
+        let sums = sums.into_iter().map(
+            |((_, name, clerk, method, currency), [tickets, received, paid_out, given_away, rounding])| {
+                let amounts =
+                    [received, paid_out, received.saturating_sub(paid_out)].map(|amount| Money { amount, currency });
+                CashUpSum {
+                    clerk,
+                    clerk_name: name.cloned(),
+                    method,
+                    tickets,
+                    amounts,
+                    adjustments: [given_away, rounding].map(|amount| Money { amount, currency }),
+                }
+            },
+        );
         sums.collect()
     }
 
@@ -77,21 +111,28 @@ impl CashUp {
             Cell::Text(words.entry(key).or_insert_with_key(|key| export_text("cash-up", key, language)).clone())
         };
         let rows = self.entries.iter().map(|entry| {
+            let [given_away, rounding] = self.adjustments(entry);
             let local = time_zones::local(entry.at, &zone).unwrap_or_default();
             vec![
                 Cell::Day(local.date()),
                 Cell::Text(local.strftime("%H:%M:%S").to_string()),
                 Cell::Text(self.clerks.get(&entry.clerk).cloned().unwrap_or_else(|| entry.clerk.to_string())),
-                word(format!("kind-{}", kind_name(entry.kind))),
+                word(format!("kind-{}", entry_kind(entry))),
                 word(format!("method-{}", method_name(entry.method))),
                 Cell::Number(entry.tickets.into()),
                 Cell::Money(entry.amount),
                 Cell::Text(entry.amount.currency.to_string()),
                 Cell::Text(order_number(entry.order)),
                 Cell::Text(self.titles.get(&entry.showtime).cloned().unwrap_or_else(|| entry.showtime.to_string())),
+                Cell::Money(given_away),
+                Cell::Money(rounding),
             ]
         });
-        let mut heads = headers("cash-up", "day time clerk kind method tickets amount currency order show", language);
+        let mut heads = headers(
+            "cash-up",
+            "day time clerk kind method tickets amount currency order show given-away rounding",
+            language,
+        );
         heads[1] += &format!(" ({})", self.zone);
         Table { rows: rows.collect(), heads, language }
     }
@@ -120,9 +161,22 @@ impl BackOfficeService {
             }
         }
         entries.sort_by_key(|entry| entry.at);
+        let (mut orders, mut given_away) = (Vec::from_iter(entries.iter().map(|it| it.order)), BTreeMap::new());
+        orders.sort_unstable();
+        orders.dedup();
+        for ids in orders.chunk_by(|one, other| one.group() == other.group()).map(<[_]>::to_vec).collect::<Vec<_>>() {
+            given_away.extend(
+                self.ctx
+                    .cluster
+                    .order_accounts(ids[0].group(), &ids)
+                    .await?
+                    .into_iter()
+                    .map(|it| (it.order, it.given_away)),
+            );
+        }
         let showtimes = entries.iter().map(|entry| entry.showtime).collect();
         let titles = self.showtime_titles(showtimes).await;
-        Ok(CashUp { day, zone: name, entries, clerks: self.get_clerk_names(organisation).await?, titles })
+        Ok(CashUp { day, zone: name, entries, clerks: self.get_clerk_names(organisation).await?, titles, given_away })
     }
 
     async fn counter_entries_in_group(

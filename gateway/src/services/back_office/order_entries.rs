@@ -40,6 +40,8 @@ pub(super) struct PricedOrder<'a> {
     /// Every seat that was paid for, including those in `returned`.
     pub(super) sold: SeatCounts,
     pub(super) returned: SeatCounts,
+    /// The amount and the seats of each refund, as the order recorded them from level 5 on.
+    pub(super) recorded: Vec<(i64, SeatCounts)>,
 }
 
 fn face_value(prices: &[Money], category: usize, seats: i64) -> i64 {
@@ -124,7 +126,9 @@ impl PricedOrder<'_> {
         // A goodwill refund has a category only if the order has just one, and nothing else was paid.
         let is_plain = self.sold.len() == 1 && totals.gross == self.sold_value();
         let other = self.sold.keys().next().copied().filter(|_| is_plain);
-        let shares = split_refunds(&amounts, &self.returned, self.prices, other);
+        let shares = self
+            .split_as_recorded(&amounts, other)
+            .unwrap_or_else(|| split_refunds(&amounts, &self.returned, self.prices, other));
         let entries = refunds.iter().zip(shares).flat_map(|(&(at, kind, _), shares)| {
             shares.into_iter().map(move |(category, Share { seats, amount })| {
                 let (refunded, refund_due) = if kind == EntryKind::Refund { (amount, 0) } else { (0, amount) };
@@ -138,6 +142,31 @@ impl PricedOrder<'_> {
             })
         });
         entries.collect()
+    }
+
+    /// Assigns the recorded refunds to the payouts in order. `None` if the records do not explain all money and seats.
+    fn split_as_recorded(&self, payouts: &[i64], other: Option<usize>) -> Option<Vec<BTreeMap<Option<usize>, Share>>> {
+        let seats: i64 = self.recorded.iter().flat_map(|it| it.1.values()).sum();
+        if seats != self.returned.values().sum::<i64>()
+            || self.recorded.iter().map(|it| it.0).sum::<i64>() != payouts.iter().sum::<i64>()
+        {
+            return None;
+        }
+        let (mut shares, mut left, mut at) = (vec![BTreeMap::<_, Share>::new(); payouts.len()], payouts.to_vec(), 0);
+        let parts = self
+            .recorded
+            .iter()
+            .flat_map(|(amount, seats)| split_refunds(&[*amount], seats, self.prices, other))
+            .flatten();
+        for (category, Share { seats, mut amount }) in parts {
+            while amount > *left.get(at)? {
+                shares[at].entry(category).or_default().amount += left[at];
+                (amount, at) = (amount - left[at], at + 1);
+            }
+            let share = shares[at].entry(category).or_default();
+            (share.amount, share.seats, left[at]) = (share.amount + amount, share.seats + seats, left[at] - amount);
+        }
+        Some(shares)
     }
 }
 

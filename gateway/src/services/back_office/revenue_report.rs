@@ -14,7 +14,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, LineState, Money, OrderFilter, OrderId, OrderLine, OrderState, OrderView, Places, ShowtimeId, Timestamp,
+    BoughtView, LineId, LineState, Money, OrderFilter, OrderId, OrderLine, OrderLines, OrderState, OrderView, Places,
+    ShowtimeId, Timestamp,
 };
 use vestibule_web::Language;
 
@@ -39,6 +40,8 @@ pub(crate) struct RevenueEntry {
     order: OrderId,
     kind: EntryKind,
     sums: RevenueTotals,
+    ticket_type: String,
+    promo_code: String,
 }
 
 /// All payments and refunds in a showtime's currency, sorted by day.
@@ -68,10 +71,15 @@ impl BackOfficeService {
                 |it: &&BoughtView| it.order.state == OrderState::Completed || it.refunded != Places::default();
             let sold: Vec<OrderId> = orders.iter().filter(was_sold).map(|it| it.order.order).collect();
             let lines = self.ctx.cluster.priced_orders(id.group(), &sold).await?;
-            let lines: BTreeMap<OrderId, Vec<OrderLine>> = lines.into_iter().map(|it| (it.order, it.lines)).collect();
+            let lines: BTreeMap<OrderId, OrderLines> = lines.into_iter().map(|it| (it.order, it)).collect();
+            let returned: Vec<OrderId> =
+                orders.iter().filter(|it| it.refunded != Places::default()).map(|it| it.order.order).collect();
+            let accounts = self.ctx.cluster.order_accounts(id.group(), &returned).await?;
+            let mut refunds: BTreeMap<_, _> = accounts.into_iter().map(|it| (it.order, it.refunds)).collect();
             for BoughtView { order, refunded, .. } in &orders {
+                let refunds = refunds.remove(&order.order).unwrap_or_default();
                 let entries = match lines.get(&order.order) {
-                    Some(lines) => entries_at_line_prices(order, lines, now),
+                    Some(lines) => entries_at_line_prices(order, &lines.lines, &refunds, now),
                     None => {
                         let kept = (order.state == OrderState::Completed).then_some(&order.places);
                         let priced = PricedOrder {
@@ -79,11 +87,19 @@ impl BackOfficeService {
                             prices: terms.prices_of(order.hold),
                             sold: report.count_by_category(kept.into_iter().chain([refunded]), &categories),
                             returned: report.count_by_category([refunded], &categories),
+                            recorded: refunds
+                                .iter()
+                                .map(|(amount, ids)| {
+                                    (*amount, report.count_by_category([&ids.iter().copied().collect()], &categories))
+                                })
+                                .collect(),
                         };
-                        priced.entries(now)
+                        priced.entries(now).into_iter().map(|it| (it, String::new())).collect()
                     }
                 };
-                let entry = |Entry { at, kind, category, seats, totals }| RevenueEntry {
+                let entry = |(Entry { at, kind, category, seats, totals }, ticket_type)| RevenueEntry {
+                    ticket_type,
+                    promo_code: lines.get(&order.order).and_then(|it| it.promo_code.clone()).unwrap_or_default(),
                     day: time_zones::day(at, &zone),
                     channel: order.channel.clone(),
                     category,
@@ -104,11 +120,18 @@ impl BackOfficeService {
 }
 
 /// The entries of an order whose lines have their own prices. Exchanged lines count as never sold.
-fn entries_at_line_prices(order: &OrderView, lines: &[OrderLine], now: Timestamp) -> Vec<Entry> {
-    // Each pair of a category and a price is counted like a category of its own.
-    let (mut groups, mut sold, mut returned) = (Vec::<(usize, Money)>::new(), SeatCounts::new(), SeatCounts::new());
+fn entries_at_line_prices(
+    order: &OrderView,
+    lines: &[OrderLine],
+    refunds: &[(i64, Vec<LineId>)],
+    now: Timestamp,
+) -> Vec<(Entry, String)> {
+    // Each combination of category, price and ticket type is counted like a category of its own.
+    let (mut groups, mut sold, mut returned) =
+        (Vec::<(usize, Money, &str)>::new(), SeatCounts::new(), SeatCounts::new());
+    let mut recorded: Vec<_> = refunds.iter().map(|it| (it.0, SeatCounts::new())).collect();
     for line in lines.iter().filter(|line| !line.is_exchanged) {
-        let group = (usize::from(line.category.0), line.price);
+        let group = (usize::from(line.category.0), line.price, line.type_name.as_str());
         let index = groups.iter().position(|known| *known == group).unwrap_or(groups.len());
         if index == groups.len() {
             groups.push(group);
@@ -116,21 +139,25 @@ fn entries_at_line_prices(order: &OrderView, lines: &[OrderLine], now: Timestamp
         let is_returned = line.state == LineState::Void;
         if is_returned {
             *returned.entry(index).or_default() += 1;
+            if let Some(at) = refunds.iter().position(|it| it.1.contains(&line.spot)) {
+                *recorded[at].1.entry(index).or_default() += 1;
+            }
         }
         if is_returned || order.state == OrderState::Completed {
             *sold.entry(index).or_default() += 1;
         }
     }
-    let prices: Vec<Money> = groups.iter().map(|&(_, price)| price).collect();
+    let prices: Vec<Money> = groups.iter().map(|it| it.1).collect();
     let has_exchange = lines.iter().any(|line| line.is_exchanged);
-    let mut entries = PricedOrder { order, prices: &prices, sold, returned }.entries(now);
-    for entry in &mut entries {
-        entry.category = entry.category.and_then(|index| groups.get(index)).map(|&(category, _)| category);
+    let named = |mut entry: Entry| {
+        let group = entry.category.and_then(|index| groups.get(index));
+        entry.category = group.map(|it| it.0);
         if has_exchange && entry.kind == EntryKind::Payment {
             entry.kind = EntryKind::Exchange;
         }
-    }
-    entries
+        (entry, group.map(|it| it.2.to_owned()).unwrap_or_default())
+    };
+    PricedOrder { order, prices: &prices, sold, returned, recorded }.entries(now).into_iter().map(named).collect()
 }
 
 impl RevenueReport {
@@ -200,10 +227,12 @@ impl RevenueReport {
                 Cell::Money(amounts.refund_due),
                 Cell::Money(amounts.unallocated),
                 Cell::Text(order_number(entry.order)),
+                Cell::Text(entry.ticket_type.clone()),
+                Cell::Text(entry.promo_code.clone()),
             ]
         });
         let columns = "day allocation price-band seats gross refunded currency net order kind refund-due unallocated \
-                       order-number";
+                       order-number ticket-type promo-code";
         Table { heads: headers("sales", columns, language), rows: rows.collect(), language }
     }
 }

@@ -86,6 +86,9 @@ pub(crate) struct Guest {
     pub(crate) sent: Places,
     /// The number of valid tickets of each type other than the full price.
     pub(crate) ticket_types: Vec<(String, u64)>,
+    promo_code: String,
+    /// How many of the tickets were scanned.
+    checked_in: i64,
 }
 
 /// A showtime's guests, sorted by last name, or by email address where the name is missing.
@@ -213,6 +216,8 @@ impl BackOfficeService {
                 places: order.places,
                 sent: Places::default(),
                 ticket_types: Vec::new(),
+                promo_code: String::new(),
+                checked_in: 0,
             }));
             is_complete = next.is_none() && list.len() <= GUESTS_MAX;
             if next.is_none() || list.len() >= GUESTS_MAX {
@@ -223,11 +228,19 @@ impl BackOfficeService {
         list.truncate(GUESTS_MAX);
         let mut sent = self.find_sent_places(id).await?;
         list.iter_mut().for_each(|guest| guest.sent = sent.remove(&guest.order).unwrap_or_default());
-        if !self.ctx.pricing_options(&showtime).await?.types.is_empty() {
+        let checked_in = self.count_check_ins(id).await?;
+        list.iter_mut().for_each(|guest| guest.checked_in = checked_in.get(&guest.order).copied().unwrap_or(0));
+        let options = self.ctx.pricing_options(&showtime).await?;
+        if !options.types.is_empty() || options.has_promo_codes {
             let ids: Vec<OrderId> = list.iter().map(|guest| guest.order).collect();
             let priced = self.ctx.cluster.priced_orders(id.group(), &ids).await?;
-            let mut types: BTreeMap<_, _> = priced.iter().map(|it| (it.order, count_ticket_types(&it.lines))).collect();
-            list.iter_mut().for_each(|guest| guest.ticket_types = types.remove(&guest.order).unwrap_or_default());
+            let mut types: BTreeMap<_, _> = priced
+                .iter()
+                .map(|it| (it.order, (count_ticket_types(&it.lines), it.promo_code.clone().unwrap_or_default())))
+                .collect();
+            list.iter_mut().for_each(|guest| {
+                (guest.ticket_types, guest.promo_code) = types.remove(&guest.order).unwrap_or_default()
+            });
         }
         // Sorted outside the async workers: a long list would hold up other requests.
         let list = self.ctx.file_pool.run(move || {
@@ -252,6 +265,17 @@ impl BackOfficeService {
         let orders = self.ctx.cluster.orders_with_transfers(id).await?;
         stream::iter(orders).take(GUESTS_MAX).map(read).buffered(CONCURRENCY).try_collect().await
     }
+
+    /// How many tickets of each order were scanned, whether or not their holders have left again.
+    pub(crate) async fn count_check_ins(&self, id: ShowtimeId) -> Result<BTreeMap<OrderId, i64>, ServiceError> {
+        let (mut all, mut next) = (BTreeMap::new(), Some(0));
+        while let Some(from) = next {
+            let page = self.ctx.cluster.check_in_counts(id, from).await?;
+            all.extend(page.0.into_iter().map(|(order, count)| (order, i64::from(count))));
+            next = page.1;
+        }
+        Ok(all)
+    }
 }
 
 /// The number of valid tickets of each type other than the full price, by name.
@@ -275,6 +299,11 @@ fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>,
     (0..DAYS_MAX).rev().map(day).collect::<Result<_, _>>().map_err(ServiceError::internal)
 }
 
+/// Counts of ticket types as exports show them: `2 × Child; 1 × Student`.
+pub(crate) fn ticket_types_text(counts: &[(String, u64)]) -> String {
+    counts.iter().map(|(name, count)| format!("{count} × {name}")).collect::<Vec<_>>().join("; ")
+}
+
 impl ShowtimeGuestList {
     /// Builds an export table with one row per order, followed by one for each block that names a guest.
     pub(crate) fn table(&self, blocks: Vec<BlockView>, language: Language) -> Table {
@@ -294,6 +323,9 @@ impl ShowtimeGuestList {
                 Cell::Text(order_number(guest.order)),
                 Cell::Number(quantity(&guest.sent).into()),
                 Cell::Text(format_places(&guest.sent, &self.showtime.layout).join("; ")),
+                Cell::Text(ticket_types_text(&guest.ticket_types)),
+                Cell::Text(guest.promo_code.clone()),
+                Cell::Number(guest.checked_in),
             ]
         });
         let blocks = named_blocks(blocks).into_iter().map(|block| {
@@ -310,11 +342,14 @@ impl ShowtimeGuestList {
                 empty(),
                 Cell::Number(0),
                 empty(),
+                empty(),
+                empty(),
+                Cell::Number(0),
             ]
         });
         let heads = headers(
             "guests",
-            "name email seats people order last-name wheelchair-spaces order-number sent sent-seats",
+            "name email seats people order last-name wheelchair-spaces order-number sent sent-seats ticket-types promo-code checked-in",
             language,
         );
         Table { heads, rows: rows.chain(blocks).collect(), language }

@@ -9,6 +9,7 @@ use crate::common::validation::check_line;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::card_payments::{extract_recorded_order, payment_id};
+use crate::services::payments::outflows::{Outflow, rounded_for_cash};
 use crate::services::payments::refund_routing::{NextRefundStatus, counter_payout_max, tender_of};
 use crate::services::payments::transfer_terms::payee_from_profile;
 use crate::tokens::Caller;
@@ -249,7 +250,7 @@ impl BankTransferService {
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let ManualTransaction { amount, day, note: memo } = transaction;
         audit_notes::action("own-refund");
-        audit_notes::amount("refund", amount);
+
         check_line("reference", &memo)?;
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let organisation = loaded.showtime.info.organisation;
@@ -263,6 +264,11 @@ impl BankTransferService {
         if caller.require_scope(Scope::Money).is_err() {
             tender.ok_or(ServiceError::LacksScope(Scope::Money))?;
             self.check_clerk_payout(&loaded, refund, amount).await?;
+        }
+        if !self.ctx.cluster.remembers(id.group(), key.request_id(&*self.ctx.ids, caller.user)).await? {
+            let outflow =
+                Outflow { order: Some(id), refunded: Some(amount), was_due: true, tender, ..Outflow::default() };
+            outflow.authorise(&self.payments, caller, &loaded.showtime).await?;
         }
         Box::pin(self.payments.check_manual_refund(id, refund, amount)).await?;
         if let Some(tender) = tender {
@@ -302,6 +308,10 @@ impl BankTransferService {
         let due = max.map_or(0, |max| max.amount);
         if amount.amount > due && view.dealings.get(refund).is_none() {
             return Err(ServiceError::refused(Refusal::MoreThanDue { due }, None, false));
+        }
+        // Otherwise, each part could be rounded up.
+        if amount.amount < due && rounded_for_cash(amount).is_some() && view.dealings.get(refund).is_none() {
+            return Err(out_of_bounds("amount", "a partial payout must be a multiple of the smallest coin"));
         }
         Ok(())
     }

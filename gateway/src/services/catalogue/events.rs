@@ -4,12 +4,13 @@ use super::service::CatalogueService;
 use crate::common::error::{ServiceError, no_such_event};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{check_line, check_lines, check_name};
+use crate::services::context::jobs::DocumentScope;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CreateEvent, DeleteEvent, DirectoryCommand, EventDetails, EventEntry, EventId, OrganisationId, Outcome,
-    UpdateEvent, UserId,
+    CreateEvent, DeleteEvent, DirectoryCommand, EventDetails, EventEntry, EventId, FirstCommand, OrganisationId,
+    Outcome, UpdateEvent, UserId,
 };
 
 /// An event that the caller may modify. Only constructed after authorisation.
@@ -67,7 +68,7 @@ impl CatalogueService {
     /// Updates an event and returns the result. Fails if `expected_version` does not match.
     pub(crate) async fn update_event(
         &self,
-        OwnEvent { id, by, .. }: OwnEvent,
+        OwnEvent { id, by, organisation, .. }: OwnEvent,
         key: &IdempotencyKey,
         expected_version: Option<u64>,
         change: EventChange,
@@ -76,11 +77,20 @@ impl CatalogueService {
         let texts = [title.as_ref(), description.as_ref(), category.as_ref(), city.as_ref()];
         check_texts(texts, performers.as_deref().unwrap_or_default())?;
         let update = UpdateEvent { by, event: id, expected_version, title, description, category, city, performers };
-        let applied = self
-            .ctx
-            .cluster
-            .directory(key.request_id(&*self.ctx.ids, by), DirectoryCommand::UpdateEvent(update))
-            .await?;
+        let request = key.request_id(&*self.ctx.ids, by);
+        let applied = match update.title {
+            Some(_) => {
+                self.ctx
+                    .change_document_details(
+                        organisation,
+                        DocumentScope::Event(id),
+                        request,
+                        FirstCommand::UpdateEvent(update),
+                    )
+                    .await?
+            }
+            None => self.ctx.cluster.directory(request, DirectoryCommand::UpdateEvent(update)).await?,
+        };
         let written = applied.into_write_result(None, |_| Ok(()))?;
         self.ctx.event_cache.evict(id);
         let event = self.ctx.find_event(id, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;

@@ -9,14 +9,15 @@ use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{self, check_line, check_lines, check_name};
+use crate::services::context::jobs::DocumentScope;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use bytes::Bytes;
-use vestibule_cluster::Consistency;
+use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    AmendVenue, ChangeProfile, DescribeVenue, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, GroupId,
-    OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf, PutPicture, Refusal, ShardCommand, UpdateVenue,
-    UserId, VenueDetails, VenueId,
+    AccountNotice, AddressKey, AmendVenue, ChangeProfile, DescribeVenue, DirectoryAnswer, DirectoryCommand,
+    DirectoryQuery, EventId, FirstCommand, GroupId, IdentityCommand, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture,
+    Profile, ProfileOf, PutPicture, Refusal, RequestId, ShardCommand, UpdateVenue, UserId, VenueDetails, VenueId,
 };
 use vestibule_payments::bank::payee;
 
@@ -76,8 +77,11 @@ pub(crate) const BANK_ACCOUNT_FIELDS: &[(&str, ProfileFieldKind)] =
     &[("accountHolder", ProfileFieldKind::Holder), ("iban", ProfileFieldKind::Iban), ("bic", ProfileFieldKind::Bic)];
 
 /// The time zone and currency in which a seller keeps its books.
-pub(crate) const ACCOUNTING_FIELDS: &[(&str, ProfileFieldKind)] =
-    &[("timeZone", ProfileFieldKind::TimeZone), ("currency", ProfileFieldKind::Currency)];
+pub(crate) const ACCOUNTING_FIELDS: &[(&str, ProfileFieldKind)] = &[
+    ("timeZone", ProfileFieldKind::TimeZone),
+    ("currency", ProfileFieldKind::Currency),
+    ("counterLimit", ProfileFieldKind::Number(100_000_000)),
+];
 
 impl ProfileFieldKind {
     /// Validates and normalises a value for storage. An empty value clears the field.
@@ -193,6 +197,9 @@ impl CatalogueService {
         let organiser = caller.organiser()?;
         organiser.require_owner(organisation)?;
         let texts = validate(&[SELLER_PROFILE_FIELDS, BANK_ACCOUNT_FIELDS, ACCOUNTING_FIELDS].concat(), texts)?;
+        if SELLER_PROFILE_FIELDS.iter().any(|(name, _)| texts.contains_key(*name)) {
+            caller.require_scope(vestibule_api::rights::Scope::Sales)?;
+        }
         if ACCOUNTING_FIELDS.iter().any(|(name, _)| texts.contains_key(*name)) {
             caller.require_scope(vestibule_api::rights::Scope::Money)?;
         }
@@ -202,12 +209,38 @@ impl CatalogueService {
             if caller.session().is_ok() {
                 self.sessions.require_recent_auth(caller).await?;
             }
-            self.note_bank_changes(organisation, &texts).await?;
+            self.report_bank_changes(
+                organisation,
+                &texts,
+                key.step("notice").request_id(&*self.ctx.ids, organiser.user),
+            )
+            .await?;
         }
-        self.update_profile(organiser.user, key, ProfileOf::Organisation(organisation), texts).await
+        let (by, of) = (organiser.user, ProfileOf::Organisation(organisation));
+        if let Some(limit) = texts.get("counterLimit") {
+            audit_notes::change(
+                "counter-limit",
+                &self.read_profile(of).await?.remove("counterLimit").unwrap_or_default(),
+                limit,
+            );
+        }
+        if !texts.contains_key("timeZone") {
+            return self.update_profile(by, key, of, texts).await;
+        }
+        let (request, first) =
+            (key.request_id(&*self.ctx.ids, by), FirstCommand::ChangeProfile(ChangeProfile { by, of, texts }));
+        self.evict_after(
+            self.ctx.change_document_details(organisation, DocumentScope::Organisation, request, first).await?,
+        )
     }
 
-    async fn note_bank_changes(&self, organisation: OrganisationId, texts: &Profile) -> Result<(), ServiceError> {
+    /// Notes the changes in the audit log, and tells the admins. This comes first, so that no failure hides a change.
+    async fn report_bank_changes(
+        &self,
+        organisation: OrganisationId,
+        texts: &Profile,
+        request: RequestId,
+    ) -> Result<(), ServiceError> {
         let of = vec![ProfileOf::Organisation(organisation)];
         let stored = self.ctx.cluster.profiles(of, vestibule_cluster::Consistency::Linearizable).await?;
         let stored = stored.into_values().next().unwrap_or_default();
@@ -218,6 +251,16 @@ impl CatalogueService {
         }
         if let Some(iban) = texts.get("iban") {
             audit_notes::iban(&before("iban"), iban);
+        }
+        if BANK_ACCOUNT_FIELDS.iter().any(|(name, _)| texts.get(*name).is_some_and(|it| *it != before(name))) {
+            let digits = texts.get("iban").or(stored.get("iban")).and_then(|it| it.as_bytes().last_chunk().copied());
+            let notice = AccountNotice::BankAccountChanged(organisation, digits.unwrap_or(*b"----"));
+            let command = ShardCommand::People(Box::new(IdentityCommand::Notify(AddressKey(0), notice)));
+            match self.ctx.cluster.shard(self.ctx.organisation_home_group(organisation).await?, request, command).await
+            {
+                Err(CallError::Upgrading) => {}
+                applied => drop(applied?.outcome()?),
+            }
         }
         Ok(())
     }
@@ -236,11 +279,17 @@ impl CatalogueService {
         check_line("city", city.as_deref().unwrap_or_default())?;
         let (by, zone, texts) =
             (organiser.user, zone.as_deref().map(time_zone).transpose()?, validate(VENUE_PROFILE_FIELDS, &texts)?);
-        organiser.require_owner(self.ctx.cache.layout(venue).await?.organisation)?;
+        let organisation = self.ctx.cache.layout(venue).await?.organisation;
+        organiser.require_owner(organisation)?;
 
         if expected_digest.is_some() || self.ctx.stores_jobs().await {
             let amend = AmendVenue { by, venue, expected_digest, name, city, time_zone: zone, texts };
-            let written = self.send_catalogue_update(by, key, DirectoryCommand::AmendVenue(amend)).await?;
+            // A venue's time zone is also the organisation's default.
+            let scope =
+                if amend.time_zone.is_some() { DocumentScope::Organisation } else { DocumentScope::Venue(venue) };
+            let (request, first) = (key.request_id(&*self.ctx.ids, by), FirstCommand::AmendVenue(amend));
+            let written =
+                self.evict_after(self.ctx.change_document_details(organisation, scope, request, first).await?)?;
             self.ctx.cache.evict_venue(venue);
             return Ok(written);
         }
@@ -333,12 +382,11 @@ impl CatalogueService {
         key: &IdempotencyKey,
         command: DirectoryCommand,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let written = self
-            .ctx
-            .cluster
-            .directory(key.request_id(&*self.ctx.ids, by), command)
-            .await?
-            .into_write_result(None, |_| Ok(()))?;
+        self.evict_after(self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, by), command).await?)
+    }
+
+    fn evict_after(&self, applied: Applied) -> Result<WriteResult<()>, ServiceError> {
+        let written = applied.into_write_result(None, |_| Ok(()))?;
         self.ctx.event_cache.evict_all();
         self.ctx.site_brand.expire();
         Ok(written)

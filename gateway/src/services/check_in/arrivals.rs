@@ -45,7 +45,9 @@ impl CheckInService {
                 sum.last_scan_at = sum.last_scan_at.max(counts.last_scan_at);
             }
             for conflict in arrivals.conflicts {
-                let decision = ScanDecision::new(&showtime, conflict.order, conflict.spot, conflict.result).await?;
+                let decision =
+                    ScanDecision::new(&self.ctx.cluster, &showtime, conflict.order, conflict.spot, conflict.result)
+                        .await?;
                 report.conflicts.push(OfflineConflict { decision, scan: conflict.scan, synced_at: conflict.synced_at });
             }
         }

@@ -48,8 +48,16 @@ impl CheckInService {
                 let (showtime_id, canceled) = (id.to_string(), page.is_cancelled);
                 // The types are read last, so that they include the type of every pass.
                 let types = self.ctx.cluster.pricing_options(id).await?.types.into_iter();
-                let ticket_types =
-                    types.map(|it| OfflineTicketTypeBody { name: it.name, condition: it.condition }).collect();
+                let mut types: Vec<_> = types.map(|it| (it.name, it.condition)).collect();
+                let former = self.ctx.cluster.pricing_details(id).await?.former_types;
+                if !former.is_empty() {
+                    types.resize(vestibule_engine::TICKET_TYPES_MAX, Default::default());
+                }
+                let ticket_types = types
+                    .into_iter()
+                    .chain(former)
+                    .map(|(name, condition)| OfflineTicketTypeBody { name, condition })
+                    .collect();
                 return Ok(OfflineShowtimeBody { showtime_id, canceled, passes: encoder.finish(), ticket_types });
             };
             from = next;

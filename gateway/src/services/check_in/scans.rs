@@ -9,6 +9,7 @@ use std::sync::Arc;
 use vestibule_api::bodies::check_in::{ScanActionName, ScanInput, ScanVerdictName};
 use vestibule_api::pass_id::PassId;
 use vestibule_api::rights::Scope;
+use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
     CheckIn, LineId, OrderId, Outcome, RecordScans, SCANS_MAX, Scan, ScanAction, ScanResult, ShardCommand, ShowtimeId,
     TicketTypeId, fingerprint,
@@ -34,6 +35,7 @@ impl ScanDecision {
     }
 
     pub(super) async fn new(
+        cluster: &ClusterCalls,
         showtime: &Showtime,
         order: OrderId,
         line_id: LineId,
@@ -45,14 +47,10 @@ impl ScanDecision {
         }
         let mut place = PassPlace::new(&showtime.layout, order, line_id);
         if result.ticket_type != TicketTypeId::FULL_PRICE {
-            let mut options = showtime.pricing_options().await?;
-            if result.ticket_type.find_in(&options.types).is_none() {
-                // The type is newer than the cache.
-                showtime.invalidate_pricing();
-                options = showtime.pricing_options().await?;
-            }
-            if let Some(it) = result.ticket_type.find_in(&options.types) {
-                place = place.map(|place| place.with_type(&it.name, &it.condition));
+            // The line has the type as it was sold.
+            let lines = cluster.order_lines(order).await?.map(|it| it.lines).unwrap_or_default();
+            if let Some(it) = lines.iter().find(|it| it.spot == line_id) {
+                place = place.map(|place| place.with_type(&it.type_name, &it.condition));
             }
         }
         Ok(Self { verdict, place, earlier: result.earlier })
@@ -75,7 +73,8 @@ impl CheckInService {
         inputs: Vec<ScanInput>,
     ) -> Result<Vec<ScanDecision>, ServiceError> {
         let showtimes = self.admitted_showtimes(caller, id).await?;
-        let door = batch_door(&inputs)?.to_owned();
+        let named = batch_door(&inputs)?.to_owned();
+        let door = self.organisations.paired_door(caller).await?.filter(|it| parse_door(it).is_ok()).unwrap_or(named);
         if inputs.iter().any(|input| input.pass_id.is_some()) {
             // Pass ids can be guessed, so a paired device must present signed codes.
             caller.require_scope(Scope::Door)?;
@@ -107,12 +106,24 @@ impl CheckInService {
             let scans = own.iter().map(|(_, _, scan)| *scan).collect();
             let command = ShardCommand::RecordScans(RecordScans { showtime: showtime.id(), door: door.clone(), scans });
             // The nonces make the command idempotent, so the group need not store its reply.
-            let results = match self.ctx.cluster.shard_idempotent(showtime.group(), command).await?.outcome()? {
+            let send = Box::pin(async { Ok(self.ctx.cluster.shard_idempotent(showtime.group(), command).await?) });
+            // An undone scan lets a used ticket be voided or exchanged.
+            let undone = own.iter().filter(|it| matches!(it.2.action, ScanAction::Undo(_)));
+            let undone: Vec<String> =
+                undone.map(|it| it.2.order.to_string()).take(vestibule_engine::SUBJECTS_MAX).collect();
+            let applied = match undone.is_empty() {
+                true => send.await?,
+                false => {
+                    self.organisations.audited(caller, showtime.info.organisation, ("undo-scan", undone), send).await?
+                }
+            };
+            let results = match applied.outcome()? {
                 Outcome::Scanned { results } if results.len() == own.len() => results,
                 other => return Err(unexpected(&other)),
             };
             for ((_, position, scan), result) in own.into_iter().zip(results) {
-                decisions[position] = ScanDecision::new(showtime, scan.order, scan.spot, result).await?;
+                decisions[position] =
+                    ScanDecision::new(&self.ctx.cluster, showtime, scan.order, scan.spot, result).await?;
             }
         }
         Ok(decisions)

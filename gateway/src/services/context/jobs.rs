@@ -3,14 +3,16 @@
 //! Below level 5, the request takes the same steps without a stored job.
 
 use super::service::Context;
+use super::write_result::{IntoWriteResult, WriteResult};
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::step;
 use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    ApplyChanges, BeginJob, DirectoryCommand, FinishJob, FirstCommand, Job, JobOption, OrganisationId, Outcome,
-    PromoCode, Refusal, RequestId, Rules, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, UserId,
+    ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Job, JobOption, OrganisationId,
+    Outcome, PromoCode, Refusal, RequestId, Rules, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, UserId,
+    VenueId,
 };
 
 /// What a job does. It is stored as JSON, so names stay, and a new field needs a default.
@@ -25,6 +27,8 @@ pub(in crate::services) enum Task {
     CopyTaxTerms,
     /// Only its request books lines. Another gateway finishes the job by fencing it.
     BookStatement,
+    /// Copies the title, venue and time zones that new documents show to the shards.
+    CopyDocumentDetails(DocumentScope),
 }
 
 /// The settings of new showtimes that neither the directory nor another showtime has.
@@ -42,6 +46,14 @@ pub(in crate::services) struct RelocationIntent {
     pub(in crate::services) by: UserId,
     /// Determines the request id of each step.
     pub(in crate::services) request: RequestId,
+}
+
+/// The showtimes whose documents a change concerns.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::services) enum DocumentScope {
+    Organisation,
+    Event(EventId),
+    Venue(VenueId),
 }
 
 impl Task {
@@ -76,6 +88,31 @@ pub(in crate::services) enum Fence {
 pub(in crate::services) type RefusedChanges = Vec<(ShowtimeChange, Refusal)>;
 
 impl Context {
+    /// Makes changes that need no job, in one command.
+    pub(in crate::services) async fn change_showtime(
+        &self,
+        id: ShowtimeId,
+        request: RequestId,
+        changes: Vec<ShowtimeChange>,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let applied = self
+            .cluster
+            .shard(
+                id.group(),
+                request,
+                ShardCommand::ApplyChanges(ApplyChanges::new(id, ApplyChanges::NO_JOB, changes)),
+            )
+            .await?;
+        self.record_change(id, &applied);
+        if let Ok(Outcome::ChangesApplied { refused }) = &applied.result
+            && let Some((_, refusal)) = refused.first()
+        {
+            crate::common::effects::discard();
+            return Err(refusal.clone().into());
+        }
+        applied.into_write_result(None, |_| Ok(()))
+    }
+
     /// Whether the cluster is known to have reached level 5.
     pub(crate) async fn stores_jobs(&self) -> bool {
         self.cluster.level().await.ok().flatten().is_some_and(|level| Rules::at(level).stores_jobs)
@@ -143,6 +180,10 @@ impl Context {
     ) -> Result<RefusedChanges, ServiceError> {
         let mut refused = Vec::new();
         for mut change in changes {
+            // Below level 5, documents show the current details.
+            if matches!(change, ShowtimeChange::DocumentDetails(_)) {
+                continue;
+            }
             if let ShowtimeChange::PromoCode(PromoCode { uses_max: Some(max), .. }, uses) = &mut change {
                 // Without a count of inherited uses, the code gets only its remaining ones.
                 *max = max.saturating_sub(*uses);

@@ -1,6 +1,7 @@
 //! Settings, caches and lookups that every service needs.
 
 pub(super) mod buyer_state_cache;
+pub(super) mod documents;
 mod due_groups;
 pub(super) mod jobs;
 pub(super) mod order_prices;

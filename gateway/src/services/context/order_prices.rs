@@ -40,6 +40,19 @@ impl Context {
     pub(crate) async fn priced_lines_of(&self, loaded: &OrderWithShowtime) -> Result<Option<OrderLines>, ServiceError> {
         Ok(self.get_priced_lines(std::slice::from_ref(loaded)).await?.remove(&loaded.order.order))
     }
+
+    /// Like [`Self::get_priced_lines`], but also for orders whose ticket types cost as much as the full price.
+    pub(crate) async fn get_all_priced_lines(
+        &self,
+        orders: &[OrderWithShowtime],
+    ) -> Result<BTreeMap<OrderId, OrderLines>, ServiceError> {
+        let (mut groups, mut found) = (BTreeMap::<GroupId, Vec<OrderId>>::new(), BTreeMap::new());
+        orders.iter().for_each(|it| groups.entry(it.showtime.group()).or_default().push(it.order.order));
+        for (group, ids) in groups {
+            found.extend(self.cluster.priced_orders(group, &ids).await?.into_iter().map(|it| (it.order, it)));
+        }
+        Ok(found)
+    }
 }
 
 /// Whether each place is known to cost its list price. A matching total is not enough if money has moved since the

@@ -6,10 +6,14 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::payments::outflows::{Outflow, counter_limit};
 use crate::services::payments::refund_routing::has_withdrawals;
 use crate::tokens::Caller;
+use vestibule_api::rights::Scope;
+use vestibule_cluster::CallError;
 use vestibule_engine::{
-    Exchange, ExchangeQuote, ExchangeSeats, HoldId, LineId, Money, Settlement, ShardCommand, TicketTypeId,
+    AmendOrder, Exchange, ExchangeQuote, ExchangeSeats, HoldId, LineId, Money, OrderAmendment, Settlement,
+    ShardCommand, ShardQuery, TicketTypeId,
 };
 
 /// The lines of an order to void, and the counter hold whose places replace them.
@@ -37,7 +41,7 @@ impl CounterService {
         caller: Caller,
         order: &OrderWithShowtime,
         wanted: ExchangeRequest,
-        (difference, settlement): (Money, Settlement),
+        (difference, settlement, reason): (Money, Settlement, &str),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         key.required()?;
@@ -51,20 +55,52 @@ impl CounterService {
                 return Err(out_of_bounds("settlement", reason));
             }
         }
-        let command = ShardCommand::ExchangeSeats(Box::new(ExchangeSeats {
+        let command = Box::new(ExchangeSeats {
             exchange,
             clerk: caller.user,
             expected_difference: difference,
             settlement,
             payment_id: payment_id_of(request),
-        }));
-        let applied = self.ctx.cluster.shard(order.showtime.group(), request, command).await?;
+        });
+        let waived = if settlement == Settlement::Waive { difference.amount.max(0) } else { 0 };
+        if let Some(given_away) = self
+            .given_away((order.showtime.group(), request), ShardQuery::GivenAwayByExchange(command.clone()), waived)
+            .await?
+        {
+            let refunded = (settlement != Settlement::Waive)
+                .then_some(Money { amount: difference.amount.saturating_neg(), ..difference });
+            let tender = if let Settlement::Now(tender) = settlement { Some(tender) } else { None };
+            let retained = if refunded.is_none() { difference.amount.saturating_neg().max(0) } else { 0 };
+            let outflow = Outflow {
+                order: Some(order.order.order),
+                refunded,
+                was_due: false,
+                tender,
+                given_away,
+                retained,
+                reason,
+            };
+            outflow.authorise(&self.payments, caller, &order.showtime).await?;
+        }
+        let send = |command| self.ctx.cluster.shard(order.showtime.group(), request, command);
+        let mut limited = None;
+        if caller.require_scope(Scope::Money).is_err() {
+            // The shard checks the limit again, because concurrent exchanges each pass the check above.
+            let amendment =
+                OrderAmendment::Exchange(command.clone(), counter_limit(&self.payments, &order.showtime).await?);
+            limited =
+                Some(send(ShardCommand::AmendOrder(Box::new(AmendOrder::new(order.order.order, amendment)))).await);
+        }
+        let applied = match limited {
+            None | Some(Err(CallError::Upgrading)) => send(ShardCommand::ExchangeSeats(command)).await?,
+            Some(applied) => applied?,
+        };
         let WriteResult { value, replayed, index } = applied.into_write_result(None, extract_order)?;
         match (settlement, difference.amount) {
             (_, 0) => {}
             (Settlement::Waive, _) => audit_notes::action("exchange-waived"),
             (_, 1..) => audit_notes::amount("payment", difference),
-            (_, amount) => audit_notes::amount("refund", Money { amount: amount.saturating_neg(), ..difference }),
+            _ => {}
         }
         Ok(WriteResult { value: self.ctx.with_showtime(value, order.name.clone()).await?, replayed, index })
     }

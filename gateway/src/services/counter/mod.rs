@@ -1,5 +1,6 @@
 //! The box office counter: holds for anonymous customers, sales, voids and seat exchanges.
 
+pub(super) mod balances;
 pub(super) mod exchanges;
 pub(super) mod holds;
 pub(super) mod sales;

@@ -2,17 +2,18 @@
 
 use super::service::{CounterService, payment_id_of};
 use crate::cache::{SeatWrite, Showtime};
-use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_order, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::payments::outflows::Outflow;
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CounterPayment, HoldId, Level, Money, OrderId, OrderLines, OrderState, OrderView, Quote, QuoteRequest,
-    SellAtCounter, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection, Timestamp, VoidSale,
+    CounterMethod, CounterPayment, HoldId, Level, Money, OrderId, OrderLines, OrderState, OrderView, Quote,
+    QuoteRequest, SellAtCounter, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection, Timestamp,
+    VoidSale,
 };
 use vestibule_web::Language;
 
@@ -96,7 +97,8 @@ impl CounterService {
             validation::check_name("reason", reason)?;
         }
         let (request, has_email) = (key.request_id(&*self.ctx.ids, caller.user), email.is_some());
-        let command = ShardCommand::SellAtCounter(Box::new(SellAtCounter {
+        let is_complimentary = matches!(payment, CounterPayment::Complimentary { .. });
+        let command = Box::new(SellAtCounter {
             hold,
             customer,
             clerk: caller.user,
@@ -106,8 +108,23 @@ impl CounterService {
             payment_id: payment_id_of(request),
             email,
             name: name.clone(),
-        }));
-        let applied = self.ctx.cluster.shard(hold.group(), request, command).await?;
+        });
+        let (query, estimate) =
+            (ShardQuery::GivenAwayBySale(command.clone()), expected_total.amount * i64::from(is_complimentary));
+        let given_away = self.given_away((hold.group(), request), query, estimate).await?.unwrap_or(0);
+        let sale = Box::pin(async {
+            // The order stores the reason, where an erasure reaches it.
+            Outflow { given_away, ..Outflow::default() }.authorise(&self.payments, caller, &showtime).await?;
+            Ok(self.ctx.cluster.shard(hold.group(), request, ShardCommand::SellAtCounter(command)).await?)
+        });
+        let applied = match given_away > 0 && !is_complimentary {
+            true => {
+                self.organisations
+                    .audited(caller, showtime.info.organisation, ("complimentary", vec![id.to_string()]), sale)
+                    .await?
+            }
+            false => sale.await?,
+        };
         let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
         if !replayed && order.state == OrderState::Completed {
             showtime.record_write(SeatWrite::Purchased(order.order));
@@ -137,12 +154,18 @@ impl CounterService {
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let (before, _) = self.ctx.get_organisation_order(caller, id).await?;
         let request = key.request_id(&*self.ctx.ids, caller.user);
+        let entries = self.ctx.cluster.order_lines(id).await?.map(|it| it.counter.entries).unwrap_or_default();
+        // With any other entries, the command pays nothing out.
+        if let [sale] = &entries[..]
+            && let CounterMethod::Tender(tender) = sale.method
+        {
+            let outflow =
+                Outflow { order: Some(id), refunded: Some(sale.amount), tender: Some(tender), ..Outflow::default() };
+            outflow.authorise(&self.payments, caller, &before.showtime).await?;
+        }
         let command = VoidSale { order: id, clerk: caller.user, refund_id: payment_id_of(request) };
         let applied = self.ctx.cluster.shard(id.group(), request, ShardCommand::VoidSale(command)).await?;
         let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
-        if order.refunded.amount > before.order.refunded.amount {
-            audit_notes::amount("refund", order.refunded);
-        }
         Ok(WriteResult { value: self.ctx.with_showtime(order, before.name).await?, replayed, index })
     }
 }

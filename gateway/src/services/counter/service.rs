@@ -1,11 +1,13 @@
 //! The state and dependencies of [`CounterService`].
 
+use crate::common::error::ServiceError;
 use crate::services::context::Context;
 use crate::services::notifications::NotificationService;
+use crate::services::organisations::OrganisationService;
 use crate::services::payments::PaymentService;
 use crate::services::sales::SalesService;
 use std::sync::Arc;
-use vestibule_engine::{PaymentId, RequestId};
+use vestibule_engine::{GroupId, PaymentId, RequestId, ShardQuery};
 
 /// Counter sales and seat exchanges.
 pub(crate) struct CounterService {
@@ -13,6 +15,7 @@ pub(crate) struct CounterService {
     pub(super) notifications: Arc<NotificationService>,
     pub(super) sales: Arc<SalesService>,
     pub(super) payments: Arc<PaymentService>,
+    pub(super) organisations: Arc<OrganisationService>,
 }
 
 impl CounterService {
@@ -21,13 +24,30 @@ impl CounterService {
         notifications: &Arc<NotificationService>,
         sales: &Arc<SalesService>,
         payments: &Arc<PaymentService>,
+        organisations: &Arc<OrganisationService>,
     ) -> Arc<Self> {
         Arc::new(Self {
             ctx: Arc::clone(ctx),
             notifications: Arc::clone(notifications),
             sales: Arc::clone(sales),
             payments: Arc::clone(payments),
+            organisations: Arc::clone(organisations),
         })
+    }
+
+    /// Asks what a command would give away. `None` for a retry, which changes nothing. `estimate` stands in for the answer
+    /// of an older node.
+    pub(super) async fn given_away(
+        &self,
+        (group, request): (GroupId, RequestId),
+        query: ShardQuery,
+        estimate: i64,
+    ) -> Result<Option<i64>, ServiceError> {
+        match self.ctx.cluster.quoted_amount(group, query).await {
+            Ok(Some(quoted)) => Ok(Some(quoted.amount)),
+            _ if self.ctx.cluster.remembers(group, request).await? => Ok(None),
+            unquoted => Ok(unquoted.map(|_| Some(estimate))?),
+        }
     }
 }
 

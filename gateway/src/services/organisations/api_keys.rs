@@ -4,14 +4,17 @@ use super::service::OrganisationService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
+use crate::services::sessions::TeamSubsetKey;
 use crate::services::sessions::account_store::{encode_token, is_refusal};
 use crate::services::sessions::api_key_auth::{KeyId, is_scanner_key};
 use crate::services::sessions::authentication::API_KEY_PREFIX;
 use crate::tokens::{AuthSource, Caller, Grant};
 use sha2::{Digest, Sha256};
+use std::collections::BTreeMap;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{
-    Actor, ApiKey, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp, UserId, fingerprint,
+    Actor, ApiKey, Denial, MemberRole, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp,
+    UserId, fingerprint,
 };
 use vestibule_outbound::Address;
 /// The lifetime of the link that hands a buyer over from a shop.
@@ -27,7 +30,79 @@ pub(crate) struct ApiKeyParams {
     pub(crate) ends_at: Timestamp,
 }
 
+/// The low bits of a key's id are random. The others identify its creator, for whom the released record has no field.
+const RANDOM_ID_BITS: u32 = 40;
+/// How many pages of the audit log are searched for the creators of older keys.
+const AUDIT_PAGES_MAX: usize = 25;
+
+fn creator_tag(user: UserId) -> u64 {
+    fingerprint(&[&user.0.to_be_bytes()]) as u64 >> RANDOM_ID_BITS
+}
+
 impl OrganisationService {
+    /// The ids and names of the keys and scanners that each member has created.
+    pub(crate) async fn keys_by_creator(
+        &self,
+        caller: Caller,
+    ) -> Result<BTreeMap<UserId, Vec<(u64, String)>>, ServiceError> {
+        let (team, organisation) = (*self.get_team(caller).await?, caller.organiser()?.organisation()?);
+        let (mut found, mut unknown, mut before) = (BTreeMap::<UserId, Vec<_>>::new(), Vec::new(), None);
+        let tags: BTreeMap<u64, UserId> = team.members.keys().map(|&user| (creator_tag(user), user)).collect();
+        for (id, key) in team.keys.into_iter().filter(|(_, key)| self.ctx.clock.now() < key.ends_at) {
+            tags.get(&(id >> RANDOM_ID_BITS))
+                .map_or(&mut unknown, |user| found.entry(*user).or_default())
+                .push((id, key.name));
+        }
+        // The log has only names, so an entry counts only if no other key has the same one.
+        let names: Vec<String> = found.values().flatten().chain(&unknown).map(|it| it.1.clone()).collect();
+        unknown.retain(|it| names.iter().filter(|name| **name == it.1).count() == 1);
+        for _ in 0..AUDIT_PAGES_MAX {
+            if unknown.is_empty() {
+                break;
+            }
+            let entries = self.list_audit_entries(organisation, before, None, 200).await?;
+            let Some(&(last, _)) = entries.last() else { break };
+            before = Some(last);
+            for (_, entry) in entries.into_iter().filter(|(_, it)| it.action == "add-key") {
+                let key =
+                    unknown.iter().position(|it| entry.detail.first() == Some(&it.1)).map(|at| unknown.swap_remove(at));
+                if let (Some(key), Actor::Person(user, _)) = (key, entry.by) {
+                    found.entry(user).or_default().push(key);
+                }
+            }
+        }
+        Ok(found)
+    }
+
+    /// Removes a member. Their keys go first, so that an interrupted request can be repeated.
+    pub(crate) async fn remove_member(
+        &self,
+        caller: Caller,
+        user: UserId,
+        revokes_keys: bool,
+    ) -> Result<(), ServiceError> {
+        if revokes_keys {
+            let members = self.get_team(caller).await?.members;
+            if members.iter().filter(|(_, it)| it.rank == MemberRole::Admin).map(|(id, _)| *id).eq([user]) {
+                return Err(Denial::LastAdmin.into());
+            }
+            for (id, _) in self.keys_by_creator(caller).await?.remove(&user).unwrap_or_default() {
+                self.change_team(caller, TeamChange::RemoveKey(id)).await?;
+            }
+        }
+        self.change_team(caller, TeamChange::Remove(user)).await
+    }
+
+    /// The door that a paired scanner belongs to.
+    pub(in crate::services) async fn paired_door(&self, caller: Caller) -> Result<Option<String>, ServiceError> {
+        let AuthSource::Key(id) = caller.via else { return Ok(None) };
+        let team = self
+            .sessions
+            .get_team_subset(TeamSubsetKey::api_key(caller.organiser()?.organisation()?, id), false)
+            .await?;
+        Ok(team.keys.get(&id).filter(|key| is_scanner_key(key)).map(|key| key.name.clone()))
+    }
+
     /// Creates an API key for the caller's organisation. Returns its id and its secret, of which only a hash is stored.
     pub(crate) async fn create_api_key(
         &self,
@@ -53,6 +128,10 @@ impl OrganisationService {
             let known: Scopes = Scope::all().filter(|scope| *scope != Scope::Team).collect();
             out_of_bounds("scopes", format!("expected one or more of {}", known.names().join(", ")))
         })?;
+        // Such a key can change the bank account.
+        if scopes.has(Scope::Money) && caller.session().is_ok() {
+            self.sessions.require_recent_auth(caller).await?;
+        }
         if redirect_uris.iter().any(|uri| uri.contains('#') || Address::of_operator(uri).is_err()) {
             return Err(out_of_bounds("redirectUris", "each must be an https URL without a fragment"));
         }
@@ -71,7 +150,10 @@ impl OrganisationService {
             self.sessions.derive_secrets(key, parts).await?,
             self.sessions.derive_secrets(&key.step("id"), parts).await?,
         );
-        let id = KeyId(organisation, id.expose() as u64);
+        let id = KeyId(
+            organisation,
+            creator_tag(caller.user) << RANDOM_ID_BITS | (id.expose() as u64 % (1 << RANDOM_ID_BITS)),
+        );
         let text = format!("{API_KEY_PREFIX}{}", encode_token(&[id.bits(), high.expose(), low.expose()]));
         let stored = ApiKey {
             name,

@@ -6,6 +6,7 @@ use crate::common::effects::Effects;
 use crate::common::error::ServiceError;
 use crate::services::sessions::account_store::extract_number;
 use crate::tokens::{AuthSource, Caller};
+use futures::future::BoxFuture;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     Actor, AuditEntry, GroupId, OrganisationId, SUBJECTS_MAX, StaffAnswer, StaffCommand, StaffQuery, TeamChange,
@@ -85,5 +86,21 @@ impl OrganisationService {
             Ok(_) | Err(CallError::Upgrading) => Ok(Vec::new()),
             Err(error) => Err(error.into()),
         }
+    }
+
+    /// Runs a change under an audit log entry of its own, for routes that are audited only for some effects.
+    pub(in crate::services) async fn audited<T>(
+        &self,
+        caller: Caller,
+        organisation: OrganisationId,
+        (action, subjects): (&str, Vec<String>),
+        change: BoxFuture<'_, Result<T, ServiceError>>,
+    ) -> Result<T, ServiceError> {
+        let number = self.begin_audit_entry(caller, organisation, action, subjects).await?;
+        let (result, effects) = crate::common::effects::track(change).await;
+        if let Some(number) = number {
+            self.complete_audit_entry(organisation, number, effects).await;
+        }
+        result
     }
 }

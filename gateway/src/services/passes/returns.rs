@@ -5,16 +5,17 @@ use super::service::PassService;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::check_line;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::refunds::refundable_amount;
 use crate::tokens::Caller;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
 use vestibule_engine::{
-    LineId, LineState, Money, OrderId, OrderLine, OrderView, PassRefusal, RefundPasses, ReturnPasses, ReturnTerms,
-    SetReturnTerms, ShardCommand, ShowtimeId, Timestamp,
+    LineId, LineState, Money, OrderId, OrderView, PassRefusal, RefundPasses, ReturnPasses, ReturnTerms, SetReturnTerms,
+    ShardCommand, ShardQuery, ShowtimeId, Timestamp,
 };
 
 const PASSES_MAX: usize = 1_000;
@@ -44,22 +45,6 @@ pub(crate) fn parse_pass_ids(order: OrderId, ids: &[String]) -> Result<Vec<LineI
     Ok(line_ids.ok_or_else(|| refused(PassRefusal::NotFound).for_field("passIds"))?.into_iter().collect())
 }
 
-/// The price of the chosen lines, less what was refunded earlier. An area's standing places are interchangeable, so the
-/// engine first refunds those whose price it still has.
-fn unrefunded_price(all: &[OrderLine], chosen: &[LineId]) -> i64 {
-    let group = |line_id: LineId| line_id.as_standing().map_or(line_id, |(area, _)| LineId::standing(area, 0));
-    let mut wanted = BTreeMap::<LineId, u32>::new();
-    chosen.iter().for_each(|&line_id| *wanted.entry(group(line_id)).or_default() += 1);
-    let mut sum = 0_i64;
-    for line in all.iter().filter(|line| line.state == LineState::Valid) {
-        if let Some(count) = wanted.get_mut(&group(line.spot)).filter(|count| **count > 0) {
-            *count -= 1;
-            sum = sum.saturating_add(line.price.amount);
-        }
-    }
-    sum
-}
-
 impl PassService {
     /// A dry run of [`return_passes`](Self::return_passes).
     pub(crate) async fn quote_return(
@@ -76,8 +61,14 @@ impl PassService {
         }
         let view = self.payments.get_order_transactions(all.order).await?;
         let organisation = self.ctx.cache.showtime(all.showtime).await?.info.organisation;
-        let left = refundable_amount(&view.order);
-        let amount = Money { amount: unrefunded_price(&all.lines, line_ids).min(left.amount), ..view.order.total };
+        let asked = ReturnPasses { order: all.order, user: view.order.user, spots: line_ids.to_vec() };
+        let quoted = self.ctx.cluster.quoted_amount(all.order.group(), ShardQuery::ReturnQuote(asked)).await?;
+        // Nodes of older releases give no quote.
+        let amount = quoted.unwrap_or_else(|| {
+            let chosen = all.lines.iter().filter(|it| it.state == LineState::Valid && line_ids.contains(&it.spot));
+            let left = refundable_amount(&view.order);
+            Money { amount: left.amount.min(chosen.map(|it| it.price.amount).sum()), ..left }
+        });
         Ok(ReturnQuote { amount, is_manual: self.payments.refunds_manually(organisation, &view) })
     }
 
@@ -107,6 +98,7 @@ impl PassService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let OrderWithShowtime { showtime, name, order: before } = self.ctx.get_organisation_order(caller, id).await?.0;
+        check_line("reason", &reason)?;
         let command =
             ShardCommand::RefundPasses(RefundPasses { order: id, spots: parse_pass_ids(id, pass_ids)?, reason });
         let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;

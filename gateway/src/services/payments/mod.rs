@@ -2,7 +2,9 @@
 
 mod account_limits;
 pub(super) mod card_payments;
+pub(super) mod daily_reconciliation;
 pub(super) mod hosted_payments;
+pub(super) mod outflows;
 mod payment_polling;
 mod poll_schedule;
 pub(super) mod provider_comparison;

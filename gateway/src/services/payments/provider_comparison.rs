@@ -13,7 +13,9 @@ use crate::common::error::ServiceError;
 use crate::common::validation::order_number;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use vestibule_engine::{Money, MoneyView, OrderId, OrganisationId, REFERENCES_MAX, Timestamp, TransactionState};
+use vestibule_engine::{
+    Money, MoneyView, OrderId, OrganisationId, ProviderUse, REFERENCES_MAX, Timestamp, TransactionState,
+};
 use vestibule_payments::{Account, Cause, ListedReturn, Movements, ReturnState, TakenPayment};
 
 /// How long listing one account may take. It needs up to a few thousand calls.
@@ -72,6 +74,16 @@ pub(crate) async fn compare_with_providers(payments: &PaymentService, since: Tim
         let mut comparison = AccountComparison { payments, account, items: &mut result.items };
         if let Err(error) = Box::pin(comparison.run(since)).await {
             result.failures.push((account.name.clone(), error.to_string()));
+        }
+    }
+    // Providers list disputes by the time they were opened, which may be long before their outcome.
+    let (found, error) = read_provider_use(payments).await;
+    result.failures.extend(error.map(|error| ("disputes".to_owned(), error.to_string())));
+    for order in found.disputed {
+        let reread =
+            async { payments.sync_returns(&payments.get_order_transactions(order).await?, PROVIDER_CALL_MAX).await };
+        if let Err(error) = Box::pin(reread).await {
+            result.failures.push((format!("the dispute of {}", order_number(order)), error.to_string()));
         }
     }
     result.items.sort_by_key(|item| item.at);
@@ -216,4 +228,31 @@ impl AccountComparison<'_> {
             action,
         });
     }
+}
+
+/// What the recent orders need from providers, and the error of a group that could not be read.
+pub(super) async fn read_provider_use(payments: &PaymentService) -> (ProviderUse, Option<ServiceError>) {
+    /// Card networks accept no dispute of an older payment.
+    const AGE_MAX_MS: u64 = 540 * 86_400_000;
+    let (ctx, mut all, mut failure) = (&payments.ctx, ProviderUse::default(), None);
+    let since = Timestamp(ctx.clock.now().0.saturating_sub(AGE_MAX_MS));
+    let groups = match ctx.all_groups().await {
+        Ok(groups) => groups,
+        Err(error) => return (all, Some(error)),
+    };
+    for group in groups {
+        let mut next = Some(u64::MAX);
+        while let Some(before) = next {
+            let page = ctx
+                .cluster
+                .provider_use(group, since, before)
+                .await
+                .map_err(|error| failure = Some(error.into()))
+                .unwrap_or_default();
+            all.methods.extend(page.methods);
+            all.disputed.extend(page.disputed);
+            next = page.next;
+        }
+    }
+    (all, failure)
 }

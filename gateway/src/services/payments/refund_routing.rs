@@ -110,14 +110,18 @@ fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64
     };
     let mut left: Vec<(PaymentId, i64)> =
         all.clone().filter(|it| !it.refund).map(|it| (it.payment, it.amount.amount - gone(it.payment))).collect();
-    // Manual refunds reference no payment. They are deducted first from the payments that only staff can refund.
+    // Manual refunds and refunds of card tokens name no payment. Each is deducted first from the payments of its own kind.
     let unallocated =
         all.filter(|it| it.refund && known(it.payment).is_none_or(|it| it.of.is_none() && it.way != OFFSET_METHOD));
-    let mut unallocated: i64 = unallocated.map(|it| it.amount.amount).sum();
-    for only_manual in [true, false] {
-        for (_, left) in left.iter_mut().filter(|(id, _)| !only_manual || needs_staff(view, *id)) {
-            let taken = unallocated.min(*left).max(0);
-            (*left, unallocated) = (*left - taken, unallocated - taken);
+    let is_manual = |it: &PaymentView| known(it.payment).is_some_and(|it| is_staff_method(&it.way));
+    for are_manual in [false, true] {
+        let mut rest: i64 =
+            unallocated.clone().filter(|it| is_manual(it) == are_manual).map(|it| it.amount.amount).sum();
+        for only_alike in [true, false] {
+            for (_, left) in left.iter_mut().filter(|(id, _)| !only_alike || needs_staff(view, *id) == are_manual) {
+                let taken = rest.min(*left).max(0);
+                (*left, rest) = (*left - taken, rest - taken);
+            }
         }
     }
     left.retain(|(_, left)| *left > 0);

@@ -5,6 +5,7 @@ use crate::cache::Layout;
 use crate::common::audit_notes;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::check_line;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::seat_request::{SeatRequest, seat_ids};
@@ -94,6 +95,7 @@ impl PaymentService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let organiser = caller.organiser()?;
+        check_line("reason", &reason)?;
         let OrderWithShowtime { showtime, name, order: before } = self.ctx.get_organisation_order(caller, id).await?.0;
         // Prefers the older command, which works while the cluster is being upgraded.
         let command = match part.into_order_part(&showtime.layout)? {

@@ -3,12 +3,16 @@
 use super::card_payments::extract_recorded_order;
 use super::refund_routing::is_staff_entry;
 use super::service::PaymentService;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::check_line;
 use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
-use vestibule_engine::{MEMO_LEN_MAX, OrderId, PaymentId, RequestId, ReverseEntry, ShardCommand};
+use vestibule_engine::{
+    AmendOrder, MEMO_LEN_MAX, OrderAmendment, OrderId, PaymentId, RequestId, ReverseEntry, ShardCommand,
+    TransactionKind,
+};
 
 /// The maximum length of a reason, in characters.
 const REASON_LEN_MAX: usize = 100;
@@ -22,6 +26,7 @@ impl PaymentService {
         order: OrderId,
         id: PaymentId,
         reason: &str,
+        is_recall: bool,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         check_line("reason", reason)?;
         let reason_len = reason.chars().count();
@@ -41,7 +46,13 @@ impl PaymentService {
             _ => self.bank_transfer_deadline(&loaded.showtime).await?.unwrap_or(now),
         };
 
-        let reverse = ShardCommand::ReverseEntry(ReverseEntry { order, id, memo, pay_by });
+        let reverse = match is_recall {
+            true => {
+                ShardCommand::AmendOrder(Box::new(AmendOrder::new(order, OrderAmendment::Recall(id, memo, pay_by))))
+            }
+            false => ShardCommand::ReverseEntry(ReverseEntry { order, id, memo, pay_by }),
+        };
+        audit_notes::amount(if entry.kind == TransactionKind::Refund { "refund" } else { "payment" }, entry.amount);
         let applied = self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), reverse).await?;
         let written = applied.into_write_result(None, extract_recorded_order)?;
         tracing::info!(event = "ledger_entry_reversed", %order, entry = %id, by = %caller.user, "entry reversed");

@@ -7,8 +7,10 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
+use std::collections::BTreeMap;
 use vestibule_engine::{
-    PRICE_MAX, PromoCode, PromoCodeView, PromoEffect, PutPromoCode, ShardCommand, ShowtimeId, TicketType,
+    PRICE_MAX, PromoCode, PromoCodeView, PromoEffect, PromoLimits, PutPromoCode, ShardCommand, ShowtimeChange,
+    ShowtimeId, TicketType, TicketTypeId,
 };
 
 /// A code of a showtime with the types `from`, for one with the types `to`. `None` if that lacks the type it unlocks.
@@ -20,7 +22,26 @@ pub(super) fn for_other_types(promo: &PromoCode, from: &[TicketType], to: &[Tick
     Some(PromoCode { effect, ..promo.clone() })
 }
 
+/// The same limits for another list of types, matched by name.
+pub(super) fn limits_for_other_types(limits: &PromoLimits, from: &[TicketType], to: &[TicketType]) -> PromoLimits {
+    let mut copy = limits.clone();
+    let translate =
+        |id: &TicketTypeId| id.find_in(from).filter(|_| from != to).map_or(Some(*id), |it| find_by_name(to, &it.name));
+    copy.excluded_types = limits.excluded_types.iter().filter_map(translate).collect();
+    copy
+}
+
 impl PricingService {
+    /// The limits of the codes that have any.
+    pub(crate) async fn list_promo_limits(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<BTreeMap<String, PromoLimits>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        Ok(self.ctx.cluster.pricing_details(id).await?.promo_limits)
+    }
+
     /// The codes of a showtime of the caller's organisation, in alphabetical order.
     pub(crate) async fn list_promo_codes(
         &self,
@@ -38,6 +59,7 @@ impl PricingService {
         id: ShowtimeId,
         key: &IdempotencyKey,
         promo: &PromoCode,
+        limits: &PromoLimits,
     ) -> Result<WriteResult<()>, ServiceError> {
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         // The engine's messages name its own fields.
@@ -52,8 +74,24 @@ impl PricingService {
             let reason = "expected 1 to 100 percent, a positive amount, or one of the showtime's ticket types";
             return Err(out_of_bounds(field, reason));
         }
-        let command = ShardCommand::PutPromoCode(PutPromoCode { showtime: id, promo: promo.clone() });
-        let written = self.change(&showtime, key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        let (request, had_limits) = (
+            key.request_id(&*self.ctx.ids, organiser.user),
+            self.list_promo_limits(caller, id).await?.contains_key(&promo.code),
+        );
+        // Two kinds of command must not share a request id, and a retry may find the limits removed.
+        let written = if had_limits || *limits != PromoLimits::default() {
+            let request = key.step("limits").request_id(&*self.ctx.ids, organiser.user);
+            self.ctx
+                .change_showtime(id, request, vec![ShowtimeChange::LimitedPromoCode(promo.clone(), limits.clone())])
+                .await?
+        } else {
+            self.change(
+                &showtime,
+                request,
+                ShardCommand::PutPromoCode(PutPromoCode { showtime: id, promo: promo.clone() }),
+            )
+            .await?
+        };
         audit_notes::change("promo-code", "", promo.code.as_str());
         Ok(written)
     }
@@ -64,6 +102,7 @@ impl PricingService {
         caller: Caller,
         (from, to): (ShowtimeId, ShowtimeId),
         promo: &PromoCode,
+        limits: &PromoLimits,
     ) -> Result<(), ServiceError> {
         let (source, source_options) = self.get_ticket_types(caller, from).await?;
         let (target, target_options) = self.get_ticket_types(caller, to).await?;
@@ -72,7 +111,8 @@ impl PricingService {
         }
         let promo = for_other_types(promo, &source_options.types, &target_options.types)
             .ok_or_else(|| out_of_bounds("unlocksTicketType", "the other date has no such ticket type"))?;
-        self.save_promo_code(caller, to, &IdempotencyKey::new(None), &promo).await.map(drop)
+        let limits = limits_for_other_types(limits, &source_options.types, &target_options.types);
+        self.save_promo_code(caller, to, &IdempotencyKey::new(None), &promo, &limits).await.map(drop)
     }
 
     /// Ends a code now, unless the showtime lacks it or it has ended.
@@ -82,6 +122,7 @@ impl PricingService {
         let Some(promo) = codes.into_iter().map(|view| view.promo).find(is_running) else { return Ok(()) };
         audit_notes::action("promo-code-end");
         let ended = PromoCode { until: Some(now), ..promo };
-        self.save_promo_code(caller, id, &IdempotencyKey::new(None), &ended).await.map(drop)
+        let limits = self.list_promo_limits(caller, id).await?.remove(code).unwrap_or_default();
+        self.save_promo_code(caller, id, &IdempotencyKey::new(None), &ended, &limits).await.map(drop)
     }
 }

@@ -3,6 +3,7 @@
 //! Below level 5 there are no jobs, so a published draft's types wait in a setting until its showtimes are active.
 
 use super::promo_codes::for_other_types;
+use super::promo_codes::limits_for_other_types;
 use super::service::PricingService;
 use crate::common::error::ServiceError;
 use crate::services::context::jobs::Fence;
@@ -53,6 +54,7 @@ impl PricingService {
         let cluster = &self.ctx.cluster;
         let stored = cluster.pricing_options(record.showtime).await?.types;
         let (mut types, mut codes) = (if stored.is_empty() { types } else { stored }, BTreeMap::new());
+        let (mut limited, mut own_tax) = (Vec::new(), None);
         for &old in replaced {
             let currency = self.ctx.cache.showtime(old).await?.info.currency;
             if record.prices.first().is_none_or(|price| price.currency != currency) {
@@ -63,8 +65,18 @@ impl PricingService {
                 types.clone_from(&source.types);
             }
             let own = if source.has_promo_codes { cluster.promo_codes(old).await? } else { Vec::new() };
+            let details = cluster.pricing_details(old).await?;
+            own_tax = own_tax.or(details.own_tax);
             for PromoCodeView { promo, uses, .. } in own {
                 if let Some(promo) = for_other_types(&promo, &source.types, &types) {
+                    if let Some(limits) =
+                        details.promo_limits.get(&promo.code).filter(|_| !codes.contains_key(&promo.code))
+                    {
+                        limited.push(ShowtimeChange::LimitedPromoCode(
+                            promo.clone(),
+                            limits_for_other_types(limits, &source.types, &types),
+                        ));
+                    }
                     let (_, sum) = codes.entry(promo.code.clone()).or_insert((promo, 0));
                     *sum = uses.saturating_add(*sum);
                 }
@@ -72,7 +84,13 @@ impl PricingService {
         }
         let codes =
             codes.into_values().take(PROMO_CODES_MAX).map(|(promo, uses)| ShowtimeChange::PromoCode(promo, uses));
-        Ok((!types.is_empty()).then_some(ShowtimeChange::TicketTypes(types)).into_iter().chain(codes).collect())
+        Ok((!types.is_empty())
+            .then_some(ShowtimeChange::TicketTypes(types))
+            .into_iter()
+            .chain(codes)
+            .chain(limited)
+            .chain(own_tax.map(|it| ShowtimeChange::OwnTaxRate(Some(it))))
+            .collect())
     }
 
     /// If this fails, the request still applies the types itself.

@@ -6,12 +6,13 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::accounts::second_factors::format_code;
 use crate::services::sessions::login::hash_code;
 use crate::tokens::{AuthSource, Caller};
+use unicode_normalization::UnicodeNormalization;
 use vestibule_api::hex::hex;
 use vestibule_auth::proof_of_work;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, IdentityAnswer, IdentityCommand,
-    IdentityQuery, Refusal, SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint,
+    IdentityQuery, Refusal, SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint, fold_code,
 };
 
 /// The lifetime of a proof-of-work challenge.
@@ -31,7 +32,18 @@ pub(crate) struct GateProofs<'a> {
 
 /// The fingerprint under which a sale stores an invitation code.
 pub(crate) fn invitation_code_id(showtime: ShowtimeId, code: &str) -> Fingerprint {
-    hash_code(&showtime.0.to_be_bytes(), code)
+    hash_code(&showtime.0.to_be_bytes(), &fold_code(&String::from_iter(code.nfkc())).collect::<String>())
+}
+
+/// The ids that a typed code may be stored under: that of earlier releases, which folded only ASCII, and the current one.
+pub(crate) fn invitation_code_ids(showtime: ShowtimeId, code: &str) -> Vec<Fingerprint> {
+    let mut ids = vec![hash_code(&showtime.0.to_be_bytes(), code), invitation_code_id(showtime, code)];
+    ids.dedup();
+    ids
+}
+
+pub(super) fn has_valid_length(code: &str) -> bool {
+    (CUSTOM_CODE_LEN_MIN..=100).contains(&code.chars().filter(|it| it.is_alphanumeric()).count())
 }
 
 impl QueueService {
@@ -77,10 +89,7 @@ impl QueueService {
                 format!("expected 1 to {CODES_AT_ONCE_MAX} codes per request"),
             ));
         }
-        let is_invalid = |code: &&str| {
-            !(CUSTOM_CODE_LEN_MIN..=100).contains(&code.chars().filter(|it| it.is_alphanumeric()).count())
-        };
-        if let Some(index) = own.iter().position(is_invalid) {
+        if let Some(index) = own.iter().position(|code| !has_valid_length(code)) {
             let code: String = own[index].chars().take(100).collect();
             return Err(out_of_bounds(
                 "codes",
@@ -181,14 +190,23 @@ impl QueueService {
             }
             None => false,
         };
-        let code = proofs.code.map(|code| invitation_code_id(showtime, code));
-        let send = async |known: Credentials| {
+        let codes = proofs.code.map(|code| invitation_code_ids(showtime, code)).unwrap_or_default();
+        let send_with = async |code: Option<Fingerprint>, known: Credentials| {
             let credentials = Credentials { code, has_worked, ..known };
             // Refusals are replayed by request id, so different credentials must yield a different id.
             let step = format!("{:x}", fingerprint(&[&codec::encode(&credentials)]));
             let request = joins.unwrap_or(&IdempotencyKey::new(None)).step(&step).request_id(&*self.ctx.ids, user);
             let command = IdentityCommand::Qualify { showtime, user, credentials, joins: joins.is_some() };
             self.ctx.cluster.shard(showtime.group(), request, ShardCommand::People(Box::new(command))).await
+        };
+        let send = async |known: Credentials| {
+            let applied = send_with(codes.first().copied(), known.clone()).await?;
+            match codes.get(1) {
+                Some(&code) if applied.result == Err(Refusal::Denied(Denial::NoSuchCode)) => {
+                    send_with(Some(code), known).await
+                }
+                _ => Ok(applied),
+            }
         };
         let (account, id) = match caller.via {
             AuthSource::Session(account, id) => (account, id),

@@ -3,6 +3,7 @@
 pub(super) mod admission;
 pub(super) mod beacons;
 mod buyer_state;
+pub(super) mod code_list;
 pub(super) mod draw;
 pub(super) mod entry_gate;
 mod presence;

@@ -1,12 +1,17 @@
 //! An order's documents and its billing address. The caller has checked access to the order.
 
 use super::party::parse_party;
+use super::party::parse_postal_address;
 use super::service::{CONCURRENCY, ReceiptService};
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use futures::stream::{self, StreamExt, TryStreamExt};
-use vestibule_engine::{BillingAddress, OrderId, OrderReceipts, OrderView, SetBillingAddress, ShardCommand, UserId};
+use vestibule_cluster::CallError;
+use vestibule_engine::{
+    AmendOrder, BillingAddress, OrderAmendment, OrderId, OrderReceipts, OrderView, PostalAddress, SetBillingAddress,
+    ShardCommand, UserId,
+};
 
 impl ReceiptService {
     pub(crate) async fn get_order_receipts(&self, order: &OrderView) -> Result<OrderReceipts, ServiceError> {
@@ -19,12 +24,31 @@ impl ReceiptService {
         order: &OrderView,
         by: UserId,
         key: &IdempotencyKey,
-        billing: &BillingAddress,
+        (mut billing, fields): (BillingAddress, Option<PostalAddress>),
     ) -> Result<WriteResult<()>, ServiceError> {
-        let (order, billing) = (order.order, parse_party("name", billing)?);
-        let command = ShardCommand::SetBillingAddress(SetBillingAddress { order, billing });
-        let applied = self.ctx.cluster.shard(order.group(), key.request_id(&*self.ctx.ids, by), command).await?;
-        applied.into_write_result(None, |_| Ok(()))
+        let fields = parse_postal_address(fields, &mut billing.address)?;
+        let (order, billing) = (order.order, parse_party("name", &billing)?);
+        let send = |command| self.ctx.cluster.shard(order.group(), key.request_id(&*self.ctx.ids, by), command);
+        if let Some(fields) = fields {
+            match send(ShardCommand::AmendOrder(Box::new(AmendOrder::new(
+                order,
+                OrderAmendment::BillingAddress(billing.clone(), fields),
+            ))))
+            .await
+            {
+                // Below level 5, only the lines of the address are stored.
+                Err(CallError::Upgrading) => {}
+                applied => return applied?.into_write_result(None, |_| Ok(())),
+            }
+        }
+        send(ShardCommand::SetBillingAddress(SetBillingAddress { order, billing }))
+            .await?
+            .into_write_result(None, |_| Ok(()))
+    }
+
+    /// The fields of an order's current billing address.
+    pub(crate) async fn get_postal_address(&self, order: &OrderView) -> Result<Option<PostalAddress>, ServiceError> {
+        Ok(self.ctx.cluster.document_contents(order.order).await?.pop().and_then(|it| it.buyer_address))
     }
 
     /// The billing addresses that these orders have.

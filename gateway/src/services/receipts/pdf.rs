@@ -10,7 +10,8 @@ use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use vestibule_documents::{Receipt, isolate, receipts_pdf};
 use vestibule_engine::{
-    Currency, Invoice, OrderView, ReceiptKind, ReceiptLine, Refusal, TaxRate, TaxReceipt, TaxTerms, Timestamp,
+    Currency, DocumentContent, DocumentDetails, Invoice, OrderView, ReceiptKind, ReceiptLine, Refusal, TaxRate,
+    TaxReceipt, TaxTerms, Timestamp,
 };
 use vestibule_notifications::{File, seats};
 use vestibule_web::views::{Moment, Money};
@@ -28,28 +29,30 @@ impl ReceiptService {
         };
         let made_at = found.invoice.as_ref().map_or(last.at, |invoice| invoice.at.max(last.at));
         let showtime = self.ctx.cache.showtime(order.showtime).await?;
-        let event = self.ctx.cached_event(showtime.info.event).await?;
-        // The dates of issue match the ledger. The performance has the time of its venue.
-        let zone = self.ctx.organisation_time_zone(showtime.info.organisation).await?;
-        let (words, schedule) = (Words::of(language), showtime.schedule());
-        let starts_at = Moment {
-            millis: i64::try_from(schedule.starts_at.0).unwrap_or(i64::MAX),
-            zone: event.zone(showtime.info.venue).map(str::to_owned),
-        };
-        let place = [&schedule.venue.name, &schedule.venue.city].map(|text| isolate(text.clone())).join(", ");
-        let when = words.say("export-receipt-performance", &[("date", &words.date(&starts_at))]);
-        let wording = Wording {
-            words,
-            language,
-            zone: time_zones::named(zone.as_deref()),
-            subject: vec![event.event.details.title.clone(), when, place],
-        };
-        let layout = showtime.layout.clone();
+        let mut contents = self.ctx.cluster.document_contents(order.order).await?;
+        // An older node stores no content.
+        let mut unstored = DocumentContent::default();
+        unstored.invoice.clone_from(&found.invoice);
+        contents.resize(found.receipts.len(), unstored);
+        let mut current = Box::default();
+        if contents.iter().any(|it| it.details.is_none()) {
+            let record = self.ctx.cluster.showtime_record(order.showtime).await?.ok_or(Refusal::NoSuchShowtime)?;
+            current = self
+                .ctx
+                .document_details(&record, self.ctx.organisation_tax_terms(record.organisation).await?.as_ref())
+                .await?;
+        }
+        let (words, layout) = (Words::of(language), showtime.layout.clone());
         let render = move || {
-            let word = |(receipt, terms): &(TaxReceipt, TaxTerms)| {
-                wording.receipt(receipt, terms, found.invoice.as_ref(), &layout)
+            let word = |((receipt, terms), content): (&(TaxReceipt, TaxTerms), &DocumentContent)| {
+                Wording::new(language, content.details.as_ref().unwrap_or(&current))
+                    .receipt(receipt, terms, content, &layout)
             };
-            receipts_pdf(&found.receipts.iter().map(word).collect::<Vec<_>>(), language.code(), made_at.0)
+            receipts_pdf(
+                &found.receipts.iter().zip(&contents).map(word).collect::<Vec<_>>(),
+                language.code(),
+                made_at.0,
+            )
         };
         let bytes = self.notifications.render_pool.run(render).await?.map_err(ServiceError::internal)?;
         let name = format!("{}-{}.pdf", words.word("export-receipts-file"), order_number(order.order));
@@ -85,10 +88,31 @@ struct Wording {
     language: Language,
     zone: TimeZone,
     subject: Vec<String>,
+    exemption_note: String,
 }
 
 impl Wording {
-    fn receipt(&self, stored: &TaxReceipt, terms: &TaxTerms, invoice: Option<&Invoice>, layout: &Layout) -> Receipt {
+    fn new(language: Language, details: &DocumentDetails) -> Self {
+        let starts_at =
+            Moment { millis: i64::try_from(details.starts_at.0).unwrap_or(i64::MAX), zone: details.venue_zone.clone() };
+        let (words, place) =
+            (Words::of(language), [&details.venue, &details.city].map(|text| isolate(text.clone())).join(", "));
+        let subject = vec![
+            details.title.clone(),
+            words.say("export-receipt-performance", &[("date", &words.date(&starts_at))]),
+            place,
+        ];
+        Self {
+            words,
+            language,
+            zone: time_zones::named(details.issue_zone.as_deref()),
+            subject,
+            exemption_note: details.exemption_note.clone(),
+        }
+    }
+
+    fn receipt(&self, stored: &TaxReceipt, terms: &TaxTerms, content: &DocumentContent, layout: &Layout) -> Receipt {
+        let (invoice, is_sale) = (content.invoice.as_ref(), stored.kind == ReceiptKind::Sale);
         let kind = match (stored.kind, invoice) {
             (ReceiptKind::CreditNote, _) => "creditNote",
             (ReceiptKind::Sale, Some(_)) => "invoice",
@@ -100,17 +124,30 @@ impl Wording {
         let facts =
             [("number", stored.number.clone()), ("date", self.day(stored.at)), ("order", order_number(stored.order))];
         receipt.facts.extend(facts.map(|(label, value)| (self.text(label), value)));
+        let paid_on = content.paid_at.map(|at| self.day(at)).filter(|day| *day != self.day(stored.at));
+        receipt.facts.extend(paid_on.map(|day| (self.text("paid-on"), day)));
         receipt.subject.clone_from(&self.subject);
         if !stored.corrects.is_empty() {
-            receipt.subject.push(self.say("corrects", "numbers", &stored.corrects.join(", ")));
+            receipt.subject.push(self.say(
+                if is_sale { "replaces" } else { "corrects" },
+                "numbers",
+                &stored.corrects.join(", "),
+            ));
         }
-        receipt.items = self.items(stored, layout);
+        receipt.items = self.items(stored, invoice.is_some(), layout);
         receipt.totals = self.totals(stored);
-        receipt.notes.push(self.text(if stored.kind == ReceiptKind::Sale { "note-sale" } else { "note-credit" }));
+        let exempt = stored.taxes.iter().filter(|it| it.rate.0 == 0 && !self.exemption_note.is_empty()).count();
+        receipt.notes.extend((exempt > 0).then(|| self.say("exempt", "note", &isolate(self.exemption_note.clone()))));
+        receipt.notes.push(self.text(match (is_sale, exempt == stored.taxes.len()) {
+            (true, false) => "note-sale",
+            (false, false) => "note-credit",
+            (true, true) => "note-paid",
+            (false, true) => "note-credited",
+        }));
         if let Some(Invoice { billing, at, corrections, .. }) = invoice {
             receipt.buyer_label = self.text("buyer");
             receipt.buyer = self.party(&billing.name, &billing.address, &billing.tax_id);
-            if *at >= stored.at {
+            if *at > stored.at || *at == stored.at && stored.corrects.is_empty() {
                 let note = if *corrections == 0 { "note-invoice" } else { "note-corrected" };
                 receipt.notes.push(self.say(note, "date", &self.day(*at)));
             }
@@ -119,7 +156,7 @@ impl Wording {
     }
 
     /// Tickets of one type and price share a row if they are in the same seating row or standing area.
-    fn items(&self, stored: &TaxReceipt, layout: &Layout) -> Vec<[String; 5]> {
+    fn items(&self, stored: &TaxReceipt, is_invoice: bool, layout: &Layout) -> Vec<[String; 5]> {
         let mut groups = BTreeMap::<_, Vec<String>>::new();
         for line in &stored.lines {
             let (place, seat) = place_of(line, layout);
@@ -129,9 +166,13 @@ impl Wording {
         for ((rate, type_name, place, price), mut seats) in groups {
             seats.sort_by_cached_key(|seat| (seat.len(), seat.clone()));
             for seats in seats.chunks(if matches!(place, Place::Row { .. }) { ROW_SEATS_MAX } else { usize::MAX }) {
+                let net = self.money(price - price.signum() * rate.included_in(price.abs()), stored.currency);
                 let amounts = [price, price.saturating_mul(seats.len() as i64)];
                 let [price, amount] = amounts.map(|amount| self.money(amount, stored.currency));
-                let description = self.describe(type_name, &place, seats);
+                let mut description = self.describe(type_name, &place, seats);
+                if is_invoice && rate.0 > 0 {
+                    description = format!("{description}. {}", self.say("net-price", "amount", &net));
+                }
                 rows.push([description, seats.len().to_string(), price, self.rate(rate), amount]);
             }
         }

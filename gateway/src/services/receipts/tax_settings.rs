@@ -1,18 +1,24 @@
 //! Saves an organisation's tax terms, and copies them to its current showtimes.
 
 use super::party::parse_party;
+use super::party::parse_postal_address;
 use super::service::{CONCURRENCY, ReceiptService};
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::check_line;
+use crate::services::context::jobs::DocumentScope;
 use crate::services::context::jobs::{Fence, Task, require_applied};
+use crate::services::context::tax_terms::OrganisationTax;
 use crate::services::context::tax_terms::TAX_SETTING;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
+use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    BillingAddress, FirstCommand, Job, Level, Millis, OrganisationId, PutSetting, Secret, ShowtimeChange,
-    ShowtimeRecord, ShowtimeState, TaxTerms,
+    BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, Job, Level, Millis, OrganisationId, PutSetting, Secret,
+    ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TaxRate, TaxTerms,
 };
 
 /// The first level that issues receipts.
@@ -21,9 +27,11 @@ const RECEIPTS_LEVEL: Level = 4;
 const CURRENT_AFTER_START: Millis = Millis::from_secs(14 * 86_400);
 
 pub(crate) struct TaxSettings {
-    pub(crate) terms: Option<TaxTerms>,
+    pub(crate) terms: Option<OrganisationTax>,
     /// The current showtimes that have other terms or did not answer, soonest first.
     pub(crate) behind: Vec<ShowtimeRecord>,
+    /// The fields that a valid invoice needs and the terms lack.
+    pub(crate) missing: Vec<&'static str>,
 }
 
 impl ReceiptService {
@@ -32,7 +40,7 @@ impl ReceiptService {
         Ok(self.ctx.cluster.level().await? >= Some(RECEIPTS_LEVEL))
     }
 
-    pub(crate) async fn get_tax_terms(&self, caller: Caller) -> Result<Option<TaxTerms>, ServiceError> {
+    pub(crate) async fn get_tax_terms(&self, caller: Caller) -> Result<Option<OrganisationTax>, ServiceError> {
         self.ctx.organisation_tax_terms(caller.organiser()?.organisation()?).await
     }
 
@@ -45,13 +53,17 @@ impl ReceiptService {
         &self,
         caller: Caller,
         key: &IdempotencyKey,
-        terms: TaxTerms,
+        terms: OrganisationTax,
     ) -> Result<WriteResult<TaxSettings>, ServiceError> {
         let organiser = caller.organiser()?;
         let organisation = organiser.organisation()?;
+        let note = terms.exemption_note.trim().to_owned();
         let value = Some(Secret(serde_json::to_string(&parse_terms(terms)?).map_err(ServiceError::internal)?));
         if !self.is_tax_supported().await? {
             return Err(CallError::Upgrading.into());
+        }
+        if self.ctx.organisation_tax_terms(organisation).await?.is_some_and(|before| before.exemption_note != note) {
+            self.ctx.freeze_documents(organisation, DocumentScope::Organisation).await?;
         }
         let setting = PutSetting { organisation, name: TAX_SETTING.to_owned(), expected_version: None, value };
         let request = key.request_id(&*self.ctx.ids, organiser.user);
@@ -95,7 +107,7 @@ impl ReceiptService {
         update: Option<Fence>,
     ) -> Result<TaxSettings, ServiceError> {
         let Some(terms) = self.ctx.organisation_tax_terms(organisation).await? else {
-            return Ok(TaxSettings { terms: None, behind: Vec::new() });
+            return Ok(TaxSettings { terms: None, behind: Vec::new(), missing: Vec::new() });
         };
         let events = stream::iter(self.ctx.read_organisation_events(organisation).await?);
         let mut records: Vec<ShowtimeRecord> =
@@ -106,35 +118,101 @@ impl ReceiptService {
         });
         records.retain(|it| it.starts_at + CURRENT_AFTER_START > now);
         records.sort_by_key(|it| it.starts_at);
-        let checks = stream::iter(records).map(|record| self.if_behind(record, &terms, update));
-        let behind = checks.buffered(CONCURRENCY).filter_map(std::future::ready).collect().await;
-        Ok(TaxSettings { terms: Some(terms), behind })
+        let checks = stream::iter(records).map(|record| self.compare_showtime(record, &terms, update));
+        let checks: Vec<_> = checks.buffered(CONCURRENCY).collect().await;
+        let lacks_note = terms.exemption_note.is_empty() && (terms.terms.rate.0 == 0 || checks.iter().any(|it| it.1));
+        let missing = [terms.terms.tax_id.is_empty().then_some("taxId"), lacks_note.then_some("exemptionNote")]
+            .into_iter()
+            .flatten()
+            .collect();
+        Ok(TaxSettings { terms: Some(terms), behind: checks.into_iter().filter_map(|it| it.0).collect(), missing })
     }
 
-    async fn if_behind(
+    /// Returns the showtime if it lacks the terms, and whether it sells a ticket type at rate 0. With `update`, it first gets
+    /// the terms.
+    async fn compare_showtime(
         &self,
         record: ShowtimeRecord,
-        terms: &TaxTerms,
+        tax: &OrganisationTax,
         update: Option<Fence>,
-    ) -> Option<ShowtimeRecord> {
+    ) -> (Option<ShowtimeRecord>, bool) {
+        let options = self.ctx.cluster.pricing_options(record.showtime).await.unwrap_or_default();
         let is_current = if let Some(fence) = update {
-            let change = vec![ShowtimeChange::TaxTerms(Box::new(terms.clone()))];
-            let applied = self.ctx.apply_changes(fence, record.showtime, change).await.and_then(require_applied);
+            let applied = async {
+                let details = ShowtimeChange::DocumentDetails(self.ctx.document_details(&record, Some(tax)).await?);
+                require_applied(
+                    self.ctx
+                        .apply_changes(
+                            fence,
+                            record.showtime,
+                            vec![details, ShowtimeChange::TaxTerms(Box::new(tax.terms.clone()))],
+                        )
+                        .await?,
+                )
+            };
             // A showtime that its shard does not have yet gets the terms from its publication.
-            applied.err().is_none_or(|error| error.is_not_found())
+            applied.await.err().is_none_or(|error| error.is_not_found())
         } else {
-            self.ctx.cluster.pricing_options(record.showtime).await.is_ok_and(|it| it.tax.as_ref() == Some(terms))
+            options.tax.as_ref() == Some(&tax.terms)
         };
-        (!is_current).then_some(record)
+        (
+            (!is_current).then_some(record),
+            options.types.iter().any(|it| !it.is_retired && it.tax_rate == Some(TaxRate(0))),
+        )
+    }
+
+    /// A showtime's own rate and exemption note.
+    pub(crate) async fn get_own_rate(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Option<(TaxRate, String)>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        Ok(self.ctx.cluster.pricing_details(id).await?.own_tax)
+    }
+
+    pub(crate) async fn set_own_rate(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        (rate, note): (Option<TaxRate>, &str),
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let ((_, showtime), note) = (self.ctx.get_own_showtime(caller, id).await?, parse_note(note)?);
+        if rate == Some(TaxRate(0)) && note.is_empty() {
+            return Err(out_of_bounds("exemptionNote", "rate 0 requires the reason for the exemption"));
+        }
+        self.ctx.freeze_documents(showtime.info.organisation, DocumentScope::Event(showtime.info.event)).await?;
+        let [before, after] = [self.get_own_rate(caller, id).await?.map(|it| it.0), rate]
+            .map(|it| it.map(|it| TaxPercent(it).to_string()).unwrap_or_default());
+        audit_notes::change("tax-rate", before, after);
+        self.ctx
+            .change_showtime(
+                id,
+                key.request_id(&*self.ctx.ids, caller.user),
+                vec![ShowtimeChange::OwnTaxRate(rate.map(|rate| (rate, note)))],
+            )
+            .await
     }
 }
 
 /// The directory does not validate settings, so this must refuse everything that a shard would refuse.
-fn parse_terms(TaxTerms { seller, address, tax_id, prefix, rate }: TaxTerms) -> Result<TaxTerms, ServiceError> {
+fn parse_terms(tax: OrganisationTax) -> Result<OrganisationTax, ServiceError> {
+    let TaxTerms { seller, mut address, tax_id, prefix, rate } = tax.terms;
+    let postal_address = parse_postal_address(tax.postal_address, &mut address)?;
     let party = parse_party("seller", &BillingAddress { name: seller, address, tax_id })?;
     let prefix = prefix.trim().to_ascii_uppercase();
     if !(1..=10).contains(&prefix.len()) || !prefix.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
         return Err(out_of_bounds("prefix", "expected 1 to 10 letters from A to Z or digits"));
     }
-    Ok(TaxTerms { seller: party.name, address: party.address, tax_id: party.tax_id, prefix, rate })
+    let terms = TaxTerms { seller: party.name, address: party.address, tax_id: party.tax_id, prefix, rate };
+    Ok(OrganisationTax { terms, exemption_note: parse_note(&tax.exemption_note)?, postal_address })
+}
+
+fn parse_note(note: &str) -> Result<String, ServiceError> {
+    check_line("exemptionNote", note)?;
+    if note.chars().count() > EXEMPTION_NOTE_LEN_MAX {
+        return Err(out_of_bounds("exemptionNote", format!("expected at most {EXEMPTION_NOTE_LEN_MAX} characters")));
+    }
+    Ok(note.trim().to_owned())
 }

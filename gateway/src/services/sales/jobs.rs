@@ -66,7 +66,7 @@ impl SalesService {
                         self.deadlines.apply_new_date(fence, id, own.unwrap_or_default()).await
                     }
                     Task::Cancel(reason) => self.apply_cancellation(fence, id, reason).await,
-                    Task::Relocate(_) | Task::CopyTaxTerms | Task::BookStatement => {
+                    Task::Relocate(_) | Task::CopyTaxTerms | Task::CopyDocumentDetails(_) | Task::BookStatement => {
                         Err(ServiceError::internal("the task has no steps per showtime"))
                     }
                 });

@@ -98,12 +98,14 @@ impl Provisioner {
         publication: &Publication,
     ) -> Result<Vec<ShowtimeChange>, ServiceError> {
         let tax = self.ctx.organisation_tax_terms(record.organisation).await?;
+        let details = if tax.is_some() { Some(self.ctx.document_details(record, tax.as_ref()).await?) } else { None };
         let transfers = default_transfer_terms(record.starts_at);
         let offers_transfers = publication.offers_transfers && transfers.until > self.ctx.clock.now();
         let changes = [
             Some(ShowtimeChange::Start(record.starts_at, record.version)),
             self.ctx.cluster.scheduled_hours(record.showtime).await?.map(ShowtimeChange::AccessibleHours),
-            tax.map(Box::new).map(ShowtimeChange::TaxTerms),
+            details.map(ShowtimeChange::DocumentDetails),
+            tax.map(|it| ShowtimeChange::TaxTerms(Box::new(it.terms))),
             publication.limits_by_address.then_some(ShowtimeChange::LimitByAddress),
             offers_transfers.then_some(ShowtimeChange::TransferTerms(transfers)),
         ];

@@ -10,6 +10,7 @@ use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::validation::check_name;
 use crate::common::{audit_notes, effects, time_zones};
+use crate::services::context::jobs::DocumentScope;
 use crate::services::context::jobs::{Fence, Task};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::sessions::api_key_auth::{SCANNER_KEY_GRACE, is_scanner_key, scanner_key_expiry};
@@ -79,6 +80,7 @@ impl SalesService {
         let others = self.ctx.cluster.overlapping(showtime.info.venue, vec![starts_at]).await?;
         let others: Vec<_> = others.iter().map(|other| other.showtime).filter(|other| *other != id).collect();
         let may_overlap = alongside || !others.is_empty() && self.are_all_cancelled(others).await?;
+        self.ctx.freeze_documents(organisation, DocumentScope::Event(showtime.info.event)).await?;
         let ask = MoveShowtime { by: organiser.user, showtime: id, starts_at, reason, may_overlap };
         let request = key.request_id(&*self.ctx.ids, organiser.user);
         let first = match precondition.map(|precondition| precondition.start_secs(before.0 / 1_000)) {
@@ -225,12 +227,15 @@ impl Deadlines {
         &self,
         fence: Fence,
         id: ShowtimeId,
-        deadlines: Vec<ShowtimeChange>,
+        mut deadlines: Vec<ShowtimeChange>,
     ) -> Result<(), ServiceError> {
         let showtime = self.ctx.cache.showtime(id).await?;
         self.ctx.event_cache.evict(showtime.info.event);
         showtime.read_schedule(Consistency::Linearizable).await?;
         let record = self.ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
+        if let Some(tax) = self.ctx.organisation_tax_terms(record.organisation).await? {
+            deadlines.push(ShowtimeChange::DocumentDetails(self.ctx.document_details(&record, Some(&tax)).await?));
+        }
         // A shard notifies buyers only of a change from a start that it knew. Version 0 applies only if it knew none.
         let earlier = showtime.schedule().moved.as_ref().map(|moved| ShowtimeChange::Start(moved.before, 0));
         let changes = earlier

@@ -47,7 +47,8 @@ impl World {
         if !token.is_empty() {
             call = call.token(token);
         }
-        if ["/holds", "/orders", "/payments", "/refunds"].iter().any(|end| path.ends_with(end)) {
+        let keyed = "/holds /orders payments refunds /exchanges /counter-sales /transfers /reversals /returns";
+        if keyed.split(' ').any(|end| path.ends_with(end)) {
             call = call.key(&vestibule_cluster::seams::IdSource::draw(&*self.ids).to_string());
         }
         if body.is_null() { call.send().await } else { call.json(body).send().await }

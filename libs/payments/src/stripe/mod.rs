@@ -20,6 +20,22 @@ use vestibule_engine::{OrganisationId, PaymentId, Timestamp};
 
 /// The version of Stripe's API that this code was written for.
 pub const VERSION: &str = "2026-06-24.dahlia";
+
+/// Checks that an API version has all parameters that this client sends. `adaptive_pricing` came in November 2024, and
+/// the release after dahlia removes `payment_method_types`.
+pub(crate) fn check_version(version: &str) -> Result<(), String> {
+    let (date, release) = version.split_once('.').unwrap_or_default();
+    let is_date = date.split('-').map(|it| it.parse::<u16>().map(|_| it.len())).eq([4, 2, 2].map(Ok));
+    match is_date
+        && ("2024-11-20".."2026-09-30").contains(&date)
+        && ["acacia", "basil", "clover", "dahlia"].contains(&release)
+    {
+        true => Ok(()),
+        false => {
+            Err(format!("this release cannot use the Stripe API version {version:?}: remove version to use {VERSION}"))
+        }
+    }
+}
 /// The base URL of Stripe's API.
 pub(crate) const URL: &str = "https://api.stripe.com";
 
@@ -35,6 +51,8 @@ pub(crate) struct Stripe {
     api: ApiClient,
     secrets: Vec<String>,
     is_test: bool,
+    /// Whether the API version is known to have Managed Payments. Stripe refuses unknown parameters.
+    has_managed_payments: bool,
 }
 
 #[derive(Deserialize)]
@@ -108,7 +126,7 @@ impl Stripe {
         let others = [("stripe-version", version), ("content-type", "application/x-www-form-urlencoded")];
         let (headers, base, limiter) = (api_client::headers(key, &others)?, base.to_owned(), RateLimiter::new(limits));
         let wire = ApiClient { transport, base, headers, limiter, reason: error_reason };
-        Ok(Self { api: wire, secrets, is_test: is_test_key(key) })
+        Ok(Self { api: wire, secrets, is_test: is_test_key(key), has_managed_payments: version >= VERSION })
     }
 
     async fn create_payment(
@@ -138,6 +156,10 @@ impl Stripe {
             ("payment_intent_data[metadata][payment]", &payment),
             ("adaptive_pricing[enabled]", "false"),
         ]);
+        // Some accounts have this on by default. Stripe would then be the merchant of record, and could add tax.
+        if self.has_managed_payments {
+            body = format!("{body}&{}", form(&[("managed_payments[enabled]", "false")]));
+        }
         // Without `customer_email`, Stripe's page asks the buyer for an address.
         if is_accepted_email(&begin.email) {
             body = format!("{body}&{}", form(&[("customer_email", &begin.email)]));

@@ -349,3 +349,23 @@ fn reduced_prices_become_ticket_types_unless_they_are_ambiguous() {
         "#]],
     );
 }
+
+#[test]
+fn marks_are_no_prices_and_adult_is_the_full_price() {
+    check(
+        "Row;Seat;Category;Adult;Concession;Reduced view;Child\n1;1;A;30;24;0;1\n2;1;B;20;15;1;0\n",
+        expect![[r#"
+        Seat list
+        Hall | 1 | 1!32=A
+        Hall | 2 | 1!32=B
+        A costs 30.00
+        B costs 20.00
+        Concession in A costs 24.00
+        Concession in B costs 15.00
+        warning question 1: “0” under “Reduced view” is not understood; blocked: Hall 1 1
+        warning question 2: “1” under “Reduced view” is not understood; blocked: Hall 2 1
+        warning question 3: “1” under “Child” is not understood; blocked: Hall 1 1
+        warning question 4: “0” under “Child” is not understood; blocked: Hall 2 1
+    "#]],
+    );
+}

@@ -59,6 +59,10 @@ fn create(books: &mut Books, mut form: Form) -> Result<Value, Refusal> {
     if form.nested("payment_method_types").iter().any(|(_, method)| !METHODS.contains(&method.as_str())) {
         return Err(invalid("", "Invalid payment_method_types."));
     }
+    // The account has Managed Payments on by default.
+    if form.text("managed_payments[enabled]", 5)?.is_none_or(|it| it != "false") {
+        return Err(invalid("", "payment_method_types is not supported with Managed Payments."));
+    }
     if form.text("adaptive_pricing[enabled]", 5)?.is_some_and(|it| it.parse::<bool>().is_err()) {
         return Err(invalid("", "Invalid boolean for adaptive_pricing[enabled]."));
     }

@@ -36,7 +36,7 @@ function showChange() {
   if (!(field instanceof HTMLInputElement) || !output || !total) return;
   const [, whole, decimals = ""] = field.value.trim().match(/^(\d{1,9})(?:[.,](\d*))?$/) ?? [];
   const digits = (total.dataset.unit ?? "").length - 1;
-  const change = Number(whole + decimals.padEnd(digits, "0")) - Number(one("[name=total]")?.getAttribute("value"));
+  const change = Number(whole + decimals.padEnd(digits, "0")) - Number(total.dataset.cash);
   const amount = money(Math.abs(change), total.dataset.currency ?? "", true);
   output.textContent = whole && decimals.length <= digits ? text(change < 0 ? "short" : "change", { amount }) : "";
 }

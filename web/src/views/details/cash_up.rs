@@ -20,6 +20,10 @@ pub struct CashUpPage {
     pub rows: Vec<CashUpRow>,
     /// The number of all entries.
     pub count: u64,
+    /// The entries that waived or gave away something, with its value.
+    pub given_away: Vec<(CashUpRow, Money)>,
+    /// What cash rounding added to the drawer, by currency.
+    pub rounding: Vec<Money>,
 }
 
 /// The sums of one payment method and currency.

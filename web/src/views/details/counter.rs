@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 /// The errors that the box office explains in its own words: problem codes, and the names of invalid fields.
 pub const COUNTER_ERRORS: &[&str] = &[
     "seats_unavailable",
+    "wrong_role",
     "no_seats_fit",
     "area_full",
     "too_many_seats",

@@ -68,6 +68,10 @@ pub struct ChangeDetails {
     pub new_prices: Vec<(String, Money, Money)>,
     /// The submitted fields, which the confirmation sends again.
     pub fields: Vec<(String, String)>,
+    /// The id and number of each order that gets no email about the cancellation.
+    pub unreachable: Vec<(String, String)>,
+    /// What staff must pay out after the cancellation, by payment method.
+    pub payouts: Vec<(&'static str, Money)>,
 }
 
 /// Optional data for the live sale console.
@@ -193,6 +197,12 @@ pub struct OrderDetails {
     pub payee: Vec<(&'static str, String)>,
     /// The order's further debts, and the actions that correct its transactions.
     pub corrections: OrderCorrections,
+    /// The seller's legal name, address and tax number, for the pro forma invoice.
+    pub seller: Vec<String>,
+    /// The order's places, in ranges.
+    pub places: Vec<String>,
+    /// The quantity, type, unit price and amount of equal tickets.
+    pub price_groups: Vec<(usize, String, Money, Money)>,
 }
 
 /// What staff need to correct an order's transactions.
@@ -207,6 +217,8 @@ pub struct OrderCorrections {
     pub failure: Option<String>,
     /// Whether a provider knows any of the transactions.
     pub has_provider: bool,
+    /// The outstanding amount, the shortfall, and what was written off.
+    pub balance: Option<[Money; 3]>,
 }
 
 /// Optional data for the guest list.
@@ -249,6 +261,8 @@ pub struct FinanceDetails {
     pub are_refunds_paused: bool,
     /// The payments that no order has a record of.
     pub unmatched_payments: Vec<UnmatchedPaymentRow>,
+    /// The id and number of each order with a shortfall, and the amounts owed and written off.
+    pub shortfalls: Vec<((String, String), [Money; 2])>,
 }
 
 /// A payment that no order has a record of.

@@ -72,6 +72,12 @@ pub struct PageDetails {
     pub session: SessionDetails,
     /// The state that forms use to detect concurrent edits.
     pub form: FormState,
+    /// The names of the API keys and scanners that each member has created, by member id.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub member_keys: Vec<(String, Vec<String>)>,
+    /// For each row of a refund confirmation, how many tickets were scanned and how many were transferred.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub refund_warnings: Vec<[usize; 2]>,
 }
 
 /// The branding of the page's seller, or of the site's only seller.

@@ -15,7 +15,7 @@ const NEW_HOLD: HoldId = HoldId::new(GROUP, 3);
 const NEW_ORDER: OrderId = OrderId::new(GROUP, 2);
 
 pub(super) fn entries() -> Vec<Entry> {
-    vec![hold_at_counter(), sell_at_counter(), void_sale(), refund_at_counter(), exchange_seats()]
+    vec![hold_at_counter(), sell_at_counter(), void_sale(), refund_at_counter(), exchange_seats(), amend_order()]
 }
 
 fn parse_tender(word: &str) -> Tender {
@@ -389,6 +389,84 @@ fn exchange_seats() -> Entry {
                 dice.pick(&[Settlement::Refund, Settlement::Waive, now, now]),
                 random_payment_id(dice),
             )
+        },
+    }
+}
+
+fn amend_order() -> Entry {
+    fn amend(order: OrderId, amendment: OrderAmendment) -> ShardCommand {
+        ShardCommand::AmendOrder(Box::new(AmendOrder::new(order, amendment)))
+    }
+    fn collect(id: PaymentId, amount: Money) -> OrderAmendment {
+        OrderAmendment::PayAtCounter(CLERK, id, Tender::Cash, amount)
+    }
+    fn recall(id: PaymentId) -> OrderAmendment {
+        OrderAmendment::Recall(id, String::new(), Timestamp(900_000))
+    }
+    let billing = BillingAddress { name: text(), address: text(), tax_id: text() };
+    let all = [
+        recall(PaymentId(1)),
+        collect(PaymentId(8), eur(1)),
+        OrderAmendment::WriteOff(eur(1)),
+        OrderAmendment::BillingAddress(billing, PostalAddress::default()),
+    ];
+    Entry {
+        verb: "settle",
+        // `settle o1 cash p2 500`, `settle o1 recall p1` or `settle o1 writeoff 500`
+        read: |Line { words, .. }| {
+            amend(
+                parse_order(words),
+                match words[1] {
+                    "cash" => collect(parse_payment_id(words[2]), eur(words[3].parse().unwrap())),
+                    "recall" => recall(parse_payment_id(words[2])),
+                    _ => OrderAmendment::WriteOff(eur(words[2].parse().unwrap())),
+                },
+            )
+        },
+        samples: (10_550..).zip(all.map(|it| amend(ORDER, it))).collect(),
+        valid_cases: vec![(amend(ORDER, collect(PaymentId(8), eur(10_000))), |world| script(world, "5s org raise 5"))],
+        refusal_cases: |_| {
+            const ALL: &[&str] = &[
+                "OutOfBounds",
+                "NoSuchOrder",
+                "WrongOrderState",
+                "Pricing",
+                "PaymentInProgress",
+                "PaymentIdReused",
+                "AtCapacity",
+            ];
+            let rows = [
+                row!(AmendOrder, "OutOfBounds", |args| args.amendment = recall(PaymentId(3))),
+                row!(AmendOrder, "NoSuchOrder", |args| args.order = NO_ORDER),
+                row!(AmendOrder, "WrongOrderState", "5s eve pay o1 p1 ok 10000", |_ask| {}),
+                row!(AmendOrder, "Pricing", "5s org transfer o1 p1 100", |_ask| {}),
+                row!(AmendOrder, "PaymentInProgress", "5s eve begin o1 p1", |_ask| {}),
+                row!(AmendOrder, "PaymentIdReused", "5s eve pay o1 p8 no 10000", |_ask| {}),
+                with_setup(row!(AmendOrder, "AtCapacity", |_ask| {}), |world| {
+                    world.shard.state.bounds.successes_max = 0
+                }),
+            ];
+            rows.map(|row| exclusive_with(row, ALL)).into()
+        },
+        weight: 0,
+        may_have_effect: |model, _| !model.orders.is_empty(),
+        generate: |dice, model, of| {
+            let mut useful = vec![amend(of.order.0, collect(random_payment_id(dice), of.amount(dice)))];
+            for it in &model.orders {
+                let (owed, shortfall) = (model.outstanding(it), model.shortfall(it.order));
+                useful.extend((owed.amount > 0).then(|| amend(it.order, collect(random_payment_id(dice), owed))));
+                useful.extend(
+                    (shortfall > 0)
+                        .then(|| amend(it.order, OrderAmendment::WriteOff(Money { amount: shortfall, ..owed }))),
+                );
+                let transfers = model
+                    .transactions(it.order)
+                    .into_iter()
+                    .filter(|paid| paid.way == BY_TRANSFER && paid.amount.currency == owed.currency);
+                useful
+                    .extend(transfers.filter(|_| it.refunded.amount > 0).map(|paid| amend(it.order, recall(paid.id))));
+            }
+            useful.swap_remove(dice.below(useful.len() as u64) as usize)
         },
     }
 }

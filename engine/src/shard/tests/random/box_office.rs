@@ -17,6 +17,7 @@ pub(super) const OWN: &[(&str, usize)] = &[
     ("ExchangeSeats", 22),
     ("SetTaxTerms", 1),
     ("SetBillingAddress", 3),
+    ("AmendOrder", 4),
 ];
 /// Other commands that these runs favour, because they change the same orders.
 pub(super) const RELATED: &[(&str, usize)] = &[

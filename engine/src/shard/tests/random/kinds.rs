@@ -53,5 +53,5 @@ kinds! {
     RecipientInformed TransferredPassVoided PassesVoided OrderRefunded BuyerChanged AccountNotified WaitlistInformed;
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
-    PlacementChanged ShowtimeArchived ShowtimeMoved PricingChanged SaleVoided SeatsExchanged
+    PlacementChanged ShowtimeArchived ShowtimeMoved PricingChanged SaleVoided SeatsExchanged TransferredPassRestored
 }

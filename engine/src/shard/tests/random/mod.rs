@@ -336,7 +336,10 @@ impl MachineAndModel {
             require_equal(
                 "ledger",
                 &kept.get(&order.order).copied().unwrap_or(0),
-                &(order.captured.amount - order.refunded.amount),
+                &(order.captured.amount
+                    - order.refunded.amount
+                    - model.shortfall(order.order)
+                    - self.shard.shortfall(order.order).written_off),
             )
         })
     }

@@ -11,6 +11,7 @@ use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::planner::prices::parse_amount;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::rounded_for_cash;
 use crate::services::{
     AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, SeatRequest, find_seats,
 };
@@ -264,6 +265,7 @@ impl Submission {
     /// `note` is the amount handed over in minor units, if the clerk chose one instead of typing it.
     async fn sell_for_cash(&mut self, note: &str) -> Result<OrderId, Problem> {
         let total = self.expected_amount()?;
+        let total = rounded_for_cash(total).unwrap_or(total);
         let typed = self.fields.get("tendered").map(|text| parse_amount(text, &total.currency.to_string()).ok());
         let tendered = note.parse::<i64>().ok().or(typed.unwrap_or(Some(total.amount)));
         let Some(tendered) = tendered.filter(|&amount| amount >= total.amount) else {
@@ -326,7 +328,11 @@ impl Submission {
             hold: self.hold()?,
             types: self.fields.selection().types,
         };
-        let terms = (self.expected_amount()?, settlement);
+        let reason = self.fields.get("reason").unwrap_or_default();
+        if settlement == Settlement::Waive && reason.is_empty() {
+            return Err(out_of_bounds("reason", "a waiver needs a reason").into());
+        }
+        let terms = (self.expected_amount()?, settlement, reason);
         with_retry(|| self.app.counter.exchange_seats(self.caller, &order, wanted.clone(), terms, &self.key)).await?;
         let added: Vec<String> = wanted.types.iter().map(|(line_id, _)| line_id.0.to_string()).collect();
         self.fields.set("only", added.join(","));

@@ -6,6 +6,7 @@ use crate::cache::Layout;
 use crate::common::error::ServiceError;
 use crate::pages::pass_rows::{can_exchange, sort_passes};
 use crate::pages::view_models::{moment, money, order_number};
+use crate::services::rounded_for_cash;
 use crate::services::{AppState, OrderWithShowtime};
 use crate::tokens::Caller;
 use vestibule_api::bodies::orders::contact_email;
@@ -63,8 +64,11 @@ pub(super) async fn load_result(
         _ => Vec::new(),
     };
     let has_receipts = app.counter.has_receipts(&order).await?;
+    let amount = rounded_for_cash(entry.amount)
+        .filter(|_| entry.method == CounterMethod::Tender(Tender::Cash))
+        .unwrap_or(entry.amount);
     let is_cash_sale = kind == "sale" && entry.method == CounterMethod::Tender(Tender::Cash);
-    let paid = fields.parsed::<i64>("paid").filter(|&paid| is_cash_sale && paid > entry.amount.amount);
+    let paid = fields.parsed::<i64>("paid").filter(|&paid| is_cash_sale && paid > amount.amount);
     Ok(Some(CounterResult {
         order: (id.to_string(), order_number(id)),
         kind,
@@ -75,8 +79,8 @@ pub(super) async fn load_result(
             CounterMethod::Complimentary => "complimentary",
             CounterMethod::NoPayment => "none",
         },
-        amount: money(entry.amount),
-        change: paid.map(|paid| money(Money { amount: paid - entry.amount.amount, ..entry.amount })),
+        amount: money(amount),
+        change: paid.map(|paid| money(Money { amount: paid - amount.amount, ..amount })),
         pay_by: (order.state == OrderState::PendingPayment).then(|| moment(order.pay_by, zone)),
         refund_due: money(order.refund_due),
         name,

@@ -118,6 +118,7 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
                     );
                 }
                 Err(problem) => match (problem.code(), field_of(&problem)) {
+                    (Code::WrongRole, _) => reported = Some("needs-manager"),
                     (Code::PaymentInProgress, _) => reported = Some("busy"),
                     (Code::MoreThanDue, _) => wrong.extend([(amount.to_owned(), "more")]),
                     (_, "day") => wrong.extend([(day.to_owned(), "day")]),

@@ -31,10 +31,18 @@ fn page_view(cash_up: &CashUp) -> CashUpPage {
     let mut page = CashUpPage::default();
     (page.day, page.zone, page.count) = (cash_up.day.to_string(), cash_up.zone.clone(), cash_up.entries.len() as u64);
     for sum in cash_up.sums() {
+        if sum.clerk.is_none() && sum.adjustments[1].amount != 0 {
+            page.rounding.push(money(sum.adjustments[1]));
+        }
         let rows = if sum.clerk.is_some() { &mut page.by_clerk } else { &mut page.totals };
         let (method, amounts) = (method_name(sum.method), sum.amounts.map(money));
         rows.push(CashUpSumRow { clerk: sum.clerk_name, method, tickets: sum.tickets, amounts });
     }
+    let gifts = cash_up.entries.iter().rev().map(|it| (it, cash_up.adjustments(it)[0])).filter(|it| it.1.amount != 0);
+    page.given_away = gifts
+        .take(ROWS_MAX)
+        .map(|(entry, value)| (counter_row(entry, &cash_up.clerks, Some(&cash_up.zone)), money(value)))
+        .collect();
     let latest = cash_up.entries.iter().rev().take(ROWS_MAX);
     page.rows = latest.map(|entry| counter_row(entry, &cash_up.clerks, Some(&cash_up.zone))).collect();
     page

@@ -155,6 +155,11 @@ async fn render_ledger(
     let account = app.payments.payment_account_name(organisation);
     let unmatched = with_retry(|| app.back_office.list_unmatched_payments(caller)).await?;
     let finance = &mut visit.details.organiser.finance;
+    finance.shortfalls = with_retry(|| app.counter.list_shortfalls(caller))
+        .await?
+        .into_iter()
+        .map(|it| (order_id_and_number(it.order), [it.shortfall, it.written_off].map(money)))
+        .collect();
     finance.are_refunds_paused = with_retry(|| app.payments.restore.are_refunds_paused()).await?;
     finance.unmatched_payments.extend(unmatched.into_iter().map(|(id, payment)| UnmatchedPaymentRow {
         id,

@@ -239,7 +239,7 @@ pub(crate) async fn undo(caller: Caller, mut visit: Visit, request: Request) -> 
     let memo = if form.has("byBank") { "Reversed by the bank" } else { "Statement import undone" };
     let reverse = |(order, payment): (OrderId, PaymentId)| {
         let payments = &app.payments;
-        async move { (order, with_retry(|| payments.reverse_entry(caller, order, payment, memo)).await) }
+        async move { (order, with_retry(|| payments.reverse_entry(caller, order, payment, memo, false)).await) }
     };
     let (mut reversed, mut refused) = (0, Vec::new());
     let mut results = stream::iter(entries).map(reverse).buffered(CONCURRENCY);

@@ -35,7 +35,9 @@ impl PlannerContext {
             visit.details.organiser.planner.venue_dates =
                 venue::creation_dates(&self.app, &self.venues, &step.venues).await;
         }
-        if matches!(step_view, PlanStep::Prices(_)) && visit.details.organiser.planner.ticket_types.is_empty() {
+        if matches!(step_view, PlanStep::Prices(_) | PlanStep::Review(_))
+            && visit.details.organiser.planner.ticket_types.is_empty()
+        {
             visit.details.organiser.planner.ticket_types = ticket_types::rows(&self, None);
         }
         if let PlanStep::Review(_) = step_view {

@@ -208,6 +208,12 @@ impl Reader<'_> {
             (0, debit, _) => -debit.abs(),
             (..0, ..) => amount,
             (_, 0, None) if normalise(record.cell(columns.kind)) == "debit" => -amount,
+            (_, 0, None)
+                if columns.are_credits_assumed
+                    && super::signs::DEBIT_TYPE_CODES.contains(&record.cell(columns.kind)) =>
+            {
+                -amount
+            }
             (_, 0, None) => amount,
             (_, 0, Some(at)) => match self.is_debit(record.cell(at)).ok_or_else(|| bad(at, Expected::Sign))? {
                 true => -amount,

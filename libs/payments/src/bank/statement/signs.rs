@@ -25,6 +25,12 @@ const REVERSAL_WORDS: &[&str] = &[
 const CERTAIN_REVERSAL_WORDS: &[&str] = &["storno", "stornierung", "reversal", "rückbuchung", "chargeback"];
 /// The starts of words with which banks label the total of several transfers.
 const BATCH_WORDS: &[&str] = &["sammelgut", "sammelüberw", "sammelueberw", "sammelbuch", "sammler", "batch", "bulk"];
+/// British banks' codes for kinds of transaction that can be credits.
+const TYPE_CODES: &[&str] =
+    &["BAC", "BACS", "BGC", "BP", "CHP", "CHAPS", "DEP", "DPC", "FP", "FPI", "INT", "ITL", "OTR", "TFR", "TRF"];
+/// Their codes for payments from the account.
+pub(super) const DEBIT_TYPE_CODES: &[&str] =
+    &["ATM", "C/L", "CHG", "CPT", "D/D", "DD", "DEB", "FPO", "POS", "S/O", "SO"];
 /// A column with more distinct values, or longer ones, is not taken for an unknown indicator.
 const INDICATOR_VALUES_MAX: usize = 6;
 const INDICATOR_LEN_MAX: usize = 30;
@@ -91,7 +97,9 @@ pub(super) fn find_sign_column(
         let is_unknown_indicator = || {
             let is_flag = values.len() == 2 && values.iter().all(|value| value.len() <= 2);
             let is_few = values.len() <= INDICATOR_VALUES_MAX && !heading.mentions(NEUTRAL_PARTS);
-            (is_flag || is_words) && (is_few || names_types)
+            let has_type_codes =
+                names_types && values.iter().all(|it| it.len() <= 5) && values.iter().any(|it| TYPE_CODES.contains(it));
+            (is_flag || is_words) && (is_few || names_types) && !has_type_codes
         };
         match () {
             () if is_free && values.iter().all(|value| is_debit_indicator(value).is_some()) => {

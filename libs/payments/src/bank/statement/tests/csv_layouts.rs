@@ -133,3 +133,9 @@ fn mapping_out_of_range_never_panics() {
         }
     }
 }
+
+#[test]
+fn british_type_codes_are_no_indicator() {
+    let file = "Date,Type,Description,Amount\n2027-01-02,BAC,<1><2>,45\n2027-01-02,DPC,a,5\n2027-01-02,D/D,b,7";
+    assert_eq!(kinds(file), ["Credit 4500 1", "Credit 500 0", "Debit -700 0"]);
+}

@@ -1,0 +1,146 @@
+//! What orders owe, the limit for clerks, postal addresses and a showtime's own tax rate.
+
+use super::cash_up::CounterRefundMethod;
+use super::pricing::TaxPercent;
+use crate::money::{MoneyBody, MoneyInput};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use vestibule_engine::{CancellationTasks, Currency, Money, OrderAccount, PostalAddress};
+
+/// What an order owes.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct OrderBalanceBody {
+    pub order_id: String,
+    /// The rest of an unpaid order's total, plus the shortfall.
+    pub outstanding: MoneyBody,
+    /// Money that the buyer got back twice, through a refund and a recalled transfer, and still owes.
+    pub shortfall: MoneyBody,
+    pub written_off: MoneyBody,
+}
+
+impl From<OrderAccount> for OrderBalanceBody {
+    fn from(it: OrderAccount) -> Self {
+        Self {
+            order_id: it.order.to_string(),
+            outstanding: it.outstanding.into(),
+            shortfall: it.shortfall.into(),
+            written_off: it.written_off.into(),
+        }
+    }
+}
+
+/// The payment of an existing order at the counter.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct CounterPaymentInput {
+    /// The whole outstanding amount, before any cash rounding.
+    pub amount: MoneyInput,
+    pub method: CounterRefundMethod,
+}
+
+/// The write-off of a shortfall.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct WriteOffInput {
+    /// The whole shortfall.
+    pub amount: MoneyInput,
+    #[schema(min_length = 1, max_length = 200)]
+    pub reason: String,
+}
+
+/// What staff without the scope `money` may do at the counter.
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct CounterSettings {
+    /// How much they may pay out, waive and give away for one order, in whole units of its currency. `null` means four
+    /// times the showtime's highest full price.
+    #[serde(deserialize_with = "Option::deserialize")]
+    #[schema(required, maximum = 100_000_000)]
+    pub limit: Option<u32>,
+}
+
+/// A showtime's own tax rate.
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ShowtimeTax {
+    /// `null` means the organisation's rate. Ticket types with a rate of their own keep it.
+    #[serde(deserialize_with = "Option::deserialize")]
+    #[schema(required)]
+    pub rate: Option<TaxPercent>,
+    /// Why no VAT is charged. Rate 0 requires it.
+    #[serde(default)]
+    #[schema(max_length = 200)]
+    pub exemption_note: String,
+}
+
+/// A postal address in fields.
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PostalAddressBody {
+    #[schema(min_length = 1, max_length = 100)]
+    pub line1: String,
+    #[serde(default)]
+    #[schema(max_length = 100)]
+    pub line2: String,
+    #[serde(default)]
+    #[schema(max_length = 100)]
+    pub postal_code: String,
+    #[schema(min_length = 1, max_length = 100)]
+    pub city: String,
+    /// An ISO 3166-1 alpha-2 code, such as `DE`.
+    pub country: String,
+}
+
+impl From<PostalAddress> for PostalAddressBody {
+    fn from(PostalAddress { line1, line2, postal_code, city, country, .. }: PostalAddress) -> Self {
+        Self { line1, line2, postal_code, city, country }
+    }
+}
+
+impl From<PostalAddressBody> for PostalAddress {
+    fn from(body: PostalAddressBody) -> Self {
+        let mut it = Self::default();
+        PostalAddressBody {
+            line1: it.line1,
+            line2: it.line2,
+            postal_code: it.postal_code,
+            city: it.city,
+            country: it.country,
+        } = body;
+        it
+    }
+}
+
+/// What cancelling a showtime leaves to staff.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct CancellationTasksBody {
+    /// The orders without an email address that have tickets or are owed money.
+    pub unreachable_order_ids: Vec<String>,
+    /// To be paid out in cash.
+    pub cash: MoneyBody,
+    /// To be refunded on the card terminal.
+    pub terminal: MoneyBody,
+    /// To be refunded by bank transfer.
+    pub transfer: MoneyBody,
+}
+
+impl CancellationTasksBody {
+    pub fn new(tasks: &CancellationTasks, currency: Currency) -> Self {
+        let [cash, terminal, transfer] = tasks.payouts.map(|amount| Money { amount, currency }.into());
+        Self {
+            unreachable_order_ids: tasks.unreachable.iter().map(ToString::to_string).collect(),
+            cash,
+            terminal,
+            transfer,
+        }
+    }
+}

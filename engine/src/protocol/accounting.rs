@@ -1,0 +1,176 @@
+//! What an order owes, what staff gave away, and the stored content of documents. All of this needs level 5.
+
+use crate::{
+    BillingAddress, Invoice, LineId, Money, OrderId, PaymentId, TaxRate, Tender, TicketTypeId, Timestamp, UserId,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The maximum length of a note on a tax exemption, in characters.
+pub const EXEMPTION_NOTE_LEN_MAX: usize = 200;
+/// How often the ticket types of a showtime with orders can change their name or condition.
+pub const FORMER_TICKET_TYPES_MAX: usize = 200;
+
+/// Changes an order's balance or invoice. Returns [`Outcome::Ordered`](crate::Outcome::Ordered), unless the amendment
+/// names another command.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct AmendOrder {
+    /// The order.
+    pub order: OrderId,
+    /// The change.
+    pub amendment: OrderAmendment,
+}
+
+impl AmendOrder {
+    /// Creates the command.
+    pub const fn new(order: OrderId, amendment: OrderAmendment) -> Self {
+        Self { order, amendment }
+    }
+}
+
+/// The change that [`AmendOrder`] makes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum OrderAmendment {
+    /// Like [`ReverseEntry`](crate::ReverseEntry) with this entry, memo and deadline, for a transfer that the bank has
+    /// recalled. The part that was already paid back becomes the order's shortfall.
+    Recall(PaymentId, String, Timestamp),
+    /// A clerk takes the [outstanding amount](OrderAccount::outstanding), which must be this one, under a new payment id.
+    PayAtCounter(UserId, PaymentId, Tender, Money),
+    /// Writes off the shortfall, which must be this amount.
+    WriteOff(Money),
+    /// Like [`SetBillingAddress`](crate::SetBillingAddress), but also stores the fields of the address.
+    BillingAddress(BillingAddress, PostalAddress),
+    /// This exchange of the same order, unless it raises the [counter outflow](OrderAccount::counter_outflow) above the limit.
+    Exchange(Box<crate::ExchangeSeats>, i64),
+}
+
+/// A postal address in fields.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PostalAddress {
+    /// The street and number, or the post office box.
+    pub line1: String,
+    /// The optional second line.
+    pub line2: String,
+    /// The postal code, if the country has them.
+    pub postal_code: String,
+    /// The town or city.
+    pub city: String,
+    /// The ISO 3166-1 alpha-2 code.
+    pub country: String,
+}
+
+/// An order's debts, waivers and refunds.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct OrderAccount {
+    /// The order.
+    pub order: OrderId,
+    /// The rest of an unpaid order's total, plus the shortfall.
+    pub outstanding: Money,
+    /// Money that the buyer got back twice, through a refund and a recall, and still owes.
+    pub shortfall: Money,
+    /// The shortfall that was written off.
+    pub written_off: Money,
+    /// What was waived or given away, in minor units, by the payment id of the counter entry.
+    pub given_away: BTreeMap<PaymentId, i64>,
+    /// The amount of each of the first 100 refunds, with the lines that it took back. Empty after one refund of everything.
+    pub refunds: Vec<(i64, Vec<LineId>)>,
+    /// What the buyer's own returns have made due, in minor units.
+    pub returned: i64,
+}
+
+impl OrderAccount {
+    /// What was given away, or refunded without taking a ticket back, in minor units.
+    pub fn counter_outflow(&self) -> i64 {
+        let refunds = self.refunds.iter().filter(|it| it.1.is_empty()).map(|it| &it.0);
+        self.given_away.values().chain(refunds).fold(0, |sum, it| sum.saturating_add(*it))
+    }
+}
+
+/// What a showtime's documents say besides their amounts and terms.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct DocumentDetails {
+    /// The event's title.
+    pub title: String,
+    /// The date of supply.
+    pub starts_at: Timestamp,
+    /// The venue's name.
+    pub venue: String,
+    /// The venue's city.
+    pub city: String,
+    /// The time zone of `starts_at`.
+    pub venue_zone: Option<String>,
+    /// The time zone of the date of issue.
+    pub issue_zone: Option<String>,
+    /// Why lines at rate 0 are exempt.
+    pub exemption_note: String,
+    /// The fields of the seller's address.
+    pub seller_address: Option<PostalAddress>,
+}
+
+/// The stored content of one receipt or credit note.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct DocumentContent {
+    /// `None` if the showtime has not changed since before level 5, so that its current details apply.
+    pub details: Option<DocumentDetails>,
+    /// The buyer's address on this document.
+    pub invoice: Option<Invoice>,
+    /// Its fields.
+    pub buyer_address: Option<PostalAddress>,
+    /// When the money arrived, if that was before the document was issued.
+    pub paid_at: Option<Timestamp>,
+}
+
+/// Which tickets of an order a promo code applies to.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PromoLimits {
+    /// How many tickets get the discount or the unlocked type. A discount goes to the dearest ones.
+    pub tickets_max: Option<u32>,
+    /// The types that get no discount.
+    pub excluded_types: BTreeSet<TicketTypeId>,
+}
+
+/// A showtime's pricing settings that [`PricingOptions`](crate::PricingOptions) lacks.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PricingDetails {
+    /// The limits of the promo codes that have any.
+    pub promo_limits: BTreeMap<String, PromoLimits>,
+    /// The showtime's own tax rate and exemption note.
+    pub own_tax: Option<(TaxRate, String)>,
+    /// The details of new documents.
+    pub documents: Option<DocumentDetails>,
+    /// The former names and conditions of ticket types. In a [`ListedPass`](crate::ListedPass), their ids follow
+    /// [`TICKET_TYPES_MAX`](crate::TICKET_TYPES_MAX).
+    pub former_types: Vec<(String, String)>,
+}
+
+/// What a page of a group's recent orders needs from payment providers.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ProviderUse {
+    /// The payment methods and accounts of the orders that are not fully refunded.
+    pub methods: BTreeSet<String>,
+    /// The orders with a dispute that the seller has not won.
+    pub disputed: Vec<OrderId>,
+    /// The cursor for the next page.
+    pub next: Option<u64>,
+}
+
+/// What a cancellation leaves to staff, for a page of the showtime's orders.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct CancellationTasks {
+    /// The orders without an email address that have tickets or are owed money.
+    pub unreachable: Vec<OrderId>,
+    /// What staff must pay out in cash, by terminal and by bank transfer, in minor units.
+    pub payouts: [i64; 3],
+    /// The cursor for the next page.
+    pub next: Option<u64>,
+}

@@ -1,0 +1,186 @@
+//! The content of documents besides their amounts: the buyer's address, and the details of the performance. Each document
+//! keeps what applied when it was issued.
+
+use super::Shard;
+use super::deadlines::Due;
+use super::pricing::check_tax_rate;
+use super::shops::check_line;
+use super::tax::check_party;
+use crate::{
+    BillingAddress, DocumentContent, DocumentDetails, EXEMPTION_NOTE_LEN_MAX, INVOICE_CORRECTIONS_MAX,
+    INVOICE_RETENTION, Invoice, OrderId, OrderState, Outcome, PostalAddress, ReceiptKind, ReceiptLine, Refusal,
+    ShowtimeId, TaxRate, TaxReceipt, Timestamp, allocate, codec,
+};
+use std::collections::BTreeMap;
+
+/// The maximum encoded size of an address or of a showtime's details. Gateways check the single fields.
+const CONTENT_LEN_MAX: usize = 8_192;
+
+fn check_size(field: &str, content: &impl serde::Serialize) -> Result<(), Refusal> {
+    match codec::encode(content).len() {
+        ..=CONTENT_LEN_MAX => Ok(()),
+        _ => Err(Refusal::out_of_bounds(field, format!("it has more than {CONTENT_LEN_MAX} bytes"))),
+    }
+}
+
+impl Shard {
+    pub(super) fn set_invoice_address(
+        &mut self,
+        id: OrderId,
+        billing: &BillingAddress,
+        fields: Option<&PostalAddress>,
+    ) -> Result<Outcome, Refusal> {
+        check_size("postalAddress", &fields)?;
+        check_party(self.state.rules(), ("name", &billing.name), &billing.address, &billing.tax_id)?;
+        let order = self.order(id)?;
+        let is_coming = order.state == OrderState::PendingPayment && self.receipts.terms_of(order.showtime).is_some();
+        if !is_coming && self.receipts.of(id).is_empty() {
+            return Err(Refusal::WrongOrderState { state: order.state });
+        }
+        let known = self.receipts.invoices.get(&[id.counter()]);
+        if known.is_some_and(|known| known.billing == *billing) {
+            return Ok(Outcome::Done);
+        }
+        // Until a receipt exists, no invoice has shown the address.
+        let corrections = known.map_or(0, |known| known.corrections + u32::from(!self.receipts.of(id).is_empty()));
+        if corrections > INVOICE_CORRECTIONS_MAX {
+            return Err(Refusal::AtCapacity { what: "corrections of the invoice".into() });
+        }
+
+        let (before, at) = (known.map(|known| known.at + INVOICE_RETENTION), self.state.now);
+        if let Some(former) = known.filter(|_| corrections > 0 && self.state.rules().freezes_documents) {
+            self.reissue_invoice(id, former.clone());
+        }
+        if fields.is_some() || self.attributes_of(id).is_some() {
+            self.attributes_mut(id).buyer_address = fields.cloned().map(Box::new);
+        }
+        self.receipts.invoices.insert([id.counter()], Invoice { billing: billing.clone(), at, corrections });
+        self.deadlines.replace(before, Some(at + INVOICE_RETENTION), Due::Invoice(id));
+        Ok(Outcome::Done)
+    }
+
+    /// Deletes an invoice's address at the end of its retention period. The caller has already removed the deadline.
+    pub(super) fn expire_invoice(&mut self, id: OrderId) {
+        self.receipts.invoices.remove([id.counter()]);
+        self.erase_address_details(id);
+    }
+
+    /// Whether an order has a billing address that no document shows, so that an erasure removes it.
+    pub(super) fn has_unused_billing_address(&self, id: OrderId) -> bool {
+        self.receipts.invoices.contains_key(&[id.counter()]) && self.receipts.of(id).is_empty()
+    }
+
+    pub(super) fn erase_unused_billing_address(&mut self, id: OrderId) {
+        if self.has_unused_billing_address(id)
+            && let Some(invoice) = self.receipts.invoices.remove([id.counter()])
+        {
+            self.deadlines.remove(invoice.at + INVOICE_RETENTION, Due::Invoice(id));
+            self.erase_address_details(id);
+        }
+    }
+
+    fn erase_address_details(&mut self, id: OrderId) {
+        if let Some(it) = self.order_attributes.get_mut([id.counter()]) {
+            (it.buyer_address, it.former_invoices) = Default::default();
+        }
+    }
+
+    /// Credits all that an order's documents add up to, and issues it again. The credit note keeps the `former` address.
+    fn reissue_invoice(&mut self, id: OrderId, former: Invoice) {
+        let issued = self.receipts.of(id);
+        let mut sums = BTreeMap::<_, i64>::new();
+        for line in issued.iter().flat_map(|it| &it.lines) {
+            *sums.entry((line.rate, line.spot, &line.type_name)).or_default() += line.gross;
+        }
+        let mut lines = Vec::new();
+        for total in self.receipts.balance_of(id).into_iter().filter(|it| it.gross > 0) {
+            let (tickets, weights): (Vec<_>, Vec<i64>) = sums
+                .iter()
+                .filter(|(key, sum)| key.0 == total.rate && **sum > 0)
+                .map(|(key, sum)| (*key, *sum))
+                .unzip();
+            for ((rate, spot, name), gross) in tickets.into_iter().zip(allocate(total.gross, &weights)) {
+                lines.push(ReceiptLine { spot, type_name: name.clone(), gross, rate });
+            }
+        }
+        let first = self.attributes_of(id).and_then(|it| it.former_invoices.last()).map_or(0, |it| it.0 as usize);
+        let corrects: Vec<String> =
+            issued.iter().skip(first).filter(|it| it.kind == ReceiptKind::Sale).map(|it| it.number.clone()).collect();
+        let count = issued.len() as u32 + u32::from(!lines.is_empty());
+        if !lines.is_empty() {
+            let credited = lines.iter().map(|it| ReceiptLine { gross: -it.gross, ..it.clone() }).collect();
+            self.append_receipt(id, ReceiptKind::CreditNote, credited, corrects.clone());
+            self.append_receipt(id, ReceiptKind::Sale, lines, corrects);
+        }
+        let stored = self.attributes_mut(id);
+        stored.former_invoices.push((count, former, stored.buyer_address.take().map(|it| *it)));
+    }
+
+    pub(super) fn set_document_details(&mut self, id: ShowtimeId, details: &DocumentDetails) -> Result<(), Refusal> {
+        check_size("details", details)?;
+
+        self.attributes.get_or_default(id).documents = Some(details.clone());
+        self.append_details_version(id);
+        Ok(())
+    }
+
+    pub(super) fn set_own_tax_rate(&mut self, id: ShowtimeId, own: Option<&(TaxRate, String)>) -> Result<(), Refusal> {
+        if let Some((rate, note)) = own {
+            check_tax_rate("rate", *rate)?;
+            if rate.0 == 0 || !note.is_empty() {
+                check_line(self.state.rules(), "exemptionNote", note, EXEMPTION_NOTE_LEN_MAX)?;
+            }
+        }
+
+        self.attributes.get_or_default(id).own_tax = own.cloned();
+        self.append_details_version(id);
+        Ok(())
+    }
+
+    /// Stores the current details for the next document. This replaces a version that no document has used.
+    fn append_details_version(&mut self, id: ShowtimeId) {
+        let stored = &self.attributes[&id];
+        let Some(mut details) = stored.documents.clone() else { return };
+        if let Some((_, note)) = stored.own_tax.as_ref().filter(|it| !it.1.is_empty()) {
+            details.exemption_note.clone_from(note);
+        }
+        let latest = self.receipts.details.with_prefix(&[id.0]).next_back().map(|it| it.1);
+        let series = self.receipts.series.get(&[id.0]).filter(|_| latest.is_some()).map_or(&[][..], Vec::as_slice);
+        if latest != Some(&details) {
+            self.receipts.details.insert([id.0, series.len() as u64, series.last().map_or(0, |it| it.last)], details);
+        }
+    }
+
+    /// A correction describes the same supply as the receipt that it corrects.
+    fn details_of(&self, document: &TaxReceipt) -> Option<&DocumentDetails> {
+        let chain = std::iter::successors(Some(document), |it| self.receipts.original_of(it.order, &it.corrects));
+        let first = chain.take(INVOICE_CORRECTIONS_MAX as usize + 2).last()?;
+        let before = [first.showtime.0, 0, 0]..[first.showtime.0, u64::from(first.series) + 1, first.sequence];
+        self.receipts.details.range(before).next_back().map(|it| it.1)
+    }
+
+    pub(super) fn paid_at(&self, id: OrderId, document: u32) -> Option<Timestamp> {
+        self.attributes_of(id)?.paid_at.get(&document).copied()
+    }
+
+    pub(super) fn document_contents(&self, id: OrderId) -> Vec<DocumentContent> {
+        let (stored, issued) = (self.attributes_of(id), self.receipts.of(id));
+        let content = |index: u32| {
+            let (invoice, buyer_address) = match stored.and_then(|it| it.former_invoices.iter().find(|it| index < it.0))
+            {
+                Some((_, invoice, fields)) => (Some(invoice), fields.as_ref()),
+                None => {
+                    (self.receipts.invoices.get(&[id.counter()]), stored.and_then(|it| it.buyer_address.as_deref()))
+                }
+            };
+            let details = issued.get(index as usize).and_then(|it| self.details_of(it)).cloned();
+            DocumentContent {
+                details,
+                invoice: invoice.cloned(),
+                buyer_address: buyer_address.cloned(),
+                paid_at: self.paid_at(id, index),
+            }
+        };
+        (0..=issued.len() as u32).map(content).collect()
+    }
+}

@@ -1,0 +1,115 @@
+//! `AmendOrder`, and what an order owes.
+//!
+//! A shortfall stays part of the order's `captured`, which therefore never falls below `refunded`. A payment that
+//! settles it replaces it there.
+
+use crate::group_state::Events;
+use crate::shard::Shard;
+
+use crate::{
+    AmendOrder, LineId, Money, OrderAccount, OrderAmendment, OrderId, OrderState, OrderView, OrganisationId, Outcome,
+    PricingRefusal, Refusal, ReverseEntry,
+};
+use serde::{Deserialize, Serialize};
+
+const SHORTFALLS_LISTED_MAX: usize = 1_000;
+const REFUNDS_RECORDED_MAX: usize = 100;
+
+/// Money that was paid back before the bank recalled it, in minor units.
+#[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
+pub(crate) struct Shortfall {
+    pub(crate) open: i64,
+    pub(crate) written_off: i64,
+}
+
+impl Shard {
+    pub(crate) fn amend_order(&mut self, args: &AmendOrder, events: &mut Events) -> Result<Outcome, Refusal> {
+        let order = args.order;
+        match args.amendment {
+            OrderAmendment::Recall(id, ref memo, pay_by) => {
+                self.reverse_or_recall(&ReverseEntry { order, id, memo: memo.clone(), pay_by }, true, events)
+            }
+            OrderAmendment::PayAtCounter(clerk, payment, tender, amount) => {
+                self.pay_at_counter(order, clerk, (payment, tender, amount), events)
+            }
+            OrderAmendment::Exchange(ref exchange, limit) => self.exchange_within_limit(exchange, limit, events),
+            OrderAmendment::WriteOff(expected) => self.write_off(order, expected),
+            OrderAmendment::BillingAddress(ref billing, ref fields) => {
+                self.set_invoice_address(order, billing, Some(fields))
+            }
+        }
+    }
+
+    fn write_off(&mut self, id: OrderId, expected: Money) -> Result<Outcome, Refusal> {
+        let (order, Shortfall { open, written_off }) = (self.order(id)?, self.shortfall(id));
+        if open == 0 {
+            return Err(Refusal::WrongOrderState { state: order.state });
+        }
+        let actual = Money { amount: open, ..order.total };
+        if expected != actual {
+            return Err(PricingRefusal::AmountChanged(actual).into());
+        }
+
+        self.shortfalls.insert([id.counter()], Shortfall { open: 0, written_off: written_off + open });
+        Ok(self.ordered(id))
+    }
+
+    pub(crate) fn shortfall(&self, id: OrderId) -> Shortfall {
+        self.shortfalls.get(&[id.counter()]).copied().unwrap_or_default()
+    }
+
+    pub(crate) fn outstanding(&self, order: &OrderView) -> Money {
+        let unpaid =
+            if order.state == OrderState::PendingPayment { order.total.amount - order.refund_due.amount } else { 0 };
+        Money { amount: unpaid.max(0) + self.shortfall(order.order).open, ..order.total }
+    }
+
+    /// Settles the shortfall with money that has just become due for refund. Returns the part that stays due.
+    pub(crate) fn offset_shortfall(&mut self, id: OrderId, due: Money) -> Money {
+        let offset = self.shortfall(id).open.min(due.amount);
+        if offset <= 0 || self.order_mut(id).total.currency != due.currency {
+            return due;
+        }
+        self.shortfalls.get_or_default([id.counter()]).open -= offset;
+        self.undo_capture(id, Money { amount: offset, ..due });
+        Money { amount: due.amount - offset, ..due }
+    }
+
+    /// Records which lines a refund has taken back. A cancellation's single refund of everything needs no record.
+    pub(crate) fn record_refunded_lines(&mut self, id: OrderId, amount: i64, lines: Vec<LineId>) {
+        let count = self.attributes_of(id).map_or(0, |it| it.refunds.len());
+        let is_partial = count > 0 || self.order(id).is_ok_and(|it| it.state == OrderState::Completed);
+        if self.state.rules().keeps_order_accounts && is_partial && count < REFUNDS_RECORDED_MAX {
+            self.attributes_mut(id).refunds.push((amount, lines));
+        }
+    }
+
+    pub(crate) fn order_account(&self, id: OrderId) -> Option<OrderAccount> {
+        let (order, shortfall) = (self.order(id).ok()?, self.shortfall(id));
+        let [shortfall, written_off] =
+            [shortfall.open, shortfall.written_off].map(|amount| Money { amount, ..order.total });
+        let (given_away, refunds) =
+            self.attributes_of(id).map(|it| (it.given_away.clone(), it.refunds.clone())).unwrap_or_default();
+        Some(OrderAccount {
+            order: id,
+            outstanding: self.outstanding(order),
+            shortfall,
+            written_off,
+            given_away,
+            refunds,
+            returned: self.attributes_of(id).map_or(0, |it| it.returned),
+        })
+    }
+
+    pub(crate) fn shortfalls_of(&self, organisation: OrganisationId) -> Vec<OrderAccount> {
+        let settled = self.shortfalls.iter().filter(|(_, it)| it.open == 0 && it.written_off > 0);
+        let orders = self
+            .shortfalls
+            .iter()
+            .filter(|(_, it)| it.open > 0)
+            .chain(settled)
+            .filter_map(|(key, _)| self.orders.get(key[0]));
+        let own = orders.filter(|order| self.showtimes.is_of_organisation(order.showtime, organisation));
+        own.filter_map(|order| self.order_account(order.order)).take(SHORTFALLS_LISTED_MAX).collect()
+    }
+}

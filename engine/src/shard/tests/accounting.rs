@@ -1,0 +1,134 @@
+//! Repriced exchanges, debts, and documents that never change.
+
+use super::*;
+use expect_test::expect;
+
+#[test]
+fn percentage_applies_again_as_it_was_at_the_sale() {
+    check(expect![[r#"
+        1s org raise 5                    => done
+        1s org sale passthrough           => created 1
+        1s org promo HALF 50%             => done
+        1s @1 pick A1                     => h1 of @1: A1, 5000 until 901s
+        1s @1 sell h1 2500 cash code=HALF => o1 completed: A1, 2500, captured 2500
+        1s org promo HALF 100%            => done
+        1s @2 pick B1                     => h2 of @2: B1, 3000 until 901s
+        1s @2 ask exchange o1 h2 A1       => B1 1500 (1500 off); total 1500, difference -1000
+    "#]]);
+}
+
+#[test]
+fn waiver_is_never_paid_out() {
+    check(expect![[r#"
+        1s org raise 5                        => done
+        1s org sale passthrough               => created 1
+        1s @1 pick B1                         => h1 of @1: B1, 3000 until 901s
+        1s @1 sell h1 3000 cash               => o1 completed: B1, 3000, captured 3000
+        1s @2 pick A1                         => h2 of @2: A1, 5000 until 901s
+        1s @2 exchange 2000 waive p2 o1 h2 B1 => o1 completed: A1, 3000, captured 3000
+        1s @3 pick B1                         => h3 of @3: B1, 3000 until 901s
+        1s @3 ask exchange o1 h3 A1           => B1 3000; total 3000, difference 0
+    "#]]);
+}
+
+#[test]
+fn amount_code_is_worth_only_its_unused_part() {
+    check(expect![[r#"
+        1s org raise 5                   => done
+        1s org sale passthrough          => created 1
+        1s org promo TEN 1000            => done
+        1s @1 pick A1 A2                 => h1 of @1: A1 A2, 10000 until 901s
+        1s @1 sell h1 9000 cash code=TEN => o1 completed: A1 A2, 9000, captured 9000
+        1s org refund o1 A2              => o1 completed: A1, 9000, captured 9000, due 4500
+        1s @2 pick B1                    => h2 of @2: B1, 3000 until 901s
+        1s @2 ask exchange o1 h2 A1      => B1 2500 (500 off); total 2500, difference -2000
+    "#]]);
+}
+
+#[test]
+fn edited_code_of_an_older_order_is_capped_by_its_rate() {
+    check(expect![[r#"
+        1s org raise 4                    => done
+        1s org sale passthrough           => created 1
+        1s org promo HALF 50%             => done
+        1s @1 pick A1                     => h1 of @1: A1, 5000 until 901s
+        1s @1 sell h1 2500 cash code=HALF => o1 completed: A1, 2500, captured 2500
+        1s @2 pick B1                     => h2 of @2: B1, 3000 until 901s
+        1s @2 ask exchange o1 h2 A1       => B1 500 (2500 off); total 500, difference -2000
+        1s org raise 5                    => done
+        1s org promo HALF 100%            => done
+        1s @2 ask exchange o1 h2 A1       => B1 1500 (1500 off); total 1500, difference -1000
+    "#]]);
+}
+
+#[test]
+fn reversal_after_a_surcharge_keeps_the_seats() {
+    check(expect![[r#"
+        1s org raise 5                       => done
+        1s org sale passthrough              => created 1
+        1s org tax 19000                     => done
+        1s ann hold B1                       => h1 of ann: B1, 3000 until 301s
+        1s ann order h1                      => o1 pendingPayment until 601s: B1, 3000
+        1s org transfer o1 p1 3000           => o1 completed: B1, 3000, captured 3000
+        1s @2 pick A1                        => h2 of @2: A1, 5000 until 901s
+        1s @2 exchange 2000 cash p2 o1 h2 B1 => o1 completed: A1, 3000, captured 5000
+        1s org reverse o1 p1 900s            => o1 pendingPayment until 900s: A1, 5000, captured 2000, due 2000
+        1s org settle o1 cash p3 5000        => refused: the amount has changed to 3000 EUR
+        1s org settle o1 cash p3 3000        => o1 completed: A1, 5000, captured 5000
+        1s org ask counter o1                => Exchange Tender(Cash) 2000 x0, Sale Tender(Cash) 3000 x0
+        1s org ask receipts o1               => R-7-1-00001: 3000 with 479 at 19000; R-7-1-00002 for R-7-1-00001: -3000 with -479 at 19000; R-7-1-00003: 5000 with 798 at 19000; R-7-1-00004 for R-7-1-00003: -5000 with -798 at 19000; R-7-1-00005: 5000 with 798 at 19000
+    "#]]);
+}
+
+#[test]
+fn recall_after_a_payout_leaves_a_shortfall() {
+    check(expect![[r#"
+        1s org raise 5                        => done
+        1s org sale passthrough               => created 1
+        1s ann hold A1                        => h1 of ann: A1, 5000 until 301s
+        1s ann order h1                       => o1 pendingPayment until 601s: A1, 5000
+        1s org transfer o1 p1 5000            => o1 completed: A1, 5000, captured 5000
+        1s @2 pick B1                         => h2 of @2: B1, 3000 until 901s
+        1s @2 exchange -2000 cash r2 o1 h2 A1 => o1 completed: B1, 5000, captured 5000, refunded 2000
+        1s org reverse o1 p1 900s             => refused: at most 3000 can be refunded
+        1s org settle o1 recall p1            => o1 pendingPayment until 900s: B1, 3000, captured 2000, refunded 2000
+        1s org transfer o1 p3 3500            => o1 completed: B1, 3000, captured 5000, refunded 2000
+        1s org settle o1 writeoff 2000        => refused: the amount has changed to 1500 EUR
+        1s org settle o1 writeoff 1500        => o1 completed: B1, 3000, captured 5000, refunded 2000
+        1s org settle o1 cash p4 1500         => refused: the order is completed
+        1s org show ledger                    => 1s transfer Payment 5000, 1s transfer Payment -5000, 1s cash Refund -2000, 1s transfer Payment 3500
+    "#]]);
+}
+
+#[test]
+fn surcharge_of_an_order_without_receipts_gets_one() {
+    check(expect![[r#"
+        1s org raise 5                       => done
+        1s org sale passthrough              => created 1
+        1s @1 pick B1 B2                     => h1 of @1: B1 B2, 6000 until 901s
+        1s @1 sell h1 6000 cash              => o1 completed: B1 B2, 6000, captured 6000
+        1s org tax 19000                     => done
+        1s @2 pick A1                        => h2 of @2: A1, 5000 until 901s
+        1s @2 exchange 2000 cash p2 o1 h2 B1 => o1 completed: A1 B2, 6000, captured 8000
+        1s org refund o1 B2                  => o1 completed: A1, 6000, captured 8000, due 3000
+        1s org ask receipts o1               => R-7-1-00001: 2000 with 319 at 19000
+        1s org refund o1                     => o1 refundDue: , 6000, captured 8000, due 8000
+        1s org ask receipts o1               => R-7-1-00001: 2000 with 319 at 19000; R-7-1-00002 for R-7-1-00001: -2000 with -319 at 19000
+    "#]]);
+}
+
+#[test]
+fn corrections_use_the_terms_of_their_original() {
+    check(expect![[r#"
+        1s org raise 5          => done
+        1s org sale passthrough => created 1
+        1s org tax 19000        => done
+        1s @1 pick A1           => h1 of @1: A1, 5000 until 901s
+        1s @1 sell h1 5000 cash => o1 completed: A1, 5000, captured 5000
+        1s org bill o1 Ann      => done
+        1s org tax 7000 S       => done
+        1s org bill o1 Bob      => done
+        1s org refund o1        => o1 refundDue: , 5000, captured 5000, due 5000
+        1s org ask receipts o1  => R-7-1-00001: 5000 with 798 at 19000; R-7-1-00002 for R-7-1-00001: -5000 with -798 at 19000; R-7-1-00003 for R-7-1-00001: 5000 with 798 at 19000; R-7-1-00004 for R-7-1-00003: -5000 with -798 at 19000; to Bob, corrected 1 times
+    "#]]);
+}

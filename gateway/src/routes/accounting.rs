@@ -1,0 +1,111 @@
+//! API handlers for what orders owe, the limit for clerks and a showtime's own tax rate.
+
+use super::orders::order_response;
+use crate::common::idempotency::IdempotencyKey;
+use crate::http::extract::{Body, Id};
+use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{AppState, COUNTER_LIMIT_FIELD};
+use crate::tokens::Caller;
+use axum::extract::State;
+use axum::response::Response;
+use http::StatusCode;
+use std::sync::Arc;
+use vestibule_api::bodies::accounting::{
+    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, ShowtimeTax, WriteOffInput,
+};
+use vestibule_api::bodies::pricing::TaxPercent;
+use vestibule_engine::{OrderId, ShowtimeId};
+
+/// `GET /orders/{order}/balance`
+pub(super) async fn show_balance(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    json(StatusCode::OK, &OrderBalanceBody::from(app.counter.get_account(caller, id).await?))
+}
+
+/// `POST /orders/{order}/counter-payments`
+pub(super) async fn take_payment(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<CounterPaymentInput>,
+) -> Result<Response, Problem> {
+    let written = app.counter.take_payment(caller, id, (input.method.into(), input.amount.into()), &key).await?;
+    order_response(&app, &written.value, written.replayed).await
+}
+
+/// `POST /orders/{order}/write-offs`
+pub(super) async fn write_off(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<WriteOffInput>,
+) -> Result<Response, Problem> {
+    let written = app.counter.write_off(caller, id, (input.amount.into(), &input.reason), &key).await?;
+    order_response(&app, &written.value, written.replayed).await
+}
+
+/// `GET /counter-settings`
+pub(super) async fn show_counter_settings(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let mut body = CounterSettings::default();
+    body.limit =
+        app.catalogue.get_seller_profile(caller).await?.get(COUNTER_LIMIT_FIELD).and_then(|it| it.parse().ok());
+    json(StatusCode::OK, &body)
+}
+
+/// `PATCH /counter-settings`
+pub(super) async fn change_counter_settings(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<CounterSettings>,
+) -> Result<Response, Problem> {
+    let texts = [(COUNTER_LIMIT_FIELD.to_owned(), input.limit.map(|it| it.to_string()).unwrap_or_default())].into();
+    let written =
+        app.catalogue.update_seller_profile(caller, caller.organiser()?.organisation()?, &key, &texts).await?;
+    Ok(replayed(json(StatusCode::OK, &input)?, written.replayed))
+}
+
+/// `GET /showtimes/{showtime}/cancellation-tasks`
+pub(super) async fn show_cancellation_tasks(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let (tasks, currency) = app.counter.get_cancellation_tasks(caller, id).await?;
+    json(StatusCode::OK, &CancellationTasksBody::new(&tasks, currency))
+}
+
+/// `GET /showtimes/{showtime}/tax`
+pub(super) async fn show_rate(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let mut body = ShowtimeTax::default();
+    if let Some((rate, note)) = app.receipts.get_own_rate(caller, id).await? {
+        (body.rate, body.exemption_note) = (Some(TaxPercent(rate)), note);
+    }
+    json(StatusCode::OK, &body)
+}
+
+/// `PATCH /showtimes/{showtime}/tax`
+pub(super) async fn change_rate(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<ShowtimeTax>,
+) -> Result<Response, Problem> {
+    let written =
+        app.receipts.set_own_rate(caller, id, (input.rate.map(|it| it.0), &input.exemption_note), &key).await?;
+    Ok(replayed(show_rate(State(app), Id(id), caller).await?, written.replayed))
+}

@@ -1,0 +1,109 @@
+//! Authorises and audits the money that staff pay out, waive or give away, whichever route they use.
+
+use super::service::PaymentService;
+use crate::cache::Showtime;
+use crate::common::audit_notes;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::validation::check_line;
+use crate::tokens::Caller;
+use vestibule_api::rights::Scope;
+use vestibule_engine::{MEMO_LEN_MAX, Money, OrderId, Tender, TransactionKind, TransactionState};
+use vestibule_web::{minor_digits, round_cash};
+
+/// The profile field with an organisation's limit for clerks, in whole currency units.
+pub(crate) const COUNTER_LIMIT_FIELD: &str = "counterLimit";
+/// The default limit, in tickets at the showtime's highest price.
+const DEFAULT_LIMIT_TICKETS: i64 = 4;
+
+/// What one command costs the organisation, in minor units.
+#[derive(Debug, Default)]
+pub(in crate::services) struct Outflow<'a> {
+    /// `None` for a new order.
+    pub(in crate::services) order: Option<OrderId>,
+    pub(in crate::services) refunded: Option<Money>,
+    /// Whether the refund was already due, and so was authorised earlier.
+    pub(in crate::services) was_due: bool,
+    /// How the refund is paid out at the counter.
+    pub(in crate::services) tender: Option<Tender>,
+    pub(in crate::services) given_away: i64,
+    /// The part of a waived difference that the customer would have got back.
+    pub(in crate::services) retained: i64,
+    pub(in crate::services) reason: &'a str,
+}
+
+/// The amount that changes hands in cash, if the currency's smallest coin makes it differ.
+pub(crate) fn rounded_for_cash(money: Money) -> Option<Money> {
+    Some(Money { amount: round_cash(money.amount, &money.currency.to_string()), ..money }).filter(|it| *it != money)
+}
+
+/// The most that a clerk may pay out, waive or give away for one order, in minor units.
+pub(in crate::services) async fn counter_limit(
+    payments: &PaymentService,
+    showtime: &Showtime,
+) -> Result<i64, ServiceError> {
+    let stored = payments.ctx.organisation_profile_field(showtime.info.organisation, COUNTER_LIMIT_FIELD).await?;
+    Ok(match stored.and_then(|it| it.parse::<u32>().ok()) {
+        Some(units) => i64::from(units) * 10_i64.pow(minor_digits(&showtime.info.currency.to_string())),
+        None => DEFAULT_LIMIT_TICKETS * showtime.terms().prices.iter().map(|it| it.amount).max().unwrap_or(0),
+    })
+}
+
+impl Outflow<'_> {
+    /// Notes the amounts and the reason in the request's audit log entry, and checks that the caller may decide them.
+    pub(in crate::services) async fn authorise(
+        &self,
+        payments: &PaymentService,
+        caller: Caller,
+        showtime: &Showtime,
+    ) -> Result<(), ServiceError> {
+        check_line("reason", self.reason)?;
+        if self.reason.chars().count() > MEMO_LEN_MAX {
+            return Err(out_of_bounds("reason", format!("must have at most {MEMO_LEN_MAX} characters")));
+        }
+        let (ctx, currency) = (&payments.ctx, showtime.info.currency);
+        let (refunded, given_away) = (self.refunded.map_or(0, |it| it.amount.max(0)), self.given_away);
+        for (field, money) in [
+            ("refund", self.refunded),
+            ("given-away", Some(Money { amount: given_away, currency })),
+            ("retained", Some(Money { amount: self.retained, currency })),
+        ] {
+            money.into_iter().filter(|it| it.amount > 0).for_each(|it| audit_notes::amount(field, it));
+        }
+        audit_notes::reason(self.reason);
+        if (refunded, given_away, self.retained) == (0, 0, 0) || caller.require_scope(Scope::Money).is_ok() {
+            return Ok(());
+        }
+
+        let require = |is_allowed: bool, why| if is_allowed { Ok(()) } else { Err(ServiceError::NeedsMoneyScope(why)) };
+        let account = match self.order {
+            Some(order) => ctx.cluster.order_account(order).await?,
+            None => None,
+        };
+        if refunded > 0 {
+            require(
+                ctx.clock.now() < showtime.starts_at() || showtime.terms().cancellation.is_some(),
+                "the performance has started, and money would be paid back",
+            )?;
+            require(account.as_ref().is_none_or(|it| it.shortfall.amount == 0), "the order owes a shortfall")?;
+        }
+        if let (Some(order), Some(tender), 1..) = (self.order, self.tender, refunded) {
+            let all = payments.get_order_transactions(order).await?.dealings.transactions;
+            let moved = all.iter().filter(|it| it.way == tender.payment_method() && it.state == TransactionState::Done);
+            let taken: i64 = moved
+                .map(|it| if it.kind == TransactionKind::Payment { it.amount.amount } else { -it.amount.amount })
+                .sum();
+            require(refunded <= taken, "the order was paid with another payment method")?;
+        }
+        // A clerk can open the ticket link, so a return through it does not count as authorised.
+        let (earlier, returned) = account.map_or((0, 0), |it| (it.counter_outflow(), it.returned));
+        if self.was_due && returned == 0 {
+            return Ok(());
+        }
+        // The limit covers the whole order, so that several small steps cannot exceed it.
+        let own = [if self.was_due { returned } else { refunded }, given_away, self.retained];
+        require(
+            own.into_iter().fold(earlier, i64::saturating_add) <= counter_limit(payments, showtime).await?,
+            "the order's payouts, waivers and free tickets would exceed the limit for the box office",
+        )
+    }
+}
