@@ -119,16 +119,30 @@ fn counter() -> Vec<Call> {
             .errors(QUOTE_ERRORS)
             .errors(EXCHANGE_ERRORS)
             .errors(&[Code::AmountChanged, Code::DifferenceUnpaid, Code::AtCapacity]),
-call("getOrderBalance", "GET /orders/{order}/balance", "Returns what an order owes.").returns::<OrderBalanceBody>(200, "The balance"),
-call("payAtCounter", "POST /orders/{order}/counter-payments", "Takes what an order owes, in cash or by terminal.").requires_idempotency_key()
-.takes::<CounterPaymentInput>(json!({"amount": eur(6_400), "method": "cash"})).returns::<OrderBody>(200, "The order")
-.errors(&[Code::AmountChanged, Code::WrongOrderState, Code::PaymentInProgress, Code::AtCapacity]),
-call("writeOffShortfall", "POST /orders/{order}/write-offs", "Writes off an order's shortfall.").requires_idempotency_key()
-.takes::<WriteOffInput>(json!({"amount": eur(6_000), "reason": "Uncollectable"})).returns::<OrderBody>(200, "The order")
-.errors(&[Code::AmountChanged, Code::WrongOrderState, Code::OutOfBounds]),
-call("getCounterSettings", "GET /counter-settings", "Returns the limit for clerks.").returns::<CounterSettings>(200, "The settings"),
-call("changeCounterSettings", "PATCH /counter-settings", "Sets the limit for clerks.").takes_idempotency_key()
-.takes::<CounterSettings>(json!({"limit": 200})).returns::<CounterSettings>(200, "The settings").errors(&[Code::OutOfBounds]),
-call("getCancellationTasks", "GET /showtimes/{showtime}/cancellation-tasks", "Returns what a cancellation leaves to staff.").returns::<CancellationTasksBody>(200, "The tasks"),
+        call("getOrderBalance", "GET /orders/{order}/balance", "Returns what an order owes.")
+            .returns::<OrderBalanceBody>(200, "The balance"),
+        call("payAtCounter", "POST /orders/{order}/counter-payments", "Takes what an order owes, in cash or by terminal.")
+            .requires_idempotency_key()
+            .takes::<CounterPaymentInput>(json!({"amount": eur(6_400), "method": "cash"}))
+            .returns::<OrderBody>(200, "The order")
+            .errors(&[Code::AmountChanged, Code::WrongOrderState, Code::PaymentInProgress, Code::AtCapacity]),
+        call("writeOffShortfall", "POST /orders/{order}/write-offs", "Writes off an order's shortfall.")
+            .requires_idempotency_key()
+            .takes::<WriteOffInput>(json!({"amount": eur(6_000), "reason": "Uncollectable"}))
+            .returns::<OrderBody>(200, "The order")
+            .errors(&[Code::AmountChanged, Code::WrongOrderState, Code::OutOfBounds]),
+        call("getCounterSettings", "GET /counter-settings", "Returns the limit for clerks.")
+            .returns::<CounterSettings>(200, "The settings"),
+        call("changeCounterSettings", "PATCH /counter-settings", "Sets the limit for clerks.")
+            .takes_idempotency_key()
+            .takes::<CounterSettings>(json!({"limit": 200}))
+            .returns::<CounterSettings>(200, "The settings")
+            .errors(&[Code::OutOfBounds]),
+        call(
+            "getCancellationTasks",
+            "GET /showtimes/{showtime}/cancellation-tasks",
+            "Returns what a cancellation leaves to staff.",
+        )
+        .returns::<CancellationTasksBody>(200, "The tasks"),
     ]
 }

@@ -205,7 +205,8 @@ fn teams() -> Vec<Call> {
             .takes::<MemberPatch>(json!({"role": "finance"}))
             .returns_empty(204, "Updated")
             .errors(&[Code::LastAdmin]),
-        call("removeMember", "DELETE /members/{member}", "Removes a member.").query("revokeKeys", flag(), "Also revokes the API keys and scanners that the member created.")
+        call("removeMember", "DELETE /members/{member}", "Removes a member.")
+            .query("revokeKeys", flag(), "Also revokes the API keys and scanners that the member created.")
             .returns_empty(204, "Access is revoked on all gateways within five seconds")
             .errors(&[Code::LastAdmin]),
         call(
@@ -226,7 +227,8 @@ fn teams() -> Vec<Call> {
             .returns::<ApiKeyBody>(201, "The API key, whose secret is returned only once")
             .errors(&[Code::OutOfBounds]),
         call("listApiKeys", "GET /api-keys", "Lists API keys.")
-            .query("createdBy", super::call::text(), "Only the keys and scanners that this member created.").query("suspended", flag(), "Only the keys that a restore has suspended, or only the others.")
+            .query("createdBy", super::call::text(), "Only the keys and scanners that this member created.")
+            .query("suspended", flag(), "Only the keys that a restore has suspended, or only the others.")
             .returns::<ApiKeyList>(200, "The keys that have not expired"),
         call("confirmApiKey", "POST /api-keys/{key}/confirm", "Confirms an API key that a restore has suspended.")
             .about("A backup also has the keys that were revoked after it was taken. Revoke those again instead.")

@@ -40,8 +40,8 @@ attributes! {
         refunds: Vec<(i64, Vec<LineId>)>,
         /// Whether a reversal has set the total, which then need not be the price of the lines.
         has_adjusted_total: bool,
-/// See [`OrderAccount::returned`](crate::OrderAccount::returned).
-returned: i64,
+        /// See [`OrderAccount::returned`](crate::OrderAccount::returned).
+        returned: i64,
         /// The money that an order with documents keeps from before its showtime had tax terms.
         undocumented: i64,
         buyer_address: Option<Box<PostalAddress>>,

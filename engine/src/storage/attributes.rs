@@ -13,6 +13,7 @@ macro_rules! attributes {
         const _: () = {
             #[derive(serde::Serialize, serde::Deserialize)]
             #[allow(non_camel_case_types, reason = "the variants are named after the fields")]
+            #[allow(clippy::large_enum_variant, reason = "a value exists only while its record is encoded or decoded")]
             enum Attribute {
                 $($field($type),)+
             }

@@ -403,12 +403,20 @@ fn amend_order() -> Entry {
     fn recall(id: PaymentId) -> OrderAmendment {
         OrderAmendment::Recall(id, String::new(), Timestamp(900_000))
     }
+    let exchange = ExchangeSeats {
+        exchange: parse_exchange(&["o1", "h3", "A3", "B1=0"], CUSTOMER),
+        clerk: CLERK,
+        expected_difference: eur(-2_000),
+        settlement: Settlement::Waive,
+        payment_id: PaymentId(8),
+    };
     let billing = BillingAddress { name: text(), address: text(), tax_id: text() };
     let all = [
         recall(PaymentId(1)),
         collect(PaymentId(8), eur(1)),
         OrderAmendment::WriteOff(eur(1)),
         OrderAmendment::BillingAddress(billing, PostalAddress::default()),
+        OrderAmendment::Exchange(Box::new(exchange), 1),
     ];
     Entry {
         verb: "settle",
