@@ -1,7 +1,7 @@
 //! Samples of debts, waivers, cash rounding and the warnings about money.
 
 use super::details::{add_variant, copy_sample};
-use super::{HOUR, OPENING, Sample, euros, moment};
+use super::{Sample, euros};
 use vestibule_web::Page;
 use vestibule_web::views::{CounterPage, Topic};
 

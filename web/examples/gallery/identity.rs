@@ -23,7 +23,7 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \
     complimentary void exchange exchange-waived counter-payment write-off undo-scan something-new";
 /// Each change as `action|field|before|after|label`.
-const CHANGES: [&str; 20] = [
+const CHANGES: [&str; 21] = [
     "prices|price|€48|€52.50|Stalls",
     "prices|price|€30|€32|",
     "move|starts|Fri 12 March 2027, 19:30|Fri 19 March 2027, 19:30|",

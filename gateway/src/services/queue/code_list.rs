@@ -33,11 +33,12 @@ fn is_title(cell: &str) -> bool {
 
 fn is_code(cell: &str) -> bool {
     // A spreadsheet shows a long number as `1.23457E+11`.
+    let is_name_with_email = cell.contains('@') && cell.contains(' ');
     has_valid_length(cell)
         && !cell.contains("E+")
         && !cell.contains(['\t', '\n', ';', ',', '|', '"', '\u{fffd}'])
         && !is_title(cell)
-        && !(cell.contains('@') && cell.contains(' '))
+        && !is_name_with_email
 }
 
 /// Returns the codes, or the number of the first line that is unclear.
