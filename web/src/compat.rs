@@ -392,6 +392,7 @@ mod tests {
             (details.organiser.report.breakdown, details.organiser.guest_list.ticket_types) = Default::default();
             details.organiser.planner.venue_dates.clear();
             details.jobs.clear();
+            (details.member_keys, details.refund_warnings) = Default::default();
             details.organiser.planner.ticket_types.clear();
             (details.performance, details.organiser.change, details.organiser.settings) = Default::default();
             (details.organiser.planner.labels, details.organiser.planner.has_bank_account) = Default::default();

@@ -43,6 +43,8 @@ pub struct CashUpSumBody {
     pub given_away: MoneyBody,
     /// What cash rounding added to the drawer. The other amounts are exact.
     pub rounding: MoneyBody,
+    /// The waived difference that the customer would have got back.
+    pub retained: MoneyBody,
 }
 
 impl CashUpSumBody {
@@ -56,8 +58,8 @@ impl CashUpSumBody {
     ) -> Self {
         let [received, paid_out, net] = amounts.map(MoneyBody::from);
         let (clerk_id, method) = (clerk.map(|id| id.to_string()), method_name(method));
-        let [given_away, rounding] = [Money::zero(amounts[0].currency); 2].map(MoneyBody::from);
-        Self { clerk_id, clerk_name, method, tickets, received, paid_out, net, given_away, rounding }
+        let [given_away, rounding, retained] = [Money::zero(amounts[0].currency); 3].map(MoneyBody::from);
+        Self { clerk_id, clerk_name, method, tickets, received, paid_out, net, given_away, rounding, retained }
     }
 }
 
@@ -83,6 +85,8 @@ pub struct CashUpEntryBody {
     pub given_away: MoneyBody,
     /// What cash rounding added to the drawer. The other amounts are exact.
     pub rounding: MoneyBody,
+    /// The waived difference that the customer would have got back.
+    pub retained: MoneyBody,
 }
 
 impl From<&CounterEntry> for CashUpEntryBody {
@@ -98,6 +102,7 @@ impl From<&CounterEntry> for CashUpEntryBody {
             showtime_id: entry.showtime.to_string(),
             payment_id: entry.payment.to_string(),
             given_away: Money::zero(entry.amount.currency).into(),
+            retained: Money::zero(entry.amount.currency).into(),
             rounding: Money::zero(entry.amount.currency).into(),
         }
     }

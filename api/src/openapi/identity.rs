@@ -225,7 +225,7 @@ fn teams() -> Vec<Call> {
             .takes_idempotency_key()
             .takes::<ApiKeyInput>(json!({"name": "Shop", "scopes": ["buyers"], "expiresAt": "2027-06-30T00:00:00Z"}))
             .returns::<ApiKeyBody>(201, "The API key, whose secret is returned only once")
-            .errors(&[Code::OutOfBounds]),
+            .errors(&[Code::OutOfBounds, Code::SignInAgain]),
         call("listApiKeys", "GET /api-keys", "Lists API keys.")
             .query("createdBy", super::call::text(), "Only the keys and scanners that this member created.")
             .query("suspended", flag(), "Only the keys that a restore has suspended, or only the others.")

@@ -80,13 +80,19 @@ pub struct OrderAccount {
     pub refunds: Vec<(i64, Vec<LineId>)>,
     /// What the buyer's own returns have made due, in minor units.
     pub returned: i64,
+    /// The waived differences that the customer would have got back, like `given_away`.
+    pub retained: BTreeMap<PaymentId, i64>,
 }
 
 impl OrderAccount {
-    /// What was given away, or refunded without taking a ticket back, in minor units.
+    /// The subject of the `AtCapacity` refusal of an [`OrderAmendment::Exchange`] above its limit.
+    pub const LIMIT_NAME: &str = "payouts and waivers of the order";
+
+    /// What was waived, given away, returned by the buyer, or refunded without taking a ticket back, in minor units.
     pub fn counter_outflow(&self) -> i64 {
         let refunds = self.refunds.iter().filter(|it| it.1.is_empty()).map(|it| &it.0);
-        self.given_away.values().chain(refunds).fold(0, |sum, it| sum.saturating_add(*it))
+        let waived = self.given_away.values().chain(self.retained.values());
+        waived.chain(refunds).fold(self.returned, |sum, it| sum.saturating_add(*it))
     }
 }
 

@@ -49,6 +49,7 @@ attributes! {
         former_invoices: Vec<(u32, Invoice, Option<PostalAddress>)>,
         /// When the bank booked the transfer that a document is for, by the document's index.
         paid_at: BTreeMap<u32, Timestamp>,
+        retained: BTreeMap<PaymentId, i64>,
     }
 }
 

@@ -151,10 +151,25 @@ impl Shard {
         }
     }
 
+    /// The receipt that a chain of corrections began with, or the document itself.
+    fn first_version<'a>(&'a self, document: &'a TaxReceipt) -> &'a TaxReceipt {
+        let chain = std::iter::successors(Some(document), |it| self.receipts.original_of(it.order, &it.corrects));
+        chain.take(INVOICE_CORRECTIONS_MAX as usize + 2).last().unwrap_or(document)
+    }
+
+    /// A reissued invoice states when the receipt that it replaces was paid.
+    fn original_paid_at(&self, document: &TaxReceipt) -> Option<Timestamp> {
+        if document.kind != ReceiptKind::Sale || document.corrects.is_empty() {
+            return None;
+        }
+        let first = self.first_version(document);
+        let index = self.receipts.of(first.order).iter().position(|it| it.number == first.number)?;
+        self.paid_at(first.order, index as u32).or(Some(first.at))
+    }
+
     /// A correction describes the same supply as the receipt that it corrects.
     fn details_of(&self, document: &TaxReceipt) -> Option<&DocumentDetails> {
-        let chain = std::iter::successors(Some(document), |it| self.receipts.original_of(it.order, &it.corrects));
-        let first = chain.take(INVOICE_CORRECTIONS_MAX as usize + 2).last()?;
+        let first = self.first_version(document);
         let before = [first.showtime.0, 0, 0]..[first.showtime.0, u64::from(first.series) + 1, first.sequence];
         self.receipts.details.range(before).next_back().map(|it| it.1)
     }
@@ -178,7 +193,7 @@ impl Shard {
                 details,
                 invoice: invoice.cloned(),
                 buyer_address: buyer_address.cloned(),
-                paid_at: self.paid_at(id, index),
+                paid_at: self.paid_at(id, index).or_else(|| self.original_paid_at(issued.get(index as usize)?)),
             }
         };
         (0..=issued.len() as u32).map(content).collect()

@@ -31,12 +31,12 @@ pub(super) async fn show(
         (body.day, body.time_zone) = (cash_up.day.to_string(), cash_up.zone.clone());
         for it in cash_up.sums() {
             let mut sum = CashUpSumBody::new(it.clerk, it.clerk_name, it.method, it.tickets, it.amounts);
-            [sum.given_away, sum.rounding] = it.adjustments.map(Into::into);
+            [sum.given_away, sum.rounding, sum.retained] = it.adjustments.map(Into::into);
             body.sums.push(sum);
         }
         for entry in &cash_up.entries {
             let mut item = CashUpEntryBody::from(entry);
-            [item.given_away, item.rounding] = cash_up.adjustments(entry).map(Into::into);
+            [item.given_away, item.rounding, item.retained] = cash_up.adjustments(entry).map(Into::into);
             body.items.push(item);
         }
         page.select(&mut body.items, |it| format!("{} {} {}", it.order_id, it.payment_id, it.kind));

@@ -68,15 +68,45 @@ async fn concurrent_waivers_and_waivers_against_the_customer_keep_to_the_limit()
     let (passes, call) = (it.passes_of(&order).await, format!("POST /orders/{}/exchanges", order.id));
     let waive = async |index: usize, seat| {
         let body = json!({"passIds": [passes[index]["passId"]], "holdId": hold(&it, &[seat]).await, "expectedDifference": eur(2_500), "settlement": "waive"});
-        it.world.api(&clerk, &call, body).await.status.is_success()
+        it.world.api(&clerk, &call, body).await.status.as_u16()
     };
     let (first, second) = tokio::join!(waive(0, "Stalls-A-1"), waive(1, "Stalls-A-2"));
-    assert_ne!(first, second);
+    assert_eq!([first.min(second), first.max(second)], [200, 403]);
 
-    it.staff("PATCH", "/counter-settings", json!({"limit": 24})).await.expect(StatusCode::OK);
-    exchange(&it, &clerk, &it.sold("B-1").await, ("Circle-A-3", -2_500, "waive"))
+    let order = it.paid_order(json!({"seats": ["Stalls-B-1", "Stalls-B-2"]})).await;
+    exchange(&it, &clerk, &order, ("Circle-A-3", -2_500, "waive")).await.expect(StatusCode::OK);
+    exchange(&it, &clerk, &order, ("Circle-A-4", -2_500, "waive")).await.expect_problem(403, "wrong_role");
+    assert_eq!(lines(&it.read("/cash-up").await["items"], &["/retained/amount"]), ["0", "2500"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyers_return_counts_towards_the_limit_of_a_later_exchange() {
+    let it = RelayFixture::open().await;
+    let (clerk, order) = (clerk(&it).await, it.paid_order(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await);
+    let path = format!("/showtimes/{}", it.showtime);
+    it.staff("PATCH", &format!("{path}/returns"), json!({"until": it.read(&path).await["startsAt"]}))
         .await
-        .expect_problem(403, "wrong_role");
+        .expect(StatusCode::OK);
+    it.staff("PATCH", "/counter-settings", json!({"limit": 74})).await.expect(StatusCode::OK);
+    let body = json!({"passIds": [it.passes_of(&order).await[0]["passId"]]});
+    it.world.ok(&order.token, &format!("POST /orders/{}/returns", order.id), body).await;
+    exchange(&it, &clerk, &order, ("Circle-A-1", -2_500, "refund")).await.expect_problem(403, "wrong_role");
+}
+
+#[tokio::test(start_paused = true)]
+async fn reissued_invoice_states_the_original_payment_date() {
+    let it = RelayFixture::without_relay().await;
+    set_tax(&it).await;
+    let order = it.sold("A-1").await;
+    let mut dates = Vec::new();
+    for name in ["Acme", "Acme Ltd", "Acme plc"] {
+        let body = json!({"name": name, "address": "Cork"});
+        it.staff("POST", &format!("/orders/{}/billing-address", order.id), body).await.expect(StatusCode::OK);
+        let documents = it.world.calls().document_contents(order.id.parse().unwrap()).await.unwrap();
+        dates.push(documents[dates.len() * 2].paid_at);
+        it.world.jump(MINUTE);
+    }
+    assert!(matches!(dates[..], [None, Some(first), Some(second)] if first == second), "{dates:?}");
 }
 
 #[tokio::test(start_paused = true)]

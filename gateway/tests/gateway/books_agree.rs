@@ -64,7 +64,7 @@ impl Books {
     /// `None` if the request is refused.
     async fn post(&self, path: String, body: Value) -> Option<Value> {
         let response = self.shop.staff("POST", &path, body).await;
-        assert!(matches!(response.status.as_u16(), 200 | 201 | 409 | 422), "{path}: {:?}", response.body);
+        assert!(matches!(response.status.as_u16(), 200..=202 | 409 | 422), "{path}: {:?}", response.body);
         response.status.is_success().then(|| serde_json::from_slice(&response.body).unwrap())
     }
 

@@ -36,6 +36,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     if let Page::CashUp(page) = &mut copy_sample(samples, "office-cash-up", "accounting-cash-up").page {
         (page.given_away, page.rounding, page.rows[0].kind) =
             (vec![(page.rows[2].clone(), euros(60))], vec![euros(1)], "payment");
+        page.retained = vec![(page.rows[2].clone(), euros(20))];
     }
     if let Page::Pricing(view, _) =
         &mut variant(samples, "rate", |it| matches!(&it.page, Page::Pricing(_, it) if it.editor.is_empty())).page
@@ -55,8 +56,11 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     if let Page::Identity(page) = &sample.page
         && let Topic::Team { members, .. } = &page.topic
     {
-        sample.details.member_keys =
-            members.iter().map(|it| (it.id.clone(), vec!["Web shop".to_owned(), "North door".to_owned()])).collect();
+        sample.details.member_keys = members
+            .iter()
+            .skip(1)
+            .map(|it| (it.id.clone(), vec!["Web shop".to_owned(), "North door".to_owned()]))
+            .collect();
     }
     if let Page::Identity(page) = &mut variant(
         samples,

@@ -212,6 +212,7 @@ export-receipt-note-invoice = Die Rechnungsanschrift wurde am { $date } ergänzt
 export-receipt-note-corrected = Die Rechnungsanschrift wurde am { $date } berichtigt. Dieses Dokument ersetzt alle früheren Fassungen mit derselben Nummer.
 export-cash-up-kind-payment = Zahlung
 export-cash-up-given-away = Erlassen oder verschenkt
+export-cash-up-retained = Nicht zurückgezahlt
 export-cash-up-rounding = Bargeldrundung
 export-sales-ticket-type = Kartenart
 export-sales-promo-code = Aktionscode

@@ -281,7 +281,10 @@ refund-used = { $count } eingelassen
 refund-transferred = { $count } weitergegeben
 refund-occupied = Diese Karten werden ungültig. Plätze anwesender Gäste werden gesperrt, die übrigen gehen wieder in den Verkauf.
 cancel-payouts = Diese Erstattungen müssen Sie selbst auszahlen
-cancel-unreachable = Bestellungen ohne E-Mail-Adresse: { $count }. Diese Kunden können wir nicht informieren.
+cancel-unreachable = { $count ->
+    [one] Diese Bestellung hat keine E-Mail-Adresse, daher können wir den Kunden nicht informieren
+   *[other] { $count } Bestellungen haben keine E-Mail-Adresse, daher können wir diese Kunden nicht informieren
+}
 ledger-written-off = { $amount } wurden abgeschrieben.
 ledger-outstanding = Offener Betrag: { $amount }
 ledger-shortfall = Darin ist ein Fehlbetrag von { $amount } enthalten, der erstattet wurde, bevor die Bank die Überweisung zurückrief.

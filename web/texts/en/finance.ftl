@@ -281,7 +281,10 @@ refund-used = { $count } checked in
 refund-transferred = { $count } sent to someone else
 refund-occupied = These tickets will no longer be valid. Seats of guests who are inside will be blocked, and the others will go back on sale.
 cancel-payouts = You’ll need to pay these refunds yourself
-cancel-unreachable = Orders without an email address: { $count }. We can’t tell these customers.
+cancel-unreachable = { $count ->
+    [one] This order has no email address, so we can’t tell the customer
+   *[other] { $count } orders have no email address, so we can’t tell these customers
+}
 ledger-written-off = { $amount } was written off.
 ledger-outstanding = The customer owes { $amount }
 ledger-shortfall = This includes a shortfall of { $amount }, which was paid back before the bank recalled the transfer.

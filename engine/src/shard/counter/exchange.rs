@@ -9,8 +9,8 @@ use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, net_captured};
 use crate::shard::pricing::{PricedFor, apply_promo, check_selection, require_amount, set_discount};
 use crate::{
     CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats, LineId, Money,
-    ORDER_LINES_MAX, OrderId, OrderState, OrderView, Outcome, PaymentId, PaymentOutcome, PaymentView, Places,
-    PromoEffect, PromoLimits, Quote, Refusal, SEATS_PER_HOLD_MAX, Settlement, Tender, TicketSelection,
+    ORDER_LINES_MAX, OrderAccount, OrderId, OrderState, OrderView, Outcome, PaymentId, PaymentOutcome, PaymentView,
+    Places, PromoEffect, PromoLimits, Quote, Refusal, SEATS_PER_HOLD_MAX, Settlement, Tender, TicketSelection,
 };
 use std::collections::BTreeSet;
 
@@ -48,7 +48,7 @@ impl Shard {
         let more = self.given_away_by_exchange(args)?.amount - args.expected_difference.amount.min(0);
         let earlier = self.order_account(args.exchange.order).map_or(0, |it| it.counter_outflow());
         if more > 0 && earlier.saturating_add(more) > limit {
-            return Err(Refusal::AtCapacity { what: "payouts and waivers of the order".into() });
+            return Err(Refusal::AtCapacity { what: OrderAccount::LIMIT_NAME.into() });
         }
         self.exchange_seats(args, events)
     }
@@ -168,6 +168,9 @@ impl Shard {
             let stored = self.attributes_mut(id);
             stored.promo_shares.extend(added.iter().copied().zip(promo_shares));
             stored.type_versions.extend(added.iter().map(|&line_id| (line_id, version)));
+            if args.settlement == Settlement::Waive && args.expected_difference.amount < 0 {
+                *stored.retained.entry(payment).or_default() -= args.expected_difference.amount;
+            }
         }
         self.record_given_away(id, payment, given_away);
         // Money that was taken before the showtime had tax terms gets no receipt later.

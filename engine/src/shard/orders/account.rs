@@ -98,6 +98,7 @@ impl Shard {
             given_away,
             refunds,
             returned: self.attributes_of(id).map_or(0, |it| it.returned),
+            retained: self.attributes_of(id).map(|it| it.retained.clone()).unwrap_or_default(),
         })
     }
 

@@ -14,8 +14,8 @@ use jiff::civil::Date;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::cash_up::{kind_name, method_name};
 use vestibule_engine::{
-    CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, GroupId, Money, OrderId, OrganisationId, PaymentId,
-    ShowtimeId, Tender, UserId,
+    CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, GroupId, Money, OrderAccount, OrderId,
+    OrganisationId, ShowtimeId, Tender, UserId,
 };
 use vestibule_web::Language;
 
@@ -34,7 +34,7 @@ pub(crate) struct CashUp {
     pub(crate) entries: Vec<CounterEntry>,
     pub(crate) clerks: ClerkNames,
     titles: BTreeMap<ShowtimeId, String>,
-    given_away: BTreeMap<OrderId, BTreeMap<PaymentId, i64>>,
+    accounts: BTreeMap<OrderId, OrderAccount>,
 }
 
 /// The sums of one payment method and currency.
@@ -46,8 +46,8 @@ pub(crate) struct CashUpSum {
     pub(crate) tickets: i64,
     /// The amounts received, paid out and left.
     pub(crate) amounts: [Money; 3],
-    /// Given away, and cash rounding.
-    pub(crate) adjustments: [Money; 2],
+    /// See [`CashUp::adjustments`].
+    pub(crate) adjustments: [Money; 3],
 }
 
 /// An entry's kind as pages and files name it. The API calls the payment of an earlier order a sale without tickets.
@@ -56,39 +56,41 @@ pub(crate) fn entry_kind(entry: &CounterEntry) -> &'static str {
 }
 
 impl CashUp {
-    /// What an entry gave away, and what its cash rounding added to the drawer.
-    pub(crate) fn adjustments(&self, entry: &CounterEntry) -> [Money; 2] {
-        let given_away = self.given_away.get(&entry.order).map_or(0, |all| match entry.kind {
-            CounterEntryKind::Sale | CounterEntryKind::Exchange => all.get(&entry.payment).copied().unwrap_or(0),
-            CounterEntryKind::Void => -all.values().sum::<i64>(),
-            CounterEntryKind::Refund | CounterEntryKind::Reversal => 0,
+    /// What an entry gave away, what its cash rounding added to the drawer, and what its waiver did not pay back.
+    pub(crate) fn adjustments(&self, entry: &CounterEntry) -> [Money; 3] {
+        let [given_away, retained] = self.accounts.get(&entry.order).map_or([0; 2], |account| {
+            [&account.given_away, &account.retained].map(|all| match entry.kind {
+                CounterEntryKind::Sale | CounterEntryKind::Exchange => all.get(&entry.payment).copied().unwrap_or(0),
+                CounterEntryKind::Void => -all.values().sum::<i64>(),
+                CounterEntryKind::Refund | CounterEntryKind::Reversal => 0,
+            })
         });
         let rounded = rounded_for_cash(entry.amount).filter(|_| entry.method == CounterMethod::Tender(Tender::Cash));
-        [given_away, rounded.map_or(0, |it| it.amount - entry.amount.amount)]
+        [given_away, rounded.map_or(0, |it| it.amount - entry.amount.amount), retained]
             .map(|amount| Money { amount, ..entry.amount })
     }
 
     /// The sums of each clerk in order of name, followed by those of all clerks.
     pub(crate) fn sums(&self) -> Vec<CashUpSum> {
-        let mut sums = BTreeMap::<_, [i64; 5]>::new();
+        let mut sums = BTreeMap::<_, [i64; 6]>::new();
         for entry in &self.entries {
             let Money { amount, currency } = entry.amount;
             // A reversal cancels a payout, so it is no income.
             let is_payout = amount < 0 || entry.kind == CounterEntryKind::Reversal;
             let (received, paid_out) = if is_payout { (0, -amount) } else { (amount, 0) };
-            let [given_away, rounding] = self.adjustments(entry).map(|it| it.amount);
+            let [given_away, rounding, retained] = self.adjustments(entry).map(|it| it.amount);
             for clerk in [Some(entry.clerk), None] {
                 let name = clerk.and_then(|clerk| self.clerks.get(&clerk));
                 let sum = sums.entry((clerk.is_none(), name, clerk, entry.method, currency)).or_default();
                 for (sum, more) in
-                    sum.iter_mut().zip([i64::from(entry.tickets), received, paid_out, given_away, rounding])
+                    sum.iter_mut().zip([i64::from(entry.tickets), received, paid_out, given_away, rounding, retained])
                 {
                     *sum = sum.saturating_add(more);
                 }
             }
         }
         let sums = sums.into_iter().map(
-            |((_, name, clerk, method, currency), [tickets, received, paid_out, given_away, rounding])| {
+            |((_, name, clerk, method, currency), [tickets, received, paid_out, given_away, rounding, retained])| {
                 let amounts =
                     [received, paid_out, received.saturating_sub(paid_out)].map(|amount| Money { amount, currency });
                 CashUpSum {
@@ -97,7 +99,7 @@ impl CashUp {
                     method,
                     tickets,
                     amounts,
-                    adjustments: [given_away, rounding].map(|amount| Money { amount, currency }),
+                    adjustments: [given_away, rounding, retained].map(|amount| Money { amount, currency }),
                 }
             },
         );
@@ -111,7 +113,7 @@ impl CashUp {
             Cell::Text(words.entry(key).or_insert_with_key(|key| export_text("cash-up", key, language)).clone())
         };
         let rows = self.entries.iter().map(|entry| {
-            let [given_away, rounding] = self.adjustments(entry);
+            let [given_away, rounding, retained] = self.adjustments(entry);
             let local = time_zones::local(entry.at, &zone).unwrap_or_default();
             vec![
                 Cell::Day(local.date()),
@@ -126,11 +128,12 @@ impl CashUp {
                 Cell::Text(self.titles.get(&entry.showtime).cloned().unwrap_or_else(|| entry.showtime.to_string())),
                 Cell::Money(given_away),
                 Cell::Money(rounding),
+                Cell::Money(retained),
             ]
         });
         let mut heads = headers(
             "cash-up",
-            "day time clerk kind method tickets amount currency order show given-away rounding",
+            "day time clerk kind method tickets amount currency order show given-away rounding retained",
             language,
         );
         heads[1] += &format!(" ({})", self.zone);
@@ -161,22 +164,16 @@ impl BackOfficeService {
             }
         }
         entries.sort_by_key(|entry| entry.at);
-        let (mut orders, mut given_away) = (Vec::from_iter(entries.iter().map(|it| it.order)), BTreeMap::new());
+        let (mut orders, mut accounts) = (Vec::from_iter(entries.iter().map(|it| it.order)), BTreeMap::new());
         orders.sort_unstable();
         orders.dedup();
         for ids in orders.chunk_by(|one, other| one.group() == other.group()).map(<[_]>::to_vec).collect::<Vec<_>>() {
-            given_away.extend(
-                self.ctx
-                    .cluster
-                    .order_accounts(ids[0].group(), &ids)
-                    .await?
-                    .into_iter()
-                    .map(|it| (it.order, it.given_away)),
-            );
+            let found = self.ctx.cluster.order_accounts(ids[0].group(), &ids).await?;
+            accounts.extend(found.into_iter().map(|it| (it.order, it)));
         }
         let showtimes = entries.iter().map(|entry| entry.showtime).collect();
         let titles = self.showtime_titles(showtimes).await;
-        Ok(CashUp { day, zone: name, entries, clerks: self.get_clerk_names(organisation).await?, titles, given_away })
+        Ok(CashUp { day, zone: name, entries, clerks: self.get_clerk_names(organisation).await?, titles, accounts })
     }
 
     async fn counter_entries_in_group(

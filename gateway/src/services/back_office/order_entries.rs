@@ -117,7 +117,11 @@ impl PricedOrder<'_> {
             let totals = Totals { gross, unallocated, ..Totals::default() };
             Entry { at, kind: EntryKind::Payment, category: None, seats: 0, totals }
         });
-        let others: Vec<Entry> = others.collect();
+        let mut others: Vec<Entry> = others.collect();
+        // After a reversal, the money for returned seats can be unallocated too.
+        if let Some(latest) = others.first_mut() {
+            latest.totals.unallocated += unallocated_left;
+        }
         sales.chain(others.into_iter().rev()).collect()
     }
 

@@ -6,14 +6,14 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::payments::outflows::{Outflow, counter_limit};
+use crate::services::payments::outflows::{OVER_LIMIT, Outflow, counter_limit};
 use crate::services::payments::refund_routing::has_withdrawals;
 use crate::tokens::Caller;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    AmendOrder, Exchange, ExchangeQuote, ExchangeSeats, HoldId, LineId, Money, OrderAmendment, Settlement,
-    ShardCommand, ShardQuery, TicketTypeId,
+    AmendOrder, Exchange, ExchangeQuote, ExchangeSeats, HoldId, LineId, Money, OrderAccount, OrderAmendment, Refusal,
+    Settlement, ShardCommand, ShardQuery, TicketTypeId,
 };
 
 /// The lines of an order to void, and the counter hold whose places replace them.
@@ -95,6 +95,9 @@ impl CounterService {
             None | Some(Err(CallError::Upgrading)) => send(ShardCommand::ExchangeSeats(command)).await?,
             Some(applied) => applied?,
         };
+        if matches!(&applied.result, Err(Refusal::AtCapacity { what }) if what == OrderAccount::LIMIT_NAME) {
+            return Err(ServiceError::NeedsMoneyScope(OVER_LIMIT));
+        }
         let WriteResult { value, replayed, index } = applied.into_write_result(None, extract_order)?;
         match (settlement, difference.amount) {
             (_, 0) => {}

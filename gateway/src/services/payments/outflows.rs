@@ -14,6 +14,8 @@ use vestibule_web::{minor_digits, round_cash};
 pub(crate) const COUNTER_LIMIT_FIELD: &str = "counterLimit";
 /// The default limit, in tickets at the showtime's highest price.
 const DEFAULT_LIMIT_TICKETS: i64 = 4;
+pub(in crate::services) const OVER_LIMIT: &str =
+    "the order's payouts, waivers and free tickets would exceed the limit for the box office";
 
 /// What one command costs the organisation, in minor units.
 #[derive(Debug, Default)]
@@ -100,10 +102,10 @@ impl Outflow<'_> {
             return Ok(());
         }
         // The limit covers the whole order, so that several small steps cannot exceed it.
-        let own = [if self.was_due { returned } else { refunded }, given_away, self.retained];
+        let own = [if self.was_due { 0 } else { refunded }, given_away, self.retained];
         require(
             own.into_iter().fold(earlier, i64::saturating_add) <= counter_limit(payments, showtime).await?,
-            "the order's payouts, waivers and free tickets would exceed the limit for the box office",
+            OVER_LIMIT,
         )
     }
 }

@@ -38,11 +38,11 @@ fn page_view(cash_up: &CashUp) -> CashUpPage {
         let (method, amounts) = (method_name(sum.method), sum.amounts.map(money));
         rows.push(CashUpSumRow { clerk: sum.clerk_name, method, tickets: sum.tickets, amounts });
     }
-    let gifts = cash_up.entries.iter().rev().map(|it| (it, cash_up.adjustments(it)[0])).filter(|it| it.1.amount != 0);
-    page.given_away = gifts
-        .take(ROWS_MAX)
-        .map(|(entry, value)| (counter_row(entry, &cash_up.clerks, Some(&cash_up.zone)), money(value)))
-        .collect();
+    [page.given_away, page.retained] = [0, 2].map(|index| {
+        let values = cash_up.entries.iter().rev().map(|it| (it, cash_up.adjustments(it)[index]));
+        let shown = values.filter(|it| it.1.amount != 0).take(ROWS_MAX);
+        shown.map(|(entry, value)| (counter_row(entry, &cash_up.clerks, Some(&cash_up.zone)), money(value))).collect()
+    });
     let latest = cash_up.entries.iter().rev().take(ROWS_MAX);
     page.rows = latest.map(|entry| counter_row(entry, &cash_up.clerks, Some(&cash_up.zone))).collect();
     page
