@@ -109,6 +109,9 @@ impl<C: Connector> Client<C> {
         let mut body = json!(exchange);
         body["expectedDifference"] = json!(expected_difference);
         body["settlement"] = json!(settlement);
+        if let Some(reason) = &exchange.reason {
+            body["reason"] = json!(reason);
+        }
         self.fetch_json(Call::post(segments!["orders", order, "exchanges"]).token(token).key(key).json(&body)).await
     }
 }

@@ -1,5 +1,6 @@
 //! Organiser endpoints: venues, events, showtimes, queue control, box office, accounting, reports, email and webhooks.
 
+mod accounting;
 mod amend;
 mod blocked;
 mod box_office;

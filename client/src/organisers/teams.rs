@@ -34,6 +34,12 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::new(Method::DELETE, segments!["members", member]).token(token)).await
     }
 
+    /// Removes a member, and revokes the API keys and scanners that they created.
+    pub async fn remove_member_and_keys(&self, token: &Token, member: &UserId) -> Result<(), Error> {
+        let call = Call::new(Method::DELETE, segments!["members", member]).query("revokeKeys", Some("true"));
+        self.send_no_content(call.token(token)).await
+    }
+
     /// Requires a member to present their second factor again on every device.
     pub async fn sign_member_out(&self, token: &Token, member: &UserId) -> Result<(), Error> {
         self.send_no_content(Call::new(Method::DELETE, segments!["members", member, "sessions"]).token(token)).await
@@ -74,6 +80,13 @@ impl<C: Connector> Client<C> {
                 Call::get("/api-keys").token(token).query("suspended", suspended.map(|it| it.to_string()).as_deref()),
             )
             .await?;
+        Ok(list.items)
+    }
+
+    /// The API keys and scanners that a member created.
+    pub async fn api_keys_created_by(&self, token: &Token, member: &UserId) -> Result<Vec<ApiKey>, Error> {
+        let call = Call::get("/api-keys").query("createdBy", Some(&member.to_string()));
+        let list: List<_> = self.fetch_json(call.token(token)).await?;
         Ok(list.items)
     }
 

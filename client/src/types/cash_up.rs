@@ -52,6 +52,12 @@ pub struct CashUpSum {
     pub paid_out: Money,
     /// The difference.
     pub net: Money,
+    /// The value that was waived or given away. Older gateways omit this and the following fields.
+    pub given_away: Option<Money>,
+    /// The amount that cash rounding added to the drawer.
+    pub rounding: Option<Money>,
+    /// The waived difference that the customer would have got back.
+    pub retained: Option<Money>,
 }
 
 /// Something that a clerk did at the counter.
@@ -78,6 +84,12 @@ pub struct CashUpEntry {
     pub showtime_id: ShowtimeId,
     /// The id of its payment or refund.
     pub payment_id: PaymentId,
+    /// The value that was waived or given away. Older gateways omit this and the following fields.
+    pub given_away: Option<Money>,
+    /// The amount that cash rounding added to the drawer.
+    pub rounding: Option<Money>,
+    /// The waived difference that the customer would have got back.
+    pub retained: Option<Money>,
 }
 
 /// A refund that a clerk has paid out.

@@ -108,12 +108,15 @@ pub struct Exchange {
     /// The types of the new tickets. Places that are not named have the full price.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub tickets: Vec<TicketChoice>,
+    /// Why money is waived or paid out, for the audit log. A quote ignores it.
+    #[serde(skip)]
+    pub reason: Option<String>,
 }
 
 impl Exchange {
     /// An exchange for tickets at the full price.
     pub fn new(pass_ids: Vec<PassId>, hold_id: HoldId) -> Self {
-        Self { pass_ids, hold_id, tickets: Vec::new() }
+        Self { pass_ids, hold_id, tickets: Vec::new(), reason: None }
     }
 }
 
@@ -128,6 +131,8 @@ pub struct ExchangeQuote {
     pub old_total: Money,
     /// Positive if the customer owes it, negative if the customer gets it back.
     pub difference: Money,
+    /// The difference in cash, if it is rounded.
+    pub cash_difference: Option<Money>,
 }
 
 /// What happens to the difference of an exchange.

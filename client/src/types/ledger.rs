@@ -90,6 +90,9 @@ pub struct Balance {
     /// The cursor of the next page, if there is one.
     #[serde(rename = "nextCursor")]
     pub next_cursor: Option<String>,
+    /// The orders with a shortfall, whether it is owed or written off.
+    #[serde(default)]
+    pub shortfalls: Vec<super::OrderBalance>,
 }
 
 /// Money that a provider took, although no order has a record of it.

@@ -10,6 +10,7 @@
 //! change.closes_at = Some(None); // Clears the time.
 //! ```
 
+mod accounting;
 mod accounts;
 mod amend;
 mod blocked;
@@ -51,6 +52,7 @@ mod venues;
 mod waitlist;
 mod webhooks;
 
+pub use accounting::*;
 pub use accounts::*;
 pub use amend::*;
 pub use blocked::*;

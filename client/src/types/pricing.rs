@@ -98,6 +98,12 @@ pub struct PromoCodeSettings {
     /// When it ends.
     #[serde(default, with = "time::serde::rfc3339::option", skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<OffsetDateTime>,
+    /// How many tickets of an order get the discount or the unlocked type.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_tickets: Option<u32>,
+    /// The numbers of the ticket types that get no discount. 0 is the full price.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub excluded_ticket_types: Vec<u16>,
 }
 
 impl PromoCodeSettings {

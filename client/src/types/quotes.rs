@@ -46,6 +46,8 @@ pub struct Quote {
     pub discount: Money,
     /// The promo code, if an order would use it.
     pub promo_code: Option<String>,
+    /// The total in cash at the counter, if it is rounded.
+    pub cash_total: Option<Money>,
 }
 
 /// The price of a seat or standing place.

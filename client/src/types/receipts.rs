@@ -1,6 +1,6 @@
 //! Tax terms, receipts and invoices. A tax rate is a decimal number in percent, such as `19` or `8.875`.
 
-use super::{Money, OrderId, ShowtimeId};
+use super::{Money, OrderId, PostalAddress, ShowtimeId};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
@@ -20,13 +20,19 @@ pub struct TaxTerms {
     pub prefix: String,
     /// The rate of full-price tickets, and of ticket types without their own.
     pub rate: String,
+    /// The address in fields, which takes precedence over `address`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub postal_address: Option<PostalAddress>,
+    /// Why tickets at rate 0 are exempt from VAT.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exemption_note: Option<String>,
 }
 
 impl TaxTerms {
     /// Creates terms without a tax number.
     pub fn new(seller: &str, address: &str, prefix: &str, rate: &str) -> Self {
         let [seller, address, prefix, rate] = [seller, address, prefix, rate].map(str::to_owned);
-        Self { seller, address, tax_id: String::new(), prefix, rate }
+        Self { seller, address, tax_id: String::new(), prefix, rate, postal_address: None, exemption_note: None }
     }
 }
 
@@ -39,6 +45,9 @@ pub struct TaxSettings {
     pub terms: Option<TaxTerms>,
     /// The current showtimes that are not known to have these terms. Save the terms again to update them.
     pub showtimes_behind: Vec<ShowtimeId>,
+    /// The fields that a valid invoice needs and the terms lack: `taxId` and `exemptionNote`.
+    #[serde(default)]
+    pub missing: Vec<String>,
 }
 
 /// The sums at one tax rate in one currency. Credit notes count as negative.
@@ -137,12 +146,15 @@ pub struct NewBillingAddress {
     /// The buyer's VAT number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tax_id: Option<String>,
+    /// The address in fields, which takes precedence over `address`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub postal_address: Option<PostalAddress>,
 }
 
 impl NewBillingAddress {
     /// Creates an address without a VAT number.
     pub fn new(name: &str, address: &str) -> Self {
-        Self { name: name.to_owned(), address: address.to_owned(), tax_id: None }
+        Self { name: name.to_owned(), address: address.to_owned(), tax_id: None, postal_address: None }
     }
 }
 
@@ -159,4 +171,6 @@ pub struct BillingAddress {
     pub address: String,
     /// The buyer's VAT number. May be empty.
     pub tax_id: String,
+    /// The address in fields, unless it was given as free text.
+    pub postal_address: Option<PostalAddress>,
 }

@@ -95,7 +95,19 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         exchange_seats(token, order, &with!(exchange.clone(), tickets: choices()), &money(), ExchangeSettlement::Cash, key);
         exchange_seats(token, order, &exchange, &money(), ExchangeSettlement::Terminal, key);
         exchange_seats(token, order, &exchange, &money(), ExchangeSettlement::Refund, key);
-        exchange_seats(token, order, &exchange, &money(), ExchangeSettlement::Waive, key);
+        exchange_seats(token, order, &with!(exchange.clone(), reason: Some(text())), &money(), ExchangeSettlement::Waive, key);
+        order_balance(token, order);
+        pay_at_counter(token, order, &money(), CounterTender::Cash, key);
+        pay_at_counter(token, order, &money(), CounterTender::Terminal, key);
+        recall_transfer(token, order, &"pay_0000000000007".into(), "recalled");
+        write_off_shortfall(token, order, &money(), "uncollectable", key);
+        counter_settings(token);
+        change_counter_settings(token, &CounterSettings::default(), key);
+        change_counter_settings(token, &with!(CounterSettings::default(), limit: Some(200)), key);
+        showtime_tax(token, showtime);
+        change_showtime_tax(token, showtime, &ShowtimeTax::default(), key);
+        change_showtime_tax(token, showtime, &with!(ShowtimeTax::default(), rate: Some("0".to_owned()), exemption_note: text()), key);
+        cancellation_tasks(token, showtime);
     }
 
     let entry = &EntryId::from("entry_1");
@@ -230,7 +242,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     let bare_type = TicketTypeSettings::new("Child", BTreeMap::from([(text(), money())]));
     let full_type = with!(bare_type.clone(), condition: text(), max_per_order: Some(2), tax_rate: Some("7".to_owned()), retired: true);
     let promo = with!(PromoCodeSettings::new("FRIENDS"), percent_off: Some(10), amount_off: Some(money()),
-        unlocks_ticket_type: Some(1), max_uses: Some(5), ends_at: Some(time));
+        unlocks_ticket_type: Some(1), max_uses: Some(5), ends_at: Some(time), max_tickets: Some(2), excluded_ticket_types: vec![1]);
     calls! {
         ticket_types(token, showtime);
         set_ticket_types(token, showtime, 1, std::slice::from_ref(&bare_type), key);
@@ -524,7 +536,9 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     let days = with!(ReceiptFilter::default(), from: Some(text()), to: Some(text()), time_zone: Some(text()), limit: Some(5), cursor: Some(text()));
     let tax = TaxTerms::new("Theatre Royal Ltd", "1 King Street", "TR", "9");
     let billing = NewBillingAddress::new("Acme Ltd", "2 Mill Lane");
-    let (full_tax, full_billing) = (with!(tax.clone(), tax_id: text()), with!(billing.clone(), tax_id: Some(text())));
+    let address = Some(with!(PostalAddress::new("2 Mill Lane", "T12", "Cork", "IE"), line2: text()));
+    let full_tax = with!(tax.clone(), tax_id: text(), postal_address: address.clone(), exemption_note: Some(text()));
+    let full_billing = with!(billing.clone(), tax_id: Some(text()), postal_address: address);
     calls! {
         tax_settings(token);
         set_tax_terms(token, &tax, key);
