@@ -65,6 +65,7 @@ async fn concurrent_waivers_and_waivers_against_the_customer_keep_to_the_limit()
     let it = RelayFixture::open().await;
     let (clerk, order) = (clerk(&it).await, it.paid_order(json!({"seats": ["Circle-A-1", "Circle-A-2"]})).await);
     it.staff("PATCH", "/counter-settings", json!({"limit": 25})).await.expect(StatusCode::OK);
+    let dearer = it.paid_order(json!({"seats": ["Stalls-B-1", "Stalls-B-2"]})).await;
     let (passes, call) = (it.passes_of(&order).await, format!("POST /orders/{}/exchanges", order.id));
     let waive = async |index: usize, seat| {
         let body = json!({"passIds": [passes[index]["passId"]], "holdId": hold(&it, &[seat]).await, "expectedDifference": eur(2_500), "settlement": "waive"});
@@ -73,9 +74,8 @@ async fn concurrent_waivers_and_waivers_against_the_customer_keep_to_the_limit()
     let (first, second) = tokio::join!(waive(0, "Stalls-A-1"), waive(1, "Stalls-A-2"));
     assert_eq!([first.min(second), first.max(second)], [200, 403]);
 
-    let order = it.paid_order(json!({"seats": ["Stalls-B-1", "Stalls-B-2"]})).await;
-    exchange(&it, &clerk, &order, ("Circle-A-3", -2_500, "waive")).await.expect(StatusCode::OK);
-    exchange(&it, &clerk, &order, ("Circle-A-4", -2_500, "waive")).await.expect_problem(403, "wrong_role");
+    exchange(&it, &clerk, &dearer, ("Circle-A-3", -2_500, "waive")).await.expect(StatusCode::OK);
+    exchange(&it, &clerk, &dearer, ("Circle-A-4", -2_500, "waive")).await.expect_problem(403, "wrong_role");
     assert_eq!(lines(&it.read("/cash-up").await["items"], &["/retained/amount"]), ["0", "2500"]);
 }
 
