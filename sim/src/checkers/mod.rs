@@ -21,6 +21,7 @@ pub mod delivered;
 pub mod draw;
 pub mod durability;
 pub mod elections;
+mod exchange_rule;
 pub mod families;
 pub mod formed;
 pub mod inventory;

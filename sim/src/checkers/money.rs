@@ -5,15 +5,16 @@
 //!
 //! Ticket types, discounts and exchanges are priced by [`PriceList`], and every stored line must have that price.
 
+use super::exchange_rule::{ExchangeRule, REPRICING_LEVEL};
 use super::price_list::{Line, Lines, PriceList, spread, total_of};
 use super::replica::Replica;
-use super::{Checker, Observation, ordered_hold, taken_back};
+use super::{Checker, Observation, accepted_command, ordered_hold, taken_back};
 use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Currency, Event, ExchangeSeats, LineId, LineState, Money, OrderId, PaymentId, Places, Settlement, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeId, TicketSelection,
+    CounterPayment, Currency, Event, ExchangeSeats, GroupId, LineId, LineState, Money, OrderId, PaymentId, Places,
+    Settlement, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection,
 };
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -33,6 +34,7 @@ struct Order {
     prices: Vec<Money>,
     /// The lines that were sold with a selection or by an exchange. All others cost the full price.
     lines: Lines,
+    rule: ExchangeRule,
     /// The order's original seats.
     places: Places,
     currency: Currency,
@@ -45,6 +47,8 @@ struct Order {
 pub struct MoneyAtRest {
     prices: PriceList,
     called_off: BTreeSet<ShowtimeId>,
+    /// The groups that have reached [`REPRICING_LEVEL`].
+    repricing: BTreeSet<GroupId>,
     orders: BTreeMap<OrderId, Order>,
     payments: BTreeSet<(OrderId, PaymentId)>,
     /// Refunds that were recorded as done: the amount, and whether it bounced since.
@@ -84,8 +88,15 @@ impl MoneyAtRest {
         let selection = TicketSelection { types: request.exchange.types.clone(), promo_code: None };
         let mut new = self.prices.quote(request.exchange.hold, &places, &selection, true)?.lines;
         let (listed, inherited) = (total_of(&new), old.values().map(|line| line.discount).sum::<i64>());
-        let is_waived = request.settlement == Settlement::Waive;
-        spread(&mut new, if is_waived { listed - total_of(&old) } else { inherited.min(listed) });
+        let (order, reprices) = (self.order(id)?, self.repricing.contains(&id.group()));
+        match reprices {
+            true => order.rule.apply(&self.prices, order.showtime, &old, &mut new),
+            false => spread(&mut new, inherited.min(listed)),
+        }
+        let quoted = new.clone();
+        if request.settlement == Settlement::Waive {
+            spread(&mut new, listed - total_of(&old));
+        }
         let account = self.account(id, difference.currency)?;
         let (kept, change) = (account.sold - account.spared, total_of(&new) - total_of(&old));
         if difference.amount != change.max(-kept) {
@@ -93,7 +104,12 @@ impl MoneyAtRest {
         }
         account.sold += change;
         account.spared += change - difference.amount;
-        self.orders.entry(id).and_modify(|order| order.lines.extend(added.iter().copied().zip(new.into_values())));
+        self.orders.entry(id).and_modify(|order| {
+            let shares = if reprices { &quoted } else { &new }.values().map(|line| line.discount);
+            order.rule.shares.retain(|line, _| !old.contains_key(line));
+            order.rule.shares.extend(added.iter().copied().zip(shares));
+            order.lines.extend(added.iter().copied().zip(new.into_values()));
+        });
         Ok(())
     }
 
@@ -144,7 +160,10 @@ impl MoneyAtRest {
         Ok(order.accounts.entry(currency).or_default())
     }
 
-    fn command(&mut self, reported: &CommandResult) -> Result<(), String> {
+    fn command(&mut self, group: GroupId, reported: &CommandResult) -> Result<(), String> {
+        if matches!(accepted_command(reported), Some(ShardCommand::RaiseLevel(it)) if it.to >= REPRICING_LEVEL) {
+            self.repricing.insert(group);
+        }
         self.prices.begin(reported);
         for record in &reported.events {
             let showtime = record.showtime.unwrap_or_default();
@@ -175,10 +194,26 @@ impl MoneyAtRest {
                 let hold = command.and_then(ordered_hold).map(|(hold, _)| hold);
                 let prices = self.prices.prices_of(showtime, hold)?.to_vec();
                 let quote = command.map_or(Ok(None), |command| self.prices.quote_order(command, places))?;
-                let lines = quote.map(|quote| quote.lines).unwrap_or_default();
+                let (lines, promo) = quote.map(|quote| (quote.lines, quote.promo)).unwrap_or_default();
+                let payment =
+                    if let Some(ShardCommand::SellAtCounter(it)) = command { Some(&it.payment) } else { None };
+                let rule = ExchangeRule {
+                    is_complimentary: matches!(payment, Some(CounterPayment::Complimentary { .. })),
+                    promo,
+                    is_old: !self.repricing.contains(&order.group()),
+                    shares: lines.iter().map(|(id, line)| (*id, line.discount)).collect(),
+                };
                 let (currency, accounts) = (total.currency, BTreeMap::new());
-                let fresh =
-                    Order { showtime, prices, lines, places: places.clone(), currency, completed: false, accounts };
+                let fresh = Order {
+                    showtime,
+                    prices,
+                    lines,
+                    rule,
+                    places: places.clone(),
+                    currency,
+                    completed: false,
+                    accounts,
+                };
                 self.orders.insert(*order, fresh);
                 let price = self.price(*order, places)?;
                 if total.amount != price {
@@ -253,7 +288,7 @@ impl MoneyAtRest {
             let booked = self.event(record.showtime.unwrap_or_default(), &record.event, None);
             booked.map_err(|what| format!("event {}: {what}", record.sequence))?;
         }
-        played.commands.iter().try_for_each(|reported| self.command(reported))?;
+        played.commands.iter().try_for_each(|reported| self.command(played.group, reported))?;
         for (id, order) in self.orders.iter().filter(|(id, _)| id.group() == played.group) {
             for (currency, account) in &order.accounts {
                 let Account { captured, due, refunded, sold, spared } = *account;

@@ -25,6 +25,14 @@ pub(super) fn total_of(lines: &Lines) -> i64 {
     lines.values().map(|line| line.price).sum()
 }
 
+pub(super) fn discount_on(effect: PromoEffect, price: i64) -> i64 {
+    match effect {
+        PromoEffect::Percent(percent) => (price * i64::from(percent) + 50) / 100,
+        PromoEffect::Amount(amount) => amount.min(price),
+        PromoEffect::Unlock(_) => 0,
+    }
+}
+
 /// Replaces the lines' discounts with shares of `discount`, by largest remainder. A negative one raises the prices.
 pub(super) fn spread(lines: &mut Lines, discount: i64) {
     let is_free = lines.values().all(|line| line.price + line.discount == 0);
@@ -195,11 +203,7 @@ impl PriceList {
                 lines.get_mut(&line_id).zip(price).ok_or_else(|| format!("{id:?} is not allowed for {line_id:?}"))?;
             (line.ticket_type, line.price) = (id, price);
         }
-        let discount = match effect {
-            Some(PromoEffect::Percent(percent)) => (total_of(&lines) * i64::from(percent) + 50) / 100,
-            Some(PromoEffect::Amount(amount)) => amount.min(total_of(&lines)),
-            Some(PromoEffect::Unlock(_)) | None => 0,
-        };
+        let discount = effect.map_or(0, |effect| discount_on(effect, total_of(&lines)));
         spread(&mut lines, discount);
         let is_used = discount > 0 || lines.values().any(|it| effect == Some(PromoEffect::Unlock(it.ticket_type)));
         Ok(Quote { lines, promo: promo.filter(|_| is_used).cloned() })
