@@ -14,7 +14,7 @@ use std::time::Duration;
 use vestibule_cluster::{Consistency, Position};
 use vestibule_engine::{
     Directory, DirectoryAnswer, Envelope, GroupId, ReceiptFilter, Shard, ShardAnswer, ShardQuery, StateMachine,
-    TaxReceipt, Timestamp, codec,
+    Timestamp, codec,
 };
 use vestibule_raft::types::Batch;
 use vestibule_raft::wal::{EntryBody, LogPosition};
@@ -67,22 +67,35 @@ fn of_directory(directory: &Directory, request: &Ask, at: Timestamp) -> Option<C
     Some(Content::Directory(directory.query_at(at, query)))
 }
 
-/// A page of receipts, followed by the later pages as `read` returns them. A page ends sooner on a node that has
+/// A page of a list, joined with the later pages as `read` returns them. A page ends sooner on a node that has
 /// compressed its orders, so only whole lists can be compared.
-fn all_receipts(ask: &Ask, first: &Content, read: impl Fn(&Ask) -> Option<Content>) -> Option<Vec<TaxReceipt>> {
-    let (Ask::Read(ShardQuery::Receipts(filter), consistency), Content::Shard(ShardAnswer::Receipts(first))) =
-        (ask, first)
-    else {
-        return None;
+fn whole_list(ask: &Ask, first: &Content, read: impl Fn(&Ask) -> Option<Content>) -> Option<ShardAnswer> {
+    let (Ask::Read(query, consistency), Content::Shard(first)) = (ask, first) else { return None };
+    let read = |query| match read(&Ask::Read(query, *consistency))? {
+        Content::Shard(answer) => Some(answer),
+        Content::Directory(_) => None,
     };
-    let (mut all, mut before) = (first.receipts.clone(), first.next);
-    while before.is_some() {
-        let ask = Ask::Read(ShardQuery::Receipts(ReceiptFilter { before, ..*filter }), *consistency);
-        let Some(Content::Shard(ShardAnswer::Receipts(page))) = read(&ask) else { return None };
-        all.extend(page.receipts);
-        before = page.next;
+    let mut whole = first.clone();
+    match (query, &mut whole) {
+        (ShardQuery::Receipts(filter), ShardAnswer::Receipts(all)) => {
+            while all.next.is_some() {
+                let filter = ReceiptFilter { before: all.next, ..*filter };
+                let ShardAnswer::Receipts(page) = read(ShardQuery::Receipts(filter))? else { return None };
+                all.receipts.extend(page.receipts);
+                all.next = page.next;
+            }
+        }
+        (&ShardQuery::ProviderUse(since, _), ShardAnswer::ProviderUse(all)) => {
+            while let Some(before) = all.next {
+                let ShardAnswer::ProviderUse(page) = read(ShardQuery::ProviderUse(since, before))? else { return None };
+                all.methods.extend(page.methods);
+                all.disputed.extend(page.disputed);
+                all.next = page.next;
+            }
+        }
+        _ => return None,
     }
-    Some(all)
+    Some(whole)
 }
 
 impl Reads {
@@ -114,10 +127,10 @@ impl Reads {
                 let Read { call, term, content, .. } = known;
                 let right = read(&machine, &call.ask, machine.now());
                 let is_right = |at| read(&machine, &call.ask, at).as_ref() == Some(content);
-                let receipts = |page| all_receipts(&call.ask, page, |ask| read(&machine, ask, machine.now()));
+                let whole = |page| whole_list(&call.ask, page, |ask| read(&machine, ask, machine.now()));
                 // If a deadline is overdue, the result depends on the time.
                 let is_so = right.as_ref() == Some(content)
-                    || receipts(content).is_some_and(|all| right.as_ref().and_then(receipts) == Some(all))
+                    || whole(content).is_some_and(|all| right.as_ref().and_then(whole) == Some(all))
                     || machine.next_due().is_some_and(|due| known.times().any(|at| at > due && is_right(at)));
                 if !is_so || log[&index].0.term != *term {
                     return Err(format!(
