@@ -31,7 +31,7 @@ pub(crate) async fn manage_prices(client: Client, shop: Shop, dice: Dice) {
     let mut treasurer = Treasurer { client, dice, categories: catalogue.seat_map.categories.len() };
     // A restarted treasurer repeats the setup, unless it was complete. During an upgrade, it waits for level 4.
     while !shop.has_ticket_types() && shop.stage() < Stage::Closing {
-        match treasurer.set_up(&catalogue.showtimes).await {
+        match treasurer.set_up(&catalogue.showtimes, shop.needs_receipts).await {
             Some(()) => shop.note_has_ticket_types(),
             None => sleep(Duration::from_millis(300)).await,
         }
@@ -59,7 +59,7 @@ impl Treasurer {
         self.client.shard(showtime.group(), command).await?.ok().map(drop)
     }
 
-    async fn set_up(&mut self, showtimes: &[ShowtimeId]) -> Option<()> {
+    async fn set_up(&mut self, showtimes: &[ShowtimeId], needs_receipts: bool) -> Option<()> {
         for &showtime in showtimes {
             self.set_types(showtime).await?;
             for (code, effect) in CODES {
@@ -68,7 +68,7 @@ impl Treasurer {
                 self.send(showtime, ShardCommand::PutPromoCode(PutPromoCode { showtime, promo })).await?;
             }
             // Some orders are paid before their showtime has tax terms.
-            if self.dice.percent(80) {
+            if self.dice.percent(80) || needs_receipts {
                 self.set_tax_terms(showtime).await?;
             }
         }

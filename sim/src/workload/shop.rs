@@ -37,6 +37,8 @@ pub struct Shop {
     pub(crate) groups_planned: Arc<AtomicU32>,
     /// Whether organisers leave the sale alone once it is open.
     pub(crate) is_organiser_idle: bool,
+    /// Whether every showtime needs tax terms from the start, because a restore will check its receipts.
+    pub(crate) needs_receipts: bool,
     /// Clerks at each gateway.
     pub(crate) clerks: usize,
     /// Whether background clients edit the catalogue, change retention limits and read the event feeds.
@@ -65,6 +67,7 @@ impl Shop {
             favours_visitors: Arc::default(),
             groups_planned,
             is_organiser_idle: false,
+            needs_receipts: false,
             clerks: 0,
             has_staff: true,
             has_ticket_types: Arc::default(),
