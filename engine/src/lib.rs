@@ -108,10 +108,10 @@ pub use machine::{Loader, QueryContinuation, QueryStep, ShareSeatMap, StateMachi
 pub use money::*;
 pub use protocol::{
     accounting::*, buyers::*, catalogue::*, changes::*, checkout::*, cluster::*, command::*, contact::*, counter::*,
-    drafts::*, envelope::*, event::*, group::*, holds::*, identity::*, jobs::*, keys::*, notifications::*, orders::*,
-    outcome::*, pass::*, payments::*, pictures::*, places::*, pricing::*, query::*, refusal::*, rehearsal::*,
-    relays::*, reports::*, rooms::*, sale::*, sales::*, schedule::*, seats::*, settings::*, shops::*, tax::*,
-    transaction::*, users::*, waiting_room::*, waitlist::*,
+    drafts::*, envelope::*, event::*, group::*, holds::*, identity::*, jobs::*, keys::*, notifications::*, options::*,
+    orders::*, outcome::*, pass::*, payments::*, pictures::*, places::*, pricing::*, query::*, refusal::*,
+    rehearsal::*, relays::*, reports::*, rooms::*, sale::*, sales::*, schedule::*, seats::*, settings::*, shops::*,
+    tax::*, transaction::*, users::*, waiting_room::*, waitlist::*,
 };
 pub use protocol::{
     command, counter, envelope, event, identity, outcome, pass, pricing, query, refusal, sale, tax, transaction,

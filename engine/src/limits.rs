@@ -10,6 +10,7 @@ use crate::shard::{orders, seating};
 pub fn fixed_limit(what: &str) -> Option<u64> {
     let bounds = Bounds::PRODUCTION;
     let max = match what {
+        "scanners" => roster::SCANNERS_MAX,
         "API keys" => roster::API_KEYS_MAX,
         "accounts" => account_store::ACCOUNTS_MAX,
         "amounts of the order" => return Some(orders::CAPTURED_MAX.unsigned_abs()),

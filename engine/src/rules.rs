@@ -156,6 +156,16 @@ pub struct Rules {
     pub freezes_documents: bool,
     /// A typed promo code also matches without its dashes and invisible characters.
     pub folds_promo_codes: bool,
+    /// A closed sale keeps its waitlist until the show starts, unless it was cancelled or replaced.
+    pub keeps_waitlists: bool,
+    /// An order from a waitlist offer can be paid at least until the offer would have expired.
+    pub keeps_offer_deadlines: bool,
+    /// A seat map may have removed and added seats.
+    pub corrects_plans: bool,
+    /// Scanner keys have a limit of their own, apart from other API keys.
+    pub counts_scanners_apart: bool,
+    /// A change of an event's profile is reported as an update of the event.
+    pub reports_event_profiles: bool,
 }
 
 impl Rules {
@@ -220,6 +230,11 @@ impl Rules {
             reversals_keep_seats: is_fifth,
             freezes_documents: is_fifth,
             folds_promo_codes: is_fifth,
+            keeps_waitlists: is_fifth,
+            keeps_offer_deadlines: is_fifth,
+            corrects_plans: is_fifth,
+            counts_scanners_apart: is_fifth,
+            reports_event_profiles: is_fifth,
         }
     }
 

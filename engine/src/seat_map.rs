@@ -99,6 +99,10 @@ pub const SEAT_STEP_FREE: u8 = 8;
 pub const SEAT_GAP_AFTER: u8 = 16;
 /// The seat is blocked initially in every showtime.
 pub const SEAT_BLOCKED: u8 = 32;
+/// A correction has removed the seat. It keeps its id, is blocked for good, and counts in no capacity.
+pub const SEAT_REMOVED: u8 = 64;
+/// A correction has added the seat. Ids are positions, so it is in an appended section that may repeat another's name.
+pub const SEAT_ADDED: u8 = 128;
 /// The block reason for seats that the seating plan marks as blocked. This text is stored, so it must not change.
 pub const PLAN_BLOCK_REASON: &str = "kept back by the plan of the house";
 
@@ -308,6 +312,20 @@ pub(crate) fn seat_label(section: &str, row: &str, number: &str) -> String {
     if row.is_empty() { format!("{section}-{number}") } else { format!("{section}-{row}-{number}") }
 }
 
+impl Seat {
+    /// See [`SEAT_REMOVED`].
+    pub const fn is_removed(&self) -> bool {
+        self.flags & SEAT_REMOVED != 0
+    }
+}
+
+impl Section {
+    /// See [`SEAT_ADDED`].
+    pub fn is_appended(&self) -> bool {
+        self.rows.iter().flat_map(|row| &row.seats).all(|seat| seat.flags & SEAT_ADDED != 0)
+    }
+}
+
 impl SeatMap {
     /// Builds and validates a map.
     pub fn new(
@@ -350,6 +368,7 @@ impl SeatMap {
             row.row.name.is_empty() || row.row.seats.iter().any(|seat| seat.flags & SEAT_BLOCKED != 0)
         };
         match self.areas.iter().any(|area| area.capacity == 0) {
+            _ if self.seats().any(|it| it.flags & (SEAT_REMOVED | SEAT_ADDED) != 0) => Needs::level(5),
             true => Needs::level(3),
             false => Needs::level(if self.rows().any(needs_level_2) { 2 } else { 1 }),
         }
@@ -385,10 +404,14 @@ impl SeatMap {
         for section in &self.sections {
             self.check_section(section, rules)?;
         }
-        check_unique("section", self.sections.iter().map(|section| section.name.as_str()))?;
+        check_unique(
+            "section",
+            self.sections.iter().filter(|it| !it.is_appended()).map(|section| section.name.as_str()),
+        )?;
         check_unique("seat_guid", self.seats().map(|seat| seat.guid.as_str()))?;
 
         let flags = if rules.plans_keep_seats_back { SEAT_FLAGS_ALL } else { SEAT_FLAGS_ALL & !SEAT_BLOCKED };
+        let flags = if rules.corrects_plans { flags | SEAT_REMOVED | SEAT_ADDED } else { flags };
         let mut labels = BTreeSet::new();
         for row in self.rows() {
             for (position, seat) in row.row.seats.iter().enumerate() {
@@ -453,6 +476,11 @@ impl SeatMap {
     /// Every seat in the order of the ids.
     pub fn seats(&self) -> impl Iterator<Item = &Seat> {
         self.sections.iter().flat_map(|section| &section.rows).flat_map(|row| &row.seats)
+    }
+
+    /// The seats that no correction has removed.
+    pub fn existing_seats(&self) -> impl Iterator<Item = &Seat> {
+        self.seats().filter(|seat| !seat.is_removed())
     }
 
     /// Every row in plan order, each with the ids of its seats.

@@ -44,7 +44,7 @@ impl Directory {
         Ok(())
     }
 
-    pub(super) fn change_profile(&mut self, args: &ChangeProfile) -> Result<Outcome, Refusal> {
+    pub(super) fn change_profile(&mut self, args: &ChangeProfile, events: &mut Events) -> Result<Outcome, Refusal> {
         self.check_profile_texts(&args.texts)?;
         self.require_profile_owner(args.of)?;
         let mut profile = self.profiles.get(&args.of).cloned().unwrap_or_default();
@@ -53,6 +53,9 @@ impl Directory {
         check_capacity("texts of a profile", profile.len(), PROFILE_TEXTS_MAX + 1)?;
 
         self.profiles.set(args.of, (!profile.is_empty()).then_some(profile));
+        if let (ProfileOf::Event(event), true) = (args.of, self.state.rules().reports_event_profiles) {
+            events.push_group(Event::EventUpdated { event });
+        }
         Ok(Outcome::Done)
     }
 

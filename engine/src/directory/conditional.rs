@@ -30,7 +30,7 @@ impl Directory {
         check_version(expected_digest, venue_digest(&details, &self.profiles.get(&of).cloned().unwrap_or_default()))?;
 
         // Only this first step can still be refused.
-        self.change_profile(&ChangeProfile { by, of, texts })?;
+        self.change_profile(&ChangeProfile { by, of, texts }, events)?;
         let update = UpdateVenue { by, venue, expected_version: None, name, city, country: None, map: None };
         self.update_venue(&update, events)?;
         if let Some(time_zone) = time_zone {

@@ -49,6 +49,9 @@ impl Directory {
             match option {
                 JobOption::Showtime(showtime) => {
                     showtimes.push(showtime);
+                    if let Some(FirstCommand::UpdateVenue(update)) = &args.first {
+                        self.adopt_seat_map(showtime, update.venue);
+                    }
                     if let Some(to) = moved
                         && self.successors.contains_key(&showtime)
                     {
@@ -57,12 +60,34 @@ impl Directory {
                 }
                 JobOption::KeyExpiry(key, ends_at) => self.roster.set_key_expiry(organisation, key, ends_at, now),
                 JobOption::Exclusive => {}
+                JobOption::CorrectedStart(showtime, from, starts_at) => {
+                    let own = self
+                        .showtimes
+                        .get(&showtime)
+                        .filter(|it| (it.organisation, it.starts_at) == (organisation, from));
+                    if let Some(it) = own.cloned() {
+                        showtimes.push(showtime);
+                        self.put_showtime(ShowtimeRecord { starts_at, version: it.version + 1, ..it });
+                    }
+                }
             }
         }
         let job = Job { organisation, number, begun_at: now, showtimes, payload: args.payload.clone(), is_exclusive };
         self.jobs.insert([organisation.0, number], job);
         self.last_job.set(Some(number));
         Ok(outcome)
+    }
+
+    fn adopt_seat_map(&mut self, id: crate::ShowtimeId, venue: crate::VenueId) {
+        let active = self.showtimes.get(&id).filter(|it| it.venue == venue && it.state == crate::ShowtimeState::Active);
+        let current = &self.venues[&venue];
+        if let Some(it) = active.filter(|it| it.prices.len() == current.map.categories.len()).cloned() {
+            self.put_showtime(ShowtimeRecord {
+                seat_map_version: current.seat_map_version,
+                version: it.version + 1,
+                ..it
+            });
+        }
     }
 
     pub(super) fn finish_job(&mut self, args: &FinishJob) -> Outcome {

@@ -296,7 +296,7 @@ impl Directory {
             DirectoryCommand::MoveShowtime(args) => self.move_showtime(args, events),
             DirectoryCommand::MoveShowtimeFrom(args) => self.move_showtime_from(args, events),
             DirectoryCommand::AmendVenue(args) => self.amend_venue(args, events),
-            DirectoryCommand::ChangeProfile(args) => self.change_profile(args),
+            DirectoryCommand::ChangeProfile(args) => self.change_profile(args, events),
             DirectoryCommand::PutSetting(args) => self.put_setting(args),
             DirectoryCommand::RecordBackup(args) => Ok(self.record_backup(args)),
             DirectoryCommand::PlanGroups(args) => self.plan_groups(args),

@@ -19,12 +19,15 @@ impl Directory {
             return Err(Refusal::out_of_bounds("nodeId", "nodes are numbered from 1"));
         }
         let before = self.nodes.get(&args.node);
-        if before.is_some_and(|node| node.state == NodeState::Removed || node.incarnation != args.incarnation) {
+        let accepted = [args.incarnation, NodeRecord::UNKNOWN_INCARNATION];
+        if before.is_some_and(|node| node.state == NodeState::Removed || !accepted.contains(&node.incarnation)) {
             return Err(Refusal::AlreadyExists);
         }
         check_version(args.expected_version, before.map_or(0, |node| node.version))?;
         let (state, version) = match before {
-            Some(node) if node.address == args.address => return Ok(Outcome::Stored { version: node.version }),
+            Some(node) if node.address == args.address && node.incarnation == args.incarnation => {
+                return Ok(Outcome::Stored { version: node.version });
+            }
             Some(node) => (node.state, node.version + 1),
             None => (NodeState::Active, 1),
         };

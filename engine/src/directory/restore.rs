@@ -1,7 +1,7 @@
 //! Adjusts the directory after a restore from backup.
 
 use super::Directory;
-use crate::RestoreStatus;
+use crate::{GroupId, NodeNumber, NodeRecord, NodeState, PlacementRecord, RestoreStatus};
 
 /// The first level whose gateways and relays respect a [`RestoreStatus`].
 const PAUSE_LEVEL: crate::Level = 4;
@@ -32,9 +32,25 @@ impl Directory {
         self.cluster_dirty = true;
     }
 
+    /// Makes the nodes of a [refounded](Self::refound) cluster its members, so that one which starts late is missed. This is not
+    /// a replicated command.
+    pub fn add_restored_members(
+        &mut self,
+        addresses: Vec<(NodeNumber, String)>,
+        voters: Vec<(GroupId, Vec<NodeNumber>)>,
+    ) {
+        for (node, address) in addresses {
+            let incarnation = NodeRecord::UNKNOWN_INCARNATION;
+            self.nodes.insert(node, NodeRecord { node, address, incarnation, state: NodeState::Active, version: 1 });
+        }
+        for (group, voters) in voters {
+            self.placements.insert(group, PlacementRecord { group, voters, version: 1 });
+        }
+    }
+
     /// Prepares a restored directory for a new cluster.
     ///
-    /// Removes the old cluster's nodes and placements; the new cluster registers its own, as on a first start. A
+    /// Removes the old cluster's nodes and placements. A
     /// shard's backup may be slightly newer than the directory's, so new showtime ids start after `last_showtime`, the
     /// highest showtime counter of any group.
     ///

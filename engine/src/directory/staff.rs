@@ -9,9 +9,17 @@ impl Directory {
     pub(super) fn change_staff(&mut self, command: &StaffCommand, events: &mut Events) -> Result<Outcome, Refusal> {
         let has_organisation = &|organisation| self.organisations.contains_key(&organisation);
         let (now, groups, keys_version) = (self.state.now, self.group_count, self.keys_version);
-        let outcome = self
-            .roster
-            .execute(command, &DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation })?;
+        let outcome = self.roster.execute(
+            command,
+            &DirectoryContext {
+                now,
+                rules: self.state.rules(),
+                groups,
+                keys: &self.keys,
+                keys_version,
+                has_organisation,
+            },
+        )?;
         if let StaffCommand::TurnKeys(args) = command {
             self.store_keys(args.keys.clone(), events);
         }
@@ -20,7 +28,14 @@ impl Directory {
 
     pub(super) fn answer_staff(&self, query: &StaffQuery) -> StaffAnswer {
         let (now, groups, keys_version) = (self.state.now, self.group_count, self.keys_version);
-        let around = DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation: &|_| true };
+        let around = DirectoryContext {
+            now,
+            rules: self.state.rules(),
+            groups,
+            keys: &self.keys,
+            keys_version,
+            has_organisation: &|_| true,
+        };
         let name_of =
             |organisation| self.organisations.get(&organisation).map(|it| it.name.clone()).unwrap_or_default();
         self.roster.answer(query, &around, name_of, |hash| self.sign_ins.get(&hash)?.operator_expiry())

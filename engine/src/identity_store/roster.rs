@@ -20,6 +20,9 @@ pub(crate) const RETAINED_MAX: usize = 64;
 pub(crate) const INVITATIONS_MAX: usize = 100;
 pub(crate) const MEMBERS_MAX: usize = 500;
 pub(crate) const API_KEYS_MAX: usize = 50;
+pub(crate) const SCANNERS_MAX: usize = 500;
+/// The scopes of a key that can only scan.
+const SCANNER_SCOPES: u16 = 1 << 12;
 /// The maximum size of a public key, in bytes.
 pub(crate) const PUBLIC_KEY_LEN_MAX: usize = 2_048;
 
@@ -30,6 +33,7 @@ pub(crate) struct DirectoryContext<'a> {
     pub(crate) keys: &'a [TokenKey],
     pub(crate) keys_version: u64,
     pub(crate) has_organisation: &'a dyn Fn(OrganisationId) -> bool,
+    pub(crate) rules: crate::Rules,
 }
 
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -130,7 +134,9 @@ impl Roster {
             {
                 return Err(Refusal::NoSuchOrganisation);
             }
-            StaffCommand::Team(organisation, by, change) => return self.change_team(*organisation, by, change, now),
+            StaffCommand::Team(organisation, by, change) => {
+                return self.change_team(*organisation, by, change, now, context.rules);
+            }
             &StaffCommand::NoteErasure(erasure, at, is_done) => return self.record_erasure(erasure, at, is_done, now),
             &StaffCommand::Resume(activity) => {
                 self.restore.resume(activity);
@@ -227,6 +233,7 @@ impl Roster {
         by: &Actor,
         change: &TeamChange,
         now: Timestamp,
+        rules: crate::Rules,
     ) -> Result<Outcome, Refusal> {
         if let Actor::Person(_, name) | Actor::Key(_, name) = by {
             check_text("name", name, 0, 400)?;
@@ -259,7 +266,7 @@ impl Roster {
         team.invitations.retain(|_, invitation| now < invitation.ends_at);
         let has_admin = |team: &Team| team.members.values().any(|member| member.rank == MemberRole::Admin);
         team.check_actor(by, change)?;
-        let mut logged = team.change(by, change, now)?;
+        let mut logged = team.change(by, change, now, rules)?;
         if before.is_some_and(has_admin) && !has_admin(&team) && !team.is_closed {
             return Err(Denial::LastAdmin.into());
         }
@@ -393,7 +400,13 @@ impl Team {
         if may { Ok(()) } else { Err(Refusal::NoSuchUser) }
     }
 
-    fn change(&mut self, by: &Actor, change: &TeamChange, now: Timestamp) -> Result<AuditAction, Refusal> {
+    fn change(
+        &mut self,
+        by: &Actor,
+        change: &TeamChange,
+        now: Timestamp,
+        rules: crate::Rules,
+    ) -> Result<AuditAction, Refusal> {
         let logged = |action, detail: &[&str]| Some((action, detail.iter().map(|&word| word.to_owned()).collect()));
         Ok(match change {
             TeamChange::Invite(id, ..) if self.invitations.contains_key(id) => None,
@@ -465,7 +478,9 @@ impl Team {
                     return Err(Refusal::out_of_bounds("expiresAt", "a key has to end within a year"));
                 }
                 self.keys.retain(|_, key| now < key.ends_at);
-                check_capacity("API keys", self.keys.len(), API_KEYS_MAX)?;
+                let is_scanner = |it: &crate::ApiKey| rules.counts_scanners_apart && it.scopes == SCANNER_SCOPES;
+                let (what, max) = if is_scanner(key) { ("scanners", SCANNERS_MAX) } else { ("API keys", API_KEYS_MAX) };
+                check_capacity(what, self.keys.values().filter(|it| is_scanner(it) == is_scanner(key)).count(), max)?;
                 self.keys.insert(*id, key.clone());
                 logged("add-key", &[&key.name])
             }

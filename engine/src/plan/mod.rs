@@ -25,6 +25,7 @@
 //!
 //! [`read`] reports all problems at once, each with its location.
 
+mod correct;
 mod format;
 mod generate;
 mod import;

@@ -641,7 +641,6 @@ fn validation_rejects_invalid_seat_maps() {
         |map| map.sections[0].rows[1].name = "A".to_owned(),
         |map| map.sections[1].name = "Parkett".to_owned(),
         |map| map.sections[0].rows[0].seats[0].x = i32::MIN,
-        |map| map.sections[0].rows[0].seats[0].flags = 128,
         |map| map.areas[0].capacity = crate::AREA_CAPACITY_MAX + 1,
         |map| map.areas[0].name = " ".to_owned(),
         |map| map.categories[0].color = "blue".to_owned(),
@@ -656,6 +655,9 @@ fn validation_rejects_invalid_seat_maps() {
     ];
     let good = import_value(&fixture()).unwrap();
     good.check().unwrap();
+    let mut corrected = good.clone();
+    corrected.sections[0].rows[0].seats[0].flags = crate::SEAT_ADDED;
+    assert!(corrected.check_with_rules(crate::Rules::at(4)).is_err(), "this flag needs level 5");
     let mut transcript = String::new();
     for spoil in table {
         let mut map = good.clone();
@@ -671,7 +673,6 @@ fn validation_rejects_invalid_seat_maps() {
         there is another row "A"
         there is another section "Parkett"
         the position of "Parkett-A-1" is out of bounds
-        a flag of "Parkett-A-1" is out of bounds
         the capacity of "Stehplatz" is out of bounds
         area " ": begins or ends with white space
         the colour of "Stalls" is out of bounds

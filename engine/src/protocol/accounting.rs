@@ -44,6 +44,8 @@ pub enum OrderAmendment {
     BillingAddress(BillingAddress, PostalAddress),
     /// This exchange of the same order, unless it raises the [counter outflow](OrderAccount::counter_outflow) above the limit.
     Exchange(Box<crate::ExchangeSeats>, i64),
+    /// Like [`RenewLink`](crate::RenewLink), and gives the unused passes that the buyer holds new entry codes.
+    RenewLinkAndCodes,
 }
 
 /// A postal address in fields.
@@ -82,6 +84,10 @@ pub struct OrderAccount {
     pub returned: i64,
     /// The waived differences that the customer would have got back, like `given_away`.
     pub retained: BTreeMap<PaymentId, i64>,
+    /// When the buyer gave marketing consent, and to which text.
+    pub consent: Option<(Timestamp, String)>,
+    /// The places that the order had when its showtime was cancelled.
+    pub cancelled_places: Option<crate::Places>,
 }
 
 impl OrderAccount {
@@ -155,6 +161,10 @@ pub struct PricingDetails {
     /// The former names and conditions of ticket types. In a [`ListedPass`](crate::ListedPass), their ids follow
     /// [`TICKET_TYPES_MAX`](crate::TICKET_TYPES_MAX).
     pub former_types: Vec<(String, String)>,
+    /// Phases, limits of ticket types and entry windows.
+    pub options: crate::ShowtimeOptions,
+    /// The end of the last entry window that has passed in log time. Guests who entered before it count as outside.
+    pub presence_since: Option<Timestamp>,
 }
 
 /// What a page of a group's recent orders needs from payment providers.

@@ -73,21 +73,49 @@ pub enum ShowtimeChange {
     OwnTaxRate(Option<(crate::TaxRate, String)>),
     /// A promo code with its limits. It keeps its uses.
     LimitedPromoCode(PromoCode, crate::PromoLimits),
+    /// Prices for new holds: see [`SetPrices`](crate::SetPrices).
+    Prices(Vec<Option<crate::Money>>),
+    /// Settings of the sale.
+    Sale(crate::SaleAmendment),
+    /// Who may buy.
+    Gate(crate::Gate),
+    /// Stops offering bank transfers.
+    NoTransfers,
+    /// Stops accepting returns.
+    NoReturns,
+    /// Removes the message to queued buyers.
+    NoQueueMessage,
+    /// Unblocks seats.
+    Unblock(Vec<crate::SeatId>),
+    /// All ticket types with their limits, unless they have changed since this version.
+    LimitedTicketTypes(u64, Vec<(TicketType, crate::TypeLimits)>),
+    /// The name of the current phase, and all upcoming phases.
+    Phases(String, Vec<crate::SalePhase>),
+    /// All entry windows.
+    EntryWindows(Vec<crate::EntryWindow>),
+    /// The seats of a corrected plan, with its venue and version. Every seat keeps its id, and orders keep their prices.
+    SeatMap(crate::VenueId, u32, std::sync::Arc<crate::SeatMap>),
+    /// Like `Start`, but buyers are not told, because the local time stays the same.
+    CorrectedStart(Timestamp, u64),
+    /// Revokes all codes that were issued for a sales channel.
+    RevokeCodes(String),
+    /// Sends a subject and a text to all ticket holders, including those who have unsubscribed.
+    EssentialMessage(String, String),
 }
 
 impl ShowtimeChange {
     /// The stored number of the change's kind.
     pub(crate) const fn kind(&self) -> u8 {
         match self {
-            Self::Start(..) => 0,
+            Self::Start(..) | Self::CorrectedStart(..) => 0,
             Self::SaleEnd(..) => 1,
-            Self::TransferTerms(..) => 2,
-            Self::ReturnTerms(..) => 3,
+            Self::TransferTerms(..) | Self::NoTransfers => 2,
+            Self::ReturnTerms(..) | Self::NoReturns => 3,
             Self::WaitlistTerms(..) => 4,
-            Self::QueueMessage(..) => 5,
+            Self::QueueMessage(..) | Self::NoQueueMessage => 5,
             Self::AccessibleHours(..) => 6,
             Self::LimitByAddress => 7,
-            Self::TicketTypes(..) => 8,
+            Self::TicketTypes(..) | Self::LimitedTicketTypes(..) => 8,
             Self::PromoCode(..) => 9,
             Self::TaxTerms(..) => 10,
             Self::Block(..) => 11,
@@ -98,6 +126,15 @@ impl ShowtimeChange {
             Self::DocumentDetails(..) => 16,
             Self::OwnTaxRate(..) => 17,
             Self::LimitedPromoCode(..) => 18,
+            Self::Prices(..) => 19,
+            Self::Sale(..) => 20,
+            Self::Gate(..) => 21,
+            Self::Unblock(..) => 22,
+            Self::Phases(..) => 23,
+            Self::EntryWindows(..) => 24,
+            Self::SeatMap(..) => 25,
+            Self::RevokeCodes(..) => 26,
+            Self::EssentialMessage(..) => 27,
         }
     }
 }

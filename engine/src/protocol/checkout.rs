@@ -27,6 +27,8 @@ pub enum OrderOption {
     Language(LanguageCode),
     /// Completes the order with this payment if it costs nothing.
     CompleteIfFree(PaymentId),
+    /// The buyer has agreed to this text of at most 1,000 characters.
+    MarketingConsent(String),
 }
 
 impl CreateOrder {

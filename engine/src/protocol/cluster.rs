@@ -187,3 +187,8 @@ pub struct GroupRecord {
     /// The number of unarchived showtimes in the group.
     pub showtimes: u64,
 }
+
+impl NodeRecord {
+    /// The incarnation of a restored cluster's member until it first starts, and registers its own.
+    pub const UNKNOWN_INCARNATION: u128 = u128::MAX;
+}

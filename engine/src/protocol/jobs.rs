@@ -73,6 +73,8 @@ pub enum FirstCommand {
     AmendVenue(crate::AmendVenue),
     /// See [`ChangeProfile`](crate::ChangeProfile).
     ChangeProfile(crate::ChangeProfile),
+    /// See [`UpdateVenue`](crate::UpdateVenue). The job's active showtimes at that venue get its new seat map version.
+    UpdateVenue(crate::UpdateVenue),
 }
 
 impl FirstCommand {
@@ -95,6 +97,8 @@ pub enum JobOption {
     Exclusive,
     /// Sets when one of the organisation's API keys expires, unless it has expired or was revoked.
     KeyExpiry(u64, Timestamp),
+    /// Like `Showtime`, and corrects its start from the first time to the second without recording a move.
+    CorrectedStart(ShowtimeId, Timestamp, Timestamp),
 }
 
 /// Deletes a job. Idempotent.

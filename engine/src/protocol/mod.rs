@@ -19,6 +19,7 @@ pub mod identity;
 pub(crate) mod jobs;
 pub(crate) mod keys;
 pub(crate) mod notifications;
+pub(crate) mod options;
 pub(crate) mod orders;
 pub mod outcome;
 pub mod pass;

@@ -209,6 +209,8 @@ pub enum ScanVerdict {
     WrongShowtime,
     /// The order or the code's generation does not exist, as after restoring an older backup.
     Unknown,
+    /// The pass's category is not valid at this time: see [`EntryWindow`](crate::EntryWindow).
+    WrongTime,
 }
 
 /// The result of one scan.

@@ -25,6 +25,19 @@ attributes! {
         documents: Option<DocumentDetails>,
         /// Oldest first.
         former_types: Vec<super::pricing::FormerType>,
+        /// The time up to which a restore is complete, until an event has announced it.
+        unannounced_restore: Option<Timestamp>,
+        /// Unlike an ordinary pause, this also stops admitted buyers and the waitlist, and outlasts the sale's opening.
+        is_paused_by_restore: bool,
+        /// Whether staff want that pause too, so that the operator does not end it with the others.
+        is_also_paused_by_staff: bool,
+        options: crate::ShowtimeOptions,
+        /// The guests who have not checked out, by the end of the entry window in which they came.
+        inside_by_window: BTreeMap<Timestamp, u64>,
+        /// Seats that were removed from the plan while an order had them. They are blocked as soon as they are free.
+        pending_removals: Vec<crate::SeatId>,
+        /// Whether the sale had a waitlist when it was last closed.
+        keeps_waitlist: bool,
     }
 }
 
@@ -46,10 +59,14 @@ attributes! {
         undocumented: i64,
         buyer_address: Option<Box<PostalAddress>>,
         /// Each corrected address, after the number of documents up to its credit note.
-        former_invoices: Vec<(u32, Invoice, Option<PostalAddress>)>,
+        former_invoices: Vec<(u32, Option<Invoice>, Option<PostalAddress>)>,
         /// When the bank booked the transfer that a document is for, by the document's index.
         paid_at: BTreeMap<u32, Timestamp>,
         retained: BTreeMap<PaymentId, i64>,
+        /// Its share of the showtime's used quotas.
+        quota_used: BTreeMap<crate::TicketTypeId, u32>,
+        consent: Option<(Timestamp, String)>,
+        cancelled_places: Option<crate::Places>,
     }
 }
 
@@ -60,6 +77,10 @@ impl Shard {
 
     pub(super) fn attributes_mut(&mut self, id: OrderId) -> &mut OrderAttributes {
         self.order_attributes.get_or_default([id.counter()])
+    }
+
+    pub(super) fn options_of(&self, id: ShowtimeId) -> Option<&crate::ShowtimeOptions> {
+        self.attributes.get(&id).map(|it| &it.options)
     }
 
     pub(super) fn is_replaced(&self, id: ShowtimeId) -> bool {

@@ -259,7 +259,7 @@ impl Shard {
             }
             let holders = holders.remove(&id).unwrap_or_default();
             showtime.queue.audit_presence(&holders).map_err(|reason| format!("{id}: {reason}"))?;
-            if showtime.step_due != Self::compute_step_due(showtime) {
+            if showtime.step_due != Self::compute_step_due(showtime, self.waitlist_kept_until(showtime.id)) {
                 return Err(format!("the next step of {id} is due at the wrong time"));
             }
             for (ticket, until) in showtime.queue.sessions() {

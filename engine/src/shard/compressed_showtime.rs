@@ -163,7 +163,7 @@ impl CompressedShowtime {
             |(user, taken, orders): (_, _, Vec<_>)| (user, Buyer { taken, orders: orders.into(), ..Buyer::default() });
         showtime.buyers.extend(buyers.into_iter().map(buyer));
         showtime.addresses = addresses;
-        showtime.step_due = Shard::compute_step_due(&showtime);
+        showtime.step_due = Shard::compute_step_due(&showtime, None);
         showtime
     }
 }

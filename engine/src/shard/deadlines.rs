@@ -6,6 +6,8 @@ use std::collections::BTreeSet;
 /// The action due at a deadline. Ties within a millisecond are ordered by variant, then by id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Due {
+    /// The next phase of a sale begins. It comes first, so that its rules apply to an opening at the same time.
+    Phase(ShowtimeId),
     /// Buyers can start joining the queue.
     Prequeue(ShowtimeId),
     /// A FIFO queue runs its [lottery](super::waiting_room::lottery), which shuffles the buyers who joined in the first minute so

@@ -38,7 +38,7 @@ impl Shard {
             }
             ShardCommand::AcknowledgeEvents(args) => self.acknowledge_unleased(args),
             ShardCommand::RemoveSink(args) => self.remove_sink(args),
-            ShardCommand::RaiseLevel(args) => self.raise_level(args),
+            ShardCommand::RaiseLevel(args) => self.raise_level(args, events),
             ShardCommand::ChangeHold(args) => self.change_hold(args, events),
             ShardCommand::BeginPayment(args) => self.begin_payment(args),
             ShardCommand::GiveUpPayment(args) => self.give_up_payment(args),

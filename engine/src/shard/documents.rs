@@ -11,7 +11,7 @@ use crate::{
     INVOICE_RETENTION, Invoice, OrderId, OrderState, Outcome, PostalAddress, ReceiptKind, ReceiptLine, Refusal,
     ShowtimeId, TaxRate, TaxReceipt, Timestamp, allocate, codec,
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum encoded size of an address or of a showtime's details. Gateways check the single fields.
 const CONTENT_LEN_MAX: usize = 8_192;
@@ -48,8 +48,8 @@ impl Shard {
         }
 
         let (before, at) = (known.map(|known| known.at + INVOICE_RETENTION), self.state.now);
-        if let Some(former) = known.filter(|_| corrections > 0 && self.state.rules().freezes_documents) {
-            self.reissue_invoice(id, former.clone());
+        if !self.receipts.of(id).is_empty() && self.state.rules().freezes_documents {
+            self.reissue_invoice(id, known.cloned());
         }
         if fields.is_some() || self.attributes_of(id).is_some() {
             self.attributes_mut(id).buyer_address = fields.cloned().map(Box::new);
@@ -86,7 +86,7 @@ impl Shard {
     }
 
     /// Credits all that an order's documents add up to, and issues it again. The credit note keeps the `former` address.
-    fn reissue_invoice(&mut self, id: OrderId, former: Invoice) {
+    fn reissue_invoice(&mut self, id: OrderId, former: Option<Invoice>) {
         let issued = self.receipts.of(id);
         let mut sums = BTreeMap::<_, i64>::new();
         for line in issued.iter().flat_map(|it| &it.lines) {
@@ -103,9 +103,12 @@ impl Shard {
                 lines.push(ReceiptLine { spot, type_name: name.clone(), gross, rate });
             }
         }
-        let first = self.attributes_of(id).and_then(|it| it.former_invoices.last()).map_or(0, |it| it.0 as usize);
-        let corrects: Vec<String> =
-            issued.iter().skip(first).filter(|it| it.kind == ReceiptKind::Sale).map(|it| it.number.clone()).collect();
+        let sold_by = |line: &ReceiptLine| {
+            let is_same = |it: &ReceiptLine| (it.spot, it.rate) == (line.spot, line.rate);
+            issued.iter().rposition(|it| it.kind == ReceiptKind::Sale && it.lines.iter().any(is_same))
+        };
+        let sales: BTreeSet<usize> = lines.iter().filter_map(sold_by).collect();
+        let corrects: Vec<String> = sales.into_iter().map(|index| issued[index].number.clone()).collect();
         let count = issued.len() as u32 + u32::from(!lines.is_empty());
         if !lines.is_empty() {
             let credited = lines.iter().map(|it| ReceiptLine { gross: -it.gross, ..it.clone() }).collect();
@@ -154,7 +157,7 @@ impl Shard {
     /// The receipt that a chain of corrections began with, or the document itself.
     fn first_version<'a>(&'a self, document: &'a TaxReceipt) -> &'a TaxReceipt {
         let chain = std::iter::successors(Some(document), |it| self.receipts.original_of(it.order, &it.corrects));
-        chain.take(INVOICE_CORRECTIONS_MAX as usize + 2).last().unwrap_or(document)
+        chain.take(INVOICE_CORRECTIONS_MAX as usize + 3).last().unwrap_or(document)
     }
 
     /// A reissued invoice states when the receipt that it replaces was paid.
@@ -167,11 +170,19 @@ impl Shard {
         self.paid_at(first.order, index as u32).or(Some(first.at))
     }
 
-    /// A correction describes the same supply as the receipt that it corrects.
-    fn details_of(&self, document: &TaxReceipt) -> Option<&DocumentDetails> {
-        let first = self.first_version(document);
-        let before = [first.showtime.0, 0, 0]..[first.showtime.0, u64::from(first.series) + 1, first.sequence];
-        self.receipts.details.range(before).next_back().map(|it| it.1)
+    /// A credit note repeats the document that it corrects. A reissued invoice names the performance as it is now, but keeps
+    /// the seller and the tax treatment of its first version.
+    fn details_of(&self, document: &TaxReceipt) -> Option<DocumentDetails> {
+        let at_issue_of = |it: &TaxReceipt| {
+            let before = [it.showtime.0, 0, 0]..[it.showtime.0, u64::from(it.series) + 1, it.sequence];
+            self.receipts.details.range(before).next_back().map(|it| it.1.clone())
+        };
+        let credited = self
+            .receipts
+            .original_of(document.order, &document.corrects)
+            .filter(|_| document.kind != ReceiptKind::Sale);
+        let DocumentDetails { exemption_note, seller_address, .. } = at_issue_of(self.first_version(document))?;
+        Some(DocumentDetails { exemption_note, seller_address, ..at_issue_of(credited.unwrap_or(document))? })
     }
 
     pub(super) fn paid_at(&self, id: OrderId, document: u32) -> Option<Timestamp> {
@@ -183,12 +194,12 @@ impl Shard {
         let content = |index: u32| {
             let (invoice, buyer_address) = match stored.and_then(|it| it.former_invoices.iter().find(|it| index < it.0))
             {
-                Some((_, invoice, fields)) => (Some(invoice), fields.as_ref()),
+                Some((_, invoice, fields)) => (invoice.as_ref(), fields.as_ref()),
                 None => {
                     (self.receipts.invoices.get(&[id.counter()]), stored.and_then(|it| it.buyer_address.as_deref()))
                 }
             };
-            let details = issued.get(index as usize).and_then(|it| self.details_of(it)).cloned();
+            let details = issued.get(index as usize).and_then(|it| self.details_of(it));
             DocumentContent {
                 details,
                 invoice: invoice.cloned(),

@@ -49,7 +49,31 @@ impl Shard {
         }
         match change {
             ShowtimeChange::PromoCode(promo, uses) => self.inherit_promo_uses(id, &promo.code, *uses),
-            ShowtimeChange::Replace => self.attributes.get_or_default(id).is_replaced = true,
+            ShowtimeChange::Replace => {
+                self.attributes.get_or_default(id).is_replaced = true;
+                self.schedule_step(id);
+            }
+            ShowtimeChange::LimitedTicketTypes(version, types) => {
+                self.set_limited_types(id, *version, types, events)?
+            }
+            ShowtimeChange::Phases(name, phases) => self.set_phases(id, name, phases, events)?,
+            ShowtimeChange::EntryWindows(windows) => self.set_entry_windows(id, windows, events)?,
+            ShowtimeChange::SeatMap(venue, version, map) => {
+                self.correct_seat_map(id, (*venue, *version), map, events)?
+            }
+            &ShowtimeChange::CorrectedStart(starts_at, version) => {
+                self.store_start(&crate::SetStart { showtime: id, starts_at, version }, false, events)?;
+            }
+            ShowtimeChange::RevokeCodes(channel) => self.revoke_channel_codes(id, channel, events)?,
+            ShowtimeChange::EssentialMessage(subject, text) => {
+                let index = self.notifications.messages_of(id).count() as u32;
+                self.write_to_holders(&crate::WriteToHolders {
+                    showtime: id,
+                    subject: subject.clone(),
+                    text: text.clone(),
+                })?;
+                self.attributes.get_or_default(id).options.essential_messages.insert(index);
+            }
             ShowtimeChange::ResetScans => self.reset_scans(id),
             ShowtimeChange::DocumentDetails(details) => self.set_document_details(id, details)?,
             ShowtimeChange::OwnTaxRate(own) => self.set_own_tax_rate(id, own.as_ref())?,

@@ -229,7 +229,7 @@ impl Shard {
         result
     }
 
-    fn raise_level(&mut self, args: &RaiseLevel) -> Result<Outcome, Refusal> {
+    fn raise_level(&mut self, args: &RaiseLevel, events: &mut Events) -> Result<Outcome, Refusal> {
         let (level_before, before) = (self.state.level(), self.state.rules());
         let outcome = self.state.raise_level(args)?;
         let (rules, now) = (self.state.rules(), self.state.now);
@@ -238,6 +238,9 @@ impl Shard {
         }
         if rules.tracks_order_changes && !before.tracks_order_changes {
             self.start_tracking_changes();
+        }
+        if rules.skips_after_restores {
+            self.announce_restore(events);
         }
         // Levels 2 and 3 migrate every showtime and order, which decompresses them. Later levels must not need that.
         if level_before < 3 && rules != before {
@@ -264,8 +267,9 @@ impl Shard {
         Ok(outcome)
     }
 
-    /// Numbers the events and appends them to their showtimes' hash chains.
+    /// Ends a step: updates the quotas, numbers the events and appends them to their showtimes' hash chains.
     fn record(&mut self, events: &mut Events) {
+        self.update_quotas();
         let now = self.state.now;
         for (showtime, event) in events.0.drain(..) {
             let chain = match showtime.and_then(|id| self.showtimes.get_mut(&id)) {
@@ -301,6 +305,7 @@ impl Shard {
                 Due::RefundBatch(showtime) => self.refund_next_batch(showtime, &mut events),
                 Due::TransferReminder(order) => self.remind_of_transfer(order, &mut events),
                 Due::WaitlistNotice(showtime) => self.inform_waitlist_batch(showtime, &mut events),
+                Due::Phase(showtime) => self.begin_next_phase(showtime, &mut events),
                 Due::Invoice(order) => self.expire_invoice(order),
                 Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),

@@ -85,6 +85,7 @@ impl Shard {
             | Due::Closing(_)
             | Due::TransferReminder(_)
             | Due::Invoice(_)
+            | Due::Phase(_)
             | Due::WaitlistNotice(_) => None,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,
             Due::Purge(_) => None,
@@ -112,6 +113,7 @@ impl Shard {
             | Due::Closing(_)
             | Due::TransferReminder(_)
             | Due::Invoice(_)
+            | Due::Phase(_)
             | Due::WaitlistNotice(_) => return,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;

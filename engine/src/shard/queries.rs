@@ -82,6 +82,7 @@ impl Shard {
             ShardQuery::ReturnQuote(args) => ShardAnswer::Amount(self.quote_return(args)),
             ShardQuery::GivenAwayBySale(args) => ShardAnswer::Amount(self.given_away_by_sale(args)),
             ShardQuery::GivenAwayByExchange(args) => ShardAnswer::Amount(self.given_away_by_exchange(args)),
+            ShardQuery::PausedByRestore => ShardAnswer::Showtimes(self.paused_by_restore()),
             &ShardQuery::ProviderUse(since, before) => ShardAnswer::ProviderUse(self.provider_use(since, before)),
             &ShardQuery::CancellationTasks(id, from) => {
                 ShardAnswer::CancellationTasks(self.cancellation_tasks(id, from))

@@ -1,11 +1,13 @@
-//! Keeps a restored shard from repeating the order ids and entry codes that were issued after its backup.
+//! Announces a restore, pauses sales, and avoids the order ids and entry codes that were issued after the backup.
 //!
 //! Every node restores the backup by itself, so the restore cannot choose a random number, and two restores under one
 //! name are identical. The first command that issues an id or a code afterwards therefore begins an epoch, whose random
 //! number is a hash of that command's log time and the new history id.
 
 use super::Shard;
-use crate::{Sequence, fingerprint};
+use super::deadlines::Due;
+use crate::group_state::Events;
+use crate::{Event, Millis, QueueState, Sequence, ShowtimeId, Timestamp, fingerprint};
 use serde::{Deserialize, Serialize};
 
 /// Order numbers have 48 bits, which leaves room for 512 restores.
@@ -13,6 +15,8 @@ const SKIPPED_ORDERS_MAX: u64 = 1 << 38;
 /// More generations than a pass can gain through transfers.
 const GENERATION_JUMP_MIN: u16 = 64;
 const GENERATION_JUMPS: u16 = 4_096;
+/// A restore is not announced for showtimes that started longer ago, which can therefore stay compressed.
+const ANNOUNCED_AFTER_START: Millis = Millis::from_secs(30 * 86_400);
 
 /// The time since the latest restore.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -43,6 +47,64 @@ impl Shard {
         for id in self.attributes.keys().copied().collect::<Vec<_>>() {
             self.attributes.get_or_default(id).is_replaced = false;
         }
+    }
+
+    /// Prepares the event `showtimes.restored`, and pauses the sales if asked to. A closed sale stays
+    /// as it is. This is not a replicated command.
+    pub fn mark_restored(&mut self, complete_until: Timestamp, pauses_sales: bool) {
+        for id in self.showtimes.keys().copied().collect::<Vec<_>>() {
+            let is_past = self.notifications.start_of(id).is_some_and(|at| at + ANNOUNCED_AFTER_START < complete_until);
+            if is_past || id.is_rehearsal() || self.seated_showtime(id).is_err() {
+                continue;
+            }
+            let (state, stored) = (self.showtimes[&id].queue.head.state, self.attributes.get_or_default(id));
+            stored.unannounced_restore = Some(complete_until);
+            stored.is_also_paused_by_staff |=
+                pauses_sales && state == QueueState::Paused && !stored.is_paused_by_restore;
+            stored.is_paused_by_restore |= pauses_sales && state != QueueState::Closed;
+            if pauses_sales && state == QueueState::Open {
+                self.apply_pause(id, &mut Events::default());
+            }
+        }
+    }
+
+    /// Emits the events of [`Self::mark_restored`]. The group's new history must have its id, which is part of theirs.
+    pub(super) fn announce_restore(&mut self, events: &mut Events) {
+        let waiting: Vec<_> =
+            self.attributes.iter().filter_map(|(&id, it)| Some((id, it.unannounced_restore?))).collect();
+        for (id, complete_until) in waiting {
+            self.attributes.get_or_default(id).unannounced_restore = None;
+            events.push(id, Event::ShowtimeRestored { complete_until });
+            if self.is_paused_by_restore(id) && self.showtimes[&id].queue.head.state == QueueState::Paused {
+                events.push(id, Event::QueuePaused);
+            }
+        }
+    }
+
+    pub(super) fn is_paused_by_restore(&self, id: ShowtimeId) -> bool {
+        self.attributes.get(&id).is_some_and(|it| it.is_paused_by_restore)
+    }
+
+    pub(super) fn paused_by_restore(&self) -> Vec<ShowtimeId> {
+        self.attributes
+            .iter()
+            .filter_map(|(&id, it)| (it.is_paused_by_restore && !it.is_also_paused_by_staff).then_some(id))
+            .collect()
+    }
+
+    /// Returns whether the restore had paused the sale.
+    pub(super) fn end_restore_pause(&mut self, id: ShowtimeId) -> bool {
+        if !self.is_paused_by_restore(id) {
+            return false;
+        }
+        let stored = self.attributes.get_or_default(id);
+        (stored.is_paused_by_restore, stored.is_also_paused_by_staff) = (false, false);
+        // The waitlist gets the seats that became free during the pause before any other buyer can.
+        if let due @ Some(_) = self.showtimes[&id].offers_due() {
+            self.deadlines.replace(due, None, Due::Offers(id));
+            self.resume_offers(id);
+        }
+        true
     }
 
     /// The current epoch, which may not be stored yet. `None` if the group was never restored.

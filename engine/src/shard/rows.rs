@@ -243,8 +243,9 @@ impl Shard {
         self.passes.finish_load();
         self.waitlist_records.finish_load();
         self.audit_relays().and_then(|()| self.audit_notifications()).map_err(corrupt_state)?;
-        for (_, showtime) in self.showtimes.iter_mut_for_load() {
-            showtime.step_due = Self::compute_step_due(showtime);
+        let waitlists: Vec<_> = self.showtimes.keys().map(|&id| self.waitlist_kept_until(id)).collect();
+        for ((_, showtime), until) in self.showtimes.iter_mut_for_load().zip(waitlists) {
+            showtime.step_due = Self::compute_step_due(showtime, until);
             showtime.lottery_due = showtime.compute_lottery_due(rules);
         }
         self.load_addresses();
@@ -259,8 +260,12 @@ impl Shard {
 
     /// Computes all deadlines from the state.
     pub(super) fn compute_deadlines(&self) -> Deadlines {
-        let stored =
-            self.notifications.deadlines().chain(self.purges.deadlines()).chain(self.waitlist_notice_deadlines());
+        let stored = self
+            .notifications
+            .deadlines()
+            .chain(self.purges.deadlines())
+            .chain(self.waitlist_notice_deadlines())
+            .chain(self.phase_deadlines());
         let mut deadlines = Deadlines::from_all(stored.chain(self.receipts.deadlines(self.state.group)).collect());
         for (counter, &at) in self.transactions.reminders.iter() {
             deadlines.insert(at, Due::TransferReminder(OrderId::new(self.state.group, counter)));

@@ -101,6 +101,9 @@ impl Model {
             self.profile_changes.pop();
             return Err(Refusal::AtCapacity { what: "texts of a profile".into() });
         }
+        if let (ProfileOf::Event(event), 5..) = (args.of, self.level) {
+            self.emit(Event::EventUpdated { event });
+        }
         Ok(Outcome::Done)
     }
 

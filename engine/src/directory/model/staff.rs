@@ -11,9 +11,17 @@ impl Model {
         let has_organisation =
             &|organisation| self.organisations.iter().any(|record| record.organisation == organisation);
         let (now, groups, keys_version) = (self.now, self.groups, self.keys_version);
-        let outcome = self
-            .roster
-            .execute(args, &DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation })?;
+        let outcome = self.roster.execute(
+            args,
+            &DirectoryContext {
+                now,
+                rules: crate::Rules::at(self.level),
+                groups,
+                keys: &self.keys,
+                keys_version,
+                has_organisation,
+            },
+        )?;
         if let StaffCommand::TurnKeys(args) = &**args {
             (self.keys, self.keys_version) = (args.keys.clone(), keys_version + 1);
             self.emit(Event::TokenKeysInstalled);
@@ -23,7 +31,14 @@ impl Model {
 
     pub(super) fn answer_staff(&self, query: &StaffQuery) -> StaffAnswer {
         let (now, groups, keys_version) = (self.now, self.groups, self.keys_version);
-        let around = DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation: &|_| true };
+        let around = DirectoryContext {
+            now,
+            rules: crate::Rules::at(self.level),
+            groups,
+            keys: &self.keys,
+            keys_version,
+            has_organisation: &|_| true,
+        };
         let name_of = |organisation: OrganisationId| self.organisations[organisation.0 as usize - 1].name.clone();
         let is_operator = |it: &&PutSignIn| it.role == Role::Admin && it.organisation.is_none();
         self.roster.answer(query, &around, name_of, |hash| Some(self.sign_ins.get(&hash).filter(is_operator)?.ends_at))

@@ -19,6 +19,7 @@ impl FirstCommand {
             Self::MoveShowtimeFrom(args) => DirectoryCommand::MoveShowtimeFrom(args),
             Self::PutSetting(args) => DirectoryCommand::PutSetting(args),
             Self::UpdateEvent(args) => DirectoryCommand::UpdateEvent(args),
+            Self::UpdateVenue(args) => DirectoryCommand::UpdateVenue(args),
             Self::AmendVenue(args) => DirectoryCommand::AmendVenue(args),
             Self::ChangeProfile(args) => DirectoryCommand::ChangeProfile(args),
         }
@@ -56,7 +57,24 @@ impl ShowtimeChange {
             Self::Cancel(reason) => ShardCommand::CancelShowtime(CancelShowtime { showtime, reason }),
             Self::Replace => ShardCommand::CloseQueue(CloseQueue { showtime }),
             Self::TaxTerms(terms) => ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms: *terms })),
-            Self::ResetScans | Self::DocumentDetails(_) | Self::OwnTaxRate(_) | Self::LimitedPromoCode(..) => {
+            Self::Prices(prices) => ShardCommand::SetPrices(crate::SetPrices { showtime, prices }),
+            Self::Sale(change) => ShardCommand::AmendSale(crate::AmendSale { showtime, expected_digest: None, change }),
+            Self::Gate(gate) => ShardCommand::People(Box::new(crate::IdentityCommand::SetGate(showtime, gate))),
+            Self::NoTransfers => ShardCommand::OfferTransfer(OfferTransfer { showtime, terms: None }),
+            Self::NoReturns => ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms: None }),
+            Self::NoQueueMessage => ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text: None }),
+            Self::Unblock(seats) => ShardCommand::UnblockSeats(crate::UnblockSeats { showtime, seats }),
+            Self::LimitedTicketTypes(..)
+            | Self::Phases(..)
+            | Self::EntryWindows(_)
+            | Self::SeatMap(..)
+            | Self::CorrectedStart(..)
+            | Self::RevokeCodes(_)
+            | Self::EssentialMessage(..)
+            | Self::ResetScans
+            | Self::DocumentDetails(_)
+            | Self::OwnTaxRate(_)
+            | Self::LimitedPromoCode(..) => {
                 return None;
             }
         })
@@ -73,7 +91,7 @@ impl CreateOrder {
                 OrderOption::Name(text) => name = Some(text),
                 OrderOption::Reference(text) => reference = Some(text),
                 OrderOption::Priced(selection, total) => priced = Some((selection, total)),
-                OrderOption::Language(_) | OrderOption::CompleteIfFree(_) => {}
+                OrderOption::Language(_) | OrderOption::MarketingConsent(_) | OrderOption::CompleteIfFree(_) => {}
             }
         }
         match (priced, reference, name) {

@@ -110,6 +110,7 @@ impl Event {
             Self::SeatsExchanged { .. } => "orders.exchanged",
             Self::WaitlistInformed { .. } => "waitlist.news",
             Self::TransferredPassRestored { .. } => "passes.transferred.restored",
+            Self::ShowtimeRestored { .. } => "showtimes.restored",
             Self::AccountNotified { .. } => "accounts.notified",
         }
     }

@@ -708,4 +708,9 @@ pub enum Event {
         /// The number of the transfer.
         transfer: u32,
     },
+    /// `showtimes.restored`: the cluster was restored from a backup.
+    ShowtimeRestored {
+        /// Changes after this time may be lost.
+        complete_until: Timestamp,
+    },
 }

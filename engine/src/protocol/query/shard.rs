@@ -320,6 +320,8 @@ pub enum ShardQuery {
     CancellationTasks(ShowtimeId, u64),
     /// A showtime's orders from a cursor that starts at 0: [`ShardAnswer::CheckInCounts`].
     CheckInCounts(ShowtimeId, u64),
+    /// The sales that a restore has paused: [`ShardAnswer::Showtimes`].
+    PausedByRestore,
 }
 
 /// The answer of a shard. Missing entities are `None`.

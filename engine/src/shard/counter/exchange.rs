@@ -110,6 +110,7 @@ impl Shard {
         let line_ids: Vec<LineId> = args.spots.iter().copied().collect::<BTreeSet<_>>().into_iter().collect();
         let prices = self.check_exchange(order, &line_ids, &hold.places)?;
 
+        self.check_type_limits(order.showtime, &new, &Vec::from_iter(prices.iter().map(|it| it.1.ticket_type)))?;
         let old_discount: i64 = prices.iter().map(|it| it.1.discount).sum();
         if self.state.rules().reprices_exchanges {
             self.reapply_discount(order, &line_ids, &mut new);
@@ -119,7 +120,12 @@ impl Shard {
         }
         let is_gift = new.lines.len() > prices.len() || new.lines.iter().any(|it| it.price == 0);
         let more_discount = if is_gift { (new.discount.amount - old_discount).max(0) } else { 0 };
-        let given_away = more_discount + self.value_of_free_types(args.hold, &new);
+        // A ticket of a free type that only moves was counted when it was sold.
+        let (showtime, was_free) =
+            (self.showtime(order.showtime)?, prices.iter().filter(|it| it.1.price + it.1.discount == 0));
+        let counted: i64 =
+            was_free.map(|it| showtime.prices_of(args.hold)[usize::from(showtime.category_of(it.0).0)].amount).sum();
+        let given_away = more_discount + (self.value_of_free_types(args.hold, &new) - counted).max(0);
         let old = Money { amount: prices.iter().map(|it| it.1.price).sum(), ..order.total };
         let difference = Money { amount: (new.total.amount - old.amount).max(-net_captured(order)), ..old };
         let quote = ExchangeQuote { new, old, difference };

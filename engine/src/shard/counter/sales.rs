@@ -50,7 +50,7 @@ impl Shard {
             return Err(Refusal::TooManySeats { max: SEATS_PER_HOLD_MAX });
         }
         let mut unavailable = showtime.unavailable_seats(&added.seats, None);
-        unavailable.retain(|&seat| showtime.seats.state(seat) != SeatState::Blocked);
+        unavailable.retain(|&seat| showtime.seats.state(seat) != SeatState::Blocked || showtime.seats.is_removed(seat));
         if !unavailable.is_empty() {
             return Err(Refusal::SeatsUnavailable { seats: unavailable });
         }
@@ -104,6 +104,7 @@ impl Shard {
         let order = PlaceOrder { hold: args.hold, user: args.customer, email };
         let hold = self.check_order(&order)?;
         let mut quote = self.quote(args.hold, hold, &args.selection, PricedFor::Counter)?;
+        self.check_type_limits(hold.showtime, &quote, &[])?;
         require_amount(args.expected_total, quote.total)?;
         let given_away = self.value_of_free_tickets(args, &quote);
         let method = match args.payment {

@@ -115,6 +115,7 @@ impl Shard {
         let is_shopping = matches!(standing, Some(TicketStanding::Shopping { .. }));
         match showtime.queue.head.state {
             QueueState::Open => {}
+            _ if self.is_paused_by_restore(id) => return Err(self.wrong_queue_state(id)),
             QueueState::Paused if has_queue => {}
             // The buyer was admitted before the early opening was reverted.
             QueueState::Prequeue if has_queue && is_shopping => {}

@@ -41,6 +41,11 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
+    /// Keeps the gate's version, so that buyers who have passed it stay eligible.
+    pub(crate) fn set_gate_of_phase(&mut self, id: ShowtimeId, gate: Gate) {
+        self.identity.gates.get_or_default([id.0]).gate = gate;
+    }
+
     pub(super) fn add_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
         check_code_count(codes)?;
         self.seated_showtime(id)?;

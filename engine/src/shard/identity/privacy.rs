@@ -200,6 +200,9 @@ impl Shard {
         self.move_address(id, ERASED_ADDRESS);
         self.names.remove(id.counter());
         self.shops.erase(id);
+        if let Some(it) = self.order_attributes.get_mut([id.counter()]) {
+            it.consent = None;
+        }
         self.counter.erase_reason(id);
         self.erase_unused_billing_address(id);
         self.change_order_notes(id, |notes| notes.retain(|note| matches!(note.change, OrderChanged::Refunded { .. })));

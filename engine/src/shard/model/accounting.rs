@@ -15,7 +15,6 @@ pub(crate) struct ModelAccounts {
     pub(super) sold_types: BTreeMap<(OrderId, LineId), TicketType>,
     /// By document number.
     pub(super) paid_at: BTreeMap<String, Timestamp>,
-    reissued: BTreeSet<String>,
 }
 
 impl Model {
@@ -33,11 +32,13 @@ impl Model {
             OrderAmendment::BillingAddress(billing, _) => {
                 self.execute(&ShardCommand::SetBillingAddress(SetBillingAddress { order, billing }))
             }
-            OrderAmendment::Exchange(..) => unreachable!("random runs set no limit"),
+            OrderAmendment::Exchange(..) | OrderAmendment::RenewLinkAndCodes => {
+                unreachable!("random runs send neither")
+            }
             OrderAmendment::WriteOff(expected) => {
-                let OrderView { state, total, .. } = self.orders[self.order_index(order)?];
+                let total = self.orders[self.order_index(order)?].total;
                 match (Money { amount: self.shortfall(order), ..total }) {
-                    Money { amount: 0, .. } => return Err(Refusal::WrongOrderState { state }),
+                    Money { amount: 0, .. } => return Err(super::bounds("amount", "the order has no shortfall")),
                     open if open != expected => return Err(PricingRefusal::AmountChanged(open).into()),
                     _ => self.books.shortfalls.remove(&order),
                 };
@@ -118,9 +119,12 @@ impl Model {
                 rate,
             }));
         }
-        let mut corrects: Vec<_> =
-            issued.iter().filter(|it| it.kind == ReceiptKind::Sale).map(|it| it.number.clone()).collect();
-        corrects.retain(|it| self.books.reissued.insert(it.clone()));
+        let (mut corrects, mut left) = (Vec::new(), BTreeSet::from_iter(lines.iter().map(|it| (it.spot, it.rate))));
+        for sale in issued.iter().rev().filter(|it| it.kind == ReceiptKind::Sale) {
+            if sale.lines.iter().filter(|it| left.remove(&(it.spot, it.rate))).count() > 0 {
+                corrects.insert(0, sale.number.clone());
+            }
+        }
         for (kind, sign) in
             [(ReceiptKind::CreditNote, -1), (ReceiptKind::Sale, 1)].into_iter().filter(|_| !lines.is_empty())
         {

@@ -171,7 +171,10 @@ impl Model {
             prices: show.prices.clone(),
             earlier: show.earlier_prices.clone(),
             cancellation: show.cancellation.as_ref().map(|cancellation| cancellation.details.clone()),
-            is_sold_out: view.availability.iter().all(|counts| counts.available + counts.held == 0),
+            is_sold_out: view
+                .availability
+                .iter()
+                .all(|counts| counts.available == 0 && (counts.held == 0 || view.sale.waitlist)),
             lets_codes_pass: self.codes_bypass_queue(id),
             transfer: self.transfers.get(&id).copied(),
             updated_at: view.updated_at,

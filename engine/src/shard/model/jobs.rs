@@ -13,6 +13,7 @@ pub(crate) struct ModelJobs {
     fences: Vec<FenceBookings>,
     pub(super) replaced: BTreeSet<ShowtimeId>,
     pub(super) inherited_uses: BTreeMap<(ShowtimeId, String), u32>,
+    pub(super) kept_waitlists: BTreeSet<ShowtimeId>,
 }
 
 impl Model {

@@ -352,7 +352,7 @@ impl Model {
                 dues.extend(show.repeat_calls.iter().map(|(&number, &at)| (at, ModelTimer::ClaimAgain(id, number))));
             }
             if show.state == QueueState::Closed && self.has_waiting_entries(id) {
-                dues.push((show.ended_at + Millis(20), ModelTimer::Admission(id)));
+                dues.push(((show.ended_at + Millis(20)).max(self.waitlist_end(id)), ModelTimer::Admission(id)));
             }
             dues.extend(show.step_at().map(|at| (at, ModelTimer::Admission(id))));
             dues.extend(show.offers_due.map(|at| (at, ModelTimer::Offers(id))));

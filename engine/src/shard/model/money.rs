@@ -190,7 +190,10 @@ impl Model {
         }
         let id = OrderId::new(self.group, self.orders_made + 1);
         let nothing = Money { amount: 0, currency: show.created.prices[0].currency };
-        let pay_by = self.now + show.sale.payment_ttl;
+        let mut pay_by = self.now + show.sale.payment_ttl;
+        if self.level >= 5 && self.entries.iter().any(|it| it.hold == Some(args.hold)) {
+            pay_by = pay_by.max(hold.expires_at);
+        }
         let order = OrderView {
             order: id,
             hold: args.hold,

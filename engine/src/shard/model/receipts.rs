@@ -79,7 +79,7 @@ impl Model {
             Some(known) if has_receipt => known.corrections + 1,
             _ => 0,
         };
-        if corrections > 0 && self.level >= 5 {
+        if has_receipt && self.level >= 5 {
             self.reissue_invoice(id);
         }
         self.receipts.invoices.insert(id, Invoice { billing: billing.clone(), at: self.now, corrections });

@@ -388,7 +388,20 @@ impl Model {
         show.deadlines_paused_at = Some(now).filter(|_| has_calls && is_third);
         show.state = QueueState::Closed;
         self.emit_for(id, Event::QueueClosed);
-        self.end_waiting(id);
+        if self.level >= 5 && self.has_waiting_entries(id) {
+            self.jobs.kept_waitlists.insert(id);
+        }
+        if self.waitlist_end(id) <= now {
+            self.end_waiting(id);
+        }
+    }
+
+    /// When the entries of a closed sale begin to expire.
+    pub(super) fn waitlist_end(&self, id: ShowtimeId) -> Timestamp {
+        let show = &self.shows[&id];
+        let is_kept =
+            self.jobs.kept_waitlists.contains(&id) && !self.jobs.replaced.contains(&id) && show.cancellation.is_none();
+        show.notifications.start.as_ref().filter(|_| is_kept).map_or(Timestamp(0), |it| it.starts_at)
     }
 
     pub(super) fn transition_queue(

@@ -76,6 +76,15 @@ impl Notifications {
 
 impl Shard {
     pub(crate) fn set_start(&mut self, args: &SetStart, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.store_start(args, true, events)
+    }
+
+    pub(crate) fn store_start(
+        &mut self,
+        args: &SetStart,
+        is_move: bool,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         let (id, now, starts_at) = (args.showtime, self.state.now, args.starts_at);
         let showtime = self.seated_showtime(id)?;
         let mut schedule = self.notifications.schedule(id);
@@ -89,12 +98,17 @@ impl Shard {
             // A reminder in progress refers to the old start time.
             schedule.announcements.retain(|announcement| announcement.news != News::Reminder);
         }
-        if let Some(before) = before.filter(|before| *before != starts_at && showtime.require_not_cancelled().is_ok()) {
+        if let Some(before) =
+            before.filter(|before| is_move && *before != starts_at && showtime.require_not_cancelled().is_ok())
+        {
             schedule.add(News::Moved, showtime.orders.len(), now);
             events.push(id, Event::StartChanged { starts_at, before });
             self.begin_waitlist_notice(id);
         }
         self.update_notifications(id, |post| post.schedules.insert([id.0], schedule));
+        if self.waitlist_kept_until(id).is_some() {
+            self.schedule_step(id);
+        }
         Ok(Outcome::Done)
     }
 

@@ -33,6 +33,7 @@ impl Shard {
                 self.pay_at_counter(order, clerk, (payment, tender, amount), events)
             }
             OrderAmendment::Exchange(ref exchange, limit) => self.exchange_within_limit(exchange, limit, events),
+            OrderAmendment::RenewLinkAndCodes => self.renew_link_and_codes(order),
             OrderAmendment::WriteOff(expected) => self.write_off(order, expected),
             OrderAmendment::BillingAddress(ref billing, ref fields) => {
                 self.set_invoice_address(order, billing, Some(fields))
@@ -43,7 +44,7 @@ impl Shard {
     fn write_off(&mut self, id: OrderId, expected: Money) -> Result<Outcome, Refusal> {
         let (order, Shortfall { open, written_off }) = (self.order(id)?, self.shortfall(id));
         if open == 0 {
-            return Err(Refusal::WrongOrderState { state: order.state });
+            return Err(Refusal::out_of_bounds("amount", "the order has no shortfall"));
         }
         let actual = Money { amount: open, ..order.total };
         if expected != actual {
@@ -91,6 +92,8 @@ impl Shard {
         let (given_away, refunds) =
             self.attributes_of(id).map(|it| (it.given_away.clone(), it.refunds.clone())).unwrap_or_default();
         Some(OrderAccount {
+            consent: self.attributes_of(id).and_then(|it| it.consent.clone()),
+            cancelled_places: self.attributes_of(id).and_then(|it| it.cancelled_places.clone()),
             order: id,
             outstanding: self.outstanding(order),
             shortfall,

@@ -1,17 +1,22 @@
 //! `CreateOrder`: places an order with its language, and completes it if it is free.
 
 use crate::group_state::Events;
+use crate::protocol::validation::check_user_text;
 use crate::shard::Shard;
 use crate::shard::notifications::check_language;
 use crate::{CreateOrder, LanguageCode, OrderOption, Outcome, PaymentOutcome, RecordPayment, Refusal, SetLanguage};
 
 impl Shard {
     pub(crate) fn create_order(&mut self, args: &CreateOrder, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (mut language, mut free_payment) = (LanguageCode::USUAL, None);
+        let (mut language, mut free_payment, mut consent) = (LanguageCode::USUAL, None, None);
         for option in &args.options {
             match *option {
                 OrderOption::Language(code) => language = code,
                 OrderOption::CompleteIfFree(payment) => free_payment = Some(payment),
+                OrderOption::MarketingConsent(ref text) => {
+                    check_user_text(self.state.rules(), "marketingConsent", text, 1, crate::PROFILE_TEXT_LEN_MAX)?;
+                    consent = Some((self.state.now, text.clone()));
+                }
                 OrderOption::Name(_) | OrderOption::Reference(_) | OrderOption::Priced(..) => {}
             }
         }
@@ -22,6 +27,9 @@ impl Shard {
         let Outcome::Ordered { order } = &placed else { return Ok(placed) };
         let (order, amount) = (order.order, order.total);
         self.set_language(&SetLanguage { order, language })?;
+        if consent.is_some() {
+            self.attributes_mut(order).consent = consent;
+        }
         match free_payment.filter(|_| amount.amount == 0) {
             Some(payment) => self
                 .record_payment(&RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount }, events),

@@ -111,6 +111,7 @@ impl Shard {
 
     /// Returns an order, which must exist, and marks it as changed.
     pub(super) fn order_mut(&mut self, id: OrderId) -> &mut OrderView {
+        self.pricing.changed_orders.push(id.counter());
         self.mark_changed(id);
         self.orders.get_mut(id.counter()).expect("the caller found the order")
     }
@@ -200,6 +201,9 @@ impl Shard {
         let are_free = showtime.unavailable_seats(&order.places.seats, order.channel.as_deref()).is_empty();
         if !are_free || !order.places.areas.iter().all(fits) {
             return Err("the seats were gone");
+        }
+        if !self.fits_quotas_again(order) {
+            return Err("the ticket type has sold out");
         }
         if !self.can_use_promo_code_again(order) {
             return Err("the promo code has been used up");

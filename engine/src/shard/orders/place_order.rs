@@ -22,6 +22,7 @@ impl Shard {
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
+        self.require_entry_ahead(hold.showtime, &hold.places)?;
         if !args.user.is_counter_customer() {
             self.check_address_limit(hold.showtime, &args.email, count(&hold.places))?;
         }
@@ -43,7 +44,8 @@ impl Shard {
         }
 
         let now = self.state.now;
-        let pay_by = now + showtime.sale().payment_ttl;
+        let is_promised = hold.offer.is_some() && self.state.rules().keeps_offer_deadlines;
+        let pay_by = (now + showtime.sale().payment_ttl).max(if is_promised { hold.expires_at } else { now });
         let before = hold.expires_at;
         self.begin_restore_epoch();
         self.counters.order += 1;

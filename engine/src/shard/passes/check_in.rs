@@ -208,6 +208,6 @@ impl Shard {
         let mut conflicts: Vec<_> = self.passes.conflicts.with_prefix(&[id.0]).map(|(_, conflict)| conflict).collect();
         conflicts.sort_by_key(|it| Reverse((it.synced_at, it.scan.at)));
         let conflicts = conflicts.into_iter().take(LISTED_CONFLICTS_MAX).cloned().collect();
-        Some(Arrivals { sold, arrived, inside, doors, conflicts })
+        Some(Arrivals { sold, arrived, inside: inside.saturating_sub(self.count_ended_visits(id)), doors, conflicts })
     }
 }

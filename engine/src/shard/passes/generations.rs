@@ -14,6 +14,22 @@ impl Shard {
         skipped.saturating_add(1 + u16::from(returns) + all.transfers_of(line_id).count() as u16)
     }
 
+    /// A used pass keeps its code, because a new one would admit a second person.
+    pub(in crate::shard) fn renew_link_and_codes(&mut self, id: OrderId) -> Result<crate::Outcome, Refusal> {
+        let order = self.order(id)?;
+        let mut line_ids: Vec<LineId> = self.lines_of(order).lines.iter().map(|it| it.id).collect();
+        line_ids.retain(|&line_id| self.check_unused(order, &[line_id]).is_ok());
+        self.check_generations_left(id)?;
+        let outcome = self.renew_link(&crate::RenewLink { order: id })?;
+        for line_id in line_ids {
+            self.lines_mut(id);
+            self.skip_lost_generations(id, line_id);
+            self.passes.attributes.get_or_default(line_key(id, line_id)).skipped_generations.1 += 1;
+        }
+        self.mark_changed(id);
+        Ok(outcome)
+    }
+
     /// Refuses a new code for an order that has a line without room for another jump.
     pub(in crate::shard) fn check_generations_left(&self, id: OrderId) -> Result<(), Refusal> {
         let Some(epoch) = self.restore_epoch() else { return Ok(()) };

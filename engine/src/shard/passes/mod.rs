@@ -12,6 +12,7 @@ mod prices;
 mod returns;
 mod scan_log;
 mod transfers;
+mod windows;
 
 use super::Shard;
 use crate::group_state::Events;

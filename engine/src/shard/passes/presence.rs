@@ -27,7 +27,7 @@ pub(super) struct Presence {
 }
 
 impl Presence {
-    fn of(log: &[LoggedScan], generation: u16) -> Self {
+    fn of(log: &[LoggedScan], generation: u16, now: Timestamp) -> Self {
         let inside = replay(log).inside;
         Self {
             has_arrived: log.iter().any(LoggedScan::is_arrival),
@@ -36,7 +36,7 @@ impl Presence {
             inside: inside
                 .into_iter()
                 .map(|index| &log[index])
-                .find(|it| it.generation == generation)
+                .find(|it| it.generation == generation && !it.has_ended(now))
                 .map(|it| it.scan.clone()),
         }
     }
@@ -51,6 +51,7 @@ fn seed_log(line: &StoredLine, generation: u16) -> Vec<LoggedScan> {
         generation,
         verdict: ScanVerdict::Valid,
         undone_by: None,
+        ends_at: None,
     };
     let mut log = Vec::new();
     if line.check_ins > u32::from(line.inside.is_some()) {
@@ -92,7 +93,11 @@ fn decide(log: &mut Vec<LoggedScan>, action: ScanAction, new: LoggedScan) -> Sca
     let or_invalid = |verdict| if new.verdict == ScanVerdict::Valid { verdict } else { new.verdict };
     let (not_inside, already_used) = (or_invalid(ScanVerdict::NotInside), or_invalid(ScanVerdict::AlreadyUsed));
     let before = replay(log);
-    let visit = before.inside.iter().copied().find(|&index| log[index].generation == new.generation);
+    let visit = before
+        .inside
+        .iter()
+        .copied()
+        .find(|&index| log[index].generation == new.generation && !log[index].has_ended(new.scan.at));
     if let ScanAction::Undo(nonce) = action {
         let is_meant = |&index: &usize| {
             let is_open = before.inside.contains(&index) || matches!(before.effects[index], Effect::Conflict(..));
@@ -133,6 +138,7 @@ impl Shard {
         let resets = &mut self.attributes.get_or_default(id).scan_resets;
         *resets = (resets.0.saturating_add(1), self.state.now);
         self.passes.attendance.remove([id.0]);
+        self.attributes.get_or_default(id).inside_by_window.clear();
         for key in self.passes.conflicts.with_prefix(&[id.0]).map(|(key, _)| *key).collect::<Vec<_>>() {
             self.passes.conflicts.remove(key);
         }
@@ -150,7 +156,9 @@ impl Shard {
     }
 
     pub(super) fn presence(&self, order: &OrderView, line_id: LineId) -> Presence {
-        self.scan_log(order, line_id).map(|(log, generation)| Presence::of(&log, generation)).unwrap_or_default()
+        self.scan_log(order, line_id)
+            .map(|(log, generation)| Presence::of(&log, generation, self.state.now))
+            .unwrap_or_default()
     }
 
     /// Records a scan. Returns `None` if it names no pass of this showtime, or repeats or undoes a scan that is stored
@@ -169,7 +177,7 @@ impl Shard {
         let all = self.lines_of(order);
         let (line, current) = (all.line(scan.spot)?, self.generation(scan.order, &all, scan.spot));
         let before = self.scan_log(order, scan.spot).map(|(log, _)| log.into_owned()).unwrap_or_default();
-        let holder = Presence::of(&before, current).inside;
+        let holder = Presence::of(&before, current, self.state.now).inside;
         let explain = |decided: ScanResult| match decided.verdict {
             ScanVerdict::Replaced => ScanResult { earlier: holder.clone(), ..decided },
             _ => decided,
@@ -187,12 +195,22 @@ impl Shard {
             action if line.scans.contains(&(scan.nonce, action)) => return None,
             _ => {}
         }
-        let verdict = self.invalid_because(order, &all, line, scan).unwrap_or(ScanVerdict::Valid);
+        let is_on_time = scan.action != ScanAction::In || self.is_valid_at(id, scan.spot, check_in.at);
+        let timing = if is_on_time { ScanVerdict::Valid } else { ScanVerdict::WrongTime };
+        let verdict = self.invalid_because(order, &all, line, scan).unwrap_or(timing);
         // While a transfer is pending, nobody has the current code.
         let latest = if verdict == ScanVerdict::Replaced { current - 1 } else { u16::MAX };
         let generation = scan.generation.unwrap_or(current).min(latest);
         let (is_entry, is_offline) = (scan.action == ScanAction::In, scan.offline_at.is_some());
-        let new = LoggedScan { scan: check_in.clone(), is_entry, is_offline, generation, verdict, undone_by: None };
+        let new = LoggedScan {
+            scan: check_in.clone(),
+            is_entry,
+            is_offline,
+            generation,
+            verdict,
+            undone_by: None,
+            ends_at: self.end_of_visit(id, check_in.at),
+        };
         let mut log = before.clone();
         let decided = explain(decide(&mut log, scan.action, new));
         if log == before {
@@ -202,7 +220,8 @@ impl Shard {
         self.attendance_mut(id).door_mut(&check_in.door).last_scan_at = self.state.now;
         self.recount_doors(id, scan, &before, &log);
         scan_log::trim(&mut log);
-        let (was, is) = (Presence::of(&before, current), Presence::of(&log, current));
+        self.recount_windows(id, &before, &log);
+        let (was, is) = (Presence::of(&before, current, self.state.now), Presence::of(&log, current, self.state.now));
         let attendance = self.attendance_mut(id);
         attendance.arrived = attendance.arrived + u64::from(is.has_arrived) - u64::from(was.has_arrived);
         attendance.inside = attendance.inside + is.people - was.people;

@@ -99,6 +99,7 @@ impl Shard {
         let used = quote.promo.as_ref().filter(|_| quote.uses_promo);
         all.promo = used.map(|promo| PromoUse { code: promo.code.clone(), is_counted: false });
         self.count_promo_use(id, true);
+        self.pricing.changed_orders.push(id.counter());
         if let Some(promo) = used.filter(|_| self.state.rules().reprices_exchanges) {
             let limits = self.promo_limits(self.order(id).expect("the order was just placed").showtime, &promo.code);
             self.attributes_mut(id).promo_rule = Some((promo.effect, limits));

@@ -18,6 +18,8 @@ pub(in crate::shard) struct LoggedScan {
     pub(super) verdict: ScanVerdict,
     /// The nonce of the scan that undid it.
     pub(super) undone_by: Option<u64>,
+    /// The end of the entry window, at which the visit ends without a check-out.
+    pub(super) ends_at: Option<crate::Timestamp>,
 }
 
 /// What a scan means, given the scans before it.
@@ -39,6 +41,10 @@ pub(super) struct Replay {
 }
 
 impl LoggedScan {
+    pub(super) fn has_ended(&self, at: crate::Timestamp) -> bool {
+        self.ends_at.is_some_and(|end| end <= at)
+    }
+
     pub(super) const fn is_arrival(&self) -> bool {
         self.is_entry && self.undone_by.is_none()
     }
@@ -47,6 +53,9 @@ impl LoggedScan {
 pub(super) fn replay(log: &[LoggedScan]) -> Replay {
     let (mut effects, mut inside) = (vec![Effect::None; log.len()], Vec::<usize>::new());
     for (index, it) in log.iter().enumerate().filter(|(_, it)| it.undone_by.is_none()) {
+        if it.is_entry {
+            inside.retain(|&other| !log[other].has_ended(it.scan.at));
+        }
         let position = inside.iter().position(|&other| log[other].generation == it.generation);
         if !it.is_entry {
             effects[index] = position.map_or(Effect::None, |position| Effect::CheckOut(inside.remove(position)));

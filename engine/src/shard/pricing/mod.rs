@@ -2,6 +2,7 @@
 
 mod former_types;
 mod promo_codes;
+mod quotas;
 mod quote;
 
 use super::Shard;
@@ -24,6 +25,8 @@ pub(super) struct Pricing {
     pub(super) types: StoredMap<[u64; 1], TicketTypes>,
     /// By showtime and hash of the code.
     pub(super) promo_codes: StoredMap<[u64; 2], PromoCodeView>,
+    /// The counters of the orders that the current step has changed.
+    pub(super) changed_orders: Vec<u64>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -114,6 +117,7 @@ impl Shard {
         check_selection(&args.selection.types, args.selection.promo_code.as_deref())?;
         let hold = self.check_order(&args.order)?;
         let quote = self.quote(args.order.hold, hold, &args.selection, PricedFor::Buyer)?;
+        self.check_type_limits(hold.showtime, &quote, &[])?;
         require_amount(args.expected_total, quote.total)?;
 
         let id = self.insert_order(&args.order, quote.total, events)?;
@@ -137,6 +141,8 @@ impl Shard {
         PricingDetails {
             promo_limits: it.promo_limits.clone(),
             own_tax: it.own_tax.clone(),
+            options: it.options.clone(),
+            presence_since: it.options.windows.iter().map(|it| it.until).rfind(|until| *until <= self.state.now),
             documents: it.documents.clone(),
             former_types: it.former_types.iter().map(|it| (it.name.clone(), it.condition.clone())).collect(),
         }
@@ -151,6 +157,7 @@ impl Shard {
                 return Err(format!("the ticket types of {id} are invalid"));
             }
         }
+        self.audit_quotas()?;
         self.audit_promo_codes()
     }
 }

@@ -66,7 +66,9 @@ impl Shard {
             return Err(Refusal::HoldHasOrder);
         }
         let priced_for = if request.user.is_counter_customer() { PricedFor::Counter } else { PricedFor::Buyer };
-        Ok(self.quote(request.hold, hold, &request.selection, priced_for)?)
+        let quote = self.quote(request.hold, hold, &request.selection, priced_for)?;
+        self.check_type_limits(hold.showtime, &quote, &[])?;
+        Ok(quote)
     }
 
     /// Prices a selection that has passed [`check_selection`].

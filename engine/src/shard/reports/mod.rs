@@ -342,7 +342,7 @@ impl Showtime {
         let mut by_block: BTreeMap<BlockId, Vec<SeatId>> = BTreeMap::new();
         // Seats of one block are mostly side by side, so they are added together.
         let mut run: (BlockId, Vec<SeatId>) = Default::default();
-        for seat in seats {
+        for seat in seats.filter(|&seat| !self.seats.is_removed(seat)) {
             let number = self.seats.block(seat);
             if number != run.0 {
                 let (ended, seats) = std::mem::replace(&mut run, (number, Vec::new()));

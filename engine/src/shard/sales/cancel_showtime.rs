@@ -63,6 +63,9 @@ impl Shard {
             let done = match found.state {
                 OrderState::PendingPayment => self.cancel_order(&CancelOrder { order, user }, events),
                 OrderState::Completed => {
+                    if self.state.rules().keeps_order_accounts {
+                        self.attributes_mut(order).cancelled_places = Some(found.places.clone());
+                    }
                     let reason = progress.cancellation.reason.clone();
                     self.refund_part(&RefundPart { order, part: OrderPart::Whole, keeps_places: false, reason }, events)
                 }

@@ -52,7 +52,8 @@ impl Shard {
 
     /// Blocks the seats that the seating plan marks as blocked, before any buyer can hold them.
     fn block_plan_seats(&mut self, args: &CreateShowtime, events: &mut Events) {
-        let seats = args.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
+        let seats =
+            args.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0 || seat.is_removed());
         let seats: Vec<SeatId> = seats.map(|(_, id)| SeatId(id)).collect();
         for seats in seats.chunks(SEATS_NAMED_MAX) {
             let reason = crate::PLAN_BLOCK_REASON.to_owned();

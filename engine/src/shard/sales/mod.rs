@@ -3,5 +3,6 @@
 mod amend_sale;
 mod cancel_showtime;
 pub(crate) mod create_showtime;
+mod phases;
 mod set_prices;
 mod update_sale;

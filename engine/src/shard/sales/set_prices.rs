@@ -21,7 +21,8 @@ impl Shard {
             return Ok(Outcome::Done);
         }
         let mut earlier = showtime.earlier_prices().to_vec();
-        if earlier.len() >= PRICE_CHANGES_MAX {
+        let scheduled = self.options_of(args.showtime).map_or(0, |it| super::phases::price_changes(&it.phases));
+        if earlier.len() + scheduled >= PRICE_CHANGES_MAX {
             return Err(Refusal::AtCapacity { what: "changes of prices".into() });
         }
 

@@ -73,6 +73,8 @@ pub(crate) struct Layout {
     pub(crate) with_space: Vec<u32>,
     /// Indexes in `by_distance` of the stretches that have a wheelchair space beside a companion seat.
     pub(crate) with_pair: Vec<u32>,
+    /// The number of removed seats in each category.
+    pub(crate) removed: Vec<u32>,
 }
 
 #[derive(Debug)]
@@ -119,6 +121,7 @@ impl Layout {
             pairs: Vec::new(),
             with_space: Vec::new(),
             with_pair: Vec::new(),
+            removed: vec![0; map.categories.len()],
         };
         layout.sums.push(0);
         let mut seat_at = Vec::with_capacity(count);
@@ -144,6 +147,7 @@ impl Layout {
                         layout.stretch_of.push(number);
                         layout.categories.push(seat.category.0);
                         layout.flags.push(seat.flags);
+                        layout.removed[usize::from(seat.category.0)] += u32::from(seat.is_removed());
                     }
                     seat_at.extend(part.iter().map(|&(seat, _)| SeatId(first_seats[placed.row] + seat as u32)));
                     let (len, word, rank) = (part.len() as u32, 0, 0);

@@ -155,6 +155,25 @@ impl Seats {
         self.layout.flags[self.layout.position(seat) as usize]
     }
 
+    pub(crate) fn is_removed(&self, seat: SeatId) -> bool {
+        self.flags(seat) & crate::SEAT_REMOVED != 0
+    }
+
+    /// Changes to a layout that has at least the same seats, in any categories. Further seats are available.
+    pub(crate) fn extend_to(&mut self, layout: Arc<Layout>) {
+        for seat in (0..self.len() as u32).map(SeatId) {
+            let (category, state) = (self.category(seat), self.state(seat));
+            self.counts[category].0[state as usize] -= 1;
+        }
+        self.seats.resize(layout.len(), Seat::default());
+        self.set_layout(layout);
+        for seat in (0..self.len() as u32).map(SeatId) {
+            let (category, state) = (self.category(seat), self.state(seat));
+            self.counts[category].add(state, 1);
+        }
+        self.dirty = PageSet::full(self.len().div_ceil(PAGE_LEN));
+    }
+
     /// A seat's publicly visible state.
     pub(crate) fn state(&self, seat: SeatId) -> SeatState {
         self.seats[seat.0 as usize].state()

@@ -8,6 +8,7 @@ use crate::{BlockSeats, Event, Outcome, Refusal, SeatId};
 
 /// The maximum number of seats that one command blocks or unblocks, because replies and events list them all.
 pub(crate) const SEATS_NAMED_MAX: usize = 10_000;
+const REVOKED_CHANNELS_MAX: usize = 500;
 
 /// Sorts and deduplicates seats. Refuses an empty or oversized list.
 pub(crate) fn distinct_seats(seats: &[SeatId]) -> Result<Vec<SeatId>, Refusal> {
@@ -30,6 +31,27 @@ impl Shard {
         Ok(Outcome::SeatsBlocked { taken })
     }
 
+    /// Gateways sign a channel's codes together with its generation.
+    pub(crate) fn revoke_channel_codes(
+        &mut self,
+        id: crate::ShowtimeId,
+        channel: &str,
+        events: &mut Events,
+    ) -> Result<(), Refusal> {
+        check_text("channel", channel, 1, 100)?;
+        let all = &mut self.attributes.get_or_default(id).options.code_generations;
+        if all.len() >= REVOKED_CHANNELS_MAX && !all.contains_key(channel) {
+            return Err(Refusal::out_of_bounds(
+                "channel",
+                format!("{REVOKED_CHANNELS_MAX} channels have revoked codes already"),
+            ));
+        }
+        let generation = all.entry(channel.to_owned()).or_default();
+        *generation = generation.saturating_add(1);
+        events.push(id, Event::PricingChanged);
+        Ok(())
+    }
+
     /// Blocks the untaken seats and returns the taken ones. With `wants_all`, refuses if any seat is taken.
     fn block_untaken(
         &mut self,
@@ -46,8 +68,13 @@ impl Shard {
         if let Some(&seat) = seats.iter().find(|&&seat| !showtime.seats.contains(seat)) {
             return Err(Refusal::NoSuchSeat(seat));
         }
-        let (seats, taken): (Vec<SeatId>, Vec<SeatId>) =
-            seats.into_iter().partition(|&seat| showtime.seats.is_untaken(seat));
+        let (seats, taken): (Vec<SeatId>, Vec<SeatId>) = seats
+            .into_iter()
+            .filter(|&seat| !showtime.seats.is_removed(seat))
+            .partition(|&seat| showtime.seats.is_untaken(seat));
+        if seats.is_empty() && taken.is_empty() {
+            return Ok(taken);
+        }
         if seats.is_empty() || wants_all && !taken.is_empty() {
             return Err(Refusal::SeatsUnavailable { seats: taken });
         }

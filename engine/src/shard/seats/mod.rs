@@ -1,6 +1,7 @@
 //! Blocking seats, reserving wheelchair spaces and resizing areas.
 
 pub(crate) mod block_seats;
+mod correct_seat_map;
 pub(crate) mod keep_accessible;
 mod size_area;
 mod unblock_seats;

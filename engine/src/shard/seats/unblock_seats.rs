@@ -12,7 +12,7 @@ impl Shard {
         if let Some(&seat) = seats.iter().find(|&&seat| !showtime.seats.contains(seat)) {
             return Err(Refusal::NoSuchSeat(seat));
         }
-        seats.retain(|&seat| showtime.seats.block(seat) != 0);
+        seats.retain(|&seat| showtime.seats.block(seat) != 0 && !showtime.seats.is_removed(seat));
         let done = match self.state.rules().tells_unblocked {
             true => Outcome::SeatsUnblocked { blocks: showtime.blocks_of(&seats) },
             false => Outcome::Done,

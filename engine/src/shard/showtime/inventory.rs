@@ -140,7 +140,7 @@ impl Showtime {
                 available: counts.of(SeatState::Available),
                 held: counts.of(SeatState::Held),
                 sold: counts.of(SeatState::Sold),
-                blocked: counts.of(SeatState::Blocked),
+                blocked: counts.of(SeatState::Blocked).saturating_sub(self.seats.layout().removed[usize::from(number)]),
             })
             .collect();
         for (area, size) in self.seat_map.areas.iter().zip(self.area_sizes()) {

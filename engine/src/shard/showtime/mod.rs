@@ -77,6 +77,8 @@ pub(crate) struct Showtime {
     /// The queue tickets that ever had a hold, by number.
     pub(super) tickets_that_held: Table<bool>,
     is_new: bool,
+    /// The most chunks that the seat map has had since it was last written, if it was corrected since.
+    former_map_chunks: u64,
     settings_dirty: bool,
     areas_dirty: bool,
     blocks_dirty: bool,
@@ -182,6 +184,7 @@ impl Showtime {
             session_extensions: Table::default(),
             tickets_that_held: Table::default(),
             is_new: false,
+            former_map_chunks: 0,
             settings_dirty: true,
             areas_dirty: true,
             blocks_dirty: true,

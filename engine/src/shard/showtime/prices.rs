@@ -51,7 +51,9 @@ impl Showtime {
             prices: self.prices().to_vec(),
             earlier: self.earlier_prices().to_vec(),
             cancellation: self.cancellation.as_ref().map(|called_off| called_off.cancellation.clone()),
-            is_sold_out: self.is_sold_out(),
+            // Held seats that are released go to the waitlist.
+            is_sold_out: self.is_sold_out()
+                || self.sale().waitlist && self.seats.counts.iter().all(|counts| counts.of(SeatState::Available) == 0),
             lets_codes_pass: self.channel_codes_bypass_queue(),
             transfer: self.transfer.get(),
             updated_at: self.updated_at,

@@ -35,13 +35,18 @@ pub(in crate::shard) const TABLES: Schema<Showtime> = Schema(&[
 pub(in crate::shard) const SETTINGS: TableDef<Showtime> =
     table!(0x10, dirty: settings_dirty, value: Showtime::settings_row, load: read_by_loader);
 
-/// The seat map, split into chunks. It never changes.
+/// The seat map, split into chunks. Only a correction changes it.
 pub(in crate::shard) const SEAT_MAP: TableDef<Showtime> = TableDef {
     id: 0x11,
     write_all: |showtime, _, rows| write_seat_map(showtime.id, &showtime.seat_map, rows),
     write_dirty: |showtime, _, rows| {
         if std::mem::take(&mut showtime.is_new) {
             write_seat_map(showtime.id, &showtime.seat_map, rows);
+            // A corrected map can be shorter than the stored one.
+            if let stored @ 1.. = std::mem::take(&mut showtime.former_map_chunks) {
+                let prefix = KeyPrefix { table: 0x11, showtime: Some(showtime.id.0) };
+                (chunk_count(&showtime.seat_map)..stored).for_each(|number| rows.remove(prefix.key(&[number])));
+            }
         }
     },
     load: |showtime, _, row| read_by_loader(showtime, row),
@@ -62,6 +67,12 @@ struct Progress {
 }
 
 impl Showtime {
+    pub(in crate::shard) fn set_seat_map(&mut self, shared: SharedLayout) {
+        self.former_map_chunks = self.former_map_chunks.max(chunk_count(&self.seat_map));
+        (self.seat_map, self.map_digest, self.is_new) = (shared.map, shared.digest, true);
+        self.seats.extend_to(shared.layout);
+    }
+
     fn settings_row(&self) -> Option<Vec<u8>> {
         Some(row_value(&self.settings))
     }
@@ -97,6 +108,10 @@ impl Showtime {
         TABLES.write_dirty(self, id, rows);
         queue::TABLES.write_dirty(&mut self.queue, id, rows);
     }
+}
+
+fn chunk_count(map: &SeatMap) -> u64 {
+    codec::encode(map).len().div_ceil(SEAT_MAP_CHUNK_LEN) as u64
 }
 
 pub(in crate::shard) fn write_seat_map(id: ShowtimeId, map: &SeatMap, rows: &mut RowWriter) {

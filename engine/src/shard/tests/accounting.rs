@@ -125,10 +125,9 @@ fn corrections_use_the_terms_of_their_original() {
         1s org tax 19000        => done
         1s @1 pick A1           => h1 of @1: A1, 5000 until 901s
         1s @1 sell h1 5000 cash => o1 completed: A1, 5000, captured 5000
-        1s org bill o1 Ann      => done
         1s org tax 7000 S       => done
         1s org bill o1 Bob      => done
         1s org refund o1        => o1 refundDue: , 5000, captured 5000, due 5000
-        1s org ask receipts o1  => R-7-1-00001: 5000 with 798 at 19000; R-7-1-00002 for R-7-1-00001: -5000 with -798 at 19000; R-7-1-00003 for R-7-1-00001: 5000 with 798 at 19000; R-7-1-00004 for R-7-1-00003: -5000 with -798 at 19000; to Bob, corrected 1 times
+        1s org ask receipts o1  => R-7-1-00001: 5000 with 798 at 19000; R-7-1-00002 for R-7-1-00001: -5000 with -798 at 19000; R-7-1-00003 for R-7-1-00001: 5000 with 798 at 19000; R-7-1-00004 for R-7-1-00003: -5000 with -798 at 19000; to Bob, corrected 0 times
     "#]]);
 }

@@ -40,6 +40,7 @@ mod receipts;
 mod refusals;
 mod relays;
 mod restore;
+mod restore_pause;
 mod rooms;
 mod shop_data;
 mod sinks;

@@ -408,3 +408,20 @@ fn places_removed_from_a_hold_go_to_the_waitlist() {
         3s bob order h4                                             => o1 pendingPayment until 603s: A1 A2, 10000
     "#]]);
 }
+
+#[test]
+fn closed_sale_keeps_its_waitlist_until_the_show_starts() {
+    check(expect![[r#"
+        0s org raise 5                                              => done
+        0s org sale passthrough waitlist=yes perhold=20 perbuyer=20 => created 1
+        0s org start 100s v1                                        => done
+        1s fay waitlist 19                                          => w1 with 0 ahead
+        2s org close                                                => done
+        3s org restart                                              => restarted
+        4s org open                                                 => done
+        4s gus waitlist 19                                          => w2 with 1 ahead
+        5s org close                                                => done
+        101s org open                                               => done
+        101s ann waitlist 19                                        => w3 with 0 ahead
+    "#]]);
+}

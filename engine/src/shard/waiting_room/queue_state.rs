@@ -31,6 +31,7 @@ impl Shard {
             QueueState::Paused | QueueState::Closed => return Err(self.wrong_queue_state(args.showtime)),
         }
 
+        self.end_restore_pause(args.showtime);
         if is_closed {
             self.reopen_queue(args.showtime, events);
         } else {
@@ -43,19 +44,29 @@ impl Shard {
     pub(crate) fn pause_queue(&mut self, args: &PauseQueue, events: &mut Events) -> Result<Outcome, Refusal> {
         match self.showtime(args.showtime)?.queue.head.state {
             QueueState::Open => {}
+            QueueState::Paused if self.is_paused_by_restore(args.showtime) => {
+                self.attributes.get_or_default(args.showtime).is_also_paused_by_staff = true;
+                return Ok(Outcome::Done);
+            }
             QueueState::Paused => return Ok(Outcome::Done),
             _ => return Err(self.wrong_queue_state(args.showtime)),
         }
 
-        self.showtime_mut(args.showtime).queue.set_state(QueueState::Paused);
-        self.schedule_step(args.showtime);
-        events.push(args.showtime, Event::QueuePaused);
+        self.apply_pause(args.showtime, events);
         Ok(Outcome::Done)
     }
 
+    pub(crate) fn apply_pause(&mut self, id: ShowtimeId, events: &mut Events) {
+        self.showtime_mut(id).queue.set_state(QueueState::Paused);
+        self.schedule_step(id);
+        events.push(id, Event::QueuePaused);
+    }
+
     pub(crate) fn resume_queue(&mut self, args: &ResumeQueue, events: &mut Events) -> Result<Outcome, Refusal> {
+        let was_paused_by_restore = self.end_restore_pause(args.showtime);
         match self.showtime(args.showtime)?.queue.head.state {
             QueueState::Paused => {}
+            _ if was_paused_by_restore => return Ok(Outcome::Done),
             QueueState::Open => return Ok(Outcome::Done),
             _ => return Err(self.wrong_queue_state(args.showtime)),
         }
@@ -132,6 +143,9 @@ impl Shard {
         self.freed.insert(id);
         self.schedule_step(id);
         events.push(id, Event::QueueOpened);
+        if self.is_paused_by_restore(id) {
+            self.apply_pause(id, events);
+        }
     }
 
     /// Reopens a closed queue. All tickets keep their positions. A queue closed before its draw opens like a new one,
@@ -173,6 +187,7 @@ impl Shard {
     }
 
     fn apply_closing(&mut self, id: ShowtimeId, events: &mut Events) {
+        self.end_restore_pause(id);
         self.cancel_schedule(id, false);
         if self.showtimes[&id].lottery_due.is_some() {
             self.draw_positions(id, events);
@@ -180,6 +195,9 @@ impl Shard {
         self.freeze_deadlines(id);
         self.showtime_mut(id).queue.set_state(QueueState::Closed);
         events.push(id, Event::QueueClosed);
+        if self.state.rules().keeps_waitlists && self.showtimes[&id].waitlist.len() > 0 {
+            self.attributes.get_or_default(id).keeps_waitlist = true;
+        }
         self.expire_waiting_entries(id, events);
         self.schedule_step(id);
     }
@@ -240,9 +258,9 @@ impl Shard {
 
     /// When the next step is due, computed from the state alone. A step admits buyers or, in a closed queue, ends
     /// waitlist entries.
-    pub(crate) fn compute_step_due(showtime: &Showtime) -> Option<Timestamp> {
+    pub(crate) fn compute_step_due(showtime: &Showtime, waitlist_until: Option<Timestamp>) -> Option<Timestamp> {
         if showtime.queue.head.state == QueueState::Closed {
-            return showtime.queue.after_last_step().filter(|_| showtime.waitlist.len() > 0);
+            return showtime.queue.after_last_step().max(waitlist_until).filter(|_| showtime.waitlist.len() > 0);
         }
         match showtime.sale().method {
             Method::Draw | Method::Fifo => {
@@ -254,9 +272,9 @@ impl Shard {
 
     /// Reschedules the next admission step and the lottery. Call this after any change that may affect them.
     pub(crate) fn schedule_step(&mut self, id: ShowtimeId) {
-        let rules = self.state.rules();
+        let (rules, waitlist_until) = (self.state.rules(), self.waitlist_kept_until(id));
         let showtime = self.showtimes.get_mut(&id).expect("the caller found the showtime");
-        let (step, lots) = (Self::compute_step_due(showtime), showtime.compute_lottery_due(rules));
+        let (step, lots) = (Self::compute_step_due(showtime, waitlist_until), showtime.compute_lottery_due(rules));
         let step_before = std::mem::replace(&mut showtime.step_due, step);
         let lots_before = std::mem::replace(&mut showtime.lottery_due, lots);
         self.deadlines.replace(step_before, step, Due::Admission(id));

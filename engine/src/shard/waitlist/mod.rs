@@ -35,6 +35,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The delay before the next step, when one step could not offer all free seats.
 const OFFERS_STEP: Millis = Millis(20);
+/// How often a sale that a restore has paused checks whether it may make its offers.
+const PAUSED_OFFERS_STEP: Millis = Millis::from_secs(10);
 
 impl Entry {
     /// Refuses an entry that does not fit the limits or the seat map.
@@ -260,9 +262,19 @@ impl Shard {
         entry
     }
 
+    /// Until when the entries of a closed sale wait for it to reopen.
+    pub(super) fn waitlist_kept_until(&self, id: ShowtimeId) -> Option<Timestamp> {
+        self.attributes.get(&id).filter(|it| it.keeps_waitlist && !it.is_replaced)?;
+        self.showtimes.get(&id)?.require_not_cancelled().ok()?;
+        self.notifications.start_of(id)
+    }
+
     /// Ends one batch of waiting entries, because a closed queue makes no more offers. Later steps end the rest.
     pub(super) fn expire_waiting_entries(&mut self, id: ShowtimeId, events: &mut Events) {
         let (now, count) = (self.state.now, self.state.bounds.ended_per_step);
+        if self.waitlist_kept_until(id) > Some(now) {
+            return;
+        }
         let showtime = self.showtime_mut(id);
         let ended = showtime.waitlist.first(count);
         if ended.is_empty() {
@@ -340,6 +352,7 @@ impl Shard {
     /// Offers free seats to waiting entries, first come, first served, up to the per-step limit.
     pub(super) fn make_offers(&mut self, events: &mut Events) {
         while let Some(id) = self.freed.pop_first() {
+            self.block_removed_seats(id, events);
             let offers = |showtime: &Showtime| showtime.is_waitlist_active() && showtime.waitlist.len() > 0;
             if !self.showtimes.get(&id).is_some_and(|showtime| offers(showtime) && showtime.offers_due().is_none()) {
                 continue;
@@ -349,6 +362,10 @@ impl Shard {
                 let showtime = self.showtime_mut(id);
                 Self::refresh_free_seat_caches(showtime);
                 let Some((counter, wish)) = Self::next_offer(showtime) else { break };
+                if self.is_paused_by_restore(id) {
+                    self.set_offers_due(id, Some(self.state.now + PAUSED_OFFERS_STEP));
+                    break;
+                }
                 if is_last {
                     self.set_offers_due(id, Some(self.state.now + OFFERS_STEP));
                     break;
@@ -435,7 +452,8 @@ impl Shard {
                 let state = showtime.queue.head.state;
                 let is_ahead =
                     matches!(state, QueueState::Scheduled | QueueState::Prequeue) && showtime.queue.calls.is_none();
-                if at > self.state.now + OFFERS_STEP || is_ahead || self.counters.offer == 0 {
+                let step = if self.is_paused_by_restore(*id) { PAUSED_OFFERS_STEP } else { OFFERS_STEP };
+                if at > self.state.now + step || is_ahead || self.counters.offer == 0 {
                     return Err(format!("offers of {id} are due, and no step can have left any"));
                 }
             }

@@ -359,5 +359,6 @@ pub(super) fn events() -> Vec<Event> {
         Event::SaleVoided { order },
         Event::SeatsExchanged { order, voided: vec![LineId(9)], added: vec![LineId(10)], difference: amount },
         Event::TransferredPassRestored { order, transfer: 3 },
+        Event::ShowtimeRestored { complete_until: Timestamp(9) },
     ]
 }

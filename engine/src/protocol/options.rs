@@ -1,0 +1,93 @@
+//! Sale phases, limits of ticket types and entry windows. [`ApplyChanges`](crate::ApplyChanges) sets them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::{CategoryId, Gate, TicketTypeId, Timestamp};
+
+/// The maximum number of upcoming phases of a sale.
+pub const PHASES_MAX: usize = 10;
+/// The maximum length of a phase's name, in characters.
+pub const PHASE_NAME_LEN_MAX: usize = 60;
+/// The maximum number of entry windows of a showtime.
+pub const ENTRY_WINDOWS_MAX: usize = 31;
+
+/// A scheduled change of a sale. Settings that are `None` stay as they are.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SalePhase {
+    /// The name that buyers see.
+    pub name: String,
+    /// When it begins. An outage does not postpone it.
+    pub starts_at: Timestamp,
+    /// Who may buy. Buyers who qualified in an earlier phase stay eligible.
+    pub gate: Option<Gate>,
+    /// The full prices that change, in minor units.
+    pub prices: BTreeMap<CategoryId, i64>,
+    /// The limit per buyer, which also becomes the limit per hold as far as a hold allows.
+    pub seats_per_buyer_max: Option<u32>,
+    /// The admission rate.
+    pub rate_per_minute: Option<u32>,
+}
+
+/// When a ticket type stops selling, online and at the counter.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TypeLimits {
+    /// How many tickets of the type paid and pending orders may have together.
+    pub quota: Option<u32>,
+    /// When its sale ends.
+    pub until: Option<Timestamp>,
+}
+
+/// A period in which tickets of some categories admit their holders, such as one day of a festival. Each window admits
+/// a ticket anew. A category that is in no window is valid at any time.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct EntryWindow {
+    /// The first instant.
+    pub from: Timestamp,
+    /// The end, which is excluded.
+    pub until: Timestamp,
+    /// At least one category.
+    pub categories: BTreeSet<CategoryId>,
+}
+
+/// The settings of a showtime that exist from level 5.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ShowtimeOptions {
+    /// The name of the current phase. It may be empty.
+    pub phase_name: String,
+    /// The upcoming phases, earliest first.
+    pub phases: Vec<SalePhase>,
+    /// The limits of the ticket types that have any.
+    pub type_limits: BTreeMap<TicketTypeId, TypeLimits>,
+    /// The tickets in paid and pending orders, for each type that has a quota.
+    pub quota_used: BTreeMap<TicketTypeId, u32>,
+    /// The entry windows, earliest first. They do not overlap.
+    pub windows: Vec<EntryWindow>,
+    /// How often the codes of each sales channel were revoked.
+    pub code_generations: BTreeMap<String, u32>,
+    /// The indexes of the messages that also reach holders who have unsubscribed.
+    pub essential_messages: BTreeSet<u32>,
+    /// The version of the seat map if it was corrected, and otherwise 0.
+    pub corrected_version: u32,
+}
+
+impl ShowtimeOptions {
+    /// How many more tickets of a type can be ordered. `None` if there is no limit now.
+    pub fn tickets_left(&self, id: TicketTypeId, now: Timestamp) -> Option<u32> {
+        let limits = self.type_limits.get(&id)?;
+        if limits.until.is_some_and(|until| until <= now) {
+            return Some(0);
+        }
+        Some(limits.quota?.saturating_sub(self.quota_used.get(&id).copied().unwrap_or(0)))
+    }
+
+    /// The windows in which a category is valid. There are none if it is valid at any time.
+    pub fn windows_of(&self, category: CategoryId) -> impl Iterator<Item = &EntryWindow> {
+        self.windows.iter().filter(move |it| it.categories.contains(&category))
+    }
+}
