@@ -14,6 +14,8 @@ const METADATA_KEY: &str = "vestibule-health-bin";
 pub const UNREACHABLE_MS: u32 = u32::MAX;
 /// A voter is clearly better than another if it commits this many times as fast.
 const CLEARLY_BETTER: u32 = 4;
+/// A disk counts as hung when one write takes this long.
+pub(crate) const HUNG_MS: u32 = 5_000;
 
 /// A node's report on itself.
 #[derive(Clone, PartialEq, Eq, Message)]
@@ -43,9 +45,20 @@ pub struct NodeHealth {
     /// Whether the node has yet to compare its clock with a peer's. Only the report in a status says so.
     #[prost(bool, tag = "8")]
     pub is_clock_unchecked: bool,
+    /// Whether the node withholds votes, because it may have lost the end of its log. Only the report in a status says so.
+    #[prost(bool, tag = "9")]
+    pub is_recovering: bool,
+    /// How far continuous backup is behind, if it runs. Only the report in a status says so.
+    #[prost(uint64, optional, tag = "10")]
+    pub archive_lag_ms: Option<u64>,
 }
 
 impl NodeHealth {
+    /// Whether the disk has stopped completing writes.
+    pub fn is_disk_hung(&self) -> bool {
+        self.sync_ms >= HUNG_MS
+    }
+
     /// Adds the report to a request or response.
     pub fn attach(&self, metadata: &mut MetadataMap) {
         metadata.insert_bin(METADATA_KEY, MetadataValue::from_bytes(&self.encode_to_vec()));
@@ -66,13 +79,18 @@ pub struct HealthReports {
 }
 
 impl HealthReports {
+    /// Whether a node has reported that its disk hangs.
+    pub fn is_disk_hung(&self, node: NodeId) -> bool {
+        self.nodes.get(&node).is_some_and(NodeHealth::is_disk_hung)
+    }
+
     /// The round trip of the calls from one node to another, if it is known.
     pub fn round_trip_ms(&self, from: NodeId, to: NodeId) -> Option<u32> {
         self.nodes.get(&from)?.round_trips_ms.get(&to).copied()
     }
 
     /// The worse direction of a link. A leader needs both: one to replicate, and one for forwarded requests.
-    fn link_ms(&self, one: NodeId, other: NodeId) -> Option<u32> {
+    pub(crate) fn link_ms(&self, one: NodeId, other: NodeId) -> Option<u32> {
         self.round_trip_ms(one, other).max(self.round_trip_ms(other, one))
     }
 

@@ -22,6 +22,9 @@ pub const LEVEL_KEY: &str = "vestibule-level-max";
 /// certificate from the TLS handshake may be outdated, because a connection can outlive a renewal.
 pub const CERTIFICATE_END_KEY: &str = "vestibule-certificate-end";
 
+/// Metadata of a status call: the node answers only after it has written to its log and synced it.
+pub const SYNC_KEY: &str = "vestibule-sync";
+
 /// Metadata of a status call by a gateway or relay: its role, instance id and version, separated by spaces.
 pub const PROCESS_KEY: &str = "vestibule-process";
 

@@ -91,6 +91,9 @@ pub struct NodeOptions {
     pub replace_dead_after: Option<Duration>,
     /// Keeps the cluster version until an operator finalises an upgrade. Ignored while founding a cluster.
     pub hold_cluster_version: bool,
+    /// A hash of the backup and options from which this node's data was restored. A node with another one has a different state
+    /// at the same log position, so the two refuse each other.
+    pub restore_id: Option<u64>,
 }
 
 impl Default for NodeOptions {
@@ -106,6 +109,7 @@ impl Default for NodeOptions {
             init_plan: None,
             replace_dead_after: Some(Duration::from_secs(5 * 60)),
             hold_cluster_version: false,
+            restore_id: None,
         }
     }
 }

@@ -2,12 +2,10 @@
 
 use super::{Admin, Overview};
 use crate::ids::NodeId;
-use crate::node_health::{HealthReports, NodeHealth, UNREACHABLE_MS};
+use crate::node_health::{HUNG_MS, HealthReports, NodeHealth, UNREACHABLE_MS};
 use std::collections::BTreeSet;
 use vestibule_engine::GroupId;
 
-/// A disk counts as hung when one write takes this long.
-const HUNG_MS: u32 = 5_000;
 /// The longest heartbeat interval that nodes accept.
 const HEARTBEAT_MAX_MS: u32 = 1_000;
 
@@ -53,7 +51,7 @@ impl HealthReports {
             if !cut.is_empty() {
                 problems.push(format!("node {node} cannot reach {}", cut.join(" or ")));
             }
-            if health.sync_ms >= HUNG_MS {
+            if health.is_disk_hung() {
                 problems.push(format!("the disk of node {node} hangs: a write has taken {} s", health.sync_ms / 1_000));
             }
             if health.is_clock_unchecked {

@@ -274,6 +274,9 @@ impl Overview {
             }
             differences.extend(lacking.into_iter().map(|node| HealthIssue::Lacking { node, group }));
         }
+        let unplaced = groups.keys().filter(|group| self.silence.is_none() && !self.placements.contains_key(group));
+        differences
+            .extend(unplaced.map(|group| HealthIssue::Obstacle(format!("{group} has not been placed on nodes yet"))));
         // The controller misses a leader that only its own node cannot reach.
         let judged: Vec<String> = groups
             .iter()
@@ -314,7 +317,9 @@ impl Overview {
             let Some(Some(LeaderReport { status, .. })) = led.get(&group) else { return false };
             let wanted = led_earlier.get(&group).copied().flatten().map_or(*status, |led| led.status).applied_index;
             let is_member = status.voters.contains(&node) || status.learners.contains(&node);
-            is_member && (copy.is_late || copy.leader != status.leader || copy.applied_index < wanted)
+            // A replica applies committed entries even if its own disk hangs, so ask the leader what is durable there.
+            let is_unsynced = status.followers.iter().any(|it| it.node == node && it.matched_index < wanted);
+            is_member && (is_unsynced || copy.is_late || copy.leader != status.leader || copy.applied_index < wanted)
         };
         let of_node = |report: &StatusResponse| {
             let copies = report.groups.iter().filter(|copy| is_behind(report.node, copy));
@@ -469,10 +474,14 @@ mod tests {
         };
         let earlier = applied([50, 48, 3], |_| {});
         assert_eq!(applied([60, 58, 50], |_| {}).behind(&earlier), []);
+        let mut unsynced = applied([50; 3], |_| {});
+        unsynced.reports[0].1.as_mut().expect("the node has a report").groups[0].followers =
+            vec![Follower { node: 3, matched_index: 49, silent_ms: 0 }];
         for now in [
             applied([60, 58, 49], |_| {}),
             applied([50; 3], |copy| copy.is_late = true),
             applied([50; 3], |copy| copy.leader = 0),
+            unsynced,
         ] {
             assert_eq!(texts(now.behind(&earlier)), ["node 3 is catching up, or cut off from the leaders, in g0"]);
         }

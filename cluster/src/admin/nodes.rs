@@ -5,11 +5,13 @@ use crate::grpc::GrpcCluster;
 use crate::ids::NodeId;
 use crate::node_health::HealthReports;
 use crate::unreached::Unreached;
+use crate::wire::{SYNC_KEY, with_level};
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1;
+use vestibule_proto::v1::access_client::AccessClient;
 use vestibule_proto::v1::operations_client::OperationsClient;
 
 /// A cluster whose nodes can also be called individually. Errors are messages for operators.
@@ -31,6 +33,11 @@ pub trait Nodes: Cluster {
         to: NodeId,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<(), String>>;
+
+    /// Whether the node at `address` completes a write to its disk in time.
+    fn can_sync<'a>(&'a self, address: &'a str, timeout: Duration) -> BoxFuture<'a, bool> {
+        self.ask(address, timeout).map(|answer| answer.is_ok()).boxed()
+    }
 
     /// The measurements that came with each node's last status.
     fn health(&self) -> HealthReports {
@@ -88,12 +95,31 @@ impl Nodes for GrpcCluster {
         self.health_reports()
     }
 
+    fn can_sync<'a>(&'a self, address: &'a str, timeout: Duration) -> BoxFuture<'a, bool> {
+        let mut request = with_level(v1::StatusRequest {});
+        request.metadata_mut().insert(SYNC_KEY, 1.into());
+        let synced =
+            async move { AccessClient::new(self.connector().channel(address).ok()?).status(request).await.ok() };
+        tokio::time::timeout(timeout, synced).map(|answer| matches!(answer, Ok(Some(_)))).boxed()
+    }
+
     fn ask<'a>(&'a self, address: &'a str, timeout: Duration) -> BoxFuture<'a, Result<v1::StatusResponse, String>> {
         self.status(address, timeout).map(|answer| answer.map_err(describe_error)).boxed()
     }
 
     fn name<'a>(&'a self, except: &'a str) -> BoxFuture<'a, Result<String, String>> {
-        async move { self.cluster_name(&[except]).await.map_err(describe_error) }.boxed()
+        let deadline = tokio::time::Instant::now() + super::TIMEOUT;
+        Box::pin(async move {
+            loop {
+                match self.cluster_name(&[except]).await {
+                    // One attempt waits only briefly, and a busy node may need longer.
+                    Err(status)
+                        if status.code() == tonic::Code::DeadlineExceeded && tokio::time::Instant::now() < deadline => {
+                    }
+                    named => return named.map_err(describe_error),
+                }
+            }
+        })
     }
 
     fn hand_over<'a>(

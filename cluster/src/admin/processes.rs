@@ -12,7 +12,7 @@ use vestibule_engine::{
 use vestibule_proto::v1::{ClientProcess, NodeDescription};
 
 /// How many groups are queried concurrently.
-const GROUP_CONCURRENCY: usize = 32;
+pub(super) const GROUP_CONCURRENCY: usize = 32;
 
 /// The descriptions of a cluster's nodes, by id. Older releases give none.
 #[derive(Debug, Clone, Default)]

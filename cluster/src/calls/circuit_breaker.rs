@@ -17,6 +17,9 @@ use vestibule_engine::{Directory, DirectoryQuery, GroupId, Shard, ShardQuery};
 const PROBE_BACKOFF_MIN: Duration = Duration::from_millis(100);
 const PROBE_BACKOFF_MAX: Duration = Duration::from_secs(1);
 
+/// A cluster that starts along with this process gets this long to form before a group's silence is logged.
+const STARTUP_GRACE: Duration = Duration::from_secs(30);
+
 /// The kind of replica that must serve a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Responder {
@@ -31,6 +34,7 @@ pub(super) type BreakerKey = (GroupId, Responder);
 
 /// The breaker state of all groups.
 pub(super) struct CircuitBreaker {
+    created_at: Instant,
     last_responses: Mutex<BTreeMap<BreakerKey, LastResponse>>,
     /// The time at which each open breaker opened.
     unresponsive: watch::Sender<BTreeMap<BreakerKey, Instant>>,
@@ -46,7 +50,11 @@ struct LastResponse {
 
 impl Default for CircuitBreaker {
     fn default() -> Self {
-        Self { last_responses: Mutex::default(), unresponsive: watch::Sender::new(BTreeMap::new()) }
+        Self {
+            created_at: Instant::now(),
+            last_responses: Mutex::default(),
+            unresponsive: watch::Sender::new(BTreeMap::new()),
+        }
     }
 }
 
@@ -105,14 +113,14 @@ impl CircuitBreaker {
             silent.entry(key).or_insert(begun);
             is_news
         });
-        if is_news {
-            tracing::warn!(
-                event = "group_unresponsive",
-                group = %key.0,
-                "the group is not responding: requests for its showtimes fail fast"
-            );
+        if is_news && !self.may_be_starting(key) {
+            log_unresponsive(key.0);
         }
         is_news
+    }
+
+    fn may_be_starting(&self, key: BreakerKey) -> bool {
+        self.created_at.elapsed() < STARTUP_GRACE && !self.last_responses.lock().contains_key(&key)
     }
 
     /// Waits until the breaker opens.
@@ -128,6 +136,10 @@ impl CircuitBreaker {
     }
 }
 
+fn log_unresponsive(group: GroupId) {
+    tracing::warn!(event = "group_unresponsive", %group, "the group is not responding: requests for its showtimes fail fast");
+}
+
 /// Probes a group that has been unresponsive since `since` until it responds. Sends one query at a time, however many
 /// callers wait.
 pub(super) async fn probe_until_recovered(
@@ -141,12 +153,17 @@ pub(super) async fn probe_until_recovered(
     let consistency =
         if responder == Responder::Leader { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
     let mut pause = PROBE_BACKOFF_MIN;
+    let mut is_logged = !breaker.upgrade().is_some_and(|it| it.may_be_starting(key));
     loop {
         tokio::time::sleep(pause).await;
         pause = (pause * 2).min(PROBE_BACKOFF_MAX);
         let (Some(cluster), Some(breaker)) = (cluster.upgrade(), breaker.upgrade()) else { return };
         if !breaker.is_open_since(key, since) {
             return;
+        }
+        if !is_logged && !breaker.may_be_starting(key) {
+            is_logged = true;
+            log_unresponsive(group);
         }
         let answer = if group == GroupId::DIRECTORY {
             let query = DirectoryQuery::Groups;

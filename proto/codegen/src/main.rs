@@ -17,10 +17,19 @@ fn main() -> Result<(), Box<dyn Error>> {
 }
 
 fn generate_cluster(out_dir: &Path) -> Result<(), Box<dyn Error>> {
-    let names = ["vestibule/v1/consensus.proto", "vestibule/v1/access.proto", "vestibule/v1/operations.proto"];
+    let names = [
+        "vestibule/v1/consensus.proto",
+        "vestibule/v1/access.proto",
+        "vestibule/v1/operations.proto",
+        "vestibule/v1/log.proto",
+    ];
     let files = protox::compile(names, [SOURCES])?;
     std::fs::create_dir_all(out_dir)?;
-    Ok(tonic_prost_build::configure().bytes(".").out_dir(out_dir).compile_fds(files)?)
+    // Released messages are closed. Later ones can get new fields.
+    let open = files.file.iter().filter(|file| file.name() == names[3]).flat_map(|file| &file.message_type);
+    let builder = open
+        .fold(tonic_prost_build::configure(), |builder, it| builder.message_attribute(it.name(), "#[non_exhaustive]"));
+    Ok(builder.bytes(".").out_dir(out_dir).compile_fds(files)?)
 }
 
 /// Writes the server, and the descriptor set for reflection, which includes the comments.

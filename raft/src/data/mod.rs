@@ -3,6 +3,7 @@
 //! ```text
 //! identity      the owner: format, cluster, node, incarnation
 //! name, …       see [`named`]
+//! restore-id    in restored data, a hash of the backup and the options
 //! lock          held by the running node
 //! wal/          the write-ahead log
 //! checkpoint/   the sled database
@@ -290,9 +291,11 @@ fn render_identity(format: u32, cluster: &str, node: NodeId, incarnation: u128) 
 
 /// Checks an identity file, and returns its incarnation.
 fn check_identity(path: &Path, text: &str, cluster: &str, node: NodeId) -> Result<u128, DataDirError> {
-    let describe = |text: &str| text.lines().take(3).collect::<Vec<_>>().join(", ");
     let foreign = || {
-        let (found, expected) = (describe(text), describe(&render_identity(FORMAT, cluster, node, 0)));
+        let own = render_identity(parse_format(text).unwrap_or(FORMAT).clamp(FORMAT, FORMAT_MAX), cluster, node, 0);
+        let (found, expected): (Vec<_>, Vec<_>) =
+            text.lines().zip(own.lines()).take(3).filter(|(found, own)| found != own).unzip();
+        let (found, expected) = (found.join(", "), expected.join(", "));
         DataDirError::Foreign { path: path.into(), found, expected }
     };
     match parse_format(text) {
@@ -505,7 +508,8 @@ mod tests {
                 incarnation
             );
         }
-        assert!(matches!(open(dir.path(), "north", 2), Err(DataDirError::Foreign { .. })));
+        let refused = open(dir.path(), "south", 1).err().map(|error| error.to_string()).unwrap_or_default();
+        assert!(refused.ends_with("belongs to cluster north, not to cluster south"), "{refused}");
         block_downgrade_below(dir.path(), LEVEL_MAX + 1).expect("the level can be recorded");
         let refused = open(dir.path(), "north", 1).err();
         assert!(matches!(refused, Some(DataDirError::Newer { .. })), "{refused:?}");

@@ -78,6 +78,7 @@ pub fn clear_if_only_waited(path: &Path) -> Result<(), DataDirError> {
     let Ok(entries) = std::fs::read_dir(path) else { return Ok(()) };
     let mut names: Vec<_> =
         entries.map(|it| Ok(it?.file_name())).collect::<io::Result<_>>().map_err(io_error(path, ""))?;
+    names.retain(|name| name != "lost+found" && name != "restoring");
     names.sort();
     if names == [INCARNATION, "lock"] {
         let _lock = lock(path)?;
@@ -106,7 +107,10 @@ pub fn open(path: &Path, cluster: &str, name: &str, ids: &dyn IdSource) -> Resul
     let stored = read(path, NAME)?.map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
     let found = stored.as_deref().map_or(name, str::trim);
     if (found_cluster, found) != (cluster, name) {
-        let describe = |cluster: &str, name: &str| format!("node {name} of cluster {cluster}");
+        let is_same_name = found == name;
+        let describe = |cluster: &str, name: &str| {
+            if is_same_name { format!("cluster {cluster}") } else { format!("node {name} of cluster {cluster}") }
+        };
         let (found, expected) = (describe(found_cluster, found), describe(cluster, name));
         return Err(DataDirError::Foreign { path: path.into(), found, expected });
     }

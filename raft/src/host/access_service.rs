@@ -49,6 +49,8 @@ const READER_TIMEOUT: Duration = Duration::from_secs(5);
 const BACKUP_TIMEOUT: Duration = Duration::from_secs(30);
 /// The retry interval while another reader has pinned the checkpoint.
 const PINNED_PAUSE: Duration = Duration::from_millis(50);
+/// How long a test of the disk may take. Callers usually give up sooner.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The local controller's status, for operators.
 #[derive(Debug, Clone, Default)]
@@ -79,6 +81,7 @@ pub(crate) struct AccessService {
     /// The node's zone; empty if it has none.
     pub(crate) zone: String,
     pub(crate) clients: Arc<Clients>,
+    pub(crate) pins: Arc<super::log_pins::LogPins>,
     /// Whether this node prevents automatic upgrades of the cluster version.
     pub(crate) holds_level: bool,
 }
@@ -209,6 +212,9 @@ impl Access for AccessService {
 
     async fn status(&self, request: Request<v1::StatusRequest>) -> Result<Response<v1::StatusResponse>, Status> {
         self.admit(&request)?;
+        if request.metadata().contains_key(vestibule_cluster::wire::SYNC_KEY) {
+            self.probe_disk().await?;
+        }
         // An idle gateway may make only status calls, so record its level here too.
         drop(self.clients.connect(level_of(&request)));
         let groups = self.groups.all().iter().map(|group| self.group_status(group)).collect();
@@ -254,6 +260,8 @@ impl Access for AccessService {
         });
         let mut health = self.peers.health.own();
         health.is_clock_unchecked = self.clock_watch.trusted_time(&*self.clock) == Err(ClockError::Unchecked);
+        health.is_recovering = self.wal.has_torn_tail();
+        health.archive_lag_ms = self.pins.lags(now).iter().map(|it| it.lag.as_millis() as u64).max();
         health.attach(response.metadata_mut());
         Ok(response)
     }
@@ -288,6 +296,15 @@ impl AccessService {
             stop.run_until_stopped(served).await;
         });
         Ok(ReceiverStream::new(outbound))
+    }
+
+    /// Writes to the log and syncs it. The space that is left on a full disk is reserved for votes.
+    async fn probe_disk(&self) -> Result<(), Status> {
+        let may_write = !self.wal.is_out_of_room() && !self.peers.health.own().is_disk_hung();
+        if may_write && let Ok(written) = tokio::time::timeout(PROBE_TIMEOUT, self.wal.write_empty_frame()).await {
+            return Ok(written?);
+        }
+        Err(Status::unavailable("the disk is full or hangs"))
     }
 
     fn directory_level(&self) -> Level {

@@ -9,7 +9,7 @@ use crate::host::steps;
 use crate::host::vote_recovery;
 use crate::peers::convert;
 use crate::peers::metadata::{
-    CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, TO_INCARNATION_KEY, TO_KEY,
+    CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, RESTORE_KEY, TO_INCARNATION_KEY, TO_KEY,
 };
 use crate::peers::rollback::RolledBack;
 use crate::peers::roster::permanent_rejection;
@@ -50,6 +50,17 @@ impl ConsensusService {
             return Err(Status::permission_denied(format!(
                 "this is node {own} of cluster {own_cluster:?}, but node {from:?} called node {to:?} of cluster \
                  {cluster:?}"
+            )));
+        }
+        if self
+            .replicas
+            .peers
+            .roster()
+            .restore_id
+            .is_some_and(|own| value(RESTORE_KEY).parse().is_ok_and(|id: u64| id != own))
+        {
+            return Err(Status::permission_denied(format!(
+                "nodes {own} and {from} were restored from different backups, or with different options"
             )));
         }
         let incarnation = |key: &str| u128::from_str_radix(value(key), 16).ok();
@@ -107,7 +118,7 @@ impl ConsensusService {
             &vote,
             received.meta.last_log_id.into_iter(),
         ) {
-            self.replicas.shared.fail.send_replace(Some(what.clone()));
+            self.replicas.shared.roster.expel_self(Expulsion::WrongData, what.clone());
             return Err(Status::unavailable(what));
         }
         let snapshot = Snapshot { meta: received.meta, snapshot: SnapshotHandle::Received(received.receiving) };
@@ -136,7 +147,7 @@ impl Consensus for ConsensusService {
         request: Request<Streaming<v1::AppendRequest>>,
     ) -> Result<Response<Self::AppendStream>, Status> {
         self.check_caller_and_target(&request)?;
-        let (groups, fail) = (self.replicas.groups.clone(), self.replicas.shared.fail.clone());
+        let (groups, roster) = (self.replicas.groups.clone(), self.replicas.shared.roster.clone());
         let unsettled = self.replicas.vote_recovery.clone();
         let mut inbound = request.into_inner();
         // The group is named only in the first request. Do not wait for it before answering the call.
@@ -167,7 +178,7 @@ impl Consensus for ConsensusService {
                     if let Some(what) =
                         contradiction::find_conflict_in_append(&replica.log, replica.state.progress(), &request)
                     {
-                        fail.send_replace(Some(what));
+                        roster.expel_self(Expulsion::WrongData, what);
                         return None;
                     }
                     unsettled.record_append(&replica, &request);

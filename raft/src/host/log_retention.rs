@@ -2,6 +2,7 @@
 
 use crate::checkpoint::Checkpoints;
 use crate::group::{Group, Groups};
+use crate::host::log_pins::LogPins;
 use crate::peers::Peers;
 use crate::stop::Stop;
 use crate::types::LogId;
@@ -18,6 +19,10 @@ use vestibule_engine::GroupId;
 const PURGE_INTERVAL: Duration = Duration::from_secs(2);
 /// At this multiple of `segments_max`, readers are disconnected from a checkpoint that pins the oldest segment.
 const SEGMENTS_READ_FACTOR: usize = 16;
+/// At this multiple of `segments_max`, 512 MiB by default, entries are purged although an archive lacks them.
+const SEGMENTS_PINNED_FACTOR: usize = 8;
+/// The same happens when less than this share of the disk is free, and less than this many bytes.
+const LOW_DISK: (u64, u64) = (4, 512 << 20);
 
 /// Makes groups with little traffic purge when their old entries keep the log long.
 pub(crate) async fn run_log_retention(
@@ -26,6 +31,7 @@ pub(crate) async fn run_log_retention(
     groups: Arc<Groups>,
     checkpoints: Checkpoints,
     peers: Arc<Peers>,
+    pins: Arc<LogPins>,
     mut stop: Stop,
 ) {
     let (mut held, mut warned) = (Vec::new(), BTreeSet::new());
@@ -39,6 +45,12 @@ pub(crate) async fn run_log_retention(
         if segments <= segments_max && !wal.is_out_of_room() {
             continue;
         }
+        let (free, size) = wal.disk_space();
+        let lapse = if wal.is_out_of_room() || free < (size / LOW_DISK.0).min(LOW_DISK.1) {
+            Some("the disk is nearly full")
+        } else {
+            (segments > segments_max.saturating_mul(SEGMENTS_PINNED_FACTOR)).then_some("the log is too long")
+        };
         let is_far_too_long = segments > segments_max.saturating_mul(SEGMENTS_READ_FACTOR);
         let held_before = std::mem::replace(&mut held, if is_far_too_long { holders.clone() } else { Vec::new() });
         for id in holders {
@@ -54,10 +66,15 @@ pub(crate) async fn run_log_retention(
                     "aborted a snapshot transfer or backup, because the log grew too long meanwhile"
                 );
             }
-            let snapshot = group.raft.metrics().borrow_watched().snapshot;
+            let snapshot = group.raft.metrics().borrow_watched().snapshot.map(|last| last.index);
+            let mut upto = snapshot.and_then(|index| pins.limit_purge(&group.log, index));
+            if let Some(reason) = lapse.filter(|_| upto < snapshot) {
+                pins.record_lapse(reason);
+                upto = snapshot;
+            }
             // The next round purges up to the snapshot that this round triggers.
-            let purged = match snapshot {
-                Some(snapshot) => group.raft.trigger().purge_log(snapshot.index).await,
+            let purged = match upto {
+                Some(upto) => group.raft.trigger().purge_log(upto).await,
                 None => Ok(()),
             };
             if is_far_too_long {
@@ -76,7 +93,8 @@ pub(crate) async fn run_log_retention(
                     peers.abort_append_stream(id, *node);
                 }
             }
-            let triggered = group.raft.trigger().snapshot().await;
+            // A newer snapshot frees nothing while an archive is behind the last one.
+            let triggered = if upto < snapshot { Ok(()) } else { group.raft.trigger().snapshot().await };
             if let Err(fatal) = purged.and(triggered) {
                 tracing::warn!(event = "log_purge_failed", group = %id, %fatal, "the group cannot purge its log");
             }
@@ -120,6 +138,7 @@ async fn relocate_entries(wal: &Wal, group: GroupId, segments: usize, warned: &m
 /// shutdown is not a failure.
 pub(crate) async fn supervise_group(
     group: Arc<Group>,
+    pins: Arc<LogPins>,
     entries: u64,
     mut stop: Stop,
     fail: watch::Sender<Option<String>>,
@@ -142,7 +161,9 @@ pub(crate) async fn supervise_group(
             metrics.purged.map(|last| last.index)
         };
         let snapshot = snapshots.get().map(|last| last.index);
-        let due = purge_target(snapshot, purged, entries).filter(|due| asked < Some(*due));
+        let due = purge_target(snapshot, purged, entries)
+            .and_then(|due| pins.limit_purge(&group.log, due))
+            .filter(|due| asked < Some(*due));
         // If Raft has stopped, its metrics report the error or their channel is closed.
         if let Some(upto) = due
             && group.raft.trigger().purge_log(upto).await.is_ok()

@@ -12,6 +12,7 @@
 //! - [`vote_recovery`]: a node with a truncated log tail does not vote yet.
 //! - [`memory_watch`]: rejects growth while nodes are low on memory.
 //! - [`log_retention`]: limits the log's length. [`reporter`]: logs changes in reachability and leadership.
+//! - [`log_service`]: serves continuous backup. [`log_pins`]: the entries that it has yet to store.
 //! - [`compaction`]: evicts expired data from idle groups, and compresses old data.
 
 pub(crate) mod access_service;
@@ -22,7 +23,9 @@ pub(crate) mod desired_placement;
 pub(crate) mod forwarding;
 pub(crate) mod health_monitor;
 pub(crate) mod heartbeats;
+pub(crate) mod log_pins;
 pub(crate) mod log_retention;
+pub(crate) mod log_service;
 pub(crate) mod memory_watch;
 pub(crate) mod operations_service;
 mod quorum_recovery;

@@ -21,6 +21,7 @@ use crate::group::network::GroupNetwork;
 use crate::group::state_machine::MachineStore;
 use crate::group::{Group, Groups};
 use crate::host::desired_placement::{read_desired_placement, read_node_names};
+use crate::host::log_pins::LogPins;
 use crate::host::log_retention::supervise_group;
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::transitions::Transitions;
@@ -50,6 +51,7 @@ const READ_BYTES_MAX: usize = 1 << 20;
 /// The replicas on one node.
 #[derive(Clone)]
 pub(crate) struct Replicas {
+    pub(crate) pins: Arc<LogPins>,
     /// The highest level that this program supports: see [`Version`](crate::node::Version).
     pub(crate) program_level: Level,
     /// After this many entries a snapshot is made and the log compacted.
@@ -194,7 +196,13 @@ impl Replicas {
         let group = Group::start(id, raft, state, self.wal.group(id), backoff, &self.shared);
         group.set_may_campaign(!self.vote_recovery.is_recovering());
         self.groups.insert(group.clone());
-        let monitor = supervise_group(group, self.snapshot_entries, self.stop.clone(), self.shared.fail.clone());
+        let monitor = supervise_group(
+            group,
+            self.pins.clone(),
+            self.snapshot_entries,
+            self.stop.clone(),
+            self.shared.fail.clone(),
+        );
         supervise(self.shared.fail.clone(), format!("monitor of {id}"), Box::pin(monitor));
         Ok(())
     }

@@ -33,6 +33,11 @@ pub struct GroupView {
 }
 
 impl Node {
+    /// The newest watermark that continuous backup has reported to this node.
+    pub fn archive_watermark(&self) -> Option<vestibule_engine::Timestamp> {
+        self.replicas.pins.watermark()
+    }
+
     /// The groups with a replica here.
     pub fn hosted(&self) -> Vec<GroupId> {
         self.replicas.groups.all().into_iter().map(|group| group.id).collect()

@@ -3,12 +3,13 @@
 //! Hot paths record into [`Distribution`]s and atomic counters. Everything else is read from the node's parts at each
 //! scrape.
 
+mod backup;
 mod replication;
 mod sales;
 
 use crate::checkpoint::Checkpoints;
 use crate::group::{Group, Groups};
-use crate::host::desired_placement::{query_local_directory, read_desired_placement, read_node_names};
+use crate::host::desired_placement::{read_desired_placement, read_node_names};
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::reporter::UNREACHABLE_AFTER;
 use crate::host::session::STALENESS_MAX;
@@ -30,7 +31,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::tls::CertificateMetrics;
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, Level, NodeState};
+use vestibule_engine::{GroupId, Level, NodeState};
 use vestibule_proto::v1::MemoryState;
 use vestibule_sync::distribution::Distribution;
 
@@ -52,6 +53,7 @@ pub(crate) struct MetricSources {
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) instruments: Arc<Instruments>,
     pub(crate) memory: Arc<MemoryWatch>,
+    pub(crate) pins: Arc<crate::host::log_pins::LogPins>,
     /// The highest cluster version that this program supports.
     pub(crate) program_level: Level,
     /// The time without contact after which a leader counts as lost.
@@ -94,6 +96,9 @@ impl NodeMetrics {
 
     /// The reason, if any, why the node cannot serve all its groups (readiness check).
     pub fn not_ready(&self) -> Option<String> {
+        if let Some(reason) = self.sources.hung_disk() {
+            return Some(reason);
+        }
         let waiting = self.sources.instruments.groups_waiting.load(Ordering::Relaxed);
         if waiting > 0 {
             return Some(format!("{waiting} groups wait for a peer's checkpoint"));
@@ -108,13 +113,22 @@ impl NodeMetrics {
                 groups.len()
             ));
         }
-        groups.iter().find_map(|group| group.staleness(STALENESS_MAX))
+        groups
+            .iter()
+            .find_map(|group| group.staleness(STALENESS_MAX))
+            .or_else(|| replication::blocked_by_disks(&self.sources))
     }
 
     /// The reason, if any, why the node has not caught up with its cluster. Unlike [`Self::not_ready`], this ignores
-    /// shards that lack a quorum among the other nodes.
+    /// shards that lack a quorum among the other nodes. Low memory also counts, so that a rollout stops at the first node.
     pub fn not_caught_up(&self) -> Option<String> {
-        self.sources.missing().or_else(|| self.sources.lag())
+        let low_memory = || {
+            let (measured, state) = self.sources.memory.measure();
+            let (used, limit) = (measured.used_bytes >> 20, measured.limit_bytes >> 20);
+            (state >= MemoryState::Short)
+                .then(|| format!("the node uses {used} of {limit} MiB of memory: raise its limit"))
+        };
+        self.sources.hung_disk().or_else(|| self.sources.missing()).or_else(|| self.sources.lag()).or_else(low_memory)
     }
 
     /// Describes data that this node should have but that is in neither its log nor its checkpoints, if any.
@@ -193,7 +207,7 @@ impl Collector for MetricSources {
         let mut scrape = Scrape(encoder);
         self.encode_log(&mut scrape)?;
         self.encode_work(&mut scrape)?;
-        self.encode_backup(&mut scrape)?;
+        backup::encode(self, &mut scrape)?;
         self.encode_version(&mut scrape)?;
         replication::encode(self, &mut scrape)?;
         self.encode_memory(&mut scrape)?;
@@ -202,6 +216,11 @@ impl Collector for MetricSources {
 }
 
 impl MetricSources {
+    fn hung_disk(&self) -> Option<String> {
+        let own = self.peers.health.own();
+        own.is_disk_hung().then(|| format!("the disk of this node hangs: a write has taken {} s", own.sync_ms / 1_000))
+    }
+
     /// Describes each unreachable peer and its error.
     fn unreachable_peers(&self) -> Vec<String> {
         let roster = self.peers.roster();
@@ -244,20 +263,15 @@ impl MetricSources {
         let slow = self.instruments.disk_slow.load(Ordering::Relaxed);
         scrape.gauge("disk_slow", "Whether syncs of the log take 50 ms or more", i64::from(slow))?;
         scrape.gauge(
+            "disk_hung",
+            "Whether a write to the log has taken 5 s or more",
+            self.hung_disk().is_some().into(),
+        )?;
+        scrape.gauge(
             "log_out_of_room",
             "Whether replicated entries are rejected for lack of disk space",
             i64::from(self.wal.is_out_of_room()),
         )
-    }
-
-    fn encode_backup(&self, scrape: &mut Scrape<'_>) -> fmt::Result {
-        let directory = self.groups.get(GroupId::DIRECTORY).ok();
-        let seconds = match directory.and_then(|it| query_local_directory(&it.state, &DirectoryQuery::LastBackup)) {
-            Some(DirectoryAnswer::LastBackup(Some(at))) => at.0 / 1_000,
-            _ => 0,
-        };
-        let help = "Unix time at which the cluster's last successful backup began, or 0 if it has none";
-        scrape.gauge("last_backup_timestamp_seconds", help, signed(seconds))
     }
 
     fn encode_version(&self, scrape: &mut Scrape<'_>) -> fmt::Result {
@@ -339,8 +353,8 @@ impl MetricSources {
         )?;
         let now = self.clock_watch.reported_time(&*self.clock);
         let ahead = self.groups.all().iter().map(|group| group.state.log_time().0.saturating_sub(now.0)).max();
-        let help = "How far the latest log time of any group is ahead of the node's clock, in milliseconds";
-        scrape.gauge("log_time_ahead_milliseconds", help, signed(ahead.unwrap_or(0)))?;
+        let help = "How far the latest log time of any group is ahead of the node's clock";
+        scrape.gauge("log_time_ahead_seconds", help, signed(ahead.unwrap_or(0) / 1_000))?;
         let help = "Whether the node's disk or network is so much slower than its peers' that it leads no group";
         scrape.gauge("degraded", help, i64::from(self.peers.health.own().is_degraded))?;
         let waiting = signed(count(&instruments.groups_waiting));

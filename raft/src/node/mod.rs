@@ -6,6 +6,7 @@ mod formation;
 mod incoming;
 pub mod inspect;
 pub mod metrics;
+mod rediscovery;
 mod registration;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -24,6 +25,7 @@ use crate::host::forwarding::Forwarding;
 use crate::host::health_monitor::HealthMonitor;
 use crate::host::heartbeats::Heartbeats;
 use crate::host::log_retention::run_log_retention;
+use crate::host::log_service::LogService;
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::operations_service::OperationsService;
 use crate::host::replicas::Replicas;
@@ -69,6 +71,7 @@ use vestibule_proto::v1;
 use vestibule_proto::v1::access_server::AccessServer;
 use vestibule_proto::v1::batch_access_server::BatchAccessServer;
 use vestibule_proto::v1::consensus_server::ConsensusServer;
+use vestibule_proto::v1::log_service_server::LogServiceServer;
 use vestibule_proto::v1::operations_server::OperationsServer;
 
 /// How long open connections may take to end when the node stops.
@@ -161,7 +164,8 @@ impl Node {
         checkpoints.limit_dirt(config.checkpoint_bytes);
         checkpoints.limit_pages(config.checkpoint_page_bytes);
         seams.spawner.spawn_blocking_task("checkpointer", Box::pin(task))?;
-        let roster = Arc::new(Roster::new(config.id, owner.incarnation, &config.peers));
+        let roster =
+            Arc::new(Roster::new(config.id, owner.incarnation, &config.peers).with_restore_id(options.restore_id));
         // This gives callers the node's own address before the directory has it.
         roster.record_address(config.id, &config.address);
         let founders = options.init_plan.iter().flat_map(|plan| &plan.founders).filter(|it| !it.name.is_empty());
@@ -197,6 +201,7 @@ impl Node {
             peers,
             groups: Arc::new(Groups::default()),
             transitions: Arc::default(),
+            pins: Arc::default(),
             memory: Arc::new(MemoryWatch::new(config.id, options.meter.clone())),
             shared,
             stop: follower,
@@ -251,6 +256,7 @@ impl Node {
             clock_watch,
             instruments,
             memory,
+            pins: self.replicas.pins.clone(),
             program_level: self.replicas.program_level,
             leader_timeout: silence_max,
         };
@@ -395,6 +401,8 @@ fn spawn_tasks(
         let task = keep_name(name, config.address.clone(), groups.clone(), peers.clone(), cluster.clone());
         run("name registration", stop.clone().run_until_stopped(task).boxed());
     }
+    let rediscovery = rediscovery::find_moved_peers(config.clone(), groups.clone(), peers.clone(), cluster.clone());
+    run("rediscovery", stop.clone().run_until_stopped(rediscovery).boxed());
     run("registration", stop.clone().run_until_stopped(register(config.clone(), peers.clone(), cluster)).boxed());
     run(
         "tidying",
@@ -407,8 +415,15 @@ fn spawn_tasks(
     run("health monitor", stop.clone().run_until_stopped(HealthMonitor::new(step_down.clone()).run()).boxed());
     run("step-down", stop.clone().run_until_stopped(step_down.run()).boxed());
     run("controller", stop.clone().run_until_stopped(controller.run()).boxed());
-    let retention =
-        run_log_retention(config.segments_max, wal.clone(), groups.clone(), checkpoints, peers.clone(), stop.clone());
+    let retention = run_log_retention(
+        config.segments_max,
+        wal.clone(),
+        groups.clone(),
+        checkpoints,
+        peers.clone(),
+        replicas.pins.clone(),
+        stop.clone(),
+    );
     run("log retention", retention.boxed());
     run("heartbeats", stop.clone().run_until_stopped(async move { heartbeats.run().await }).boxed());
     let join_mode = match (config.peers.is_empty(), config.join.is_empty()) {
@@ -483,6 +498,7 @@ fn serve(
         guard,
         sessions: Arc::new(sessions),
         controller_status: notes,
+        pins: replicas.pins.clone(),
         zone: options.zone.clone().unwrap_or_default(),
         clients,
     });
@@ -492,6 +508,7 @@ fn serve(
     let access = AccessServer::from_arc(access)
         .max_decoding_message_size(MESSAGE_LEN_MAX)
         .max_encoding_message_size(MESSAGE_LEN_MAX);
+    let log = LogServiceServer::new(LogService { cluster: config.cluster.clone(), guard, replicas: replicas.clone() });
     let server = tonic::transport::Server::builder()
         .initial_connection_window_size(CONNECTION_WINDOW_LEN)
         .initial_stream_window_size(STREAM_WINDOW_LEN)
@@ -502,6 +519,7 @@ fn serve(
         .http2_max_local_error_reset_streams(None)
         .add_service(InterceptedService::new(consensus, guard.peer_interceptor(replicas.shared.roster.clone())))
         .add_service(InterceptedService::new(OperationsServer::new(operations), guard.client_interceptor()))
+        .add_service(InterceptedService::new(log, guard.client_interceptor()))
         .add_service(InterceptedService::new(batch_access, guard.client_interceptor()))
         .add_service(InterceptedService::new(access, guard.client_interceptor()));
     let mut until = replicas.stop.clone();

@@ -44,7 +44,7 @@ pub(crate) fn vote_from_proto(vote: Option<v1::Vote>) -> Result<Vote, Status> {
     Ok(Vote::from_leader_id(leader_from_proto(vote.leader)?, vote.committed))
 }
 
-fn entry_to_proto(entry: &Entry) -> v1::Entry {
+pub(crate) fn entry_to_proto(entry: &Entry) -> v1::Entry {
     let payload = match &entry.payload {
         openraft::EntryPayload::Blank => None,
         openraft::EntryPayload::Normal(batch) => Some(v1::entry::Payload::Batch(batch.bytes().clone())),
@@ -55,7 +55,7 @@ fn entry_to_proto(entry: &Entry) -> v1::Entry {
     v1::Entry { id: Some(log_id_to_proto(&entry.log_id)), payload }
 }
 
-fn entry_from_proto(entry: v1::Entry) -> Result<Entry, Status> {
+pub(crate) fn entry_from_proto(entry: v1::Entry) -> Result<Entry, Status> {
     let log_id = log_id_from_proto(entry.id.ok_or_else(|| missing("an entry's id"))?)?;
     let payload = match entry.payload {
         None => openraft::EntryPayload::Blank,

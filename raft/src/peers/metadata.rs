@@ -16,5 +16,7 @@ pub(crate) const TO_KEY: &str = "vestibule-to";
 pub(crate) const FROM_INCARNATION_KEY: &str = "vestibule-from-incarnation";
 /// Metadata of calls between nodes: the incarnation that the callee's data must have, if known.
 pub(crate) const TO_INCARNATION_KEY: &str = "vestibule-to-incarnation";
+/// Metadata of calls from a restored node: its restore id.
+pub(crate) const RESTORE_KEY: &str = "vestibule-restore";
 /// Metadata of a permanent refusal: why the caller no longer belongs to the cluster.
 pub(crate) const EXPELLED_KEY: &str = "vestibule-shut-out";

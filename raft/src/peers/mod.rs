@@ -21,8 +21,8 @@ use crate::instruments::Instruments;
 use crate::peers::contacts::Contacts;
 use crate::peers::health::{PeerHealth, ProbeResult};
 use crate::peers::metadata::{
-    CLUSTER_KEY, EXPELLED_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, FROM_NAME_KEY, TO_INCARNATION_KEY,
-    TO_KEY,
+    CLUSTER_KEY, EXPELLED_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, FROM_NAME_KEY, RESTORE_KEY,
+    TO_INCARNATION_KEY, TO_KEY,
 };
 use crate::peers::rollback::RollbackDetector;
 use crate::peers::roster::Roster;
@@ -328,6 +328,9 @@ impl Call {
         metadata.insert(FROM_ADDRESS_KEY, self.peers.address.clone());
         if let Some(name) = &self.peers.name {
             metadata.insert(FROM_NAME_KEY, name.clone());
+        }
+        if let Some(id) = self.peers.roster.restore_id {
+            metadata.insert(RESTORE_KEY, id.into());
         }
         metadata.insert(TO_KEY, self.to.into());
         metadata.insert(LEVEL_KEY, self.peers.program_level.into());

@@ -42,7 +42,8 @@ const TO_AGE_KEY: &str = "vestibule-to-age";
 /// Part of the error that a node with older data gets from others.
 const ROLLBACK_MESSAGE: &str = "is older than it was";
 /// How often a node without other writes writes a frame.
-const IDLE_FRAME_INTERVAL: Duration = Duration::from_secs(10);
+/// The frame also finds a hung disk in an idle cluster, which must take at most 15 seconds.
+const IDLE_FRAME_INTERVAL: Duration = Duration::from_secs(4);
 
 /// A node's reported log progress, measured in frames. Peers compare it with earlier reports to detect rollbacks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -26,6 +26,8 @@ pub(crate) struct RosterEntry {
     pub(crate) state: Option<NodeState>,
     /// The only name accepted from this node, once known.
     pub(crate) name: Option<String>,
+    /// The address in the directory, while the node is known to have left it.
+    pub(crate) former_address: Option<String>,
 }
 
 /// The list of all known nodes, including this one.
@@ -35,6 +37,8 @@ pub(crate) struct Roster {
     nodes: RwLock<BTreeMap<NodeId, RosterEntry>>,
     expelled: watch::Sender<Option<String>>,
     expulsion: OnceLock<Expulsion>,
+    /// See `NodeOptions::restore_id`.
+    pub(crate) restore_id: Option<u64>,
 }
 
 impl Roster {
@@ -51,7 +55,12 @@ impl Roster {
             nodes: RwLock::new(nodes),
             expelled: watch::Sender::new(None),
             expulsion: OnceLock::new(),
+            restore_id: None,
         }
+    }
+
+    pub(crate) fn with_restore_id(self, restore_id: Option<u64>) -> Self {
+        Self { restore_id, ..self }
     }
 
     fn read(&self) -> RwLockReadGuard<'_, BTreeMap<NodeId, RosterEntry>> {
@@ -77,8 +86,17 @@ impl Roster {
         let mut nodes = self.write();
         for record in records {
             let known = nodes.entry(record.node.0).or_default();
+            // A restored node has yet to register, like the founder of a new cluster.
+            if record.incarnation == NodeRecord::UNKNOWN_INCARNATION && record.state != NodeState::Removed {
+                if known.address.is_empty() {
+                    known.address.clone_from(&record.address);
+                }
+                continue;
+            }
+            let former_address = known.former_address.take().filter(|former| *former == record.address);
             *known = RosterEntry {
-                address: record.address.clone(),
+                address: if former_address.is_some() { &known.address } else { &record.address }.clone(),
+                former_address,
                 incarnation: Some(record.incarnation),
                 state: Some(record.state),
                 name: known.name.take(),
@@ -168,6 +186,15 @@ impl Roster {
         if known.address.is_empty() {
             address.clone_into(&mut known.address);
         }
+    }
+
+    /// Uses a registered peer's new address until the directory has another one for it. Returns whether the address is new.
+    pub(crate) fn record_move(&self, node: NodeId, incarnation: u128, address: &str) -> bool {
+        let mut nodes = self.write();
+        let known = nodes.get_mut(&node).filter(|it| it.incarnation == Some(incarnation) && it.address != address);
+        let Some(known) = known.filter(|_| node != self.own_id) else { return false };
+        known.former_address.get_or_insert(std::mem::replace(&mut known.address, address.to_owned()));
+        true
     }
 
     /// Refuses a call that was meant for an earlier incarnation of this node's data. That data is lost, so this node

@@ -308,6 +308,18 @@ fn remove(directory: &Path) -> io::Result<()> {
     std::fs::remove_dir_all(directory)
 }
 
+/// Syncs all files below `path`. After a crash of the process, sled must not recover from writes that a power failure can
+/// still undo. It runs the program `sync` for that, which a container may lack.
+fn sync_tree(path: &Path) -> io::Result<()> {
+    if path.is_dir() {
+        std::fs::read_dir(path)?.try_for_each(|entry| sync_tree(&entry?.path()))?;
+    }
+    match File::open(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        file => file?.sync_all(),
+    }
+}
+
 fn sync_parent(directory: &Path) -> io::Result<()> {
     directory.parent().map_or(Ok(()), |parent| File::open(parent)?.sync_all())
 }
@@ -328,6 +340,7 @@ fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> 
     let (sender, reported) = std::sync::mpsc::sync_channel(1);
     std::thread::Builder::new().name("sled-open".to_owned()).spawn(move || {
         let opened = std::panic::catch_unwind(|| {
+            sync_tree(&path)?;
             sled::Config::new()
                 .path(&path)
                 .flush_every_ms(Some(FLUSH_EVERY_MS))

@@ -317,6 +317,15 @@ impl GroupState {
         (applied.last, applied.machine.digest())
     }
 
+    /// The next index, and a cheap checksum of the state there. The last event has the hash of its showtime's earlier events.
+    /// Archives store the checksum, so it must never change.
+    pub(crate) fn checksum(&self) -> (u64, u32) {
+        let applied = self.read();
+        let Progress { next_index, last_sequence, next_due, level, .. } = applied.progress();
+        let last_event = applied.machine.events(last_sequence.max(1), 1).unwrap_or_default();
+        (next_index, crc32c::crc32c(&vestibule_engine::codec::encode(&(level, next_due, last_sequence, last_event))))
+    }
+
     /// The latest time that any entry was stamped with.
     pub fn log_time(&self) -> Timestamp {
         self.read().machine.now()

@@ -51,6 +51,11 @@ impl GroupLog {
         self.slots.back().map(|slot| slot.position).or(self.purged)
     }
 
+    pub(crate) fn stored_bytes_from(&self, index: u64) -> u64 {
+        let slots = self.slots.iter().rev().take_while(|slot| slot.position.index >= index);
+        slots.filter_map(|slot| Some(u64::from(slot.location.as_ref()?.len))).sum()
+    }
+
     fn first_index(&self) -> Option<u64> {
         self.slots.front().map(|slot| slot.position.index)
     }

@@ -399,6 +399,11 @@ impl WalGroup {
         lock(&self.log).len()
     }
 
+    /// The size on disk of the entries from this index on.
+    pub(crate) fn stored_bytes_from(&self, index: u64) -> u64 {
+        lock(&self.log).stored_bytes_from(index)
+    }
+
     /// Whether the entry is in memory and not on disk yet.
     pub fn is_pending(&self, index: u64) -> bool {
         lock(&self.log).is_pending(index)

@@ -58,7 +58,7 @@ impl Observed {
 
     /// Each bucket's upper bound, times `unit`, and its count.
     pub fn buckets(&self, unit: f64) -> Vec<(f64, u64)> {
-        let bound = |bucket: usize| if bucket + 1 == BUCKETS { f64::MAX } else { (1_u64 << bucket) as f64 * unit };
+        let bound = |bucket: usize| if bucket + 1 == BUCKETS { f64::INFINITY } else { (1_u64 << bucket) as f64 * unit };
         (0..BUCKETS).map(|bucket| (bound(bucket), self.counts[bucket])).collect()
     }
 }

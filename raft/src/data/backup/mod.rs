@@ -4,14 +4,23 @@
 //! backup includes everything that was acknowledged before it was started.
 //! `docs/decisions/0008-backups-group-by-group.md` explains what this means between groups, and how a cluster is made
 //! from a backup.
+//!
+//! Between backups, `follow` ships the entries that `log_reader` reads to an `archive`, and `replay` applies them.
 
+mod archive;
+mod follow;
 mod format;
+mod log_reader;
 mod recover;
+mod replay;
 #[cfg(test)]
 mod tests;
 
+pub use archive::Archive;
+pub use follow::{ArchiveStore, Shipper};
 pub use format::{BackupError, BackupHead, BackupReader, BackupWriter, GroupEnd, GroupHead, Part, Written};
 pub use recover::{RecoverError, Recovered, Survivor};
+pub use replay::{IncompleteGroup, ReplayTarget, Replayed};
 
 use crate::checkpoint::Checkpoints;
 use crate::config::{NodeConfig, NodeSeams};
@@ -23,8 +32,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read};
 use vestibule_cluster::placement::first_voters;
 use vestibule_engine::{
-    CorruptRow, Directory, GroupId, RestoreStatus, Row, Sequence, Shard, ShardAnswer, ShardQuery, ShowtimeId,
-    StateMachine, Timestamp, begin_history, codec,
+    CorruptRow, Directory, GroupId, NodeNumber, RestoreStatus, Row, Sequence, Shard, ShardAnswer, ShardQuery,
+    ShowtimeId, StateMachine, Timestamp, begin_history, codec,
 };
 
 /// How many rows are written at a time.
@@ -44,6 +53,7 @@ pub struct VerifiedGroup {
     showtimes: Vec<ShowtimeId>,
     /// The time of its last command.
     log_time: Timestamp,
+    history: u64,
 }
 
 /// A backup that was read completely, with every group loaded and audited.
@@ -56,6 +66,11 @@ pub struct Verified {
 }
 
 impl Verified {
+    /// The metadata group's history id, which tells clusters of one name apart. 0 if the cluster had none yet.
+    pub fn history(&self) -> u64 {
+        self.groups.first().map_or(0, |directory| directory.history)
+    }
+
     /// The status with which a cluster restored from this backup starts.
     pub fn restore_status(&self) -> RestoreStatus {
         let last_command_at = self.groups.iter().map(|group| group.log_time).max().unwrap_or_default();
@@ -142,6 +157,7 @@ pub fn verify<R: Read>(input: R) -> Result<Verified, BackupError> {
             last_sequence: machine.last_sequence(),
             showtimes,
             log_time: machine.now(),
+            history: machine.history(),
         });
     }
     Ok(Verified { head: reader.head().clone(), groups })
@@ -167,12 +183,31 @@ fn restored_log_position(head: &GroupHead) -> LogPosition {
     LogPosition { term: 0, node: 0, index: head.last.map_or(0, |last| last.index) + SKIPPED_LOG_ENTRIES }
 }
 
+/// The choices of a restore. They must be the same for every node.
+#[derive(Debug, Clone, Copy, Default)]
+#[non_exhaustive]
+pub struct RestoreOptions {
+    /// Whether online sales start paused: see [`Shard::mark_restored`].
+    pub pauses_sales: bool,
+}
+
 /// Prepares the data of one node of a new cluster: its log and its checkpoints, which must both be empty. `verified` is
 /// the result of [`verify`] for the same backup. Every node must be prepared with the same backup and the same
 /// `config.peers`.
 ///
 /// The data distrusts the backup's credentials, and has refunds and email paused: see [`Directory::secure_restored`].
 pub async fn restore<R: Read>(
+    input: R,
+    verified: &Verified,
+    config: &NodeConfig,
+    seams: NodeSeams,
+) -> Result<(), RestoreError> {
+    restore_with(RestoreOptions::default(), input, verified, config, seams).await
+}
+
+/// Like [`restore`], with options.
+pub async fn restore_with<R: Read>(
+    options: RestoreOptions,
     input: R,
     verified: &Verified,
     config: &NodeConfig,
@@ -191,7 +226,7 @@ pub async fn restore<R: Read>(
     while let Some(part) = reader.next_part()? {
         let Part::Group(head) = part else { continue };
         if hosted.contains(&head.group) {
-            restore_group(&mut reader, &head, verified, config, &checkpoints).await?;
+            restore_group(&mut reader, &head, verified, config, options, &checkpoints).await?;
         }
     }
     checkpoints.close().await?;
@@ -213,6 +248,7 @@ async fn restore_group<R: Read>(
     head: &GroupHead,
     verified: &Verified,
     config: &NodeConfig,
+    options: RestoreOptions,
     checkpoints: &Checkpoints,
 ) -> Result<(), RestoreError> {
     let group = head.group;
@@ -225,7 +261,7 @@ async fn restore_group<R: Read>(
         renewed.map_err(|error| BackupError::Unsound { group, reason: error.to_string() })
     };
     let mut receiving = checkpoints.begin_receive(group).await?;
-    for page in rows_for_new_cluster(reader, group, verified, skipped_ids(&config.cluster))?.chunks(PAGE_LEN) {
+    for page in rows_for_new_cluster(reader, group, verified, config, options)?.chunks(PAGE_LEN) {
         receiving = checkpoints.put_page(receiving, renewed(page.to_vec())?).await?;
     }
     let members: BTreeSet<NodeId> = config.peers.keys().copied().collect();
@@ -252,12 +288,20 @@ fn rows_for_new_cluster<R: Read>(
     reader: &mut BackupReader<R>,
     group: GroupId,
     verified: &Verified,
-    skipped: u64,
+    config: &NodeConfig,
+    options: RestoreOptions,
 ) -> Result<Vec<Row>, BackupError> {
+    let skipped = skipped_ids(&config.cluster);
     let mut rows = GroupRows { reader, page: Vec::new().into_iter(), ended: None };
     let refounded = if group == GroupId::DIRECTORY {
         Directory::load(group, &mut rows).map(|mut directory| {
             directory.refound(verified.last_showtime());
+            let members = config.peers.keys().copied().collect();
+            let voters = |group| (group, first_voters(group, &members).into_iter().map(NodeNumber).collect());
+            directory.add_restored_members(
+                config.peers.iter().map(|(node, address)| (NodeNumber(*node), address.clone())).collect(),
+                (0..=verified.head.groups).map(GroupId).map(voters).collect(),
+            );
             directory.skip_ids(skipped);
             directory.secure_restored(verified.restore_status());
             directory.rows()
@@ -267,6 +311,7 @@ fn rows_for_new_cluster<R: Read>(
             shard.skip_orders(skipped);
             shard.defer_to_directory();
             shard.end_all_sessions();
+            shard.mark_restored(verified.restore_status().complete_until, options.pauses_sales);
             shard.rows()
         })
     };

@@ -8,10 +8,28 @@ use std::collections::BTreeMap;
 use std::fmt;
 use vestibule_engine::GroupId;
 
+impl MetricSources {
+    fn is_up(&self, node: NodeId) -> bool {
+        node == self.peers.roster().own_id()
+            || self.peers.contacts.unreachable_reason(node, UNREACHABLE_AFTER).is_none()
+    }
+}
+
+/// Describes a group here that cannot commit because a voter's disk hangs. It still has a leader, as heartbeats need no disk.
+pub(super) fn blocked_by_disks(sources: &MetricSources) -> Option<String> {
+    let health = sources.peers.health.reports();
+    sources.groups.all().iter().find_map(|group| {
+        let voters = group.voters();
+        let hung = voters.iter().find(|node| health.is_disk_hung(**node))?;
+        let working = voters.iter().filter(|&&node| sources.is_up(node) && !health.is_disk_hung(node)).count();
+        (2 * working <= voters.len()).then(|| format!("{} cannot commit: the disk of node {hung} hangs", group.id))
+    })
+}
+
 pub(super) fn encode(sources: &MetricSources, scrape: &mut Scrape<'_>) -> fmt::Result {
-    let own = sources.peers.roster().own_id();
-    let is_up = |node| node == own || sources.peers.contacts.unreachable_reason(node, UNREACHABLE_AFTER).is_none();
-    let count_up = |voters: &[NodeId]| voters.iter().filter(|&&node| is_up(node)).count();
+    let (own, health) = (sources.peers.roster().own_id(), sources.peers.health.reports());
+    let count_up =
+        |voters: &[NodeId]| voters.iter().filter(|&&node| sources.is_up(node) && !health.is_disk_hung(node)).count();
 
     // The placement covers the groups without a replica here. For the others, the membership is more exact.
     let desired = sources.groups.get(GroupId::DIRECTORY).map(|it| read_desired_placement(&it.state));
@@ -32,12 +50,12 @@ pub(super) fn encode(sources: &MetricSources, scrape: &mut Scrape<'_>) -> fmt::R
     }
     let without_quorum = voters.values().filter(|voters| 2 * count_up(voters) <= voters.len()).count();
 
-    let help = "Groups of the whole cluster in which this node reaches no majority of the replicas. \
+    let help = "Groups of the whole cluster in which this node reaches no majority of replicas whose disks work. \
                 Take the minimum over all nodes";
     scrape.gauge("groups_without_quorum", help, super::signed(without_quorum as u64))?;
-    let help = "Groups that this node leads with a replica that is unreachable or missing";
+    let help = "Groups that this node leads with a replica that is unreachable, missing or on a hung disk";
     scrape.gauge("groups_under_replicated", help, under_replicated)?;
     let peers = sources.peers.roster().members().into_iter().filter(|(node, _)| *node != own);
-    let peers = peers.map(|(node, _)| ([("peer", node)], i64::from(is_up(node))));
+    let peers = peers.map(|(node, _)| ([("peer", node)], i64::from(sources.is_up(node))));
     scrape.gauges("peer_up", "Whether another node has been in contact within 3 s, by `peer`", peers.collect())
 }

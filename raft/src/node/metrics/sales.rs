@@ -31,6 +31,7 @@ const PAYMENT_PAGE_LEN: u32 = 100;
 #[derive(Debug, Default)]
 pub(super) struct SalesMetrics {
     waiting: AtomicU64,
+    waiting_by_group: std::sync::Mutex<Vec<(u32, u64)>>,
     admitted: AtomicU64,
     oldest_payment_seconds: AtomicU64,
     joins: AtomicU64,
@@ -65,6 +66,13 @@ impl Collector for SalesMetrics {
         let mut scrape = Scrape(encoder);
         let help = "Buyers who wait to be called, in the active queues of the groups that this node leads";
         scrape.gauge("buyers_waiting", help, signed(self.waiting.load(Relaxed)))?;
+        let help = "Buyers who wait to be called according to this replica, by `group`. It needs no leader. Absent if none wait";
+        let by_group = self.waiting_by_group.lock().expect("no holder of this lock panics").clone();
+        scrape.gauges(
+            "group_buyers_waiting",
+            help,
+            by_group.into_iter().map(|(id, count)| ([("group", id)], signed(count))).collect(),
+        )?;
         let help = "Buyers who are called or shopping, in the active queues of the groups that this node leads";
         scrape.gauge("buyers_admitted", help, signed(self.admitted.load(Relaxed)))?;
         let help = "Age of the oldest payment without an outcome, in the groups that this node leads; 0 if none";
@@ -93,7 +101,7 @@ pub(super) async fn track(sources: &MetricSources, metrics: &SalesMetrics) {
     let mut readers = BTreeMap::<GroupId, ShardReader>::new();
     loop {
         let mut former = std::mem::take(&mut readers);
-        let (mut waiting, mut admitted, mut oldest_ms) = (0, 0, 0);
+        let (mut waiting, mut admitted, mut oldest_ms, mut by_group) = (0, 0, 0, Vec::new());
         let shards = sources.groups.all().into_iter().filter(|group| group.id != GroupId::DIRECTORY);
         let shards: Vec<_> = shards
             .map(|group| (group.state.clone(), group.is_leader(), group.has_leader(sources.leader_timeout)))
@@ -103,6 +111,7 @@ pub(super) async fn track(sources: &MetricSources, metrics: &SalesMetrics) {
             reader.read_events(&state, is_leader.then_some((metrics, started_at))).await;
             let now = sources.clock.now();
             let queues = reader.measure_queues(&state, now);
+            by_group.extend((queues.waiting > 0).then(|| (state.group().0, queues.waiting)));
             // A leader that has lost its quorum may have been replaced.
             if is_leader && is_confirmed {
                 (waiting, admitted) = (waiting + queues.waiting, admitted + queues.admitted);
@@ -112,6 +121,7 @@ pub(super) async fn track(sources: &MetricSources, metrics: &SalesMetrics) {
             readers.insert(state.group(), reader);
             tokio::task::consume_budget().await;
         }
+        *metrics.waiting_by_group.lock().expect("no holder of this lock panics") = by_group;
         metrics.waiting.store(waiting, Relaxed);
         metrics.admitted.store(admitted, Relaxed);
         metrics.oldest_payment_seconds.store(oldest_ms / 1_000, Relaxed);

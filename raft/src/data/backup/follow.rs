@@ -1,0 +1,288 @@
+//! The shipper of continuous backup: it stores the committed entries of all groups once a second, and takes full backups.
+//!
+//! A group's *watermark* is a time before which everything that it acknowledged is stored.
+
+use super::archive::encode_object;
+use super::log_reader::{LogReader, Poll};
+use futures::future::{Fuse, FusedFuture, FutureExt, select_ok};
+use std::collections::BTreeMap;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::{Instant, sleep, sleep_until, timeout};
+use tonic::Code;
+use vestibule_cluster::GrpcCluster;
+use vestibule_cluster::unreached::Unreached;
+use vestibule_engine::Timestamp;
+use vestibule_proto::v1::{ArchiveObject, LogChunk, LogPin, LogRange};
+
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// How often an object is stored although no group has new entries, in milliseconds.
+const IDLE_INTERVAL_MS: u64 = 60_000;
+/// An upload is sent a second time after this long, and after as long again for each MiB.
+const HEDGE_AFTER: Duration = Duration::from_millis(1_500);
+/// An upload fails after this many times that delay.
+const PUT_TIMEOUT_FACTOR: u32 = 10;
+/// For how many polls in a row an entry must be missing to count as lost. The node that has it may be restarting.
+const MISSING_POLLS_MAX: u32 = 3;
+const BACKUP_RETRY_DELAY: Duration = Duration::from_secs(10);
+const WARNING_INTERVAL: Duration = Duration::from_secs(30);
+
+/// Where a [`Shipper`] stores a cluster's data. Errors are messages for operators.
+pub trait ArchiveStore {
+    /// Stores an object durably, under a name that no other call uses.
+    fn put(&self, polled_at: Timestamp, object: &[u8]) -> impl Future<Output = Result<(), String>>;
+
+    /// Takes and stores a full backup. It must not block the thread, because shipping continues meanwhile.
+    fn back_up(&self) -> impl Future<Output = Result<(), String>>;
+}
+
+/// Ships a cluster's log to one archive.
+pub struct Shipper {
+    reader: LogReader,
+    cluster: String,
+    pin: LogPin,
+    groups: Vec<GroupProgress>,
+    polled_at: u64,
+    /// The times of the last poll that was stored, and of the last one with entries.
+    stored_at: u64,
+    entries_at: u64,
+    /// How often entries were lost. A full backup that began before such a gap does not close it.
+    gaps: u32,
+    warn_at: Instant,
+}
+
+#[derive(Clone, Default)]
+struct GroupProgress {
+    watermark: u64,
+    /// An index from an earlier poll, and the watermark that reaching it gives. A slow group never reaches the latest one.
+    awaited: Option<(u64, u64)>,
+    missing_polls: u32,
+}
+
+impl Shipper {
+    /// Waits for the cluster, and continues from the pin that its nodes have for this destination, if any. Fails if the nodes
+    /// refuse the caller.
+    pub async fn connect(cluster: Arc<GrpcCluster>, destination: &str) -> Result<Self, String> {
+        let (mut reader, mut warn_at) =
+            (LogReader::new(cluster, crc32c::crc32c(destination.as_bytes())), Instant::now());
+        loop {
+            let poll = reader.poll(None).await;
+            let answers = || poll.nodes.values().map(|(_, answer)| answer);
+            if let Some(first) = answers().next() {
+                if answers().any(|it| it.history != first.history) {
+                    return Err("the nodes belong to different clusters".to_owned());
+                }
+                let known = answers()
+                    .filter_map(|it| it.pin.clone())
+                    .max_by_key(|it| (it.next_indexes.iter().sum::<u64>(), it.watermark));
+                let mut pin = known.unwrap_or_default();
+                if pin.backup_at == 0 {
+                    let next_index = |group| poll.replicas.get(&group).map_or(0, |it| it.unapplied_index());
+                    (pin.history, pin.next_indexes) = (first.history, (0..=first.groups).map(next_index).collect());
+                }
+                let groups = vec![
+                    GroupProgress { watermark: pin.watermark, ..GroupProgress::default() };
+                    pin.next_indexes.len()
+                ];
+                let cluster = first.cluster.clone();
+                return Ok(Self {
+                    reader,
+                    cluster,
+                    pin,
+                    groups,
+                    polled_at: 0,
+                    stored_at: 0,
+                    entries_at: 0,
+                    gaps: 0,
+                    warn_at,
+                });
+            }
+            if poll.errors.iter().any(|(_, it)| matches!(it.code(), Code::Unimplemented | Code::PermissionDenied)) {
+                return Err(describe_errors(&poll));
+            }
+            warn(&mut warn_at, &describe_errors(&poll));
+            sleep(POLL_INTERVAL).await;
+        }
+    }
+
+    /// The cluster's name.
+    pub fn cluster(&self) -> &str {
+        &self.cluster
+    }
+
+    /// The metadata group's history id, which tells clusters of one name apart.
+    pub fn history(&self) -> u64 {
+        self.pin.history
+    }
+
+    /// Makes the shipper begin with a full backup, because the store has lost the last one.
+    pub fn forget_backup(&mut self) {
+        (self.pin.backup_at, self.pin.watermark) = (0, 0);
+    }
+
+    /// Ships until `stop` completes, and then stores what is left. Retries every failure.
+    pub async fn run(mut self, store: &impl ArchiveStore, backup_interval: Duration, stop: impl Future<Output = ()>) {
+        let (mut stop, mut backup, mut retry_at) = (pin!(stop.fuse()), pin!(Fuse::terminated()), Instant::now());
+        while !stop.is_terminated() {
+            let mut finished = None;
+            {
+                let mut round = pin!(self.round(store));
+                loop {
+                    tokio::select! {
+                        biased;
+                        () = &mut round => break,
+                        result = &mut backup => finished = Some(result),
+                        () = &mut stop => {}
+                    }
+                }
+            }
+            match finished {
+                Some((Ok(()), gaps, begun_at)) if gaps == self.gaps => self.pin.backup_at = begun_at,
+                Some((Err(error), ..)) => {
+                    tracing::warn!(event = "archive_backup_failed", error, "a full backup failed, and will be retried");
+                    retry_at = Instant::now() + BACKUP_RETRY_DELAY * if self.pin.backup_at == 0 { 1 } else { 30 };
+                }
+                _ => {}
+            }
+            let age = Duration::from_millis(self.polled_at.saturating_sub(self.pin.backup_at));
+            let is_due = self.stored_at > 0 && (self.pin.backup_at == 0 || age >= backup_interval);
+            if is_due && backup.is_terminated() && Instant::now() >= retry_at {
+                let (gaps, begun_at) = (self.gaps, self.polled_at);
+                backup.set(store.back_up().map(move |result| (result, gaps, begun_at)).fuse());
+            }
+        }
+        // A replay takes the metadata group's entries only from polls before the last.
+        for _ in 0..2 {
+            if let Err(error) = self.ship(store).await {
+                return warn(&mut Instant::now(), &error);
+            }
+        }
+    }
+
+    async fn round(&mut self, store: &impl ArchiveStore) {
+        let next_at = Instant::now() + POLL_INTERVAL;
+        match self.ship(store).await {
+            Ok(true) => return,
+            Ok(false) => {}
+            Err(error) => warn(&mut self.warn_at, &error),
+        }
+        sleep_until(next_at).await;
+    }
+
+    /// A new group has no orders before the metadata group's entry that announces it.
+    fn add_groups(&mut self, shards: u32) {
+        let len = self.groups.len().max(shards as usize + 1);
+        let watermark = self.groups.first().map_or(0, |it| it.watermark);
+        self.groups.resize(len, GroupProgress { watermark, ..GroupProgress::default() });
+        self.pin.next_indexes.resize(len, 0);
+    }
+
+    /// Polls, reads and stores once. Returns whether a node has more entries than it could send.
+    async fn ship(&mut self, store: &impl ArchiveStore) -> Result<bool, String> {
+        let poll = self.reader.poll(Some(&self.pin)).await;
+        let now =
+            poll.begun_at.ok_or_else(|| format!("no node with a checked clock answers. {}", describe_errors(&poll)))?;
+        self.polled_at = now;
+        self.add_groups(poll.nodes.values().map(|(_, it)| it.groups).max().unwrap_or(0));
+        let bounds: BTreeMap<u32, u64> =
+            poll.replicas.iter().filter_map(|(group, it)| Some((*group, it.acknowledged_bound()?))).collect();
+        let mut chunks = self.read_chunks(&poll, &bounds).await;
+
+        let mut groups = self.groups.clone();
+        for (chunk, progress) in chunks.iter_mut().zip(&mut groups) {
+            let (earlier, latest) = (progress.awaited.take(), bounds.get(&chunk.group).map(|bound| (*bound, now)));
+            for (bound, at) in earlier.into_iter().chain(latest) {
+                if chunk.next_index >= bound {
+                    (progress.watermark, progress.awaited) = (at, None);
+                } else if progress.awaited.is_none_or(|(awaited, _)| bound <= awaited) {
+                    progress.awaited = Some((bound, at));
+                }
+            }
+            chunk.watermark = progress.watermark;
+        }
+        let has_more = chunks.iter().any(|it| !it.entries.is_empty() && it.checksum.is_none());
+        if chunks.iter().any(|it| !it.entries.is_empty()) {
+            self.entries_at = now;
+        }
+        // Objects follow until each group's stored watermark has passed the last entries.
+        let is_news = self
+            .groups
+            .iter()
+            .zip(&groups)
+            .any(|(old, new)| old.watermark <= self.entries_at && old.watermark != new.watermark);
+        if is_news || self.entries_at == now || now.abs_diff(self.stored_at) >= IDLE_INTERVAL_MS {
+            let mut object = ArchiveObject::default();
+            (object.history, object.polled_at, object.chunks) = (self.pin.history, now, chunks);
+            put_hedged(store, &object).await?;
+            (self.stored_at, self.pin.next_indexes) = (now, object.chunks.iter().map(|it| it.next_index).collect());
+        }
+        self.groups = groups;
+        if self.pin.backup_at > 0 {
+            self.pin.watermark = self.groups.iter().map(|it| it.watermark).min().unwrap_or(0);
+        }
+        if let Some(group) = (0..self.groups.len() as u32).find(|group| !bounds.contains_key(group)) {
+            warn(&mut self.warn_at, &format!("no majority of g{group} answers. {}", describe_errors(&poll)));
+        }
+        Ok(has_more)
+    }
+
+    /// One chunk for each group, which is empty if nothing can be read.
+    async fn read_chunks(&mut self, poll: &Poll, bounds: &BTreeMap<u32, u64>) -> Vec<LogChunk> {
+        let mut ranges = BTreeMap::<_, Vec<_>>::new();
+        for ((progress, next_index), group) in self.groups.iter_mut().zip(&mut self.pin.next_indexes).zip(0..) {
+            let Some(replicas) = poll.replicas.get(&group) else { continue };
+            let (source, mut range) = (self.reader.source(replicas, *next_index), LogRange::default());
+            (range.group, range.first_index, range.wanted_index) =
+                (group, *next_index, bounds.get(&group).copied().unwrap_or(0));
+            progress.missing_polls =
+                if source.is_none() && bounds.contains_key(&group) { progress.missing_polls + 1 } else { 0 };
+            if let Some(node) = source.filter(|_| replicas.unapplied_index().max(range.wanted_index) > *next_index) {
+                ranges.entry(node).or_default().push(range);
+            } else if progress.missing_polls >= MISSING_POLLS_MAX {
+                tracing::warn!(
+                    event = "archive_gap",
+                    group,
+                    "entries were purged before they were archived: a full backup follows"
+                );
+                (*next_index, self.pin.backup_at, self.gaps) = (replicas.unapplied_index(), 0, self.gaps + 1);
+            }
+        }
+        let (read, shards) = self.reader.read(poll, &self.pin, ranges).await;
+        self.add_groups(shards);
+        let mut read: BTreeMap<u32, LogChunk> = read.into_iter().map(|chunk| (chunk.group, chunk)).collect();
+        let chunk = |(next_index, group): (&u64, u32)| {
+            let mut empty = LogChunk::default();
+            (empty.group, empty.next_index) = (group, *next_index);
+            read.remove(&group).unwrap_or(empty)
+        };
+        self.pin.next_indexes.iter().zip(0..).map(chunk).collect()
+    }
+}
+
+/// Object stores delay a few requests by seconds, so a slow upload is sent again. A replay skips the duplicate.
+async fn put_hedged(store: &impl ArchiveStore, object: &ArchiveObject) -> Result<(), String> {
+    let bytes = encode_object(object).map_err(|error| error.to_string())?;
+    let delay = HEDGE_AFTER * (1 + (bytes.len() >> 20) as u32);
+    let put = async |delay| {
+        sleep(delay).await;
+        store.put(Timestamp(object.polled_at), &bytes).await
+    };
+    let either = select_ok([Duration::ZERO, delay].map(|delay| Box::pin(put(delay))));
+    timeout(delay * PUT_TIMEOUT_FACTOR, either).await.map_err(|_| "the store gave no answer in time")?.map(drop)
+}
+
+fn describe_errors(poll: &Poll) -> String {
+    let describe = |(address, status): &(String, tonic::Status)| match status.code() {
+        Code::Unimplemented => format!("{address}: the node runs an older release, or is not initialised"),
+        _ => format!("{address}: {}", Unreached::of(status)),
+    };
+    poll.errors.iter().map(describe).collect::<Vec<_>>().join("; ")
+}
+
+fn warn(not_before: &mut Instant, error: &str) {
+    if Instant::now() >= *not_before {
+        tracing::warn!(event = "archive_delayed", error, "continuous backup is delayed");
+        *not_before = Instant::now() + WARNING_INTERVAL;
+    }
+}

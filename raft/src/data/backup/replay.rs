@@ -1,0 +1,203 @@
+//! Point-in-time recovery: applies archived entries to a full backup, and writes the result as an ordinary backup.
+//!
+//! As in a full backup, the metadata group ends before the shards, so that it names no showtime which its shard lacks.
+
+use super::archive::{Archive, Segment};
+use super::{BackupError, BackupHead, BackupReader, BackupWriter, GroupHead, PAGE_LEN, Part, Verified, load};
+use crate::host::desired_placement::{query_local_directory, read_group_plan};
+use crate::peers::convert::entry_from_proto;
+use crate::state::{Applied, GroupState, earlier, machine};
+use crate::types::{Entry, StoredMembership, to_log_id, to_position};
+use std::io::{self, Read, Seek, Write};
+use std::time::Duration;
+use vestibule_engine::{DirectoryAnswer, DirectoryQuery, Erasure, GroupId, StaffAnswer, StaffQuery, Timestamp};
+
+/// How far the clocks of two leaders may differ.
+const SKEW_MAX: Duration = Duration::from_secs(1);
+/// Nodes do not fail at one instant. A group that ends at most this long before the newest still counts as complete.
+const END_TOLERANCE: Duration = Duration::from_secs(3);
+
+/// Where a replay ends.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub enum ReplayTarget<'a> {
+    /// At the end of the archive.
+    Latest,
+    /// Before each shard's first entry that is stamped later. The metadata group ends one second earlier.
+    Time(Timestamp),
+    /// At the log positions of a later backup.
+    Backup(&'a Verified),
+}
+
+/// The result of a replay.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Replayed {
+    /// The new backup has everything that was acknowledged before this time.
+    pub complete_until: Timestamp,
+    /// The groups that end before the target.
+    pub incomplete: Vec<IncompleteGroup>,
+}
+
+/// A group whose archived entries end early.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub struct IncompleteGroup {
+    /// The group.
+    pub group: GroupId,
+    /// Its watermark.
+    pub complete_until: Timestamp,
+    /// Whether the archive has later entries, after missing ones.
+    pub has_gap: bool,
+}
+
+impl Verified {
+    fn next_index(&self, group: GroupId) -> u64 {
+        self.groups.get(group.0 as usize).and_then(|it| it.head.last).map_or(0, |last| last.index + 1)
+    }
+
+    /// Whether a replay up to this time can begin with the backup.
+    pub fn precedes(&self, until: Timestamp) -> bool {
+        self.groups.iter().all(|it| it.log_time <= cut(it.head.group, until))
+    }
+}
+
+fn cut(group: GroupId, until: Timestamp) -> Timestamp {
+    if group == GroupId::DIRECTORY { earlier(until, SKEW_MAX) } else { until }
+}
+
+impl ReplayTarget<'_> {
+    fn includes(&self, group: GroupId, entry: &Entry) -> bool {
+        match (self, &entry.payload) {
+            (Self::Backup(later), _) => entry.log_id.index < later.next_index(group),
+            (Self::Time(until), openraft::EntryPayload::Normal(batch)) => {
+                !batch.unpack().is_ok_and(|(at, _)| at > cut(group, *until))
+            }
+            _ => true,
+        }
+    }
+}
+
+impl<F: Read + Write + Seek> Archive<F> {
+    /// Replays the archive onto the backup `base`, for which [`verify`](super::verify) returned `verified`. It never crosses a gap.
+    pub fn replay(
+        &mut self,
+        base: impl Read,
+        verified: &Verified,
+        target: ReplayTarget<'_>,
+        out: impl Write,
+    ) -> Result<Replayed, BackupError> {
+        let (mut plan, replayed) = self.plan(verified, target);
+        let mut reader = BackupReader::open(base)?;
+        let directory = self.replay_group(&mut reader, GroupId::DIRECTORY, &plan[0], target)?;
+        let groups = read_group_plan(&directory).count.max(verified.head.groups);
+        let head = BackupHead { cluster: verified.head.cluster.clone(), begun_at: replayed.complete_until, groups };
+        let mut writer = BackupWriter::new(out, &head)?;
+        let mut write = |state: GroupState| {
+            writer
+                .begin_group(&GroupHead { group: state.group(), last: state.applied().0.as_ref().map(to_position) })?;
+            state.rows().chunks(PAGE_LEN).try_for_each(|page| writer.rows(page))?;
+            writer.end_group()
+        };
+        write(directory)?;
+        plan.resize(groups as usize + 1, Vec::new());
+        for (segments, group) in plan.iter().zip(0..).skip(1) {
+            write(self.replay_group(&mut reader, GroupId(group), segments, target)?)?;
+        }
+        writer.finish()?;
+        Ok(replayed)
+    }
+
+    /// The erasures that the metadata group knows at the end of the archive.
+    pub fn erasures(&mut self, base: impl Read, verified: &Verified) -> Result<Vec<(Timestamp, Erasure)>, BackupError> {
+        let (segments, _) = self.segments_from(GroupId::DIRECTORY, verified.next_index(GroupId::DIRECTORY));
+        let directory =
+            self.replay_group(&mut BackupReader::open(base)?, GroupId::DIRECTORY, &segments, ReplayTarget::Latest)?;
+        let mut all = Vec::new();
+        loop {
+            match query_local_directory(
+                &directory,
+                &DirectoryQuery::Staff(StaffQuery::Erasures(all.last().copied(), false)),
+            ) {
+                Some(DirectoryAnswer::Staff(StaffAnswer::Erasures(page))) if !page.is_empty() => all.extend(page),
+                _ => return Ok(all),
+            }
+        }
+    }
+
+    /// The segments to apply to each group, and how complete that makes them.
+    fn plan(&self, base: &Verified, target: ReplayTarget<'_>) -> (Vec<Vec<Segment>>, Replayed) {
+        let (mut plan, mut incomplete) = (Vec::new(), Vec::new());
+        let newest = self.watermark().max(base.head.begun_at);
+        let mut end = if let ReplayTarget::Time(until) = target { cut(GroupId::DIRECTORY, until) } else { newest };
+        for group in (0..=base.head.groups.max(self.last_group())).map(GroupId) {
+            let (segments, has_gap) = self.segments_from(group, base.next_index(group));
+            let complete_until = segments.iter().map(|it| it.watermark).fold(base.head.begun_at, Ord::max);
+            let is_complete = match target {
+                ReplayTarget::Latest => !has_gap && complete_until >= earlier(newest, END_TOLERANCE),
+                ReplayTarget::Time(until) => complete_until >= cut(group, until),
+                ReplayTarget::Backup(later) => {
+                    segments.iter().map(|it| it.next_index).fold(base.next_index(group), Ord::max)
+                        >= later.next_index(group)
+                }
+            };
+            if is_complete {
+                end = end.min(complete_until);
+            } else {
+                incomplete.push(IncompleteGroup { group, complete_until, has_gap });
+            }
+            plan.push(segments);
+        }
+        // Entries from a poll were committed before the next poll began, so this cut does not depend on any leader's clock.
+        if let (ReplayTarget::Latest, Some(late)) = (target, plan[0].iter().position(|it| it.polled_at >= end)) {
+            plan[0].truncate(late);
+            end = end.min(plan[0].iter().map(|it| it.watermark).fold(base.head.begun_at, Ord::max));
+        }
+        (
+            plan,
+            Replayed { complete_until: incomplete.iter().map(|it| it.complete_until).fold(end, Ord::min), incomplete },
+        )
+    }
+
+    /// Loads the next group of the backup, or an empty one if the group is newer, and applies its entries.
+    fn replay_group(
+        &mut self,
+        base: &mut BackupReader<impl Read>,
+        group: GroupId,
+        segments: &[Segment],
+        target: ReplayTarget<'_>,
+    ) -> Result<GroupState, BackupError> {
+        let unsound = |reason: String| BackupError::Unsound { group, reason };
+        let (machine, last) = match base.next_part()? {
+            Some(Part::Group(head)) => (load(base, group)?.0, head.last.map(to_log_id)),
+            _ => (machine::load(group, std::iter::empty()).map_err(|error| unsound(error.to_string()))?, None),
+        };
+        if group == GroupId::DIRECTORY && machine.history() != self.history {
+            return Err(unsound("the backup and the log belong to different clusters".to_owned()));
+        }
+        let state = GroupState::new(group, Applied::new(machine, last, StoredMembership::default()));
+        for segment in segments {
+            let chunk = self.read(segment)?;
+            for entry in chunk.entries {
+                let entry = entry_from_proto(entry).map_err(io::Error::other)?;
+                let (index, wanted) = (entry.log_id.index, state.progress().next_index);
+                if index > wanted {
+                    return Err(unsound(format!("entry {wanted} is missing")));
+                } else if !target.includes(group, &entry) {
+                    return Ok(state);
+                } else if index == wanted {
+                    state
+                        .apply(&entry)
+                        .map_err(|error| unsound(format!("entry {index} needs a newer program: {error}")))?;
+                }
+            }
+            let (index, checksum) = state.checksum();
+            if index == chunk.next_index && chunk.checksum.is_some_and(|original| original != checksum) {
+                return Err(unsound(format!(
+                    "the entries before {index} have another result than in the cluster: use its version of the program"
+                )));
+            }
+        }
+        Ok(state)
+    }
+}
