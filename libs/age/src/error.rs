@@ -7,6 +7,9 @@ pub enum Error {
     /// A public key is invalid, or none was given.
     #[error("expected a public key that begins with age1, as `age-keygen` prints it")]
     InvalidRecipient,
+    /// The public key is of a kind that `age` knows and this crate does not.
+    #[error("post-quantum, plugin and SSH keys are not supported: create an X25519 key with plain `age-keygen`")]
+    UnsupportedRecipient,
     /// A file of private keys is invalid or empty.
     #[error("expected private keys that begin with AGE-SECRET-KEY-1, as `age-keygen` writes them")]
     InvalidIdentity,

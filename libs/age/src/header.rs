@@ -85,6 +85,10 @@ pub(crate) fn read(input: &mut impl BufRead, identities: &[Identity]) -> Result<
             _ => return Err(Error::InvalidHeader),
         }
     };
+    // The specification demands an abort if a shared secret is zero, which depends only on the stanza.
+    if identities.first().is_some_and(|identity| stanzas.iter().any(|it| identity.agree(&it.ephemeral).is_none())) {
+        return Err(Error::InvalidHeader);
+    }
     let file_key = identities.iter().find_map(|identity| stanzas.iter().find_map(|stanza| stanza.open(identity)));
     let file_key = file_key.ok_or(Error::NoMatchingKey)?;
     hmac::verify(&mac_key(&file_key), &text.as_bytes()[..authenticated_len], &mac).map_err(|_| Error::InvalidHeader)?;

@@ -12,6 +12,10 @@ impl FromStr for Recipient {
     type Err = Error;
 
     fn from_str(text: &str) -> Result<Self, Error> {
+        // Bech32 data has no `1`, so a second one ends a longer prefix, such as `age1pq`.
+        if text.starts_with("ssh-") || text.strip_prefix("age1").is_some_and(|rest| rest.contains('1')) {
+            return Err(Error::UnsupportedRecipient);
+        }
         decode_bech32(text, "age").map(Self).ok_or(Error::InvalidRecipient)
     }
 }

@@ -76,3 +76,10 @@ fn invalid_keys_are_rejected() {
     assert!(encrypt(&b""[..], &[]).is_err());
     assert!(encrypt(&b""[..], &[Recipient([0; 32])]).is_err(), "anyone could decrypt with a point of low order");
 }
+
+#[test]
+fn post_quantum_key_and_zero_secret_are_refused_with_their_cause() {
+    assert!(matches!("age1pq1qqqq".parse::<Recipient>(), Err(Error::UnsupportedRecipient)));
+    let file = format!("{MAGIC}-> X25519 {0}\n{0}\n--- {0}\n", "A".repeat(43));
+    assert!(matches!(decrypt(file.as_bytes(), &Identity::parse_file(PRIVATE).unwrap()), Err(Error::InvalidHeader)));
+}

@@ -17,6 +17,10 @@ pub use crate::compat::passkey::*;
 const LEN_MAX: usize = 16 << 10;
 /// The user-present and user-verified flags.
 const VERIFIED: u8 = 0b101;
+const BACKUP_ELIGIBLE: u8 = 0x08;
+const BACKED_UP: u8 = 0x10;
+/// The maximum length of a credential id, in bytes (WebAuthn Level 3, 7.1).
+const ID_LEN_MAX: usize = 1_023;
 
 /// The expected origin and challenge of a WebAuthn ceremony.
 #[derive(Debug, Clone, Copy)]
@@ -82,7 +86,8 @@ impl Ceremony<'_> {
         let count = self.check("webauthn.create", &decode(client_data)?, data).filter(|_| data[32] & 0x40 != 0)?;
         // Skip the header and the AAGUID.
         let (id_len, rest) = data.get(37 + 16..)?.split_first_chunk()?;
-        let (id, key) = rest.split_at_checked(u16::from_be_bytes(*id_len).into())?;
+        let (id, key) =
+            rest.split_at_checked(u16::from_be_bytes(*id_len).into()).filter(|it| it.0.len() <= ID_LEN_MAX)?;
         let mut extensions = key;
         Key::read(&mut extensions)?;
         Some(RegisteredCredential { id: id.to_vec(), key: key[..key.len() - extensions.len()].to_vec(), count })
@@ -115,7 +120,8 @@ impl Ceremony<'_> {
         let is_ours = (&*parsed.r#type, &*parsed.challenge, &*parsed.origin, parsed.cross_origin)
             == (kind, self.challenge, self.origin, false);
         let is_good = is_ours && head[..32] == Sha256::digest(origin.host()?)[..] && head[32] & VERIFIED == VERIFIED;
-        head.last_chunk().filter(|_| is_good).map(|count| u32::from_be_bytes(*count))
+        let is_consistent = head[32] & (BACKUP_ELIGIBLE | BACKED_UP) != BACKED_UP;
+        head.last_chunk().filter(|_| is_good && is_consistent).map(|count| u32::from_be_bytes(*count))
     }
 }
 
@@ -144,6 +150,14 @@ mod tests {
         assert_eq!(made(whole.len()), Some(RegisteredCredential { id: vec![7, 7], key: key.clone(), count: 9 }));
         assert!((0..whole.len() - 1).all(|len| made(len).is_none()));
 
+        for id_len in [1_023_u16, 1_024] {
+            let long = [&whole[..53], &id_len.to_be_bytes(), &vec![7; id_len.into()], &key].concat();
+            let attestation = text(&[b"\xa1\x68authData\x59", &(long.len() as u16).to_be_bytes()[..], &long].concat());
+            let made =
+                ceremony.verify_registration(&text(client("create", "abc", ceremony.origin).as_bytes()), &attestation);
+            assert_eq!(made.is_some(), id_len == 1_023);
+        }
+
         let signed = |client: String, data: Vec<u8>, added: &[u8]| {
             let signature = pair.sign(&[&data[..], &Sha256::digest(&client), added].concat());
             ceremony.verify_assertion(&key, &text(client.as_bytes()), &text(&data), &text(signature.as_ref()))
@@ -152,12 +166,13 @@ mod tests {
         assert_eq!(signed(good(), ours(), b""), Some(9));
         let refused = [
             signed(good(), ours(), b"x"),
+            signed(good(), data("tickets.example", VERIFIED | BACKED_UP), b""),
             signed(good(), data("tickets.example", 1), b""),
             signed(good(), data("other.example", 5), b""),
             signed(client("create", "abc", ceremony.origin), ours(), b""),
             signed(client("get", "abd", ceremony.origin), ours(), b""),
             signed(client("get", "abc", "https://tickets.example.org"), ours(), b""),
         ];
-        assert_eq!(refused, [None; 6]);
+        assert_eq!(refused, [None; 7]);
     }
 }

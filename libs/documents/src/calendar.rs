@@ -56,7 +56,7 @@ pub fn calendar(appointment: &Appointment) -> String {
         ("BEGIN", "VCALENDAR".to_owned()),
         ("VERSION", "2.0".to_owned()),
         ("PRODID", "-//Vestibule//Tickets//EN".to_owned()),
-        ("METHOD", "PUBLISH".to_owned()),
+        // A `METHOD` would require an `ORGANIZER` (RFC 5546, 3.2.1), with which calendars show a ticket as a meeting.
         ("BEGIN", "VEVENT".to_owned()),
         ("UID", escape_text(uid)),
         ("DTSTAMP", format_time(*stamp_millis)),
@@ -134,7 +134,7 @@ mod tests {
 
     #[test]
     fn a_show_is_one_event() {
-        let expected = "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Vestibule//Tickets//EN\nMETHOD:PUBLISH\nBEGIN:VEVENT\n\
+        let expected = "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Vestibule//Tickets//EN\nBEGIN:VEVENT\n\
             UID:1-0001@example.org\nDTSTAMP:20270101T000000Z\nDTSTART:20270313T193000Z\nDTEND:20270313T220000Z\n\
             SEQUENCE:2\nSTATUS:CONFIRMED\nSUMMARY:The Tempest\nLOCATION:Theatre Royal\\, Cork\n\
             URL:https://example.org/t?a=1,2\nEND:VEVENT\nEND:VCALENDAR\n";

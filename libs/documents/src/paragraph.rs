@@ -89,7 +89,8 @@ fn without_missing_emoji(text: String, weight: Weight, fonts: Fonts) -> String {
     if !text.contains(is_emoji) {
         return text;
     }
-    let is_kept = |grapheme: &&str| !grapheme.contains(is_emoji) || typeface_for(grapheme, weight, fonts).is_some();
+    let is_kept =
+        |grapheme: &&str| !grapheme.contains(is_emoji) || typeface_for(grapheme, weight, fonts, None).is_some();
     sanitise(&text.graphemes(true).filter(is_kept).collect::<String>())
 }
 
@@ -165,12 +166,17 @@ fn runs(text: &str, levels: &[Level], weight: Weight, fonts: Fonts) -> Vec<Run> 
             (at..at + grapheme.len(), grapheme.chars().next().map_or(Script::Common, |c| c.script()), levels[at])
         })
         .collect();
+    let region = graphemes.iter().find_map(|(_, script, _)| match script {
+        Script::Hiragana | Script::Katakana => Some("CJKjp"),
+        Script::Hangul => Some("CJKkr"),
+        _ => None,
+    });
     let mut runs = Vec::new();
     for word in graphemes.chunk_by(|left, right| left.1 == right.1 && left.1 != Script::Common) {
         // Letters join only within one font, so prefer a font that covers the whole word to per-letter fallback.
-        let whole = typeface_for(&text[word[0].0.start..word[word.len() - 1].0.end], weight, fonts);
+        let whole = typeface_for(&text[word[0].0.start..word[word.len() - 1].0.end], weight, fonts, region);
         for (range, script, level) in word.iter().cloned() {
-            let typeface = whole.or_else(|| typeface_for(&text[range.clone()], weight, fonts));
+            let typeface = whole.or_else(|| typeface_for(&text[range.clone()], weight, fonts, region));
             runs.push(Run { range, typeface, script, level });
         }
     }
@@ -178,7 +184,7 @@ fn runs(text: &str, levels: &[Level], weight: Weight, fonts: Fonts) -> Vec<Run> 
     runs
 }
 
-fn typeface_for(text: &str, weight: Weight, fonts: Fonts) -> Option<&'static Typeface> {
+fn typeface_for(text: &str, weight: Weight, fonts: Fonts, region: Option<&str>) -> Option<&'static Typeface> {
     let letters: Vec<_> = text.chars().filter(|&letter| !is_invisible(letter)).collect();
     // A font's glyph for a private-use character is unrelated to what the author meant.
     if letters.iter().any(|letter| matches!(letter, '\u{e000}'..='\u{f8ff}' | '\u{f0000}'..)) {
@@ -186,7 +192,7 @@ fn typeface_for(text: &str, weight: Weight, fonts: Fonts) -> Option<&'static Typ
     }
     let built_in = [weight, Weight::Regular].map(Typeface::built_in);
     let found = built_in.into_iter().find(|typeface| letters.iter().all(|&letter| typeface.covers(letter)));
-    found.or_else(|| (fonts == Fonts::All).then(|| system_fonts::typeface_with(&letters, weight))?)
+    found.or_else(|| (fonts == Fonts::All).then(|| system_fonts::typeface_with(&letters, weight, region))?)
 }
 
 /// Shapes text into glyphs. Each glyph's text range is empty and marks the start of its cluster.
@@ -225,6 +231,17 @@ mod tests {
         let line = |section: String| paragraph(&format!("{section}, row 2, seat 7")).level.is_rtl();
         assert_eq!([line("الصالة".into()), line(isolate("الصالة".into()))], [true, false]);
         assert_eq!(isolate("Stalls".into()), "Stalls");
+    }
+
+    #[test]
+    #[ignore = "needs fonts-noto-cjk: just integration"]
+    fn name_with_kana_gets_japanese_letter_forms() {
+        let text = "渡辺さくら";
+        let runs = runs(text, &vec![Level::ltr(); text.len()], Weight::Regular, Fonts::All);
+        let is_japanese = |it: &Typeface| {
+            it.face.names().into_iter().any(|name| name.to_string().is_some_and(|it| it.contains("CJKjp")))
+        };
+        assert_eq!(runs.iter().map(|run| run.typeface.is_some_and(is_japanese)).collect::<Vec<_>>(), [true, true]);
     }
 
     #[test]

@@ -26,6 +26,7 @@ static FONTS: LazyLock<Vec<SystemFont>> = LazyLock::new(scan);
 static LOADED: Mutex<BTreeMap<PathBuf, &'static [u8]>> = Mutex::new(BTreeMap::new());
 
 struct SystemFont {
+    name: String,
     path: PathBuf,
     index: u32,
     weight: Weight,
@@ -34,11 +35,17 @@ struct SystemFont {
     typeface: OnceLock<Option<Typeface>>,
 }
 
-/// Finds a font that covers all these characters, preferably in this weight.
-pub(crate) fn typeface_with(letters: &[char], weight: Weight) -> Option<&'static Typeface> {
+/// Finds a font that covers all these characters, preferably in this weight. Han characters have regional forms, so a font
+/// whose name contains `region` comes first.
+pub(crate) fn typeface_with(letters: &[char], weight: Weight, region: Option<&str>) -> Option<&'static Typeface> {
     let same = FONTS.iter().filter(|font| font.weight == weight);
+    let regional = same.clone().filter(|font| region.is_some_and(|region| font.name.contains(region)));
     let other = FONTS.iter().filter(|font| font.weight != weight);
-    same.chain(other).filter(|font| letters.iter().all(|&letter| font.covers(letter))).find_map(SystemFont::typeface)
+    regional
+        .chain(same)
+        .chain(other)
+        .filter(|font| letters.iter().all(|&letter| font.covers(letter)))
+        .find_map(SystemFont::typeface)
 }
 
 impl SystemFont {
@@ -48,7 +55,14 @@ impl SystemFont {
             Face::parse(file, index).ok().filter(can_be_embedded).map(|face| coverage_of(&face))
         })??;
         let weight = if info.weight >= fontdb::Weight::SEMIBOLD { Weight::Bold } else { Weight::Regular };
-        Some(Self { path: path.clone(), index: info.index, weight, coverage: letters, typeface: OnceLock::new() })
+        Some(Self {
+            name: info.post_script_name.clone(),
+            path: path.clone(),
+            index: info.index,
+            weight,
+            coverage: letters,
+            typeface: OnceLock::new(),
+        })
     }
 
     fn covers(&self, letter: char) -> bool {

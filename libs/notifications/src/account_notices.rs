@@ -107,7 +107,9 @@ impl Composer {
             let start = Moment { millis: i64::try_from(show.starts_at.0).unwrap_or(i64::MAX), zone: show.zone.clone() };
             let mut lines = vec![show.title.clone(), words.date(&start)];
             lines.extend(link.is_unpaid.then(|| words.word("email-account-unpaid")));
-            lines.push(self.url(&format!("{}?lang={}", link.path, language.code())));
+            let url = self.url(&format!("{}?lang={}", link.path, language.code()));
+            view.button = (links.len() == 1).then(|| (words.word("email-open-tickets"), url.clone()));
+            lines.extend(view.button.is_none().then_some(url));
             view.paragraphs.push(lines);
         }
         if links.is_empty() {

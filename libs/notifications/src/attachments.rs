@@ -64,9 +64,10 @@ impl BookingDetails {
     /// Renders the valid tickets, one per page. Each takes a few milliseconds, so call this on a blocking thread.
     pub fn pdf(&self) -> Result<File, ComposeError> {
         let words = self.words();
-        let ticket = |(index, ticket): (usize, &Ticket)| {
-            let number = Some(ticket.number.clone());
+        let ticket = |ticket: &Ticket| {
+            let (number, validity) = (Some(ticket.number.clone()), ticket.validity.clone().map(|it| it.1));
             let facts = [
+                ("valid", &validity),
                 ("pass-type", &ticket.type_name),
                 ("pass-condition", &ticket.condition),
                 ("pass-name", &self.name),
@@ -74,9 +75,9 @@ impl BookingDetails {
                 ("order", &self.number),
                 ("pass-number", &number),
             ];
-            let (index, count) = ((index + 1).to_string(), self.tickets.len().to_string());
+
             vestibule_documents::Ticket {
-                count: words.say("pass-count", &[("index", &index), ("count", &count)]),
+                count: words.say("email-pass-number", &[("number", &ticket.number)]),
                 place: ticket
                     .accessibility_label
                     .iter()
@@ -99,7 +100,7 @@ impl BookingDetails {
             show: self.show.title.clone(),
             when: self.date(),
             lines: self.doors_sentence().into_iter().chain([self.show.location.clone()]).collect(),
-            tickets: self.tickets.iter().enumerate().map(ticket).collect(),
+            tickets: self.tickets.iter().map(ticket).collect(),
             notes: notes.into_iter().flatten().collect(),
             made_at_millis: self.now.0,
         };
@@ -118,12 +119,15 @@ impl BookingDetails {
         let link = format!("{}: {url}", self.words().word("email-open-tickets"));
         let lines = self.doors_sentence().into_iter().chain(self.tickets.iter().map(|ticket| ticket.place.clone()));
         let order = self.number.iter().map(|number| format!("{} {number}", self.words().word("order")));
+        // Day tickets cover only their own days.
+        let ends: Option<Vec<_>> = self.tickets.iter().map(|it| it.valid_until).collect();
+        let (start, end) = (self.visit_at(), ends.and_then(|ends| ends.into_iter().max()));
         let appointment = Appointment {
             uid: self.show.uid.clone(),
             sequence: self.show.sequence,
             stamp_millis: self.now.0,
-            starts_millis: self.show.starts_at.0,
-            minutes: self.show.length,
+            starts_millis: start.0,
+            minutes: end.map(|end| (end.0.saturating_sub(start.0) / 60_000) as u32).or(self.show.length),
             title: self.show.title.clone(),
             location: self.show.location.clone(),
             description: lines.chain(order).chain([link]).collect::<Vec<_>>().join("\n"),

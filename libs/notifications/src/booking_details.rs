@@ -27,6 +27,7 @@ pub struct BookingDetails {
     pub(crate) tickets: Vec<Ticket>,
     /// Whether the order has further valid tickets, which the buyer has sent to other people.
     pub(crate) has_sent_tickets: bool,
+    pub(crate) adjustments: Adjustments,
     /// The link to the tickets or to the queue position.
     pub(crate) link: String,
 }
@@ -65,12 +66,17 @@ pub(crate) struct Ticket {
     pub(crate) condition: Option<String>,
     pub(crate) price: Option<String>,
     pub(crate) code: String,
+    /// When the ticket is first valid, and all its entry windows as text. `None` if it is valid at any time.
+    pub(crate) validity: Option<(Timestamp, String)>,
+    /// The end of its last entry day.
+    pub(crate) valid_until: Option<Timestamp>,
 }
 
 impl Ticket {
     /// The accessibility label, the ticket type and its condition, in one line.
-    pub(crate) fn labels(&self) -> Option<String> {
-        let labels = [&self.accessibility_label, &self.type_name, &self.condition];
+    pub(crate) fn labels(&self, words: Words) -> Option<String> {
+        let validity = self.validity.as_ref().map(|it| format!("{}: {}", words.word("valid"), it.1));
+        let labels = [&self.accessibility_label, &self.type_name, &self.condition, &validity];
         let labels: Vec<&str> = labels.into_iter().flatten().map(String::as_str).collect();
         (!labels.is_empty()).then(|| labels.join(" · "))
     }
@@ -118,6 +124,28 @@ pub(crate) fn order_price(order: &OrderView, lines: Option<&OrderLines>) -> Mone
     Money { amount: prices.fold(0, i64::saturating_add), ..order.total }
 }
 
+/// What an order's valid tickets do not show.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Adjustments {
+    /// The label and amount of the discount that the prices include.
+    pub(crate) discount: Option<(String, String)>,
+    void_places: Vec<String>,
+}
+
+impl Adjustments {
+    pub(crate) fn new(order: &OrderView, all: &OrderLines, seating: &ShowtimeSeats, words: Words) -> Self {
+        let lines = all.lines.iter().filter(|line| !line.is_exchanged);
+        let amount = lines.clone().map(|line| line.discount.amount).fold(0, i64::saturating_add);
+        let label =
+            all.promo_code.as_ref().filter(|_| amount > 0).map(|code| words.say("email-discount", &[("code", code)]));
+        let void = lines.filter(|line| line.state == vestibule_engine::LineState::Void);
+        Self {
+            discount: label.map(|label| (label, words.money_column(&money_view(Money { amount, ..order.total })))),
+            void_places: void.filter_map(|line| Some(place_of(line.spot.into(), seating, words)?.0)).collect(),
+        }
+    }
+}
+
 /// The name and category of a seat or standing place.
 pub(crate) fn place_of(pass_place: PassPlace, seating: &ShowtimeSeats, words: Words) -> Option<(String, CategoryId)> {
     let ShowtimeSeats { map, index, .. } = seating;
@@ -160,9 +188,14 @@ pub(crate) fn tickets(
         let list_price = info.terms.prices_of(bought.order.hold).get(usize::from(category.0));
         let price = line.as_ref().map(|line| &line.price).or(list_price);
         let text = |text: &String| (!text.is_empty()).then(|| isolate(text.clone()));
+        let local = |at: Timestamp| Moment { millis: at.0 as i64, zone: info.schedule.venue.time_zone.clone() };
+        let periods: Vec<_> =
+            info.options.windows_of(category).map(|it| words.period(&local(it.from), &local(it.until))).collect();
         Some(Ticket {
             number,
             place,
+            validity: info.options.windows_of(category).next().map(|first| (first.from, periods.join("; "))),
+            valid_until: info.options.windows_of(category).last().map(|it| it.until),
             accessibility_label: mark,
             type_name: line.as_ref().and_then(|line| text(&line.type_name)),
             condition: line.as_ref().and_then(|line| text(&line.condition)),
@@ -191,6 +224,8 @@ impl BookingDetails {
                 accessibility_label: None,
                 type_name: None,
                 condition: None,
+                validity: None,
+                valid_until: None,
                 price: Some(words.money_column(&euros(4_500))),
                 code: format!("SAMPLE TICKET {seat}"),
             }
@@ -213,7 +248,19 @@ impl BookingDetails {
         let (name, number, paid) =
             (Some(words.word("email-sample-name")), Some("1-0001".to_owned()), Some(euros(9_000)));
         let tickets = vec![ticket(1, "7"), ticket(2, "8")];
-        Self { organisation, language, now, show, name, number, paid, tickets, has_sent_tickets: false, link }
+        Self {
+            organisation,
+            language,
+            now,
+            show,
+            name,
+            number,
+            paid,
+            tickets,
+            has_sent_tickets: false,
+            adjustments: Default::default(),
+            link,
+        }
     }
 
     /// Whether any ticket is valid.
@@ -228,6 +275,10 @@ impl BookingDetails {
 
     /// Says which of the order's tickets are still valid.
     pub(crate) fn remaining_tickets_sentence(&self) -> String {
+        let void = &self.adjustments.void_places;
+        if self.has_tickets() && !self.has_sent_tickets && !void.is_empty() {
+            return self.words().say("email-tickets-void", &[("seats", &void.join("; "))]);
+        }
         self.words().word(match (self.has_tickets(), self.has_sent_tickets) {
             (_, true) => "email-tickets-left-sent",
             (true, false) => "email-tickets-left",
@@ -251,9 +302,15 @@ impl BookingDetails {
         Moment { millis: i64::try_from(at.0).unwrap_or(i64::MAX), zone: self.show.zone.clone() }
     }
 
+    /// The start of the show or, if all tickets are for later days of it, of their first day.
+    pub(crate) fn visit_at(&self) -> Timestamp {
+        let first = self.tickets.iter().map(|it| it.validity.as_ref().map(|it| it.0)).min().flatten();
+        first.map_or(self.show.starts_at, |at| at.max(self.show.starts_at))
+    }
+
     /// The formatted start time.
     pub(crate) fn date(&self) -> String {
-        self.words().date(&self.local_time(self.show.starts_at))
+        self.words().date(&self.local_time(self.visit_at()))
     }
 
     /// The time left until a deadline, in whole minutes, and the deadline with its zone.
@@ -265,7 +322,10 @@ impl BookingDetails {
 
     /// When the doors open, as a sentence.
     pub(crate) fn doors_sentence(&self) -> Option<String> {
-        let at = Timestamp(self.show.starts_at.0.saturating_sub(u64::from(self.show.doors?) * 60_000));
+        let at =
+            Timestamp(self.show.starts_at.0.saturating_sub(
+                u64::from(self.show.doors.filter(|_| self.visit_at() == self.show.starts_at)?) * 60_000,
+            ));
         Some(self.words().say("email-doors", &[("clock", &self.words().clock(&self.local_time(at)))]))
     }
 

@@ -123,6 +123,9 @@ impl Composer {
             paid: had_tickets.then(|| money_view(booking_details::order_price(order, lines.as_ref()))),
             tickets: booking_details::tickets(passes, bought, &seating, &info, language),
             has_sent_tickets,
+            adjustments: lines
+                .map(|all| booking_details::Adjustments::new(order, &all, &seating, vestibule_web::Words::of(language)))
+                .unwrap_or_default(),
             link: self.url(&format!("/t/{}?lang={}", keys.1.code(order.order, link), language.code())),
         })
     }
@@ -148,6 +151,7 @@ impl Composer {
             paid: None,
             tickets: Vec::new(),
             has_sent_tickets: false,
+            adjustments: Default::default(),
             link: format!("{link}?lang={}", language.code()),
         };
         let link = link_for_sms(&link, language);

@@ -148,7 +148,10 @@ fn order_summary(booking: &BookingDetails) -> Vec<(String, String)> {
         let label = ticket.type_name.iter().fold(ticket.place.clone(), |place, name| format!("{place} ({name})"));
         Some((label, ticket.price.clone()?))
     });
-    lines.chain([(booking.words().word("email-paid"), booking.words().money_column(paid))]).collect()
+    lines
+        .chain(booking.adjustments.discount.clone())
+        .chain([(booking.words().word("email-paid"), booking.words().money_column(paid))])
+        .collect()
 }
 
 /// Splits text into paragraphs of lines.
@@ -194,7 +197,7 @@ impl Email {
             ) => (EmailTemplate::built_in(name, booking.language), Some(words.word(&format!("email-{name}-head")))),
             (_, kind) => {
                 let kind = kind.unwrap_or(EmailKind::Tickets);
-                let day = words.day(&booking.local_time(show.starts_at));
+                let day = words.day(&booking.local_time(booking.visit_at()));
                 let is_unsent = matches!(occasion, EmailReason::Refund(back) if back.route != RepaymentRoute::Provider);
                 let name = if is_unsent { "refund-due" } else { kind.name() };
                 let head = words.say(&format!("email-{name}-head"), &[("day", &day)]);
@@ -230,7 +233,7 @@ impl Email {
             || matches!(occasion, EmailReason::PassTransfer { has_calendar: true, .. });
         let ticket = |(index, ticket): (usize, &crate::booking_details::Ticket)| EmailTicketView {
             place: ticket.place.clone(),
-            mark: ticket.labels(),
+            mark: ticket.labels(words),
             picture: (index < pictures)
                 .then(|| (qr_image_name(index), words.say("email-code", &[("seat", &ticket.place)]))),
         };

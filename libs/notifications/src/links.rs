@@ -103,6 +103,14 @@ pub fn order_number(order: OrderId) -> String {
     format!("{}-{:04}", order.group().0, order.counter())
 }
 
+/// Reads an order number such as `1-0042`, or a ticket number such as `1-0042-2`, whose last part is returned too.
+pub fn parse_order_number(text: &str) -> Option<(OrderId, Option<usize>)> {
+    let mut parts = text.splitn(3, '-');
+    let (group, counter) = (vestibule_engine::GroupId(parts.next()?.parse().ok()?), parts.next()?.parse().ok()?);
+    let position = parts.next().map(str::parse).transpose().ok()?;
+    Some((OrderId::new(group, counter), position)).filter(|(id, _)| id.counter() == counter)
+}
+
 fn digits(typed: &str) -> Option<Vec<u8>> {
     typed.chars().filter(|letter| !matches!(letter, '-' | ' ')).take(LEN_MAX + 1).map(digit).collect()
 }

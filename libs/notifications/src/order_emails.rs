@@ -51,7 +51,7 @@ impl Composer {
             Event::PaymentRefunded { refund, .. } if self.settles_void_or_exchange(order, refund).await? => {
                 return Ok(None);
             }
-            Event::BuyerInformed { news, .. } if self.has_opted_out(news, order.showtime, &order.email).await => {
+            Event::BuyerInformed { news, .. } if self.has_opted_out(news, order.showtime, &order.email).await? => {
                 return Ok(None);
             }
             _ => {}

@@ -58,7 +58,18 @@ impl Composer {
         let (order, reader) = (lines.order, self.reader());
         let (seating, info) =
             (reader.showtime_seats(lines.showtime).await?, reader.showtime_info(lines.showtime).await?);
-        let (keys, show) = (reader.keys().await?, Show::new(&info, format!("{order}@{}", self.host())));
+        let (keys, mut show) = (reader.keys().await?, Show::new(&info, format!("{order}@{}", self.host())));
+        // An invitation has no ticket yet, but must name a day ticket's own day.
+        let first_day = lines
+            .lines
+            .iter()
+            .find(|it| it.spot == transfer.spot)
+            .and_then(|it| info.options.windows_of(it.category).next());
+        if let Some(day) =
+            first_day.filter(|it| transfer.state == PassTransferState::Pending && it.from > show.starts_at)
+        {
+            show.starts_at = day.from;
+        }
         let passes = keys.0.of_lines(lines, PassHolder::Recipient(transfer.number))?;
         let passes = passes.into_iter().filter(|_| !show.is_canceled).collect();
         let path = received_pass_path(order, transfer.spot, &keys.1.transfer_token(order, transfer));
@@ -72,6 +83,7 @@ impl Composer {
             paid: None,
             tickets: booking_details::tickets(passes, bought, &seating, &info, language),
             has_sent_tickets: false,
+            adjustments: Default::default(),
             link: self.url(&format!("{path}?lang={}", language.code())),
         };
         Ok(booking.into_gift())
@@ -92,7 +104,7 @@ impl Composer {
         let booking = self.recipient_facts(&buyer.bought, lines, transfer, language_of(transfer.language)).await?;
         let reason = match *event {
             Event::RecipientInformed { news, .. }
-                if self.has_opted_out(news, lines.showtime, &transfer.email).await =>
+                if self.has_opted_out(news, lines.showtime, &transfer.email).await? =>
             {
                 None
             }

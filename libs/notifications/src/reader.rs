@@ -29,7 +29,9 @@ pub struct CachedReader {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) ids: Arc<dyn IdSource>,
     owners: Cache<ShowtimeId, OrganisationId>,
-    seat_maps: Cache<ShowtimeId, Arc<ShowtimeSeats>>,
+    seat_maps: Cache<(ShowtimeId, u32), Arc<ShowtimeSeats>>,
+    corrections: Cache<ShowtimeId, u32>,
+    essential: Cache<(ShowtimeId, u32), bool>,
     organisations: Cache<OrganisationId, Arc<OrganisationSettings>>,
     showtimes: Cache<ShowtimeId, Arc<ShowtimeInfo>>,
     messages: Cache<(ShowtimeId, u32), Arc<EmailTemplate>>,
@@ -61,6 +63,7 @@ pub(crate) struct ShowtimeInfo {
     pub(crate) event: Profile,
     pub(crate) venue: Profile,
     pub(crate) artwork: Option<Arc<Picture>>,
+    pub(crate) options: vestibule_engine::ShowtimeOptions,
 }
 
 fn missing(what: impl std::fmt::Display) -> CallError {
@@ -81,6 +84,8 @@ impl CachedReader {
             organisations,
             showtimes,
             messages: Cache::new(64, LONG_TTL),
+            corrections: Cache::new(1_024, AGE_MAX),
+            essential: Cache::new(1_024, LONG_TTL),
             keys: Cache::new(1, 30 * AGE_MAX),
             pictures: Cache::new(64, LONG_TTL),
             sole_organisation: Cache::new(1, 10 * AGE_MAX),
@@ -109,7 +114,14 @@ impl CachedReader {
                 _ => Err(missing(id)),
             }
         };
-        self.seat_maps.get(id, Box::pin(read)).await
+        let version = async { Ok(self.cluster.pricing_details(id).await?.options.corrected_version) };
+        self.seat_maps.get((id, self.corrections.get(id, Box::pin(version)).await?), Box::pin(read)).await
+    }
+
+    /// Whether a message also goes to people who have unsubscribed.
+    pub(crate) async fn is_essential(&self, id: ShowtimeId, index: u32) -> Result<bool, CallError> {
+        let read = async { Ok(self.cluster.pricing_details(id).await?.options.essential_messages.contains(&index)) };
+        self.essential.get((id, index), Box::pin(read)).await
     }
 
     /// Returns an organisation's settings, up to a second stale, or more while the directory is unavailable.
@@ -174,6 +186,7 @@ impl CachedReader {
                 self.picture(entry.organisation, record.event, event.get("picture").map(String::as_str)).await;
             Ok(Arc::new(ShowtimeInfo {
                 title: entry.details.title,
+                options: self.cluster.pricing_details(id).await?.options,
                 schedule,
                 terms,
                 version: record.version,

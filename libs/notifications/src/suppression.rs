@@ -22,23 +22,27 @@ fn is_optional(event: &Event) -> bool {
 
 impl Composer {
     /// Whether this address has opted out of such emails, by an unsubscribe link or in its account.
-    pub(crate) async fn has_opted_out(&self, news: News, showtime: ShowtimeId, email: &str) -> bool {
-        if matches!(news, News::Moved | News::CalledOff) {
-            return false;
+    pub(crate) async fn has_opted_out(&self, news: News, showtime: ShowtimeId, email: &str) -> Result<bool, CallError> {
+        let is_essential = match news {
+            News::Message(index) => self.reader().is_essential(showtime, index).await?,
+            _ => matches!(news, News::Moved | News::CalledOff),
+        };
+        if is_essential {
+            return Ok(false);
         }
         if let Ok(organisation) = self.reader().organisation_of(showtime).await
             && self.is_listed(Suppression::Unsubscribed(organisation, ExactAddress::of(email))).await
         {
-            return true;
+            return Ok(true);
         }
         let cluster = self.cluster();
         let owner = async {
             let key = AddressKey::of_mail(&cluster.account_spelling(email).await.ok()?);
             cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()?
         };
-        owner
+        Ok(owner
             .await
-            .is_some_and(|(_, it)| if news == News::Reminder { !it.wishes.reminders } else { !it.wishes.messages })
+            .is_some_and(|(_, it)| if news == News::Reminder { !it.wishes.reminders } else { !it.wishes.messages }))
     }
 
     /// Composes the email about an event, with an unsubscribe link if the recipient can opt out of it. It goes to

@@ -11,12 +11,15 @@ use vestibule_web::views::EmailView;
 impl Composer {
     /// Composes the notification for an [`Event::WaitlistInformed`], unless its buyer has left or was erased.
     pub async fn waitlist_news(&self, record: &EventRecord) -> Result<Option<TurnNotification>, ComposeError> {
-        let (&Event::WaitlistInformed { entry, user, news }, Some(showtime)) = (&record.event, record.showtime) else {
-            return Ok(None);
-        };
-        let (kind, contact) = match news {
-            News::CalledOff => ("canceled", self.cluster().buyer_contact(showtime, user).await?),
-            _ => ("moved", self.cluster().waitlist_entry(entry).await?.and_then(|(entry, _)| entry.contact)),
+        let Some(showtime) = record.showtime else { return Ok(None) };
+        let contact_of = async |entry| self.cluster().waitlist_entry(entry).await.map(|found| found?.0.contact);
+        let (kind, contact) = match record.event {
+            Event::WaitlistInformed { user, news: News::CalledOff, .. } => {
+                ("canceled", self.cluster().buyer_contact(showtime, user).await?)
+            }
+            Event::WaitlistInformed { entry, .. } => ("moved", contact_of(entry).await?),
+            Event::WaitlistJoined { entry, .. } => ("joined", contact_of(entry).await?),
+            _ => return Ok(None),
         };
         let Some(contact) = contact else { return Ok(None) };
         let (reader, language) = (self.reader(), language_of(contact.language));
@@ -31,18 +34,20 @@ impl Composer {
             paid: None,
             tickets: Vec::new(),
             has_sent_tickets: false,
+            adjustments: Default::default(),
             link: format!("{link}?lang={}", language.code()),
         };
         let (words, show, date, link) = (booking.words(), &booking.show, booking.date(), link_for_sms(&link, language));
         let subject = |title: &str| words.say(&format!("email-{kind}-subject"), &[("show", title), ("date", &date)]);
         let text = format!("{} {link}", subject(&show.title.chars().take(SHORT_TITLE_LEN).collect::<String>()));
-        let reason = (!show.reason.is_empty()).then(|| words.say("email-reason", &[("reason", &show.reason)]));
+        let reason = (kind != "joined" && !show.reason.is_empty())
+            .then(|| words.say("email-reason", &[("reason", &show.reason)]));
         let view = EmailView {
             head: words.word(&format!("email-waitlist-{kind}-head")),
             paragraphs: vec![vec![words.word(&format!("email-waitlist-{kind}-text"))]],
             said: reason.into_iter().collect(),
             show: vec![show.title.clone(), date.clone(), show.location.clone()],
-            button: (news != News::CalledOff).then(|| (words.word("email-waitlist-button"), booking.link.clone())),
+            button: (kind != "canceled").then(|| (words.word("email-waitlist-button"), booking.link.clone())),
             foot: booking.contact_sentence().into_iter().collect(),
             ..blank_view(&booking.organisation, language, subject(&show.title))
         };

@@ -82,6 +82,7 @@ impl Composer {
             paid: None,
             tickets: Vec::new(),
             has_sent_tickets: false,
+            adjustments: Default::default(),
             link: format!("{link}?lang={}", language.code()),
         };
         if booking.show.is_canceled {

@@ -7,9 +7,9 @@ use vestibule_trace::{SpanContext, SpanKind, SpanRecord, Value};
 
 pub(crate) fn span(record: SpanRecord) -> SpanData {
     let mut links = SpanLinks::default();
-    links.links.extend(record.link.map(|link| Link::with_context(context(link))));
+    links.links.extend(record.link.map(|link| Link::with_context(context(link, None))));
     SpanData {
-        span_context: context(record.context),
+        span_context: context(record.context, record.trace_state.as_deref()),
         parent_span_id: record.parent.map_or(SpanId::INVALID, SpanId::from_bytes),
         parent_span_is_remote: record.kind == SpanKind::Server && record.parent.is_some(),
         span_kind: match record.kind {
@@ -29,9 +29,15 @@ pub(crate) fn span(record: SpanRecord) -> SpanData {
     }
 }
 
-fn context(context: SpanContext) -> otel::SpanContext {
+fn context(context: SpanContext, state: Option<&str>) -> otel::SpanContext {
     let (trace, span) = (TraceId::from_bytes(context.trace_id), SpanId::from_bytes(context.span_id));
-    otel::SpanContext::new(trace, span, TraceFlags::SAMPLED, false, TraceState::NONE)
+    otel::SpanContext::new(
+        trace,
+        span,
+        TraceFlags::SAMPLED,
+        false,
+        state.and_then(|it| it.parse().ok()).unwrap_or(TraceState::NONE),
+    )
 }
 
 fn attribute((key, value): (&'static str, Value)) -> Option<KeyValue> {

@@ -1,11 +1,14 @@
-//! Exports the spans of [`vestibule_trace`] by OTLP over gRPC. Only the binary depends on this crate, behind its `otlp`
+//! Exports the spans of [`vestibule_trace`] by OTLP over gRPC or HTTP. Only the binary depends on this crate, behind its `otlp`
 //! feature. Spans wait in a bounded queue, so a slow or dead collector loses spans and never delays a request.
 
 mod convert;
+mod rejections;
+mod transport;
 
 use opentelemetry::KeyValue;
-use opentelemetry_otlp::{SpanExporter, WithExportConfig, WithTonicConfig};
+use opentelemetry_otlp::SpanExporter;
 use opentelemetry_sdk::Resource;
+use opentelemetry_sdk::resource::{EnvResourceDetector, TelemetryResourceDetector};
 use opentelemetry_sdk::trace::{IdGenerator, RandomIdGenerator, SpanExporter as _};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -13,8 +16,7 @@ use std::time::{Duration, SystemTime};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout};
-use tonic::transport::{ClientTlsConfig, Endpoint};
-use vestibule_outbound::Network;
+use tracing::instrument::WithSubscriber;
 use vestibule_trace::{Backend, Sampling, SpanRecord};
 
 pub use opentelemetry_otlp::ExporterBuildError;
@@ -25,8 +27,6 @@ const BATCH_LEN_MAX: usize = 512;
 const BATCH_DELAY: Duration = Duration::from_millis(500);
 /// The deadline of one batch, including the library's retries.
 const EXPORT_TIMEOUT: Duration = Duration::from_secs(15);
-/// The deadline for connecting through a proxy.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 const WARNING_INTERVAL: Duration = Duration::from_secs(60);
 
@@ -42,30 +42,31 @@ pub struct RunningExporter {
 }
 
 impl Exporter {
-    /// Checks the settings. `OTEL_SERVICE_NAME`, `OTEL_RESOURCE_ATTRIBUTES` and `OTEL_EXPORTER_OTLP_HEADERS` apply.
+    /// An exporter over gRPC. The standard `OTEL_` variables for the resource, headers, compression and certificates apply.
     pub fn new(endpoint: &str, service: &'static str, version: &'static str) -> Result<Self, ExporterBuildError> {
-        let mut builder = SpanExporter::builder().with_tonic().with_endpoint(endpoint);
-        if endpoint.starts_with("https:") {
-            let network = Network::current();
-            let tls = ClientTlsConfig::new().trust_anchors(network.trust_anchors());
-            builder = match network.proxy_connector() {
-                None => builder.with_tls_config(tls),
-                Some(connector) => {
-                    let collector = Endpoint::from_shared(endpoint.to_owned()).and_then(|it| it.tls_config(tls));
-                    let collector =
-                        collector.map_err(|error| ExporterBuildError::InvalidConfiguration(error.to_string()))?;
-                    builder
-                        .with_channel(collector.connect_timeout(CONNECT_TIMEOUT).connect_with_connector_lazy(connector))
-                }
-            };
-        }
-        let mut resource = Resource::builder().with_attribute(KeyValue::new("service.version", version));
-        if std::env::var_os("OTEL_SERVICE_NAME").is_none_or(|name| name.is_empty()) {
-            resource = resource.with_service_name(service);
-        }
-        let mut exporter = builder.build()?;
-        exporter.set_resource(&resource.build());
-        Ok(Self(exporter))
+        Ok(Self::grpc(endpoint)?.with_resource([("service.name", service), ("service.version", version)]))
+    }
+
+    /// An exporter over gRPC, without a resource.
+    pub fn grpc(endpoint: &str) -> Result<Self, ExporterBuildError> {
+        transport::grpc(endpoint).map(Self)
+    }
+
+    /// An exporter that posts Protocol Buffers to this URL, without a resource.
+    pub fn http(url: &str) -> Result<Self, ExporterBuildError> {
+        transport::http(url).map(Self)
+    }
+
+    /// Describes the process. `OTEL_RESOURCE_ATTRIBUTES` and `OTEL_SERVICE_NAME` override these attributes.
+    #[must_use]
+    pub fn with_resource<'a>(mut self, defaults: impl IntoIterator<Item = (&'static str, &'a str)>) -> Self {
+        let name = std::env::var("OTEL_SERVICE_NAME").ok().filter(|name| !name.is_empty());
+        let resource = Resource::builder_empty()
+            .with_attributes(defaults.into_iter().map(|(key, value)| KeyValue::new(key, value.to_owned())))
+            .with_detectors(&[Box::new(TelemetryResourceDetector), Box::new(EnvResourceDetector::new())])
+            .with_attributes(name.map(|name| KeyValue::new("service.name", name)));
+        self.0.set_resource(&resource.build());
+        self
     }
 
     /// Turns tracing on for this process.
@@ -82,6 +83,7 @@ impl Exporter {
         dropped: Arc<AtomicU64>,
         mut stop: oneshot::Receiver<()>,
     ) {
+        let (subscriber, rejections) = rejections::capture();
         let (mut batch, mut warn_at) = (Vec::new(), Instant::now());
         loop {
             if queue.len() < BATCH_LEN_MAX && !queue.is_closed() {
@@ -94,12 +96,13 @@ impl Exporter {
             if count == 0 {
                 return;
             }
-            let sent = timeout(EXPORT_TIMEOUT, self.0.export(batch.drain(..).map(convert::span).collect())).await;
-            let error = match sent {
-                Ok(sent) => sent.err().map(|error| error.to_string()),
-                Err(_) => Some("the collector timed out".to_owned()),
+            let export =
+                self.0.export(batch.drain(..).map(convert::span).collect()).with_subscriber(subscriber.clone());
+            let (lost, error) = match timeout(EXPORT_TIMEOUT, export).await {
+                Ok(Ok(())) => rejections.try_recv().map_or((0, None), |it| (it.spans.min(count), Some(it.reason))),
+                Ok(Err(error)) => (count, Some(error.to_string())),
+                Err(_) => (count, Some("the collector timed out".to_owned())),
             };
-            let lost = if error.is_some() { count } else { 0 };
             if dropped.fetch_add(lost, Ordering::Relaxed) + lost > 0 && Instant::now() >= warn_at {
                 let spans = dropped.swap(0, Ordering::Relaxed);
                 let error = error.as_deref().unwrap_or("the queue was full, or an earlier export failed");

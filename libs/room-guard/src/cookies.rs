@@ -28,3 +28,8 @@ pub fn set_cookie(name: &str, value: &str, ttl_secs: u64, site: &Origin) -> Stri
     let secure = if site.is_https() { "; Secure" } else { "" };
     format!("{name}={value}; Path=/; Max-Age={ttl_secs}; HttpOnly; SameSite=Lax{secure}")
 }
+
+/// Like [`set_cookie`], but with `SameSite=None` on HTTPS, where alone browsers accept it.
+pub fn set_cross_site_cookie(name: &str, value: &str, ttl_secs: u64, site: &Origin) -> String {
+    set_cookie(name, value, ttl_secs, site).replace("SameSite=Lax; Secure", "SameSite=None; Secure")
+}

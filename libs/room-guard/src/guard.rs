@@ -1,7 +1,7 @@
 //! The site's side of the protocol. The caller supplies the time and random numbers.
 
 use crate::code::Code;
-use crate::cookies::{cookie_values, set_cookie, values};
+use crate::cookies::{cookie_values, set_cookie, set_cross_site_cookie, values};
 use crate::session::Session;
 use crate::signer::Signer;
 use crate::state::State;
@@ -21,6 +21,8 @@ const NONCE_TTL_SECS: u64 = 24 * 60 * 60;
 pub struct Guard<'a> {
     signer: Signer<'a>,
     gateway: &'a str,
+    is_cross_site: bool,
+    renewal_secs: u64,
 }
 
 /// A request to the protected site.
@@ -94,6 +96,11 @@ pub fn is_navigation(headers: &HeaderMap) -> bool {
     }
 }
 
+/// Whether a browser is loading a page outside a frame. Only that can go through the gateway for a renewal.
+pub fn is_top_level_navigation(headers: &HeaderMap) -> bool {
+    is_navigation(headers) && headers.get("sec-fetch-dest").is_none_or(|destination| destination == "document")
+}
+
 impl Session {
     /// The valid session in a request's cookies, if any. See [`Session::verify`].
     pub fn from_cookies(
@@ -110,7 +117,17 @@ impl Session {
 impl<'a> Guard<'a> {
     /// Creates a guard. `gateway` is the gateway's public URL, without a trailing slash.
     pub fn new(signer: Signer<'a>, gateway: &'a str) -> Self {
-        Self { signer, gateway }
+        Self { signer, gateway, is_cross_site: false, renewal_secs: 0 }
+    }
+
+    /// Sets whether the session cookie of an HTTPS site is `SameSite=None`, so that a payment page can post a form to the site.
+    pub fn with_cross_site_cookie(self, is_cross_site: bool) -> Self {
+        Self { is_cross_site, ..self }
+    }
+
+    /// Makes the browser keep the session cookie this many seconds longer, for a verifier that knows of renewals.
+    pub fn with_renewal_secs(self, renewal_secs: u64) -> Self {
+        Self { renewal_secs, ..self }
     }
 
     /// Sends a visitor without a session to the queue. After a form submission (`is_form`), the visitor returns to the
@@ -134,7 +151,8 @@ impl<'a> Guard<'a> {
             let name = format!("{SESSION_COOKIE_PREFIX}{}", self.signer.room());
             let (value, ttl_secs) =
                 (session.sign(self.signer, visitor.address), session.expires_at.saturating_sub(visitor.now));
-            let cookie = set_cookie(&name, &value, ttl_secs, state.url().origin());
+            let set = if self.is_cross_site { set_cross_site_cookie } else { set_cookie };
+            let cookie = set(&name, &value, ttl_secs.saturating_add(self.renewal_secs), state.url().origin());
             return Redirect { location: state.url().to_string(), cookie: Some(cookie) };
         }
         if !state.is_retry {

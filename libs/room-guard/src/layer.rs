@@ -1,7 +1,7 @@
 //! The tower layer.
 
 use crate::code::CALLBACK_PATH;
-use crate::guard::{Guard, Visitor, empty_response, is_navigation};
+use crate::guard::{Guard, Visitor, empty_response, is_navigation, is_top_level_navigation};
 use crate::session::Session;
 use crate::signer::Signer;
 use crate::url::Origin;
@@ -39,6 +39,7 @@ struct Settings {
     room: String,
     secret: String,
     previous_secret: Option<String>,
+    is_cross_site: bool,
     client_address: fn(&Parts) -> Option<IpAddr>,
 }
 
@@ -46,12 +47,26 @@ impl RoomGuardLayer {
     /// Creates a layer from the public URLs of the gateway and of this site, and the room's id and secret.
     pub fn new(gateway: Origin, site: Origin, room: impl Into<String>, secret: impl Into<String>) -> Self {
         let (room, secret) = (room.into(), secret.into());
-        Self(Arc::new(Settings { gateway, site, room, secret, previous_secret: None, client_address: |_| None }))
+        Self(Arc::new(Settings {
+            gateway,
+            site,
+            room,
+            secret,
+            previous_secret: None,
+            is_cross_site: false,
+            client_address: |_| None,
+        }))
     }
 
     /// Also accepts the secret from before a rotation, so that admitted visitors stay admitted.
     pub fn with_previous_secret(mut self, secret: impl Into<String>) -> Self {
         Arc::make_mut(&mut self.0).previous_secret = Some(secret.into());
+        self
+    }
+
+    /// Makes the session cookie of an HTTPS site `SameSite=None`, so that a payment page can post a form to the site.
+    pub fn with_cross_site_cookie(mut self) -> Self {
+        Arc::make_mut(&mut self.0).is_cross_site = true;
         self
     }
 
@@ -112,7 +127,8 @@ impl Settings {
             return None;
         }
         let session = Session::from_cookies(&head.headers, self.signer(), now, || (self.client_address)(head))?;
-        let is_renewed = now >= session.renews_at && head.method == Method::GET && is_navigation(&head.headers);
+        let is_renewed =
+            now >= session.renews_at && head.method == Method::GET && is_top_level_navigation(&head.headers);
         (!is_renewed).then_some(session)
     }
 
@@ -129,7 +145,7 @@ impl Settings {
         }
         let address = (self.client_address)(head);
         let visitor = Visitor { headers: &head.headers, address, now, random: u128::from_be_bytes(random) };
-        let guard = Guard::new(self.signer(), self.gateway.as_str());
+        let guard = Guard::new(self.signer(), self.gateway.as_str()).with_cross_site_cookie(self.is_cross_site);
         if is_callback {
             return guard.callback(visitor, head.uri.query().unwrap_or_default()).into_response();
         }

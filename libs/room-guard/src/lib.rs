@@ -21,8 +21,8 @@ mod state;
 mod url;
 
 pub use code::{CALLBACK_PATH, CODE_TTL_SECS};
-pub use cookies::{cookie_values, set_cookie};
-pub use guard::{Failure, Guard, Redirect, Visitor, is_navigation};
+pub use cookies::{cookie_values, set_cookie, set_cross_site_cookie};
+pub use guard::{Failure, Guard, Redirect, Visitor, is_navigation, is_top_level_navigation};
 pub use layer::{RoomGuard, RoomGuardLayer};
 pub use session::{Session, TICKET_HEADER};
 pub use signer::Signer;

@@ -1,4 +1,4 @@
-//! The state that travels from the site through the queue and back: `nonce hash.retry.return URL`.
+//! The state that travels from the site through the queue and back: `nonce hash.flag.return URL`.
 
 use crate::url::ReturnUrl;
 use base64::Engine;
@@ -32,15 +32,19 @@ impl State {
     /// The state as text that needs no escaping in a URL or cookie.
     pub fn encode(&self) -> String {
         let url = BASE64_URL_SAFE_NO_PAD.encode(self.url.to_string());
-        format!("{:032x}.{}.{url}", self.nonce_hash, u8::from(self.is_retry))
+        // Version 0.4.0 reads 2 as 0. By the time of a retry, the visitor has been told.
+        let flag = if self.is_retry { 1 } else { 2 * u8::from(self.url.is_shortened) };
+        format!("{:032x}.{flag}.{url}", self.nonce_hash)
     }
 
     /// Parses the result of [`encode`](Self::encode).
     pub fn decode(text: &str) -> Option<Self> {
         let mut parts = text.splitn(3, '.');
-        let (nonce_hash, is_retry) = (u128::from_str_radix(parts.next()?, 16).ok()?, parts.next()? == "1");
+        let (nonce_hash, flag) = (u128::from_str_radix(parts.next()?, 16).ok()?, parts.next()?);
         let url = String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(parts.next()?).ok()?).ok()?;
-        Some(Self { url: ReturnUrl::parse(&url)?, nonce_hash, is_retry })
+        let mut url = ReturnUrl::parse(&url)?;
+        url.is_shortened |= flag == "2";
+        Some(Self { url, nonce_hash, is_retry: flag == "1" })
     }
 }
 

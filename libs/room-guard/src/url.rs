@@ -61,7 +61,8 @@ impl Origin {
             let is_printable = target.bytes().all(|byte| byte.is_ascii_graphic());
             target.starts_with('/') && is_printable && self.0.len() + target.len() <= URL_LEN_MAX
         };
-        ReturnUrl { origin: self.clone(), target: [target, path].into_iter().find(fits).unwrap_or("/").to_owned() }
+        let kept = [target, path].into_iter().find(fits).unwrap_or("/");
+        ReturnUrl { origin: self.clone(), target: kept.to_owned(), is_shortened: kept != target }
     }
 }
 
@@ -70,6 +71,7 @@ impl Origin {
 pub struct ReturnUrl {
     origin: Origin,
     target: String,
+    pub(crate) is_shortened: bool,
 }
 
 impl ReturnUrl {
@@ -79,6 +81,11 @@ impl ReturnUrl {
         let (origin, target) = url.split_at(url[start..].find(['/', '?', '#']).map_or(url.len(), |end| start + end));
         let slash = if target.starts_with('/') { "" } else { "/" };
         Some(origin.parse::<Origin>().ok()?.join(&format!("{slash}{target}")))
+    }
+
+    /// Whether the query or the path was dropped. The visitor should be told.
+    pub fn is_shortened(&self) -> bool {
+        self.is_shortened
     }
 
     /// The scheme, host and port.

@@ -1,9 +1,11 @@
 //! The operations on a bucket.
 
-use crate::client::{Client, Error, Request, Settings, parse_xml, texts};
+use crate::{Error, Settings};
 use bytes::Bytes;
-use http::Method;
-use http::header::{CONTENT_LENGTH, ETAG};
+use object_store::aws::AmazonS3;
+use object_store::list::{PaginatedListOptions, PaginatedListStore};
+use object_store::path::Path;
+use object_store::{GetOptions, ObjectStore, ObjectStoreExt};
 use std::io::{Read, Write};
 
 /// The size of the parts in which objects are transferred, in bytes.
@@ -14,97 +16,100 @@ const PARTS_MAX: u32 = 10_000;
 const PAGES_MAX: u32 = 1_000;
 
 /// A bucket. Its methods block while they use the caller's reader or writer, so they suit commands, not servers.
-pub struct Bucket(Client);
+#[derive(Clone)]
+pub struct Bucket {
+    store: AmazonS3,
+    /// The same with conditional writes.
+    creating: AmazonS3,
+}
 
 impl Bucket {
     /// Checks the settings, and connects to nothing yet.
     pub fn new(name: &str, settings: Settings) -> Result<Self, Error> {
-        Client::new(name, settings).map(Self)
+        Ok(Self { store: settings.build(name, false)?, creating: settings.build(name, true)? })
+    }
+
+    /// The same bucket, in which [`Self::put`] fails with status 412 if the key exists. This needs no permission to read.
+    #[must_use]
+    pub fn without_overwriting(&self) -> Self {
+        Self { store: self.creating.clone(), creating: self.creating.clone() }
     }
 
     /// Stores an object, replacing any with this key. The object appears only once it is complete.
     pub async fn put(&self, key: &str, mut content: impl Read) -> Result<(), Error> {
-        let first = read_part(&mut content)?;
-        if first.len() < PART_LEN {
-            return self
-                .0
-                .send(Request { method: Method::PUT, key, body: first, ..Request::default() })
-                .await
-                .map(drop);
+        let (path, mut part) = (path(key)?, read_part(&mut content)?);
+        if part.len() < PART_LEN {
+            return self.store.put(&path, part.into()).await.map(drop).map_err(Error::of);
         }
-        let begin = Request { method: Method::POST, key, query: &[("uploads", "")], ..Request::default() };
-        let upload = texts(&parse_xml(&self.0.send(begin).await?.body)?, "UploadId").pop();
-        let upload = upload.ok_or(Error::Protocol("it has no upload id"))?;
-        let result = self.upload_parts(key, &upload, first, content).await;
+        let mut upload = self.store.put_multipart(&path).await.map_err(Error::of)?;
+        let parts = async {
+            for _ in 0..PARTS_MAX {
+                upload.put_part(part.into()).await.map_err(Error::of)?;
+                part = read_part(&mut content)?;
+                if part.is_empty() {
+                    return upload.complete().await.map(drop).map_err(Error::of);
+                }
+            }
+            Err(Error::TooLarge("the object is larger than 156 GiB"))
+        };
+        let result = parts.await;
         if result.is_err() {
             // The parts of an unfinished upload are invisible, but take space. The first error is the one to report.
-            let query = &[("uploadId", upload.as_str())];
-            let _ = self.0.send(Request { method: Method::DELETE, key, query, ..Request::default() }).await;
+            let _ = upload.abort().await;
         }
         result
     }
 
-    async fn upload_parts(&self, key: &str, upload: &str, mut part: Bytes, mut rest: impl Read) -> Result<(), Error> {
-        let mut parts = String::new();
-        for number in 1..=PARTS_MAX {
-            let query = &[("partNumber", &*number.to_string()), ("uploadId", upload)];
-            let answer = self.0.send(Request { method: Method::PUT, key, query, body: part, range: None }).await?;
-            let tag = answer.headers.get(ETAG).and_then(|tag| tag.to_str().ok());
-            let tag = tag.ok_or(Error::Protocol("it has no ETag"))?.replace('&', "&amp;").replace('<', "&lt;");
-            parts += &format!("<Part><PartNumber>{number}</PartNumber><ETag>{tag}</ETag></Part>");
-            part = read_part(&mut rest)?;
-            if part.is_empty() {
-                let body = format!("<CompleteMultipartUpload>{parts}</CompleteMultipartUpload>").into();
-                let complete = Request { method: Method::POST, key, query: &[("uploadId", upload)], body, range: None };
-                return parse_xml(&self.0.send(complete).await?.body).map(drop);
-            }
-        }
-        Err(Error::TooLarge("the object is larger than 156 GiB"))
-    }
-
     /// Writes an object to `output`.
     pub async fn get(&self, key: &str, mut output: impl Write) -> Result<(), Error> {
-        let len = self.len(key).await?;
-        for start in (0..len).step_by(PART_LEN) {
-            let end = len.min(start + PART_LEN as u64);
-            let range = Some(format!("bytes={start}-{}", end - 1));
-            let part = self.0.send(Request { key, range, ..Request::default() }).await?.body;
-            if part.len() as u64 != end - start {
+        let (path, mut start) = (path(key)?, 0);
+        loop {
+            let options = GetOptions::new().with_range(Some(start..start + PART_LEN as u64));
+            let part = match self.store.get_opts(&path, options).await.map_err(Error::of) {
+                // An empty object has no range.
+                Err(Error::Server { status: 416, .. }) if start == 0 => return Ok(()),
+                part => part?,
+            };
+            let (end, len, bytes) = (part.range.end, part.meta.size, part.bytes().await.map_err(Error::of)?);
+            if start + bytes.len() as u64 != end {
                 return Err(Error::Protocol("it does not have the requested length"));
             }
-            output.write_all(&part)?;
+            output.write_all(&bytes)?;
+            if end >= len {
+                return Ok(());
+            }
+            start = end;
         }
-        Ok(())
     }
 
     /// Whether an object exists.
     pub async fn contains(&self, key: &str) -> Result<bool, Error> {
-        match self.len(key).await {
+        match self.store.head(&path(key)?).await.map_err(Error::of) {
             Err(Error::Server { status: 404, .. }) => Ok(false),
             other => other.map(|_| true),
         }
     }
 
-    async fn len(&self, key: &str) -> Result<u64, Error> {
-        let answer = self.0.send(Request { method: Method::HEAD, key, ..Request::default() }).await?;
-        let len = answer.headers.get(CONTENT_LENGTH).and_then(|len| len.to_str().ok()?.parse().ok());
-        len.ok_or(Error::Protocol("it has no Content-Length"))
-    }
-
     /// The keys that begin with `prefix` and have no further slash, without the prefix.
     pub async fn list(&self, prefix: &str) -> Result<Vec<String>, Error> {
-        let (mut names, mut next) = (Vec::new(), None::<String>);
+        self.names(prefix, false).await
+    }
+
+    /// Like [`Self::list`], but also names what longer keys have before their next slash.
+    pub async fn list_with_directories(&self, prefix: &str) -> Result<Vec<String>, Error> {
+        self.names(prefix, true).await
+    }
+
+    async fn names(&self, prefix: &str, with_directories: bool) -> Result<Vec<String>, Error> {
+        let (mut names, mut page_token) = (Vec::new(), None);
         for _ in 0..PAGES_MAX {
-            let mut query = Vec::from_iter(next.as_deref().map(|token| ("continuation-token", token)));
-            query.extend([("delimiter", "/"), ("list-type", "2"), ("prefix", prefix)]);
-            let answer = self.0.send(Request { query: &query, ..Request::default() }).await?;
-            let page = parse_xml(&answer.body)?;
-            if !page.root_element().has_tag_name("ListBucketResult") {
-                return Err(Error::Protocol("it is not a listing"));
-            }
-            names.extend(texts(&page, "Key").iter().filter_map(|key| key.strip_prefix(prefix)).map(str::to_owned));
-            next = texts(&page, "NextContinuationToken").pop().filter(|token| !token.is_empty());
-            if next.is_none() {
+            let options = PaginatedListOptions { delimiter: Some("/".into()), page_token, ..Default::default() };
+            let page = self.store.list_paginated(Some(prefix), options).await.map_err(Error::of)?;
+            let directories = page.result.common_prefixes.iter().filter(|_| with_directories);
+            let paths = page.result.objects.iter().map(|it| &it.location).chain(directories);
+            names.extend(paths.filter_map(|path| path.as_ref().strip_prefix(prefix)).map(str::to_owned));
+            page_token = page.page_token.filter(|token| !token.is_empty());
+            if page_token.is_none() {
                 return Ok(names);
             }
         }
@@ -113,11 +118,20 @@ impl Bucket {
 
     /// Deletes an object, if it exists.
     pub async fn delete(&self, key: &str) -> Result<(), Error> {
-        match self.0.send(Request { method: Method::DELETE, key, ..Request::default() }).await {
+        match self.store.delete(&path(key)?).await.map_err(Error::of) {
             Err(Error::Server { status: 404, .. }) => Ok(()),
-            other => other.map(drop),
+            other => other,
         }
     }
+}
+
+fn path(key: &str) -> Result<Path, Error> {
+    let path = Path::parse(key).ok().filter(|path| path.as_ref() == key);
+    path.ok_or_else(|| {
+        Error::Settings(format!(
+            "invalid key {key:?}: it has a control character, or a part that is empty, `.` or `..`"
+        ))
+    })
 }
 
 fn read_part(content: &mut impl Read) -> std::io::Result<Bytes> {

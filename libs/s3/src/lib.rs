@@ -1,13 +1,15 @@
-//! A small client for S3-compatible object storage: upload, download, list and delete.
+//! S3-compatible object storage for backups: a thin layer over `object_store`.
 //!
 //! Every request is signed together with the SHA-256 of its body, so the server rejects an upload that was damaged in
 //! transit. Transfers run in parts of 16 MiB, and each request is retried after a temporary failure.
 //!
-//! `bucket` has the operations, `client` sends one request, and `signature` implements AWS Signature Version 4.
+//! `bucket` has the operations, `settings` configures the library, and `transport` sends its requests.
 
 mod bucket;
-mod client;
-mod signature;
+mod error;
+mod settings;
+mod transport;
 
 pub use bucket::{Bucket, PART_LEN};
-pub use client::{Error, Settings};
+pub use error::Error;
+pub use settings::Settings;

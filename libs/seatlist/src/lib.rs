@@ -8,7 +8,7 @@
 //!
 //! [`read`] takes a file's bytes. Notations vary widely, so each kind of cell has a module that defines the accepted
 //! forms. Ambiguous input is never guessed: it is reported with its line and column. The guide for organisers is
-//! `docs/organise.md`.
+//! `docs/organise/seats.md`.
 
 mod columns;
 mod compat;

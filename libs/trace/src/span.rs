@@ -43,6 +43,8 @@ pub struct SpanRecord {
     pub parent: Option<[u8; 8]>,
     /// A related span of another trace.
     pub link: Option<SpanContext>,
+    /// The `tracestate` header of a trusted caller.
+    pub trace_state: Option<String>,
     /// The operation, from a small set of names.
     pub name: String,
     /// Its role in a call.
@@ -90,6 +92,13 @@ impl Span {
         match (Tracer::installed(), TraceParent::parse(traceparent)) {
             (Some(tracer), Some(TraceParent::Sampled(parent))) => tracer.child_of(parent, &name, SpanKind::Server),
             _ => Self::default(),
+        }
+    }
+
+    /// Keeps the caller's `tracestate`. It is free text, so the caller must be trusted.
+    pub fn set_trace_state(&mut self, header: &str) {
+        if let Some(active) = self.0.as_mut().filter(|it| it.tracer.sampling.trusts_callers && header.len() <= 512) {
+            active.record.trace_state = Some(header.to_owned());
         }
     }
 
@@ -167,8 +176,18 @@ impl Drop for Span {
 impl Tracer {
     fn start(&'static self, context: SpanContext, parent: Option<[u8; 8]>, name: &dyn Display, kind: SpanKind) -> Span {
         let (name, start, attributes) = (name.to_string(), self.backend.now(), Vec::new());
-        let record =
-            SpanRecord { context, parent, link: None, name, kind, start, end: start, attributes, is_error: false };
+        let record = SpanRecord {
+            context,
+            parent,
+            link: None,
+            trace_state: None,
+            name,
+            kind,
+            start,
+            end: start,
+            attributes,
+            is_error: false,
+        };
         Span(Some(Box::new(ActiveSpan { tracer: self, record })))
     }
 

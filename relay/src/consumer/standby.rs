@@ -19,10 +19,12 @@ const DELAY_PER_LEASE: Duration = Duration::from_millis(50);
 const ACQUIRE_DELAY_MAX: Duration = Duration::from_secs(1);
 /// How often a paused sink checks whether email was resumed.
 const PAUSE_POLL_INTERVAL: Duration = Duration::from_secs(2);
+/// A cluster that starts along with the relay gets this long to form before a failure is logged.
+const STARTUP_GRACE: Duration = Duration::from_secs(30);
 
 /// Serves a sink until the relay stops.
 pub(crate) async fn serve_sink(target: GroupSink) {
-    let mut is_failing = false;
+    let (mut is_logged, begun) = (false, Instant::now());
     loop {
         let taken = tokio::select! {
             biased;
@@ -34,7 +36,8 @@ pub(crate) async fn serve_sink(target: GroupSink) {
             Err(error) => Err(error),
         };
         if let Err(error) = &result {
-            if !is_failing && *error != CallError::Upgrading {
+            if !is_logged && *error != CallError::Upgrading && begun.elapsed() >= STARTUP_GRACE {
+                is_logged = true;
                 tracing::warn!(
                     event = "sink_unavailable",
                     group = %target.group,
@@ -45,7 +48,7 @@ pub(crate) async fn serve_sink(target: GroupSink) {
             }
             sleep(RETRY_DELAY).await;
         }
-        is_failing = result.is_err();
+        is_logged &= result.is_err();
     }
 }
 

@@ -61,7 +61,7 @@ impl MailDeliverer {
         let server = Destination::new(Limits { per_priority: concurrency, ..limits });
         [
             (Stream::Orders, Priority::Normal, 30),
-            (Stream::Announcements, Priority::Bulk, 0),
+            (Stream::Announcements, Priority::Bulk, 3),
             (Stream::Turns, Priority::Urgent, 3),
             (Stream::Accounts, Priority::Low, INVITED_PER_HOUR),
         ]
@@ -127,6 +127,10 @@ impl MailDeliverer {
             return pass_transfers::compose(&self.composer, &self.unconfirmed, transfer, delivery).await;
         }
         Ok(match (&record.event, self.stream) {
+            (Event::WaitlistJoined { .. }, _) => {
+                let email = self.composer.waitlist_news(record).await?.and_then(|it| it.letter);
+                email.filter(|email| self.quota.allows(&email.to, id))
+            }
             (event, Stream::Turns) => {
                 match turns::compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
                     Some(email) if self.quota.allows(&email.to, id) => Some(email),
@@ -227,7 +231,7 @@ fn build_mail(id: String, tag: Option<String>, email: Email) -> Result<OutgoingM
     let part = |file: vestibule_notifications::File| {
         let media_type = match file.media_type {
             // RFC 6047 requires both parameters in an email. The method must equal the one in the file.
-            "text/calendar" => "text/calendar; charset=utf-8; method=PUBLISH",
+            "text/calendar" => "text/calendar; charset=utf-8",
             other => other,
         };
         Part { name: file.name, media_type, bytes: file.bytes }
@@ -284,6 +288,10 @@ impl Deliverer for MailDeliverer {
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
         Box::pin(async move {
             self.composer.invalidate_for(record);
+            // Confirmations are bulk mail, so that a rush on a waitlist delays neither offers nor tickets.
+            if let (Stream::Announcements, Event::WaitlistJoined { entry, .. }) = (self.stream, &record.event) {
+                return Ok(turns::route_entry(record, *entry));
+            }
             if self.stream == Stream::Turns {
                 return turns::route(self.composer.cluster(), record).await;
             }

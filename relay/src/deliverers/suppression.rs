@@ -12,6 +12,7 @@ fn is_suppressible(event: &Event) -> bool {
         | Event::RecipientInformed { .. }
         | Event::QueueAdmitted { .. }
         | Event::QueueRecalled { .. }
+        | Event::WaitlistJoined { .. }
         | Event::WaitlistOffered { .. }
         | Event::WaitlistInformed { .. }
         | Event::TicketsWithdrawn { .. }

@@ -15,7 +15,7 @@ pub(super) async fn route(cluster: &ClusterCalls, record: &EventRecord) -> Resul
     let mut called = Vec::new();
     match &record.event {
         Event::WaitlistOffered { entry, .. } | Event::WaitlistInformed { entry, .. } => {
-            return Ok(vec![(Lane { receiver: 0, showtime: record.showtime, key: OFFER_LANES + entry.counter() }, 0)]);
+            return Ok(route_entry(record, *entry));
         }
         Event::QueueRecalled { tickets, .. } => called.clone_from(tickets),
         &Event::QueueAdmitted { from, to, .. } => {
@@ -46,4 +46,9 @@ pub(super) async fn compose(
         (_, Some(showtime)) => composer.turn(TicketId { showtime, number: TicketNumber(lane.key) }).await,
         (_, None) => Ok(None),
     }
+}
+
+/// The lane of a waitlist entry's messages.
+pub(super) fn route_entry(record: &EventRecord, entry: vestibule_engine::OfferId) -> Vec<(Lane, u64)> {
+    vec![(Lane { receiver: 0, showtime: record.showtime, key: OFFER_LANES + entry.counter() }, 0)]
 }

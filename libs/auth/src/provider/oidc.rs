@@ -224,7 +224,7 @@ fn validated_subject<'a>(
         ("tid", provider.tenants.as_ref().is_none_or(|all| all.iter().any(|it| claims["tid"] == it.to_lowercase()))),
         ("aud", is_for_us),
         ("nonce", claims["nonce"] == nonce),
-        ("exp", claims["exp"].as_u64().is_some_and(|exp| now_secs < exp.saturating_add(LEEWAY_SECS))),
+        ("exp", claims["exp"].as_f64().is_some_and(|exp| now_secs < (exp as u64).saturating_add(LEEWAY_SECS))),
     ];
     match checks.into_iter().find(|(_, holds)| !holds) {
         Some((claim, _)) => Err(fail(format_args!("the ID token has a wrong {claim}"))),
@@ -242,7 +242,7 @@ mod tests {
     fn id_token_claims_and_signature_are_validated() {
         let settings = "[providers.id]\nissuer = 'https://id.example'\nclient_id = 'us'\nclient_secret = 's'";
         let provider = crate::provider::read(settings).unwrap().remove(0);
-        let good = json!({"iss": "https://id.example", "aud": "us", "nonce": "n", "exp": 1_000, "sub": "ann"});
+        let good = json!({"iss": "https://id.example", "aud": "us", "nonce": "n", "exp": 1_000.5, "sub": "ann"});
         assert_eq!(validated_subject(&good, &provider, None, "n", 999), Ok("ann"));
         for (claim, wrong) in [
             ("iss", json!("https://id.example/")),

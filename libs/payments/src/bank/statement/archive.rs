@@ -35,6 +35,7 @@ pub(super) fn read(file: &[u8]) -> Result<ParsedStatement, BadFile> {
         // As with separate uploads, a line that is in two files counts once.
         all.entries.extend(statement.entries.into_iter().filter(|entry| checksums.insert(entry.checksum.clone())));
         all.skipped += statement.skipped;
+        all.has_balance_mismatch |= statement.has_balance_mismatch;
         if all.entries.len() + all.skipped > LINES_MAX {
             return Err(BadFile::TooLong);
         }

@@ -34,11 +34,30 @@ pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
         let bad = || BadFile::Line(lines_before + document.text_pos_at(entry.range().start).row as usize);
         add_entry(&mut entries, entry, bad)?;
     }
+    for account in messages.iter().flat_map(Node::children) {
+        let balance = |codes: &[&str]| {
+            let is_wanted =
+                |it: &Node<'_, '_>| first_text(*it, &["Tp/CdOrPrtry/Cd"]).is_some_and(|code| codes.contains(&&*code));
+            find_all(account, "Bal").into_iter().find(is_wanted).and_then(signed_amount)
+        };
+        let booked = find_all(account, "Ntry").into_iter().filter(|it| status_of(*it).is_some_and(|it| it == "BOOK"));
+        entries.check_balances(balance(&["OPBD", "PRCD"]), booked.filter_map(signed_amount).sum(), balance(&["CLBD"]));
+    }
     Ok(entries)
 }
 
+fn status_of(entry: Node<'_, '_>) -> Option<String> {
+    first_text(entry, &["Sts/Cd", "Sts/Prtry", "Sts"])
+}
+
+/// The amount of a balance or an entry, which is negative for a debit.
+fn signed_amount(node: Node<'_, '_>) -> Option<i128> {
+    let amount = i128::from(money(node, "Amt")?.amount);
+    Some(if first_text(node, &["CdtDbtInd"])? == "CRDT" { amount } else { -amount.abs() })
+}
+
 fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFile) -> Result<(), BadFile> {
-    let status = first_text(entry, &["Sts/Cd", "Sts/Prtry", "Sts"]).ok_or_else(&bad)?;
+    let status = status_of(entry).ok_or_else(&bad)?;
     let is_debit = first_text(entry, &["CdtDbtInd"]).ok_or_else(&bad)? != "CRDT";
     let is_reversal = matches!(first_text(entry, &["RvslInd"]).as_deref(), Some("true" | "1"));
     let day = first_text(entry, &["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"]);

@@ -84,6 +84,11 @@ impl Entries {
         parts.try_for_each(|part| self.push(part, checksum.clone(), true, true))
     }
 
+    /// Compares the sum of a statement's booked lines with its balances, if it has both.
+    pub(super) fn check_balances(&mut self, opening: Option<i128>, sum: i128, closing: Option<i128>) {
+        self.statement.has_balance_mismatch |= opening.zip(closing).is_some_and(|(from, to)| from + sum != to);
+    }
+
     /// Counts a line that is pending or has no amount.
     pub(super) fn skip(&mut self) -> Result<(), BadFile> {
         self.check_line_limit()?;

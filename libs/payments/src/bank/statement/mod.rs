@@ -33,6 +33,8 @@ pub struct ParsedStatement {
     pub entries: Vec<Entry>,
     /// The number of lines that are pending or have no amount.
     pub skipped: usize,
+    /// Whether the lines of a CAMT or MT940 statement do not lead from its opening to its closing balance.
+    pub has_balance_mismatch: bool,
 }
 
 /// A line that the bank has booked.
@@ -148,7 +150,7 @@ pub fn sample(file: &[u8]) -> Option<Sample> {
 
 /// Like [`parse`] without a mapping, but returns only the incoming payments that were not reversed.
 pub fn read(file: &[u8], default_currency: Currency) -> Result<Statement, BadFile> {
-    let ParsedStatement { entries, skipped } = parse(file, &Mapping::default(), default_currency)?;
+    let ParsedStatement { entries, skipped, .. } = parse(file, &Mapping::default(), default_currency)?;
     let count = entries.len() + skipped;
     let credit =
         |Entry { kind, day, amount, payer, text, orders, checksum, former_checksum, is_batch_part, .. }| {

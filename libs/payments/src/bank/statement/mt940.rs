@@ -31,18 +31,23 @@ pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
     let mut entries = Entries::default();
     // Set between a statement's opening and closing balance.
     let mut currency = None;
-    let mut is_closed = false;
+    let (mut is_closed, mut opening, mut sum) = (false, None, 0);
     let mut fields = fields(text).peekable();
     while let Some(field) = fields.next() {
         let bad = || BadFile::Line(field.line);
         match field.tag {
             "20" => is_closed = false,
             "60F" | "60M" => {
+                (opening, sum) = (parse_balance(&field.value), 0);
                 (currency, is_closed) = (Some(field.value.get(7..10).and_then(Currency::new).ok_or_else(bad)?), false);
             }
-            "62F" | "62M" => (currency, is_closed) = (None, true),
+            "62F" | "62M" => {
+                entries.check_balances(opening.take(), sum, parse_balance(&field.value));
+                (currency, is_closed) = (None, true);
+            }
             "61" => {
                 let (line, rest) = currency.and_then(|it| parse_entry(&field.value, it)).ok_or_else(bad)?;
+                sum += i128::from(line.amount.amount);
                 let mut details = Vec::new();
                 while let Some(next) = fields.next_if(|next| matches!(next.tag, "86" | "NS")) {
                     details.push(next.value);
@@ -54,6 +59,13 @@ pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
     }
     // A truncated file may have lost part of its last remittance text, including the reference.
     if is_closed { Ok(entries) } else { Err(BadFile::Line(text.lines().count())) }
+}
+
+/// Parses a balance such as `D270102EUR45,10` into minor units.
+fn parse_balance(value: &str) -> Option<i128> {
+    let number = value.get(10..)?.split(|it: char| !it.is_ascii_digit() && !",.".contains(it)).next()?;
+    let amount = i128::from(from_decimal(&number.replace(',', "."), Currency::new(value.get(7..10)?)?)?.amount);
+    Some(if value.starts_with('D') { -amount } else { amount })
 }
 
 fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {

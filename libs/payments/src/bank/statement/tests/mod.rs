@@ -146,6 +146,23 @@ fn mt940(details: &str) -> String {
 }
 
 #[test]
+fn lines_are_checked_against_the_balances() {
+    let amount = |sum, sign| format!("<Amt Ccy='EUR'>{sum}</Amt><CdtDbtInd>{sign}</CdtDbtInd>");
+    let balance = |code, amount| format!("<Bal><Tp><CdOrPrtry><Cd>{code}</Cd></CdOrPrtry></Tp>{amount}</Bal>");
+    let line =
+        |status| format!("<Ntry>{}<Sts>{status}</Sts><ValDt><Dt>2027-01-02</Dt></ValDt></Ntry>", amount(45, "CRDT"));
+    for (closing, is_wrong) in [(40, false), (50, true)] {
+        let parts =
+            [balance("PRCD", amount(5, "DBIT")), balance("CLBD", amount(closing, "CRDT")), line("BOOK"), line("PDNG")];
+        let swift = format!(":20:1\n:60F:D270101EUR5,\n:61:270102C45,NTRF\n:62F:C270102EUR{closing},\n-}}");
+        for file in [format!("<BkToCstmrStmt><Stmt>{}</Stmt></BkToCstmrStmt>", parts.concat()), swift] {
+            let parsed = parse(file.as_bytes(), &Mapping::default(), Currency(*b"EUR")).unwrap();
+            assert_eq!(parsed.has_balance_mismatch, is_wrong, "{file}");
+        }
+    }
+}
+
+#[test]
 fn mt940_subfield_separator_comes_from_the_field() {
     for separator in ["?", ">", "~", "^", "<", "@"] {
         let file = mt940(
