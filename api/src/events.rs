@@ -67,6 +67,7 @@ const LATER_EVENT_TYPES: &[&str] = &[
     "showtimes.prices.changed",
     "orders.voided",
     "orders.exchanged",
+    "showtimes.restored",
 ];
 
 /// The event types that an organisation can receive.
@@ -136,6 +137,8 @@ struct Data<'a> {
     expires_at: Option<Time>,
     #[serde(skip_serializing_if = "Option::is_none")]
     starts_at: Option<Time>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    complete_until: Option<Time>,
     /// The prices by category name.
     #[serde(skip_serializing_if = "Option::is_none")]
     prices: Option<BTreeMap<&'a str, MoneyBody>>,
@@ -315,6 +318,9 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         | Event::PaymentRefunded { order, refund: payment, amount }
         | Event::EntryReversed { order, id: payment, amount, .. } => {
             about(PrivateData::payment(*order, *payment, *amount), None)
+        }
+        Event::ShowtimeRestored { complete_until } => {
+            Data { complete_until: Some(Time(*complete_until)), ..Data::default() }
         }
         Event::ShowtimeCanceled { reason } => about(because(reason), None),
         Event::StartChanged { starts_at, .. } | Event::ReminderDue { starts_at } => {

@@ -9,8 +9,8 @@ use vestibule_engine::{Currency, Money, SeatMap};
 /// Money in a response.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 pub struct MoneyBody {
-    amount: i64,
-    currency: String,
+    pub(crate) amount: i64,
+    pub(crate) currency: String,
 }
 
 impl From<Money> for MoneyBody {

@@ -64,6 +64,8 @@ pub enum Scope {
     Scan,
     /// Allows selling at the counter, voiding those sales, exchanging seats and paying out what they are owed.
     Counter,
+    /// Allows only ending the sessions of a room's visitors. The scope `sales` includes it.
+    RoomSessions,
 }
 
 impl Scope {
@@ -75,14 +77,27 @@ impl Scope {
 
     /// All scopes. Add new scopes at the end, because API keys store scopes by position.
     pub fn all() -> impl Iterator<Item = Self> + Clone {
-        Self::ALL.into_iter().chain([Self::Scan, Self::Counter])
+        Self::ALL.into_iter().chain([Self::Scan, Self::Counter, Self::RoomSessions])
     }
 
     /// The scope's name in the API.
     pub const fn as_str(self) -> &'static str {
         [
-            "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers",
-            "openid", "scan", "counter",
+            "shows",
+            "door",
+            "orders",
+            "money",
+            "reports",
+            "sales",
+            "post",
+            "audit",
+            "privacy",
+            "team",
+            "buyers",
+            "openid",
+            "scan",
+            "counter",
+            "room-sessions",
         ][self as usize]
     }
 

@@ -50,7 +50,7 @@ impl FromStr for BaseUrl {
         let (scheme, rest) = url.split_once("://").ok_or_else(|| bad("it has to begin with http://"))?;
         match scheme.to_ascii_lowercase().as_str() {
             "http" => {}
-            "https" => return Err(bad("https is not supported: use http, or a proxy in between")),
+            "https" => return Err(bad("https is not supported: use a gateway's own http:// address")),
             _ => return Err(bad("it has to begin with http://")),
         }
         if rest.contains(['?', '#']) {
@@ -128,7 +128,7 @@ mod tests {
             "127.0.0.1:8080" is not the URL of a gateway: it has to begin with http://
             "localhost" is not the URL of a gateway: it has to begin with http://
             "" is not the URL of a gateway: it has to begin with http://
-            "https://example.org" is not the URL of a gateway: https is not supported: use http, or a proxy in between
+            "https://example.org" is not the URL of a gateway: https is not supported: use a gateway's own http:// address
             "ftp://example.org" is not the URL of a gateway: it has to begin with http://
             "http://" is not the URL of a gateway: the host and port do not parse
             "http:///path" is not the URL of a gateway: the host and port do not parse

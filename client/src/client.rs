@@ -187,6 +187,10 @@ impl<C: Connector> Client<C> {
         Ok(Self { rehearsal: Some(value), ..self })
     }
 
+    pub(crate) fn is_rehearsing(&self) -> bool {
+        self.rehearsal.is_some()
+    }
+
     /// Generates an idempotency key for a new request.
     pub fn new_key(&self) -> IdempotencyKey {
         let mut rng = self.rng.lock().unwrap_or_else(PoisonError::into_inner);
@@ -293,6 +297,12 @@ impl<C: Connector> Client<C> {
             if let Some(tag) = &call.if_match {
                 request.headers_mut().insert(header::IF_MATCH, tag.clone());
             }
+            if let Some(cookies) = call.page_cookies.as_deref().and_then(|it| HeaderValue::from_str(it).ok()) {
+                let headers = request.headers_mut();
+                headers.insert(header::COOKIE, cookies);
+                headers.insert(header::ACCEPT, HeaderValue::from_static("text/html"));
+                headers.insert("sec-fetch-site", HeaderValue::from_static("same-origin"));
+            }
             let begun = Instant::now();
             let attempt_deadline = deadline.min(begun + settings.attempt_timeout);
             let error = match timeout_at(attempt_deadline, self.attempt(gateway, request)).await {
@@ -330,7 +340,13 @@ impl<C: Connector> Client<C> {
 
     /// Makes one attempt at one gateway. Any status other than 2xx or 304 is an error.
     async fn attempt(&self, gateway: &BaseUrl, request: Request<Full<Bytes>>) -> Result<RawResponse, Error> {
-        self.read_response(gateway, self.response_head(gateway, request).await?).await
+        let is_page = request.headers().contains_key(header::COOKIE);
+        let mut response = self.response_head(gateway, request).await?;
+        // A form that succeeds redirects.
+        if is_page && response.status() == StatusCode::SEE_OTHER {
+            *response.status_mut() = StatusCode::OK;
+        }
+        self.read_response(gateway, response).await
     }
 
     async fn response_head(
@@ -431,6 +447,8 @@ pub(crate) struct Call<'a> {
     pub(crate) token: Option<&'a Token>,
     pub(crate) key: Option<IdempotencyKey>,
     pub(crate) if_match: Option<HeaderValue>,
+    /// Set for a page or its form: the cookies that a browser would send.
+    pub(crate) page_cookies: Option<String>,
     pub(crate) body: Result<Option<Bytes>, Error>,
     /// The content type of the body.
     pub(crate) media: &'static str,
@@ -440,7 +458,7 @@ impl<'a> Call<'a> {
     /// A call to `path` under `/api/v1`.
     pub(crate) fn new(method: Method, path: impl AsRef<str>) -> Self {
         let path = format!("/api/v1{}", path.as_ref());
-        Self { method, path, token: None, key: None, if_match: None, body: Ok(None), media: JSON }
+        Self { method, path, token: None, key: None, if_match: None, page_cookies: None, body: Ok(None), media: JSON }
     }
 
     /// A call to a path that is not under `/api/v1`.

@@ -97,6 +97,11 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::get_at_root("/health/serving")).await
     }
 
+    /// Whether the gateway has started and is not stopping, even if it reaches no node. This path is not under `/api/v1`.
+    pub async fn health_accepting(&self) -> Result<(), Error> {
+        self.send_no_content(Call::get_at_root("/health/accepting")).await
+    }
+
     /// Like [`health_ready`](Self::health_ready), but also lists the unreachable nodes.
     pub async fn health_details(&self) -> Result<Health, Error> {
         self.fetch_json(Call::get_at_root("/health/ready")).await

@@ -67,7 +67,7 @@ pub struct SellerBody<'a> {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct FactsInput {
     /// Running time, including intervals.
-    #[schema(maximum = 10_080)]
+    #[schema(maximum = 44_640)]
     length_minutes: Option<u32>,
     /// The length of the interval, or 0 if there is none.
     #[schema(maximum = 600)]
@@ -116,6 +116,8 @@ pub struct SellerInput {
     time_zone: Option<String>,
     /// The currency of your books, such as `GBP`. Default: that of your first showtime. Needs the scope `money`.
     currency: Option<String>,
+    /// The text of an unticked box with which checkout asks for marketing consent.
+    consent_text: Option<String>,
 }
 
 /// Builds a profile from the fields that are set.
@@ -151,6 +153,7 @@ impl SellerInput {
             ("email", &self.email),
             ("phone", &self.phone),
             ("returns", &self.returns),
+            ("consentText", &self.consent_text),
             ("termsUrl", &self.terms_url),
             ("imprintUrl", &self.imprint_url),
             ("privacyUrl", &self.privacy_url),

@@ -52,6 +52,15 @@ pub struct WriteOffInput {
     pub reason: String,
 }
 
+/// The rules for refunds through the API.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct RefundSettings {
+    /// Refuses a refund without an `Idempotency-Key`, because a retry would pay twice. New organisations have it on.
+    pub require_idempotency_key: bool,
+}
+
 /// What staff without the scope `money` may do at the counter.
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]

@@ -155,3 +155,42 @@ impl ErasureBody {
         }
     }
 }
+
+/// Everything that an organisation stores under an email address, for an access request.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct PersonExportBody {
+    email: String,
+    #[schema(value_type = Vec<super::orders::OrderBody>)]
+    orders: Vec<super::shop_orders::ShopOrderBody>,
+    billing_addresses: Vec<BillingAddressBody>,
+    marketing_consents: Vec<ConsentBody>,
+    records: AddressRecordsBody,
+}
+
+impl PersonExportBody {
+    pub fn new(
+        email: String,
+        orders: Vec<super::shop_orders::ShopOrderBody>,
+        billing_addresses: Vec<BillingAddressBody>,
+        marketing_consents: Vec<ConsentBody>,
+        records: AddressRecordsBody,
+    ) -> Self {
+        Self { email, orders, billing_addresses, marketing_consents, records }
+    }
+}
+
+/// A marketing consent that was given with an order.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct ConsentBody {
+    order_id: String,
+    given_at: Time,
+    text: String,
+}
+
+impl ConsentBody {
+    pub fn of(account: vestibule_engine::OrderAccount) -> Option<Self> {
+        account.consent.map(|(at, text)| Self { order_id: account.order.to_string(), given_at: Time(at), text })
+    }
+}

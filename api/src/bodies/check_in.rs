@@ -69,6 +69,8 @@ pub enum ScanVerdictName {
     WrongShowtime,
     NotFound,
     InvalidSignature,
+    /// The pass's category is not valid at this time: see the showtime's entry windows.
+    WrongTime,
 }
 
 impl From<ScanVerdict> for ScanVerdictName {
@@ -81,6 +83,7 @@ impl From<ScanVerdict> for ScanVerdictName {
             ScanVerdict::Unpaid => Self::Unpaid,
             ScanVerdict::Replaced => Self::Replaced,
             ScanVerdict::Cancelled => Self::Canceled,
+            ScanVerdict::WrongTime => Self::WrongTime,
             ScanVerdict::WrongShowtime => Self::WrongShowtime,
             _ => Self::NotFound,
         }

@@ -94,6 +94,7 @@ pub struct ComplimentarySaleInput {
 #[non_exhaustive]
 pub struct ExchangeQuoteInput {
     /// 1 to 100 unused passes that the buyer has.
+    #[schema(min_items = 1, max_items = 100)]
     pub pass_ids: Vec<String>,
     /// A counter hold in the order's showtime.
     pub hold_id: String,
@@ -109,6 +110,7 @@ pub struct ExchangeQuoteInput {
 #[non_exhaustive]
 pub struct ExchangeInput {
     /// 1 to 100 unused passes that the buyer has.
+    #[schema(min_items = 1, max_items = 100)]
     pub pass_ids: Vec<String>,
     /// A counter hold in the order's showtime.
     pub hold_id: String,

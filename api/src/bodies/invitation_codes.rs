@@ -48,8 +48,11 @@ impl InvitationCodeBody {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct WithdrawCodesInput {
+    /// 1 to 10,000, together with `codeIds`.
+    #[schema(max_items = 10_000)]
     #[serde(default)]
     pub codes: Vec<String>,
     #[serde(default)]
+    #[schema(max_items = 10_000)]
     pub code_ids: Vec<String>,
 }

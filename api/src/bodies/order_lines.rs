@@ -61,6 +61,8 @@ pub struct OrderPassBody {
     pub condition: Option<String>,
     /// Whether the pass has been scanned at the door.
     pub used: bool,
+    /// Whether you have sent the pass to somebody else. Its `state` is then `void` for you: see `lineState` and `transfer`.
+    pub transferred: bool,
     /// Your pending or accepted transfer of the pass.
     pub transfer: Option<PassTransferBody>,
     /// The problem code with which a return would be refused, or `null` if the buyer can return the pass.
@@ -86,6 +88,7 @@ impl OrderPassBody {
             ticket_type_name: line.map(|line| line.type_name.clone()).filter(|name| !name.is_empty()),
             condition: line.map(|line| line.condition.clone()).filter(|condition| !condition.is_empty()),
             used: line.is_some_and(|line| line.is_used),
+            transferred: sent.is_some(),
             transfer: sent.map(PassTransferBody::new),
             return_refusal: refusal.map(|code| code.as_str().to_owned()),
             pass_id,
@@ -167,6 +170,7 @@ pub struct PassForwardInput {
 #[non_exhaustive]
 pub struct ReturnInput {
     /// 1 to 1,000 passes of the order.
+    #[schema(min_items = 1, max_items = 1_000)]
     pub pass_ids: Vec<String>,
 }
 
@@ -192,6 +196,7 @@ impl ReturnQuoteBody {
 #[non_exhaustive]
 pub struct PassRefundInput {
     /// 1 to 1,000 passes of the order.
+    #[schema(min_items = 1, max_items = 1_000)]
     pub pass_ids: Vec<String>,
     /// The reason for the refund, for accounting. May be empty.
     #[schema(max_length = 200)]

@@ -140,6 +140,7 @@ pub struct PaidBody {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RefundInput {
     /// Refunds only these seats.
+    #[schema(min_items = 1, max_items = 1_000)]
     pub seats: Option<Vec<String>>,
     /// Refunds only this many places in an area.
     pub places: Option<PlacesInput>,

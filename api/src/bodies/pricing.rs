@@ -103,6 +103,12 @@ pub struct TicketTypeBody {
     pub tax_rate: Option<TaxPercent>,
     /// Whether the type is no longer sold.
     pub retired: bool,
+    /// How many tickets of this type paid and pending orders may have together.
+    pub quota: Option<u32>,
+    /// When its sale ends.
+    pub ends_at: Option<Time>,
+    /// How many can still be ordered, if there is a quota or the sale has ended.
+    pub remaining: Option<u32>,
 }
 
 impl TicketTypeBody {
@@ -121,6 +127,9 @@ impl TicketTypeBody {
             audience: it.audience.into(),
             tax_rate: it.tax_rate.map(TaxPercent),
             retired: it.is_retired,
+            quota: None,
+            ends_at: None,
+            remaining: None,
         };
         types.iter().zip(1..=u8::MAX).map(body).collect()
     }
@@ -166,6 +175,10 @@ pub struct TicketTypeInput {
     /// Stops selling the type.
     #[serde(default)]
     pub retired: bool,
+    /// How many tickets of this type paid and pending orders may have together.
+    pub quota: Option<u32>,
+    /// When its sale ends.
+    pub ends_at: Option<Time>,
 }
 
 /// The body of `POST /showtimes/{showtime}/ticket-types`.

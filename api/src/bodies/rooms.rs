@@ -28,7 +28,7 @@ pub struct RoomInput {
     pub name: Option<String>,
     /// 1 to 20 `https` or `http` URLs. Visitors may return to these and to the pages below them.
     #[serde(default, deserialize_with = "some")]
-    #[schema(nullable = false)]
+    #[schema(nullable = false, min_items = 1, max_items = 20)]
     pub return_urls: Option<Vec<String>>,
     /// Default `fifo`. A draw needs `opensAt`. Cannot change once a visitor has joined the run.
     #[serde(default, deserialize_with = "some")]
@@ -67,6 +67,40 @@ pub struct RoomInput {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub bind_address: Option<bool>,
+    /// If `false`, everybody gets in, including those who are waiting. Default `true`.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub enabled: Option<bool>,
+    /// Any request renews a session. Otherwise only a page load in its last quarter does. Default `true`.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub renew_on_activity: Option<bool>,
+    /// On HTTPS, the session cookie is also sent with a form that another site posts, as payment pages do. Default `true`.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub cross_site_cookie: Option<bool>,
+    /// Called visitors go to the site without a click. Default `true`.
+    #[serde(default, deserialize_with = "some")]
+    #[schema(nullable = false)]
+    pub auto_admit: Option<bool>,
+}
+
+/// The switches of a room: see [`RoomInput`].
+#[derive(Debug, Clone, Copy, Default)]
+#[non_exhaustive]
+pub struct RoomOptions {
+    pub enabled: bool,
+    pub renew_on_activity: bool,
+    pub cross_site_cookie: bool,
+    pub auto_admit: bool,
+}
+
+/// What anybody may know of a room.
+#[derive(Debug, Default, Serialize, ToSchema)]
+#[non_exhaustive]
+pub struct RoomStatusBody {
+    /// If `false`, everybody gets in.
+    pub enabled: bool,
 }
 
 /// The schedule of a new run. The other settings stay as they are.
@@ -118,6 +152,12 @@ pub struct RoomBody {
     pub idle_seconds: Option<u64>,
     pub fail_open: bool,
     pub bind_address: bool,
+    pub enabled: bool,
+    pub renew_on_activity: bool,
+    pub cross_site_cookie: bool,
+    pub auto_admit: bool,
+    /// How many visitors have not been called yet, including those who have given up. `null` if the queue is unavailable.
+    pub waiting: Option<u64>,
     /// The URL that the site's proxy asks before each request.
     pub guard_url: String,
     /// The key that signs cookies and tokens. A connector needs it; a proxy does not.
@@ -152,11 +192,21 @@ impl RoomBody {
             idle_seconds: settings.idle_timeout.map(|timeout| timeout.0 / 1_000),
             fail_open: settings.fails_open,
             bind_address: settings.binds_address,
+            enabled: true,
+            renew_on_activity: false,
+            cross_site_cookie: false,
+            auto_admit: false,
+            waiting: None,
             guard_url: format!("{origin}/guard/{}", room.room),
             secret: crate::hex::hex(&room.secret.0),
             previous_secret_expires_at: previous_secret_expires_at.map(Time),
             version: room.version,
         }
+    }
+
+    pub fn with_options(self, options: RoomOptions) -> Self {
+        let RoomOptions { enabled, renew_on_activity, cross_site_cookie, auto_admit } = options;
+        Self { enabled, renew_on_activity, cross_site_cookie, auto_admit, ..self }
     }
 }
 

@@ -102,7 +102,10 @@ impl<'a> SeatMapBody<'a> {
             accessibility: ACCESSIBILITY.iter().filter(|(flag, _)| seat.flags & flag != 0).map(|&(_, is)| is).collect(),
             gap_after: seat.flags & SEAT_GAP_AFTER != 0,
         };
-        let mut row = |row: &'a SeatRow| MapRow { name: &row.name, seats: row.seats.iter().map(&mut on_map).collect() };
+        let mut row = |row: &'a SeatRow| MapRow {
+            name: &row.name,
+            seats: row.seats.iter().filter_map(|it| Some(on_map(it)).filter(|_| !it.is_removed())).collect(),
+        };
         let sections = map.sections.iter();
         Self {
             venue_id: record.venue.to_string(),

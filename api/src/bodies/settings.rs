@@ -50,6 +50,7 @@ pub struct SellerSettingsBody {
     pub time_zone: Option<String>,
     /// The currency of your books, if you have set one.
     pub currency: Option<String>,
+    pub consent_text: Option<String>,
 }
 
 impl SellerSettingsBody {
@@ -58,6 +59,7 @@ impl SellerSettingsBody {
             email: profile.remove("email"),
             phone: profile.remove("phone"),
             returns: profile.remove("returns"),
+            consent_text: profile.remove("consentText"),
             terms_url: profile.remove("termsUrl"),
             imprint_url: profile.remove("imprintUrl"),
             privacy_url: profile.remove("privacyUrl"),
@@ -101,7 +103,7 @@ impl FactsBody {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct FactsPatch {
     #[serde(default, deserialize_with = "clearable")]
-    #[schema(value_type = Option<u32>, maximum = 10_080)]
+    #[schema(value_type = Option<u32>, maximum = 44_640)]
     length_minutes: Option<Option<u32>>,
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<u32>, maximum = 600)]

@@ -6,6 +6,7 @@
 use super::accounts::OwnOrderBody;
 use super::orders::{OrderBody, PaymentMethod};
 use super::quotes::TicketChoice;
+use crate::money::MoneyBody;
 use crate::money::MoneyInput;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -35,6 +36,9 @@ pub struct NewOrderInput {
     pub promo_code: Option<String>,
     /// The total that the buyer saw, from `POST /holds/{id}/quote`. Required with `tickets` or `promoCode`.
     pub expected_total: Option<MoneyInput>,
+    /// The text of the marketing consent, if the buyer gave it. It is stored with the time, and erased with the order.
+    #[schema(min_length = 1, max_length = 1_000)]
+    pub marketing_consent: Option<String>,
 }
 
 /// The body of `POST /orders/{id}/payments`.
@@ -58,6 +62,12 @@ pub(crate) struct ShopFields {
     /// responses to payments, refunds and other changes.
     #[schema(required = false)]
     user_id: String,
+    /// What the order's present seats and places cost, after exchanges and returns. Refunds that leave the seats do not change it.
+    /// `total` stays as it was ordered. This
+    /// field is present where `userId` is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = MoneyBody, inline, required = false)]
+    current_total: Option<MoneyBody>,
     /// The reference that the order was placed with. Erasure removes it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -80,7 +90,11 @@ pub struct ShopOrderBody {
 impl ShopOrderBody {
     pub fn new(order: OrderBody, user: UserId, data: ShopData) -> Self {
         let (external_reference, return_url) = (data.reference, data.return_url.map(|(_, url)| url));
-        Self { order, shop: ShopFields { user_id: user.to_string(), external_reference, return_url } }
+        let seats = order.places.seats.iter().map(|it| Some(it.price.as_ref()?.amount));
+        let places = order.places.areas.iter().map(|it| Some(it.price.as_ref()?.amount * i64::from(it.quantity)));
+        let current_total =
+            seats.chain(places).sum::<Option<i64>>().map(|amount| MoneyBody { amount, ..order.total.clone() });
+        Self { order, shop: ShopFields { current_total, user_id: user.to_string(), external_reference, return_url } }
     }
 }
 

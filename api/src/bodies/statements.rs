@@ -16,6 +16,8 @@ pub struct StatementImportBody {
     pub debits: Vec<StatementDebitBody>,
     /// The number of other lines: outgoing or pending transactions.
     pub others: u64,
+    /// Whether the lines of a CAMT or MT940 statement do not lead from its opening to its closing balance.
+    pub balance_mismatch: bool,
     /// Whether the results are only predicted.
     pub dry_run: bool,
 }

@@ -3,6 +3,7 @@
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use vestibule_engine::{Gate, SaleAudience};
 
 #[doc(hidden)]
 pub use crate::compat::bodies_teams::*;
@@ -57,15 +58,17 @@ pub struct TeamBody {
 pub struct ApiKeyInput {
     pub name: String,
     /// Any of `shows`, `door`, `scan`, `counter`, `orders`, `money`, `reports`, `sales`, `post` (emails and webhooks),
-    /// `audit`, `privacy`, `buyers` and `openid`. Each operation names the scope that it needs in `x-scope`.
+    /// `audit`, `privacy`, `buyers`, `room-sessions` and `openid`. Each operation names the scope that it needs in `x-scope`.
     pub scopes: Vec<String>,
     /// The expiry time, at most one year from now.
     pub expires_at: Time,
     /// If not empty, restricts the key to requests whose path names one of these showtimes or one of their orders.
     #[serde(default)]
+    #[schema(max_items = 100)]
     pub showtime_ids: Vec<String>,
     /// The allowed `returnUrl`s of payments and, for a key with the `openid` scope, the allowed OAuth redirect URIs.
     #[serde(default)]
+    #[schema(max_items = 10)]
     pub redirect_uris: Vec<String>,
 }
 
@@ -200,6 +203,7 @@ pub struct CodesInput {
     #[serde(default)]
     pub count: u32,
     /// Custom codes of at least 8 letters or digits. Case, spaces and dashes are ignored.
+    #[schema(max_items = 10_000)]
     #[serde(default)]
     pub codes: Vec<String>,
 }
@@ -284,4 +288,17 @@ pub enum AdmitsName {
     Invited,
     Provider,
     Shop,
+}
+
+impl From<Gate> for EntryBody {
+    fn from(Gate { admits, needs_work }: Gate) -> Self {
+        let (admits, provider) = match admits {
+            SaleAudience::Anybody => (AdmitsName::Anybody, None),
+            SaleAudience::Confirmed => (AdmitsName::Confirmed, None),
+            SaleAudience::Invited => (AdmitsName::Invited, None),
+            SaleAudience::Provider(name) => (AdmitsName::Provider, Some(name)),
+            SaleAudience::Shop => (AdmitsName::Shop, None),
+        };
+        Self { admits, provider, proof_of_work: needs_work }
+    }
 }

@@ -25,6 +25,7 @@ pub struct VenueInput {
     /// Unnumbered areas to add to those in the plan.
     #[serde(default)]
     #[schema(value_type = Vec<AreaInput>)]
+    #[schema(max_items = 1_000)]
     pub areas: Vec<ExtraArea>,
     /// The time zone for displaying times, such as `Europe/Vienna`.
     #[serde(default, rename = "timeZone")]

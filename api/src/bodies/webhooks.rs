@@ -15,6 +15,7 @@ pub struct EndpointInput {
     #[schema(max_length = 2000)]
     pub url: String,
     /// Types such as `orders.completed`, `orders.*` or `*`.
+    #[schema(min_items = 1)]
     pub events: Vec<String>,
 }
 

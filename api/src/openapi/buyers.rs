@@ -10,7 +10,8 @@ use crate::bodies::holds::{ChangeInput, HoldBody, HoldInput};
 use crate::bodies::money::PaymentUnderWayBody;
 use crate::bodies::order_lines::OrderPassList;
 use crate::bodies::orders::{OrderBody, PaidBody};
-use crate::bodies::queue::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
+use crate::bodies::queue::{AdmissionGrant, LinkBody, TicketBody};
+use crate::bodies::queue_status::QueueStatusBody;
 use crate::bodies::quotes::{QuoteBody, QuoteInput};
 use crate::bodies::seat_map::SeatMapBody;
 use crate::bodies::seats::{CompactSeats, SeatsBody};
@@ -65,7 +66,9 @@ fn catalogue() -> Vec<Call> {
                 "Organisers get an `ETag`, and can also read their own drafts, in the format of `GET /api/v1/drafts`.",
             )
             .returns_as(200, JSON, Some(showtime_or_draft), "The showtime"),
-        call("getSeatMap", "GET /venues/{venue}/seatmap", "Returns a venue's seat map, which is immutable.")
+        call("getSeatMap", "GET /venues/{venue}/seatmap", "Returns a venue's seat map.")
+.about("Only a correction changes it, and gives it a new version. The compact form keeps removed seats, with flag 64.")
+.query("version", super::call::number(1, 1_000), "A showtime's `seatMapVersion`. The default is the latest.")
             .about("Request the compact form with `Accept`: 60,000 seats then take less than 60 kB with gzip.")
             .header("If-None-Match", "Your cached `ETag`. The response is 304 if it still matches.")
             .returns::<SeatMapBody<'_>>(200, "The seat map")
@@ -97,7 +100,7 @@ fn queue() -> Vec<Call> {
     vec![
         call("getLine", "GET /showtimes/{showtime}/queue", "Returns the public status of the queue.")
             .about("If the sale is unreachable, returns the last known status. `Age` gives its age in seconds.")
-            .returns::<StatusBody<'_>>(200, "The queue status"),
+            .returns::<QueueStatusBody<'_>>(200, "The queue status"),
         call("watchLine", "GET /showtimes/{showtime}/queue/live", "Streams the queue status as server-sent events.")
             .about("Each `status` event has the body of `GET …/queue`. At most one is sent per second.")
             .header("Last-Event-ID", "The id of the last event received. Browsers send it automatically.")

@@ -252,9 +252,9 @@ impl Call {
         for (status, response) in problems::responses(&codes) {
             operation = operation.response(status, response);
         }
-        for scheme in security_schemes(right.who) {
-            operation = operation.security(SecurityRequirement::new(*scheme, [""; 0]));
-        }
+        // That handler checks its token itself. An empty list marks an operation as public.
+        let schemes = if self.short_path == "/auth/userinfo" { &[TOKEN] } else { security_schemes(right.who) };
+        operation = operation.securities(Some(schemes.iter().map(|scheme| SecurityRequirement::new(*scheme, [""; 0]))));
         operation.build()
     }
 

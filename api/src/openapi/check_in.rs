@@ -2,8 +2,8 @@
 
 use super::call::{Call, Group, call, text};
 use crate::bodies::check_in::{
-    ArrivalsBody, FoundPassList, OfflineListBody, PairingBody, ScanBatchInput, ScanInput, ScanResultBody,
-    ScanResultList, ScannerInput, ScannerList,
+    ArrivalsBody, FoundPassList, PairingBody, ScanBatchInput, ScanInput, ScanResultBody, ScanResultList, ScannerInput,
+    ScannerList,
 };
 use crate::code::Code;
 use serde_json::json;
@@ -37,7 +37,7 @@ fn calls() -> Vec<Call> {
                  valid if it is not listed or has a newer generation than listed.",
             )
             .header("If-None-Match", "The `ETag` of the list that you have.")
-            .returns::<OfflineListBody>(200, "The list")
+            .returns::<crate::bodies::runs::DoorListBody>(200, "The list")
             .returns_empty(304, "The list has not changed"),
         call("searchPasses", "GET /showtimes/{showtime}/passes", "Finds valid passes by their buyer.")
             .about("Needs the scope `door`. Returns the passes of up to 20 orders.")

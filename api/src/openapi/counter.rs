@@ -2,7 +2,7 @@
 
 use super::call::{Call, Group, call};
 use crate::bodies::accounting::{
-    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, WriteOffInput,
+    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, RefundSettings, WriteOffInput,
 };
 use crate::bodies::counter::{
     ComplimentarySaleInput, CounterQuoteInput, CounterSaleInput, ExchangeInput, ExchangeQuoteBody, ExchangeQuoteInput,
@@ -131,6 +131,12 @@ fn counter() -> Vec<Call> {
             .takes::<WriteOffInput>(json!({"amount": eur(6_000), "reason": "Uncollectable"}))
             .returns::<OrderBody>(200, "The order")
             .errors(&[Code::AmountChanged, Code::WrongOrderState, Code::OutOfBounds]),
+        call("getRefundSettings", "GET /refund-settings", "Returns the rules for refunds through the API.")
+            .returns::<RefundSettings>(200, "The settings"),
+        call("changeRefundSettings", "PATCH /refund-settings", "Sets the rules for refunds through the API.")
+            .takes::<RefundSettings>(json!({"requireIdempotencyKey": true}))
+            .returns::<RefundSettings>(200, "The settings")
+            .errors(&[Code::AtCapacity]),
         call("getCounterSettings", "GET /counter-settings", "Returns the limit for clerks.")
             .returns::<CounterSettings>(200, "The settings"),
         call("changeCounterSettings", "PATCH /counter-settings", "Sets the limit for clerks.")

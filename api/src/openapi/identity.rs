@@ -253,6 +253,7 @@ fn teams() -> Vec<Call> {
             .query("email", text(), "The person's email address. Required.")
             .returns::<AddressRecordsBody>(200, "The records in your showtimes")
             .errors(&[Code::OutOfBounds]),
+call("exportPerson", "POST /address-records/export", "Exports one person's data for an access request.").takes::<AddressInput>(json!({"email": "buyer@example.org"})).returns::<crate::bodies::address_records::PersonExportBody>(200, "The data").errors(&[Code::OutOfBounds]),
         call("erase", "POST /erasures", "Immediately erases a buyer's name and email address from your orders.")
             .about("Also ends the address's waitlist entries, and removes it from ticket transfers, queue contacts and order histories.")
             .takes::<AddressInput>(json!({"email": EMAIL}))

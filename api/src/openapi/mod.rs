@@ -21,6 +21,7 @@ mod pricing;
 mod problems;
 mod receipts;
 mod rooms;
+mod runs;
 mod schemas;
 mod scopes;
 mod settings;
@@ -88,6 +89,7 @@ const GROUPS: &[&[Group]] = &[
     organisers::GROUPS,
     amend::GROUPS,
     pricing::GROUPS,
+    runs::GROUPS,
     settings::GROUPS,
     rooms::GROUPS,
     pass_transfers::GROUPS,

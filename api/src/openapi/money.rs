@@ -135,6 +135,11 @@ fn accounting() -> Vec<Call> {
             .query("day", text(), "The day in your organisation's time zone, such as `2027-01-31`. Default: today.")
             .paged()
             .query("format", one_of(&["json", "csv", "xlsx"]), "Default `json`.")
+            .query(
+                "startHour",
+                super::call::number(0, 23),
+                "The hour at which the day begins and ends, such as 6 for a night. Default 0.",
+            )
             .returns::<CashUpBody>(200, "The cash-up")
             .returns_as(200, "text/csv", Some(file), "The cash-up")
             .returns_as(200, XLSX, Some(file), "The cash-up")

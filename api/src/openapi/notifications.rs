@@ -113,6 +113,10 @@ fn mail() -> Vec<Call> {
         .takes::<WordingInput>(wording())
         .returns_empty(202, "Queued for delivery")
         .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::AtCapacity]),
+call("sendNotice", "POST /showtimes/{showtime}/notices", "Emails all ticket holders an essential notice.").about("It is a message that also reaches people who have unsubscribed, so it must not advertise anything.").takes_idempotency_key()
+        .takes::<WordingInput>(wording())
+        .returns_empty(202, "Queued for delivery")
+        .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::AtCapacity]),
         call("resendTickets", "POST /orders/{order}/resend", "Resends an order's tickets or bank details.")
             .about("A paid order gets its tickets, and an order that awaits a bank transfer gets the bank details.")
             .takes_idempotency_key()

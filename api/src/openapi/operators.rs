@@ -95,6 +95,10 @@ fn health() -> Vec<Call> {
             )
             .returns::<HealthBody>(200, "Serving")
             .errors(&[Code::NotReady]),
+        call("isAccepting", "GET /health/accepting", "Kubernetes check: the gateway has started and is not stopping.")
+            .about("Passes while no node answers, so that buyers get the outage page and rooms can fail open.")
+            .returns::<HealthBody>(200, "Accepting")
+            .errors(&[Code::NotReady]),
         call("getMetrics", "GET /metrics", "Returns metrics in the OpenMetrics text format, for Prometheus.")
             .returns_as(200, "application/openmetrics-text", Some(file), "The metrics"),
         call("getDescription", "GET /openapi.json", "Returns this OpenAPI 3.1 document.")

@@ -11,7 +11,8 @@ use crate::bodies::drafts::{CopyInput, DraftBody, DraftInput, DraftList, Publish
 use crate::bodies::draw::BeaconInput;
 use crate::bodies::orders::{OrderBody, OrderChange, OrderList, RefundInput, RefundedBody};
 use crate::bodies::preview::Preview;
-use crate::bodies::queue::{LinkBody, MessageInput, StatusBody};
+use crate::bodies::queue::{LinkBody, MessageInput};
+use crate::bodies::queue_status::QueueStatusBody;
 use crate::bodies::reports::{FiguresBody, FiguresList, GuestList, SalesBody, ShowtimeReport};
 use crate::bodies::sale::{SaleBody, SaleInput};
 use crate::bodies::sales_breakdown::SalesBreakdownBody;
@@ -196,7 +197,7 @@ fn queue_control() -> Vec<Call> {
     let control = |id, route, summary| {
         call(id, route, summary)
             .takes_idempotency_key()
-            .returns::<StatusBody<'_>>(200, "The updated queue status")
+            .returns::<QueueStatusBody<'_>>(200, "The updated queue status")
             .errors(&[
                 Code::WrongQueueState,
                 Code::ShowtimeCanceled,
@@ -280,6 +281,15 @@ fn blocked_seats() -> Vec<Call> {
         .takes_optional::<CodeInput>(json!({"expiresAt": "2027-03-01T12:00:00Z"}))
         .returns::<CodeBody>(201, "The code")
         .errors(&[Code::OutOfBounds]),
+        call(
+            "revokeChannelCodes",
+            "DELETE /showtimes/{showtime}/channels/{channel}/codes",
+            "Revokes all codes of a sales channel.",
+        )
+        .about("They stop working within ten seconds. Holds and orders stay, and new codes can be issued.")
+        .takes_idempotency_key()
+        .returns_empty(204, "The codes are revoked")
+        .errors(&[Code::OutOfBounds]),
     ]
 }
 
@@ -325,9 +335,10 @@ fn box_office() -> Vec<Call> {
                 "Send `seats`, `places` or `amount`, or none of them for a full refund. \
                  `refunded` increases once the refund completes. Always send an `Idempotency-Key`: without one, a \
                  repeated request for an `amount` or for `places` refunds again, and the response has a \
-                 `Vestibule-Warning` header.",
+                 `Vestibule-Warning` header. An organisation can require the key in `/refund-settings`, and new ones do.",
             )
             .takes_idempotency_key()
+            .errors(&[Code::IdempotencyKeyRequired])
             .takes::<RefundInput>(json!({"seats": ["Stalls-C-12"], "reason": "Ill"}))
             .returns::<RefundedBody>(202, "The order, with the refund pending")
             .errors(&[

@@ -20,7 +20,13 @@ const TOKEN: &str = "AAAAAAAAAaH4ZtYAq1v9c0XmT3kJ7bWn2dLs8g";
 const PASS_ERRORS: &[Code] =
     &[Code::NoSuchPass, Code::PassNotValid, Code::PassTransferred, Code::PassUsed, Code::TransferPending];
 const SEND_ERRORS: &[Code] = &[Code::OutOfBounds, Code::TooManyTransfers, Code::NotRelayed];
-const RETURN_ERRORS: &[Code] = &[Code::OutOfBounds, Code::ReturnsNotAllowed, Code::ReturnsClosed, Code::NobodyWaiting];
+const RETURN_ERRORS: &[Code] = &[
+    Code::OutOfBounds,
+    Code::ReturnsNotAllowed,
+    Code::ReturnsClosed,
+    Code::NobodyWaiting,
+    Code::WheelchairSpaceRequired,
+];
 
 fn transfers() -> Vec<Call> {
     vec![

@@ -52,7 +52,7 @@ fn receipts() -> Vec<Call> {
         call("setBillingAddress", "POST /orders/{order}/billing-address", "Turns an order's receipts into invoices.")
             .about(
                 "The order must have a receipt, or await its payment in a showtime with tax terms. The address can be \
-                 corrected five times. Each correction issues a credit note and a new invoice.",
+                 corrected five times. If the order has a receipt, each change issues a credit note and a new invoice.",
             )
             .takes_idempotency_key()
             .takes::<BillingAddressInput>(json!({"name": "Acme Ltd", "address": "2 Mill Lane\nCork"}))

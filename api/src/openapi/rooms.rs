@@ -1,7 +1,7 @@
 //! OpenAPI operations for rooms.
 
 use super::call::{Call, Group, call};
-use crate::bodies::rooms::{RoomBody, RoomInput, RoomRunInput, RoomSecretInput, RoomsBody};
+use crate::bodies::rooms::{RoomBody, RoomInput, RoomRunInput, RoomSecretInput, RoomStatusBody, RoomsBody};
 use crate::code::Code;
 use serde_json::json;
 
@@ -46,6 +46,20 @@ fn rooms() -> Vec<Call> {
             .takes_optional::<RoomRunInput>(json!({"method": "fifo"}))
             .returns::<RoomBody>(201, "The room with its new run")
             .errors(&[Code::OutOfBounds]),
+        call("pauseRoom", "POST /rooms/{room}/pause", "Pauses admissions. Admitted visitors can continue.")
+            .takes_idempotency_key()
+            .returns::<RoomBody>(200, "The room")
+            .errors(&[Code::WrongQueueState, Code::NoSuchShowtime]),
+        call("resumeRoom", "POST /rooms/{room}/resume", "Resumes admissions.")
+            .takes_idempotency_key()
+            .returns::<RoomBody>(200, "The room")
+            .errors(&[Code::WrongQueueState, Code::NoSuchShowtime]),
+        call(
+            "getRoomStatus",
+            "GET /rooms/{room}/status",
+            "Tells waiting browsers whether the room has been switched off.",
+        )
+        .returns::<RoomStatusBody>(200, "The status, which may be cached for five seconds"),
         call("endRoomSession", "DELETE /rooms/{room}/sessions/{ticket}", "Ends a visitor's session early.")
             .about(
                 "The next visitor is admitted in their place. The visitor's cookie is verified without the cluster, so \

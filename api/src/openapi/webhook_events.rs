@@ -35,6 +35,7 @@ const PAYLOADS: &[(&str, &[&str], &str)] = &[
     ("Admitted", &["queue.admitted"], "from to"),
     ("ShowtimeCanceled", &["showtimes.canceled"], "reason"),
     ("Start", &["showtimes.start.changed", "showtimes.reminder.due"], "startsAt"),
+    ("Restored", &["showtimes.restored"], "completeUntil"),
     ("Prices", &["showtimes.prices.changed"], "prices"),
     ("Waitlist", &["waitlist.joined", "waitlist.accepted", "waitlist.expired", "waitlist.left"], "entryId userId"),
     ("WaitlistOffer", &["waitlist.offered"], "entryId userId seatIds areas? expiresAt"),
@@ -58,7 +59,7 @@ fn field(name: &str) -> RefOr<Schema> {
     let typed = |schema_type: Type| ObjectBuilder::new().schema_type(schema_type);
     let integer = || typed(Type::Integer).format(Some(SchemaFormat::KnownFormat(KnownFormat::Int64)));
     match name {
-        "at" | "expiresAt" | "scannedAt" | "startsAt" => {
+        "at" | "completeUntil" | "expiresAt" | "scannedAt" | "startsAt" => {
             typed(Type::String).format(Some(SchemaFormat::KnownFormat(KnownFormat::DateTime))).into()
         }
         "amount" | "total" => integer().description(Some("In minor units.")).into(),
@@ -109,6 +110,7 @@ pub(super) fn section() -> Value {
         let post = json!({
             "summary": format!("The event `{kind}`."),
             "parameters": headers,
+            "security": [],
             "requestBody": {"required": true, "content": {JSON: {"schema": schema}}},
             "responses": {
                 "2XX": {"description": "The event was received"},

@@ -51,6 +51,12 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["venues", venue, "seatmap"])).await
     }
 
+    /// The version of a venue's seat map that a showtime has.
+    pub async fn seat_map_version(&self, venue: &VenueId, version: u32) -> Result<SeatMap, Error> {
+        self.fetch_json(Call::get(segments!["venues", venue, "seatmap"]).query("version", Some(&version.to_string())))
+            .await
+    }
+
     /// Fetches the state of all seats, or only the changes after the sequence number `since`.
     pub async fn seats(&self, showtime: &ShowtimeId, since: Option<u64>) -> Result<Seats, Error> {
         self.fetch_json(seats_call(showtime, since)).await

@@ -59,6 +59,20 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get("/counter-settings").token(token)).await
     }
 
+    /// The rules for refunds through the API.
+    pub async fn refund_settings(&self, token: &Token) -> Result<crate::RefundSettings, Error> {
+        self.fetch_json(Call::get("/refund-settings").token(token)).await
+    }
+
+    /// Sets the rules for refunds through the API.
+    pub async fn change_refund_settings(
+        &self,
+        token: &Token,
+        settings: &crate::RefundSettings,
+    ) -> Result<crate::RefundSettings, Error> {
+        self.fetch_json(Call::new(Method::PATCH, "/refund-settings").token(token).json(settings)).await
+    }
+
     /// Sets the limit for clerks.
     pub async fn change_counter_settings(
         &self,

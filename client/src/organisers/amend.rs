@@ -122,4 +122,37 @@ impl<C: Connector> Client<C> {
     ) -> Result<ShortLink, Error> {
         self.fetch_json(Call::post(segments!["orders", order, "short-link"]).token(token).key(key)).await
     }
+
+    /// Replaces an order's short link, and the entry codes of the unused passes that its buyer holds.
+    pub async fn reissue_passes(
+        &self,
+        token: &Token,
+        order: &OrderId,
+        key: &IdempotencyKey,
+    ) -> Result<ShortLink, Error> {
+        self.fetch_json(Call::post(segments!["orders", order, "reissue"]).token(token).key(key)).await
+    }
+
+    /// Revokes all codes of a sales channel.
+    pub async fn revoke_channel_codes(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        channel: &str,
+        key: &IdempotencyKey,
+    ) -> Result<(), Error> {
+        self.send(
+            Call::new(Method::DELETE, segments!["showtimes", showtime, "channels", channel, "codes"])
+                .token(token)
+                .key(key),
+        )
+        .await
+        .map(drop)
+    }
+
+    /// Exports one person's data for an access request.
+    pub async fn export_person(&self, token: &Token, email: &str) -> Result<crate::PersonExport, Error> {
+        self.fetch_json(Call::post("/address-records/export").token(token).json(&serde_json::json!({"email": email})))
+            .await
+    }
 }

@@ -12,13 +12,17 @@ use bytes::Bytes;
 impl<C: Connector> Client<C> {
     /// One day at the counter, by clerk and payment method.
     pub async fn cash_up(&self, token: &Token, filter: &CashUpFilter) -> Result<CashUp, Error> {
-        let call = Call::get("/cash-up").query("day", filter.day.as_deref());
+        let call = Call::get("/cash-up")
+            .query("day", filter.day.as_deref())
+            .query("startHour", filter.start_hour.map(|it| it.to_string()).as_deref());
         self.fetch_json(call.page(filter.limit, filter.cursor.as_deref()).token(token)).await
     }
 
     /// Exports the entries of [`cash_up`](Self::cash_up) as a spreadsheet file.
     pub async fn cash_up_file(&self, token: &Token, filter: &CashUpFilter, format: FileFormat) -> Result<Bytes, Error> {
-        let call = file_call("/cash-up".to_owned(), format).query("day", filter.day.as_deref());
+        let call = file_call("/cash-up".to_owned(), format)
+            .query("day", filter.day.as_deref())
+            .query("startHour", filter.start_hour.map(|it| it.to_string()).as_deref());
         Ok(self.send(call.token(token)).await?.body)
     }
 

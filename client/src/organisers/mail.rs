@@ -65,8 +65,7 @@ impl<C: Connector> Client<C> {
         Ok(list.items)
     }
 
-    /// Emails all current ticket holders, up to 20 times per showtime. Recipients cannot unsubscribe, so do not use
-    /// this for marketing.
+    /// Emails all current ticket holders, up to 20 times per showtime. Do not use this for marketing.
     pub async fn write_to_holders(
         &self,
         token: &Token,
@@ -76,6 +75,20 @@ impl<C: Connector> Client<C> {
     ) -> Result<(), Error> {
         self.send_no_content(
             Call::post(segments!["showtimes", showtime, "messages"]).token(token).key(key).json(wording),
+        )
+        .await
+    }
+
+    /// Emails all ticket holders an essential notice, which also reaches those who have unsubscribed.
+    pub async fn send_notice(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        wording: &NewWording,
+        key: &IdempotencyKey,
+    ) -> Result<(), Error> {
+        self.send_no_content(
+            Call::post(segments!["showtimes", showtime, "notices"]).token(token).key(key).json(wording),
         )
         .await
     }

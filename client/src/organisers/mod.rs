@@ -17,6 +17,7 @@ mod receipts;
 mod reports;
 mod returns;
 mod rooms;
+mod runs;
 mod settings;
 mod showtimes;
 mod teams;

@@ -74,6 +74,25 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["rooms", room, "runs"]).token(token).key(key).json(run)).await
     }
 
+    /// Pauses admissions.
+    pub async fn pause_room(&self, token: &Token, room: &RoomId, key: &IdempotencyKey) -> Result<Room, Error> {
+        self.fetch_json(Call::post(segments!["rooms", room, "pause"]).token(token).key(key)).await
+    }
+
+    /// Resumes admissions.
+    pub async fn resume_room(&self, token: &Token, room: &RoomId, key: &IdempotencyKey) -> Result<Room, Error> {
+        self.fetch_json(Call::post(segments!["rooms", room, "resume"]).token(token).key(key)).await
+    }
+
+    /// Whether the room is switched on. This call needs no token.
+    pub async fn is_room_enabled(&self, room: &RoomId) -> Result<bool, Error> {
+        #[derive(Deserialize)]
+        struct Status {
+            enabled: bool,
+        }
+        self.fetch_json(Call::get(segments!["rooms", room, "status"])).await.map(|status: Status| status.enabled)
+    }
+
     /// Ends a visitor's session early, so that the next visitor is admitted.
     pub async fn end_room_session(&self, token: &Token, room: &RoomId, ticket: &TicketId) -> Result<(), Error> {
         self.send_no_content(Call::new(Method::DELETE, segments!["rooms", room, "sessions", ticket]).token(token)).await

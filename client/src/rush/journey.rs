@@ -1,6 +1,7 @@
 //! The journey of one simulated buyer, from joining the queue to checkout.
 
 use super::absence::{Absence, DropoutPoint};
+use super::arrival::join_through_pages;
 use super::buyer::{Buyer, Stop, ignore_gone, status_of};
 use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Rejoin, Vanished};
 use super::report::{Outcome, Step};
@@ -47,12 +48,19 @@ pub(super) async fn run<C: Connector>(rush: Arc<LoadTest<C>>, number: u32) -> Ou
 
 impl<C: Connector> Buyer<'_, C> {
     async fn run_script(&mut self) -> Result<Outcome, Stop> {
-        let (guest, ..) = self.rush.step_with_retry(Step::Guest, || self.client.guest()).await;
-        self.access = guest.map_err(|error| Stop::Failed("guest", error))?.access_token;
+        if !self.uses_pages() {
+            let (guest, ..) = self.rush.step_with_retry(Step::Guest, || self.client.guest()).await;
+            self.access = guest.map_err(|error| Stop::Failed("guest", error))?.access_token;
+        }
         let token = if self.rush.has_queue { self.wait_for_admission().await? } else { self.access.clone() };
         self.maybe_drop_out(DropoutPoint::Admitted).await?;
         let (hold, record) = self.find_seats(&token).await?;
         self.finish(hold, record).await
+    }
+
+    /// In a rehearsal, buyers join as browsers do, which also makes them guests.
+    fn uses_pages(&self) -> bool {
+        self.rush.has_queue && self.client.is_rehearsing()
     }
 
     /// Stops the buyer if this is their dropout point.
@@ -70,8 +78,21 @@ impl<C: Connector> Buyer<'_, C> {
     /// Joins the queue, polls at the server's interval, and claims the ticket. Returns the admission token.
     async fn wait_for_admission(&mut self) -> Result<Token, Stop> {
         let showtime = &self.rush.options.showtime;
-        let (ticket, sent, acked) =
-            self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await;
+        let (ticket, sent, acked) = if self.uses_pages() {
+            let key = self.client.new_key();
+            let (joined, sent, acked) =
+                self.rush.step_with_retry(Step::Join, || join_through_pages(&self.client, showtime, &key)).await;
+            (
+                joined.map(|(session, ticket)| {
+                    self.access = session;
+                    ticket
+                }),
+                sent,
+                acked,
+            )
+        } else {
+            self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await
+        };
         let ticket = ticket.map_err(|error| Stop::Failed("join", error))?;
         let join = {
             let mut record = self.rush.record();

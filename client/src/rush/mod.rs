@@ -27,6 +27,7 @@
 
 mod absence;
 mod args;
+mod arrival;
 mod buyer;
 mod check_input;
 mod final_checks;

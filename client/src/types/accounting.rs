@@ -29,6 +29,15 @@ pub enum CounterTender {
     Terminal,
 }
 
+/// The rules for refunds through the API.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct RefundSettings {
+    /// Refuses a refund without an `Idempotency-Key`, because a retry would pay twice. New organisations have it on.
+    pub require_idempotency_key: bool,
+}
+
 /// The limit for staff without the scope `money`.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[non_exhaustive]

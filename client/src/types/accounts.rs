@@ -204,3 +204,34 @@ pub struct ReceivedTransfer {
     #[serde(with = "time::serde::rfc3339")]
     pub sent_at: OffsetDateTime,
 }
+
+/// Everything that an organisation stores under an email address.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct PersonExport {
+    /// The address.
+    pub email: String,
+    /// Its orders.
+    pub orders: Vec<super::Order>,
+    /// The addresses of their invoices.
+    pub billing_addresses: Vec<super::BillingAddress>,
+    /// The consents that were given with them.
+    pub marketing_consents: Vec<MarketingConsent>,
+    /// Its waitlist entries and received tickets.
+    pub records: AddressRecords,
+}
+
+/// A marketing consent.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct MarketingConsent {
+    /// The order with which it was given.
+    pub order_id: crate::OrderId,
+    /// The time.
+    #[serde(with = "time::serde::rfc3339")]
+    pub given_at: OffsetDateTime,
+    /// The text that the buyer agreed to.
+    pub text: String,
+}

@@ -175,6 +175,9 @@ pub struct SellerChange {
     /// The currency of the organisation's books, such as `GBP`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
+    /// The text with which checkout asks for marketing consent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub consent_text: Option<String>,
 }
 
 /// Public information about an event.

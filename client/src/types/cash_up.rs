@@ -14,6 +14,8 @@ pub struct CashUpFilter {
     pub limit: Option<u32>,
     /// The cursor from the previous page.
     pub cursor: Option<String>,
+    /// The hour at which the day begins and ends. The default is midnight.
+    pub start_hour: Option<u8>,
 }
 
 /// One day at an organisation's counter.

@@ -87,6 +87,8 @@ pub enum ScanVerdict {
     NotFound,
     /// The text is not a code of this site.
     InvalidSignature,
+    /// The pass's category is not valid at this time.
+    WrongTime,
     /// A verdict that this client does not recognise. It does not admit.
     #[serde(other)]
     Unknown,
@@ -185,6 +187,9 @@ pub struct OfflineList {
     pub keys: Vec<OfflineKey>,
     /// The showtime and any that it has replaced, whose passes stay valid.
     pub showtimes: Vec<OfflineShowtime>,
+    /// The entry windows of those showtimes.
+    #[serde(default)]
+    pub windows: Vec<super::OfflineWindow>,
 }
 
 /// A public pass key.

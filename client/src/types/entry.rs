@@ -24,7 +24,7 @@ pub enum Audience {
 }
 
 /// The entry rules of a sale.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct EntryRules {
@@ -37,7 +37,7 @@ pub struct EntryRules {
 }
 
 /// A partial update of entry rules. `None` fields are unchanged.
-#[derive(Debug, Clone, Default, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct EntryRulesChange {
@@ -53,7 +53,7 @@ pub struct EntryRulesChange {
 }
 
 /// The invitation codes of a sale.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct InvitationCodes {
@@ -71,7 +71,7 @@ pub struct InvitationCodes {
 }
 
 /// An invitation code.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct InvitationCode {

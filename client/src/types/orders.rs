@@ -159,6 +159,9 @@ pub struct NewOrder {
     /// The total of the [`Quote`](super::Quote) that the buyer saw. Required with `tickets` or `promo_code`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expected_total: Option<Money>,
+    /// The text of the marketing consent, if the buyer gave it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub marketing_consent: Option<String>,
 }
 
 impl NewOrder {
@@ -172,6 +175,7 @@ impl NewOrder {
             tickets: Vec::new(),
             promo_code: None,
             expected_total: None,
+            marketing_consent: None,
         }
     }
 }
@@ -250,10 +254,12 @@ pub struct OrderDetails {
     pub email: String,
     /// The buyer's name, if it was given.
     pub name: Option<String>,
-    /// The buyer. This field and the next two are `None` in the responses to payments, refunds and other changes.
+    /// The buyer. This field and the next three are `None` in the responses to payments, refunds and other changes.
     pub user_id: Option<String>,
     /// The reference that the order was placed with.
     pub external_reference: Option<String>,
+    /// What the order's present places cost, after exchanges and returns.
+    pub current_total: Option<Money>,
     /// The latest return URL of a payment.
     pub return_url: Option<String>,
     /// Its seats.
@@ -387,6 +393,9 @@ pub struct PassDetails {
     /// Whether the pass admits anybody, even after a transfer.
     #[serde(default)]
     pub line_state: Option<super::LineState>,
+    /// Whether you have sent the pass to somebody else.
+    #[serde(default)]
+    pub transferred: bool,
     /// The price at which it was sold. `None` for a recipient.
     #[serde(default)]
     pub price: Option<Money>,

@@ -45,6 +45,12 @@ pub struct TicketTypeSettings {
     pub tax_rate: Option<String>,
     /// Whether it is no longer sold.
     pub retired: bool,
+    /// How many can be ordered in total.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub quota: Option<u32>,
+    /// When its sale ends.
+    #[serde(default, with = "time::serde::rfc3339::option", skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<OffsetDateTime>,
 }
 
 impl TicketTypeSettings {
@@ -64,6 +70,8 @@ pub struct TicketType {
     /// Its settings.
     #[serde(flatten)]
     pub settings: TicketTypeSettings,
+    /// How many can still be ordered, if there is a quota or its sale has ended.
+    pub remaining: Option<u32>,
 }
 
 /// A showtime's ticket types.

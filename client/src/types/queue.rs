@@ -226,6 +226,29 @@ pub struct QueueDetails {
     pub commitment: String,
     /// Identifies the event history that `sequence` refers to. Changes when a cluster is restored from a backup.
     pub history: String,
+    /// The seed of the draw in hex, once it has taken place.
+    pub draw_seed: Option<String>,
+    /// `None` unless the queue is open.
+    pub pace: Option<QueuePace>,
+    /// An opaque value that changes with the showtime's other details, and when it sells out. Older gateways send none.
+    pub details_version: Option<String>,
+}
+
+/// The expected speed of an open queue.
+#[derive(Debug, Clone, Copy, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct QueuePace {
+    /// The positions that are expected to be called per minute.
+    pub per_minute: f64,
+    /// At the start of a sale, the buyers who need not wait for anyone to leave.
+    pub free_capacity: u64,
+    /// The limit on concurrent buyers.
+    pub max_active: u32,
+    /// Whether that limit makes the queue slow.
+    pub slow: bool,
+    /// Whether the sale is at capacity, and nobody was called recently.
+    pub stalled: bool,
 }
 
 /// The state of a queue.

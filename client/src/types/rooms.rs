@@ -40,6 +40,16 @@ pub struct Room {
     pub fail_open: bool,
     /// Whether a session is accepted only from the network address that began it.
     pub bind_address: bool,
+    /// If `false`, everybody gets in, including those who are waiting. `None` from an older gateway.
+    pub enabled: Option<bool>,
+    /// Any request renews a session. Otherwise only a page load in its last quarter does. `None` from an older gateway.
+    pub renew_on_activity: Option<bool>,
+    /// On HTTPS, the session cookie is also sent with a form that another site posts, as payment pages do. `None` from an older gateway.
+    pub cross_site_cookie: Option<bool>,
+    /// Called visitors go to the site without a click. `None` from an older gateway.
+    pub auto_admit: Option<bool>,
+    /// How many visitors have not been called yet.
+    pub waiting: Option<u64>,
     /// The URL that the site's proxy asks before each request.
     pub guard_url: String,
     /// The key that signs cookies and tokens.
@@ -103,6 +113,18 @@ pub struct RoomSettings {
     /// Accepts a session only from the network address that began it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bind_address: Option<bool>,
+    /// If `false`, everybody gets in, including those who are waiting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub enabled: Option<bool>,
+    /// Any request renews a session. Otherwise only a page load in its last quarter does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub renew_on_activity: Option<bool>,
+    /// On HTTPS, the session cookie is also sent with a form that another site posts, as payment pages do.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cross_site_cookie: Option<bool>,
+    /// Called visitors go to the site without a click.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub auto_admit: Option<bool>,
 }
 
 impl RoomSettings {

@@ -74,6 +74,8 @@ pub struct SellerSettings {
     pub time_zone: Option<String>,
     /// The currency of the books, if one is set.
     pub currency: Option<String>,
+    /// The text with which checkout asks for marketing consent.
+    pub consent_text: Option<String>,
 }
 
 /// An event's practical information.

@@ -44,6 +44,9 @@ pub struct Statement {
     pub items: Vec<StatementLine>,
     /// The number of other lines: outgoing or pending transactions.
     pub others: u64,
+    /// Whether the lines do not lead from the statement's opening to its closing balance.
+    #[serde(default)]
+    pub balance_mismatch: bool,
     /// Debits and reversals that reference one of the organisation's orders.
     #[serde(default)]
     pub debits: Vec<StatementDebit>,

@@ -64,6 +64,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         showtime_details(showtime);
         seat_map(token, venue);
         seat_map_details(venue);
+        seat_map_version(venue, 2);
         seats(showtime, None);
         seats(showtime, Some(1));
         seats_bytes(showtime, Some(1));
@@ -102,6 +103,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         recall_transfer(token, order, &"pay_0000000000007".into(), "recalled");
         write_off_shortfall(token, order, &money(), "uncollectable", key);
         counter_settings(token);
+        refund_settings(token);
+        change_refund_settings(token, &with!(RefundSettings::default(), require_idempotency_key: true));
         change_counter_settings(token, &CounterSettings::default(), key);
         change_counter_settings(token, &with!(CounterSettings::default(), limit: Some(200)), key);
         showtime_tax(token, showtime);
@@ -158,6 +161,10 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         idle_seconds: Some(Some(60)),
         fail_open: Some(true),
         bind_address: Some(true),
+        enabled: Some(true),
+        renew_on_activity: Some(true),
+        cross_site_cookie: Some(true),
+        auto_admit: Some(true),
     );
     let room_run = &with!(
         NewRoomRun::default(),
@@ -174,6 +181,9 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_room(token, room, &RoomSettings::default(), None, key);
         change_room(token, room, room_settings, Some(1), key);
         delete_room(token, room);
+        pause_room(token, room, key);
+        resume_room(token, room, key);
+        is_room_enabled(room);
         rotate_room_secret(token, room, true, key);
         start_room_run(token, room, &NewRoomRun::default(), key);
         start_room_run(token, room, room_run, key);
@@ -211,7 +221,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         place_order(token, &NewOrder::new(hold.clone(), text()), key);
         place_order(token, &with!(NewOrder::new(hold.clone(), text()), name: Some(text()), external_reference: Some(text())), key);
         quote_hold(token, hold, &[vestibule_client::TicketChoice::seat(text(), 1), vestibule_client::TicketChoice::area(text(), 2, 1)], Some("SPRING"));
-        place_order(token, &with!(NewOrder::new(hold.clone(), text()), tickets: vec![vestibule_client::TicketChoice::seat(text(), 1), vestibule_client::TicketChoice::area(text(), 2, 1)], promo_code: Some(text()), expected_total: Some(money())), key);
+        place_order(token, &with!(NewOrder::new(hold.clone(), text()), tickets: vec![vestibule_client::TicketChoice::seat(text(), 1), vestibule_client::TicketChoice::area(text(), 2, 1)], promo_code: Some(text()), expected_total: Some(money()), marketing_consent: Some(text())), key);
         get_order(token, order);
         order_details(token, order);
         passes(token, order);
@@ -240,7 +250,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     }
 
     let bare_type = TicketTypeSettings::new("Child", BTreeMap::from([(text(), money())]));
-    let full_type = with!(bare_type.clone(), condition: text(), max_per_order: Some(2), tax_rate: Some("7".to_owned()), retired: true);
+    let full_type = with!(bare_type.clone(), condition: text(), max_per_order: Some(2), tax_rate: Some("7".to_owned()), retired: true, quota: Some(5), ends_at: Some(time));
     let promo = with!(PromoCodeSettings::new("FRIENDS"), percent_off: Some(10), amount_off: Some(money()),
         unlocks_ticket_type: Some(1), max_uses: Some(5), ends_at: Some(time), max_tickets: Some(2), excluded_ticket_types: vec![1]);
     calls! {
@@ -250,6 +260,25 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         promo_codes(token, showtime);
         save_promo_code(token, showtime, &PromoCodeSettings::new("FRIENDS"), key);
         save_promo_code(token, showtime, &promo, key);
+    }
+
+    let (bare_phase, hall) = (vestibule_client::NewPhase::new("General sale", time), &VenueId::from("venue_1"));
+    let rules = with!(vestibule_client::EntryRulesChange::default(), admits: Some(vestibule_client::Audience::Provider), provider: Some(text()), proof_of_work: Some(true));
+    let phase = with!(bare_phase.clone(), entry: Some(rules), prices: BTreeMap::from([(text(), money())]), max_seats_per_buyer: Some(2), rate_per_minute: Some(5));
+    let added = with!(vestibule_client::AddedSeats::default(), section: text(), row: text(), numbers: vec![text()]);
+    calls! {
+        repeat_dates(token, showtime, &[2], "2027-04-03", key);
+        differences(token, showtime);
+        copy_settings(token, showtime, &BTreeMap::from([(text(), text())]), std::slice::from_ref(showtime));
+        phases(showtime);
+        set_phases(token, showtime, "Presale", &[bare_phase.clone(), phase.clone()]);
+        entry_windows(showtime);
+        set_entry_windows(token, showtime, &[vestibule_client::EntryWindow::new(time, time, vec![text()])]);
+        correct_plan(token, hall, &vestibule_client::PlanCorrection::default());
+        correct_plan(token, hall, &with!(vestibule_client::PlanCorrection::default(), seats: vec![text()], remove: true, add: Some(added.clone()), category: Some(text()), accessibility: Some(vec![text()])));
+        correct_time_zone(token, hall, "Europe/London");
+        revoke_channel_codes(token, showtime, "channel_1", key);
+        export_person(token, "ann@example.org");
     }
 
     let position = json!({"x": 1, "y": 1});
@@ -523,7 +552,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         ledger(token, &LedgerFilter::default());
         ledger(token, &span);
         cash_up(token, &CashUpFilter::default());
-        cash_up(token, &with!(CashUpFilter::default(), day: Some("2027-01-31".to_owned()), limit: Some(5), cursor: Some(text())));
+        cash_up(token, &with!(CashUpFilter::default(), start_hour: Some(6), day: Some("2027-01-31".to_owned()), limit: Some(5), cursor: Some(text())));
         cash_up_file(token, &CashUpFilter::default(), FileFormat::Csv);
         refund_at_counter(token, order, &CounterRefund::new(money(), CounterRefundMethod::Cash), key);
         refund_at_counter(token, order, &with!(CounterRefund::new(money(), CounterRefundMethod::Terminal), reference: Some(text())), key);
@@ -568,6 +597,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         test_mail(token, "kind_1", "language_1", "ann@example.org", key);
         messages(token, showtime);
         write_to_holders(token, showtime, wording, key);
+        send_notice(token, showtime, wording, key);
         resend_tickets(token, order, key);
         bounces(token, order);
     }
@@ -620,15 +650,17 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_venue(token, venue, &with!(VenueChange::default(), name: Some(text()), city: Some(text()),
             time_zone: Some(text()), address: Some(text()), access: Some(text())), key);
         change_seller(token, &SellerChange::default(), key);
-        change_seller(token, &with!(SellerChange::default(), email: Some(text()), phone: Some(text()),
+        change_seller(token, &with!(SellerChange::default(), consent_text: Some(text()), email: Some(text()), phone: Some(text()),
             returns: Some(text()), terms_url: Some(text()), imprint_url: Some(text()), privacy_url: Some(text()),
             accessibility_url: Some(text()), account_holder: Some(text()), iban: Some(text()), bic: Some(text()), time_zone: Some(text()), currency: Some(text())), key);
         about(event);
         short_link(token, order);
         renew_short_link(token, order, key);
+        reissue_passes(token, order, key);
         health_live();
         health_ready();
         health_serving();
+        health_accepting();
         health_details();
         token_keys();
         pass_keys();

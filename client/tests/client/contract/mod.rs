@@ -43,7 +43,12 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
     ),
     (
         "`PricedSeat` is fixed, and needs a price. Every category on sale has one; `SeatDetails` needs none.",
-        &["Hold fails if Seat.price is null", "Order fails if Seat.price is null", "Pass fails if Seat.price is null"],
+        &[
+            "Hold fails if Seat.price is null",
+            "Order fails if Seat.price is null",
+            "Pass fails if Seat.price is null",
+            "PersonExport fails if Seat.price is null",
+        ],
     ),
     ("With `draft` the body is a `DraftInput`, which `create_draft` sends.", &["ShowtimeInput.draft is never sent"]),
     (

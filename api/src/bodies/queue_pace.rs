@@ -1,0 +1,77 @@
+//! The speed of a queue, from which servers and browsers estimate a wait.
+//!
+//! The engine measures the recent admission rate, which is misleading at the start of a sale. The first buyers are
+//! called at the configured rate until capacity is reached; later ones are called only as others leave. The estimate
+//! therefore relies on a typical shopping time until as many buyers have left as the sale admits at once.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use vestibule_engine::{QueueState, ShowtimeView};
+
+/// The minutes that a buyer usually takes to choose and pay.
+const TYPICAL_SHOPPING_MINUTES: f64 = 4.0;
+/// A queue that calls fewer buyers per minute than this is slow.
+const SLOW_PER_MINUTE: f64 = 10.0;
+
+/// The expected speed of an open queue. Calling `n` more positions takes
+/// `max(n / ratePerMinute, (n - freeCapacity) / perMinute)` minutes.
+#[derive(Debug, Clone, Copy, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct QueuePace {
+    /// The positions that are expected to be called per minute.
+    pub per_minute: f64,
+    /// At the start of a sale, the buyers who need not wait for anyone to leave.
+    pub free_capacity: u64,
+    /// The limit on concurrent buyers.
+    pub max_active: u32,
+    /// Whether that limit makes the queue slow.
+    pub slow: bool,
+    /// Whether the sale is at capacity, and nobody was called recently.
+    pub stalled: bool,
+}
+
+impl QueuePace {
+    /// `None` unless the queue is open.
+    pub fn of(status: &ShowtimeView) -> Option<Self> {
+        if status.state != QueueState::Open {
+            return None;
+        }
+        let admission = &status.sale.admission;
+        let (capacity, rate) = (f64::from(admission.active_max.max(1)), f64::from(admission.rate_per_minute.max(1)));
+        let stalled = is_full(status) && status.rate_achieved == 0;
+
+        // All rates are in queue positions per minute.
+        let usual = rate.min(capacity / TYPICAL_SHOPPING_MINUTES.min(admission.session_ttl.0 as f64 / 60_000.0));
+        let measured = match status.rate_achieved {
+            0 if stalled => usual,
+            0 => rate,
+            // The engine rounds down.
+            1 => rate.min(1.5),
+            achieved => achieved.into(),
+        };
+        let trust = if usual < rate { (status.cursor as f64 / capacity - 1.0).clamp(0.0, 1.0) } else { 1.0 };
+        let (per_minute, active_max) = (trust * measured + (1.0 - trust) * usual, u64::from(admission.active_max));
+        let is_filling = status.cursor < active_max && usual < rate;
+        Some(Self {
+            per_minute,
+            free_capacity: if is_filling { active_max.saturating_sub(status.active) } else { 0 },
+            max_active: admission.active_max,
+            slow: status.active >= active_max && per_minute < rate.min(SLOW_PER_MINUTE),
+            stalled,
+        })
+    }
+
+    /// The seconds until `turns` more positions are called. `queue-view.js` has the same formula.
+    pub fn wait_secs(&self, turns: u64, rate_per_minute: u32) -> u64 {
+        let waiting = turns.saturating_sub(self.free_capacity) as f64 / self.per_minute;
+        (waiting.max(turns as f64 / f64::from(rate_per_minute.max(1))) * 60.0).ceil() as u64
+    }
+}
+
+/// Whether admission is stalled until a buyer leaves. Each admitted buyer counts against capacity and against one free
+/// seat.
+pub fn is_full(status: &ShowtimeView) -> bool {
+    let available: u64 = status.availability.iter().map(|counts| u64::from(counts.available)).sum();
+    status.active >= available.min(status.sale.admission.active_max.into())
+}

@@ -1,0 +1,67 @@
+//! The whole public status of a queue: the released [`StatusBody`], which cannot grow, and the fields that let a client
+//! wait without asking about its own ticket.
+
+use super::queue::StatusBody;
+use super::queue_pace::QueuePace;
+use crate::hex::hex;
+use crate::words::Hex;
+use serde::Serialize;
+use std::borrow::Cow;
+use utoipa::openapi::{RefOr, Schema};
+use utoipa::{PartialSchema, ToSchema};
+use vestibule_engine::ShowtimeView;
+
+/// The body of `GET /showtimes/{id}/queue`.
+#[derive(Debug, Serialize)]
+pub struct QueueStatusBody<'a> {
+    #[serde(flatten)]
+    status: StatusBody<'a>,
+    #[serde(flatten)]
+    waiting: WaitingFields,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct WaitingFields {
+    /// The seed of the draw, once it has taken place. With `entrants`, it gives the position of every ticket number.
+    #[schema(value_type = Option<Hex>)]
+    draw_seed: Option<String>,
+    /// `null` unless the queue is open.
+    pace: Option<QueuePace>,
+    /// An opaque value that changes with the showtime's other details, such as its date, and when it sells out.
+    details_version: String,
+}
+
+impl<'a> QueueStatusBody<'a> {
+    pub fn new(view: &'a ShowtimeView, history: u64, draw_seed: Option<[u8; 32]>, details_version: u32) -> Self {
+        let (draw_seed, details_version) = (draw_seed.map(|seed| hex(&seed)), details_version.to_string());
+        Self {
+            status: StatusBody::new(view, history),
+            waiting: WaitingFields { draw_seed, pace: QueuePace::of(view), details_version },
+        }
+    }
+}
+
+/// One object under the released name. A derived schema would be an `allOf`, which changes generated clients.
+impl PartialSchema for QueueStatusBody<'_> {
+    fn schema() -> RefOr<Schema> {
+        let mut schema = StatusBody::schema();
+        if let (RefOr::T(Schema::Object(all)), RefOr::T(Schema::Object(more))) = (&mut schema, WaitingFields::schema())
+        {
+            all.properties.extend(more.properties);
+            all.required.extend(more.required);
+        }
+        schema
+    }
+}
+
+impl ToSchema for QueueStatusBody<'_> {
+    fn name() -> Cow<'static, str> {
+        StatusBody::name()
+    }
+
+    fn schemas(schemas: &mut Vec<(String, RefOr<Schema>)>) {
+        StatusBody::schemas(schemas);
+        WaitingFields::schemas(schemas);
+    }
+}
