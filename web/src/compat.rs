@@ -195,6 +195,8 @@ pub struct OfficeDetails {
 
 fn page_details(old: Details) -> PageDetails {
     PageDetails {
+        run: Default::default(),
+        is_sandbox_exposed: false,
         member_keys: Vec::new(),
         refund_warnings: Vec::new(),
         about: old.about,
@@ -379,11 +381,11 @@ mod tests {
 
     #[test]
     fn released_details_render_the_same_html() {
-        for samples::Sample { name, page, frame, mut details } in samples::all(Language::English) {
+        for samples::Sample { name, page, frame, mut details } in view::tests::released_samples(Language::English) {
             let view = view::tests::released_view(page, &mut details);
             // The released struct has no fields for these.
             (details.brand, details.is_branding_page) = Default::default();
-            details.waitlist = Default::default();
+            (details.waitlist, details.run) = Default::default();
             details.suspended_keys.clear();
             details.organiser.counter = None;
             details.organiser.message_recipients.clear();
@@ -392,6 +394,7 @@ mod tests {
             (details.organiser.report.breakdown, details.organiser.guest_list.ticket_types) = Default::default();
             details.organiser.planner.venue_dates.clear();
             details.jobs.clear();
+            details.is_sandbox_exposed = false;
             (details.member_keys, details.refund_warnings) = Default::default();
             details.organiser.planner.ticket_types.clear();
             (details.performance, details.organiser.change, details.organiser.settings) = Default::default();

@@ -60,6 +60,11 @@ impl Words {
         self.with_texts(|texts| Some(Local::new(at).zoned_clock(texts))).unwrap_or_default()
     }
 
+    /// A start and an end.
+    pub fn period(self, from: &Moment, until: &Moment) -> String {
+        self.with_texts(|texts| Some(Local::new(from).period(&Local::new(until), texts))).unwrap_or_default()
+    }
+
     /// Formats a date and time: `Sat 13 March 2027, 19:30`.
     pub fn date(self, at: &Moment) -> String {
         self.with_texts(|texts| Some(Local::new(at).date(texts))).unwrap_or_default()

@@ -2,6 +2,7 @@
 
 mod about;
 pub(crate) mod email;
+mod personal;
 pub(crate) mod queue_banner;
 mod seats;
 mod timeline;
@@ -68,7 +69,15 @@ impl RenderError {
 #[folder = "templates"]
 struct Files;
 
-/// Templates are parsed once for each language, together with its texts.
+static TEXTS: LazyLock<[Result<Arc<Texts>, RenderError>; 2]> = LazyLock::new(|| {
+    Language::OFFERED.map(|language| Texts::new(language).map(Arc::new).map_err(|error| RenderError(error.to_string())))
+});
+
+fn texts_for(language: Language) -> Result<&'static Arc<Texts>, RenderError> {
+    TEXTS[Language::OFFERED.iter().position(|offered| *offered == language).unwrap_or(0)].as_ref().map_err(Clone::clone)
+}
+
+/// Templates are parsed once for each language.
 static ENVIRONMENTS: LazyLock<[(Language, Result<Environment<'static>, RenderError>); 2]> =
     LazyLock::new(|| Language::OFFERED.map(|language| (language, environment(language))));
 
@@ -110,6 +119,11 @@ fn template(page: &Page) -> &'static str {
         Page::ApiReference(_) => "api.html",
         Page::Canceled(_) => "canceled.html",
         Page::ChangeShowtime(_) => "organiser/change.html",
+        Page::Run(_, page) => match page.kind {
+            "phases" => "organiser/phases.html",
+            "days" => "organiser/days.html",
+            _ => "organiser/dates.html",
+        },
         Page::Pricing(..) => "organiser/pricing.html",
         Page::EventDetails(_) => "organiser/about.html",
         Page::Sandbox(_) => "sandbox.html",
@@ -182,6 +196,7 @@ fn page_data(page: &Page, view: &Value, details: &OrganiserDetails) -> Value {
     match page {
         Page::Pass(_, page) => Serde(page).into(),
         Page::Waitlist(_, page) => Serde(page).into(),
+        Page::Run(_, page) => Serde(page).into(),
         Page::Pricing(_, page) => Serde(page).into(),
         Page::CheckIn(_) | Page::Scanner(_) | Page::Counter(_) | Page::CashUp(_) | Page::Settings(_) => view.clone(),
         Page::Console(_) => Serde(&details.console).into(),
@@ -219,7 +234,7 @@ fn serialise_view(page: &Page) -> Value {
         Page::Tickets(view) => Serde(view).into(),
         Page::DeviceTransfer(view) => Serde(view).into(),
         Page::Pass(show, _) => context! { show => Serde(show) },
-        Page::Waitlist(view, _) | Page::Pricing(view, _) => Serde(view).into(),
+        Page::Waitlist(view, _) | Page::Pricing(view, _) | Page::Run(view, _) => Serde(view).into(),
         Page::RoomExit(view) => Serde(view).into(),
         Page::Statistics(view) => Serde(view).into(),
         Page::Comparison(view) => Serde(view).into(),
@@ -283,7 +298,7 @@ fn quantity(items: &[HoldItem]) -> u32 {
 }
 
 fn environment(language: Language) -> Result<Environment<'static>, RenderError> {
-    let texts = Arc::new(Texts::new(language).map_err(|error| RenderError(error.to_string()))?);
+    let texts = Arc::clone(texts_for(language)?);
     let mut pages = Environment::new();
     pages.set_undefined_behavior(UndefinedBehavior::SemiStrict);
     pages.set_auto_escape_callback(|_| AutoEscape::Html);
@@ -374,6 +389,10 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     // For deadlines, and for readers who may be elsewhere: `05:43 CET`, `Sat 13 March 2027, 05:43 CET` and `CET`.
     let words = with(texts);
     pages.add_function("zoned_clock", move |at: Value| moment(&at).map(|at| at.zoned_clock(&words)));
+    let words = with(texts);
+    pages.add_function("period", move |from: Value, until: Value| {
+        moment(&from).and_then(|from| Ok(from.period(&moment(&until)?, &words)))
+    });
     let words = with(texts);
     pages.add_function("zoned_date", move |at: Value| moment(&at).map(|at| at.zoned_date(&words)));
     let words = with(texts);

@@ -288,6 +288,13 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             page.types.iter_mut().for_each(|row| (row.name, row.condition) = (other(), other()));
             page.codes.iter_mut().flat_map(|row| &mut row.unlocks).for_each(|name| *name = other());
         }
+        Page::Run(view, page) => {
+            // The gateway supplies `max`.
+            view.forms.values.iter_mut().filter(|it| it.0 != "max").for_each(|it| *it.1 = other());
+            page.bands.iter_mut().for_each(|band| band.0 = other());
+            page.providers.iter_mut().for_each(|it| *it = (other(), other()));
+            page.settings.iter_mut().for_each(|it| it.name = format!("type:{text}"));
+        }
         Page::Waitlist(view, page) => {
             view.forms.values.values_mut().chain(view.forms.saved.values_mut()).for_each(|text| *text = other());
             match page {

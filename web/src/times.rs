@@ -75,6 +75,12 @@ impl Local {
         self.with_zone(self.clock(texts), texts)
     }
 
+    /// An end on the same day needs no date.
+    pub(crate) fn period(&self, until: &Self, texts: &Texts) -> String {
+        let end = if self.day(texts) == until.day(texts) { until.clock(texts) } else { until.date(texts) };
+        format!("{} – {end}", self.date(texts))
+    }
+
     /// Formats the date and time with its zone: `Sat 13 March 2027, 05:43 CET`.
     pub(crate) fn zoned_date(&self, texts: &Texts) -> String {
         self.with_zone(self.date(texts), texts)

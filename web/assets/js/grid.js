@@ -4,8 +4,8 @@
 const CELLS_MAX = 40_000; // a single seat with a wrong, distant position must not cost a gigabyte
 
 export class Grid {
-  /** @param {Float32Array} x @param {Float32Array} y */
-  constructor(x, y) {
+  /** @param {Float32Array} x @param {Float32Array} y @param {(seat: number) => boolean} [exists] */
+  constructor(x, y, exists = () => true) {
     this.x = x;
     this.y = y;
     this.left = min(x);
@@ -20,10 +20,10 @@ export class Grid {
     this.rows = Math.floor(height / this.cell) + 1;
     this.start = new Uint32Array(this.columns * this.rows + 1);
     this.seats = new Uint32Array(x.length);
-    for (let seat = 0; seat < x.length; seat += 1) this.start[this.cellOf(seat) + 1] += 1;
+    for (let seat = 0; seat < x.length; seat += 1) if (exists(seat)) this.start[this.cellOf(seat) + 1] += 1;
     for (let cell = 0; cell < this.start.length - 1; cell += 1) this.start[cell + 1] += this.start[cell];
     const next = this.start.slice();
-    for (let seat = 0; seat < x.length; seat += 1) this.seats[next[this.cellOf(seat)]++] = seat;
+    for (let seat = 0; seat < x.length; seat += 1) if (exists(seat)) this.seats[next[this.cellOf(seat)]++] = seat;
     this.pitch = this.measurePitch();
   }
 

@@ -8,7 +8,7 @@ import { backoffDelay, jitterWindow } from "./backoff.js";
 const BASE = "/api/v1";
 const IDLE_TIMEOUT = 45; // seconds without a message after which a connection counts as dead
 const POLL_SEATS = 5; // seconds between two polls
-const POLL_FOR = 60; // seconds of polling before the connection is tried again
+const POLL_FOR = 60; // seconds of polling before the connection is tried again, and longer in a long queue
 const STREAMS_MAX = 3; // across all tabs: HTTP/1.1 browsers allow six connections per site, and forms need some
 
 /** Base class of both feeds: reconnection, polling fallback and shutdown. */
@@ -69,7 +69,7 @@ class Feed {
   begin() {
     this.close();
     if (this.refused < 2) return this.connect();
-    if (!this.pollUntil) this.pollUntil = performance.now() + POLL_FOR * 1000;
+    if (!this.pollUntil) this.pollUntil = performance.now() + POLL_FOR * Math.max(1, this.spread / POLL_SEATS) * 1000;
     return this.poll();
   }
 
@@ -217,11 +217,13 @@ export class QueueFeed extends Feed {
    * @param {string} showtime
    * @param {(status: any) => void} onStatus
    * @param {(connected: boolean) => void} onState
+   * @param {() => boolean} [wantsStream] whether to try a stream now, or else to poll
    */
-  constructor(showtime, onStatus, onState) {
+  constructor(showtime, onStatus, onState, wantsStream = () => true) {
     super(onState);
     this.path = `/showtimes/${showtime}/queue`;
     this.onStatus = onStatus;
+    this.wantsStream = wantsStream;
     this.begin();
   }
 
@@ -237,7 +239,7 @@ export class QueueFeed extends Feed {
 
   /** @override */
   async connect() {
-    const releaseSlot = await acquireStreamSlot();
+    const releaseSlot = this.wantsStream() ? await acquireStreamSlot() : undefined;
     this.close();
     if (this.stopped) return releaseSlot?.();
     if (!releaseSlot) return this.poll();

@@ -1,6 +1,7 @@
 // Labels on the seat map: the stage, sections, and rows whose ends are out of view. Labels do not shrink with the
 // plan, so each is drawn only if it fits.
 
+import { all } from "./dom.js";
 import { css } from "./seat-painter.js";
 
 /** @typedef {import("./venue.js").Section} Section */
@@ -24,6 +25,8 @@ export class MapLabels {
     this.stage = stage;
     this.captions = captions;
     this.clear = clear;
+    /** @type {Box[]} */
+    this.controls = []; // the buttons on top of the map
     /** @type {Map<string, number>} */
     this.widths = new Map(); // of texts, at 100 pixels
     /** @type {(Box & {text: string})[]} */
@@ -37,8 +40,9 @@ export class MapLabels {
   /** The stage and the sections. */
   draw() {
     this.written = [];
+    this.controls = all(".zoom, .floors", this.map.element).map((it) => new DOMRect(it.offsetLeft, it.offsetTop, it.offsetWidth, it.offsetHeight));
     if (this.stage) this.drawStage();
-    for (const section of this.map.venue.sections) this.drawSection(section);
+    for (const [section] of this.map.venue.sectionsByName.values()) this.drawSection(section);
   }
 
   /** Draws the stage centred above the auditorium, because plan coordinates start at the stage. */
@@ -66,19 +70,20 @@ export class MapLabels {
     if (this.stage && isSmall && section === sections.find((other) => other.top >= map.venue.auditorium.top)) return;
     const [left, front] = map.toScreen(section.left, section.front);
     // At a small scale, a name is taller than the space between two rows, so it is placed clear of the first row.
-    const above = front - Math.max(1.45 * map.seatSize, 0.5 * map.seatSize + 0.5 * size);
+    const above = front - Math.max((isSmall ? 1.45 : 1.7) * map.seatSize, 0.5 * map.seatSize + 0.5 * size);
     // Large venues have no space between sections, so when zoomed out the label is drawn on the section.
     const isOnIt = !isSmall && !this.clear && map.seatSize < SEAT_AFAR;
     const y = isOnIt ? map.toScreen(0, (section.top + section.bottom) / 2)[1] : above;
     const width = (section.right - section.left) * map.view.scale;
     if (y < size / 2 || y > map.size.height - size / 2 || left > map.size.width || left + width < 0) return;
+    const radius = 0.4 * map.seatSize;
     // More names appear as the user zooms in.
     for (const name of [map.seatSize > 10 && this.captions.get(section.name), section.name]) {
       const half = name ? this.widthOf(name, size) / 2 + EDGE : 0;
       if (!name || half * 2 > (isSmall ? map.size.width : Math.min(map.size.width, width * 1.4 + 2 * EDGE))) continue;
       const x = Math.min(map.size.width - half, Math.max(half, left + width / 2));
       if (x < left - half || x > left + width + half || !isSmall && Math.abs(x - left - width / 2) > width / 2) continue;
-      if (this.clear && map.seatsIn([x - half, y - size * 0.4], [x + half, y + size * 0.4]).length) continue;
+      if (this.clear && map.seatsIn([x - half - radius, y - size * 0.4 - radius], [x + half + radius, y + size * 0.4 + radius]).length) continue;
       if (this.place(name, x, y, size)) return;
     }
   }
@@ -87,9 +92,9 @@ export class MapLabels {
   drawRows() {
     const { map } = this;
     const { venue, ctx, size: { width, height } } = map;
-    /** @type {Map<number, [number, number]>} */
+    /** The first seat of each row that the labels leave visible. @type {Map<number, [number, number]>} */
     const leftmost = new Map();
-    for (const seat of map.seatsIn([0, map.head], [width, height])) {
+    for (const seat of map.seatsIn([SIZE_MIN, map.head], [width, height])) {
       const [row, at] = [venue.rowOf(seat), map.toScreen(venue.x[seat], venue.y[seat])];
       if (at[0] < (leftmost.get(row)?.[0] ?? Infinity)) leftmost.set(row, at);
     }
@@ -99,7 +104,7 @@ export class MapLabels {
     };
     for (const [row, [x, y]] of leftmost) {
       const name = venue.rows[row];
-      if (!name || x > 3 * map.seatSize || isNamed(venue.rowStart[row]) || isNamed(venue.rowStart[row + 1] - 1)) continue;
+      if (!name || x > SIZE_MIN + 2 * map.seatSize || isNamed(venue.rowStart[row]) || isNamed(venue.rowStart[row + 1] - 1)) continue;
       const [wide, high] = [Math.max(20, this.widthOf(name, SIZE_MIN) + 2 * EDGE), Math.max(SIZE_MIN + EDGE, map.seatSize)];
       ctx.fillStyle = css(map.palette.background);
       ctx.fillRect(0, y - high / 2, wide, high);
@@ -113,13 +118,14 @@ export class MapLabels {
    * @param {number} x
    * @param {number} y
    * @param {number} size
+   * @param {import("./seat-painter.js").Colour} [colour]
    */
-  place(text, x, y, size) {
+  place(text, x, y, size, colour) {
     const half = (this.widthOf(text, size) + EDGE) / 2;
     const box = { text, left: x - half, right: x + half, top: y - size / 2, bottom: y + size / 2 };
-    if (this.written.some((other) => other.left < box.right && box.left < other.right && other.top < box.bottom && box.top < other.bottom)) return false;
+    if ([...this.controls, ...this.written].some((other) => other.left < box.right && box.left < other.right && other.top < box.bottom && box.top < other.bottom)) return false;
     this.written.push(box);
-    this.write(text, x, y, size);
+    this.write(text, x, y, size, colour);
     return true;
   }
 

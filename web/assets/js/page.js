@@ -97,6 +97,12 @@ document.addEventListener("click", (event) => {
     button.closest(button.dataset.close)?.remove();
   } else if (button.matches("[data-print]")) {
     print();
+  } else if (button.dataset.useEmail) {
+    const field = /** @type {HTMLInputElement} */ (one("#email"));
+    field.value = button.dataset.useEmail;
+    for (const name of ["aria-invalid", "aria-describedby"]) field.removeAttribute(name);
+    button.closest(".error")?.remove();
+    field.focus();
   } else if (button.dataset.copy) {
     copy(button);
   }
@@ -112,9 +118,10 @@ document.addEventListener("close", () => {
 
 /** Copies the value of a field, and confirms it on the button. @param {HTMLButtonElement} button */
 async function copy(button) {
-  const field = /** @type {HTMLInputElement | null} */ (one(button.dataset.copy ?? ""));
+  const field = /** @type {HTMLInputElement | HTMLOutputElement | null} */ (one(button.dataset.copy ?? ""));
   if (!field) return;
-  field.select();
+  if ("select" in field) field.select();
+  else getSelection()?.selectAllChildren(field);
   // Without HTTPS, pages may not use the clipboard directly.
   if (navigator.clipboard) await navigator.clipboard.writeText(field.value).catch(() => {});
   else document.execCommand("copy");

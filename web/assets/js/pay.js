@@ -163,6 +163,7 @@ async function updateTotal(isCodeApplied) {
   if (request !== quotes || sent) return;
   if (!response?.ok || !show(response.page, pricedParts(response.page, isCodeApplied))) return refreshHold();
   if (isCodeApplied) (one("[open] #promo", form) ?? one("[data-choices] summary", form))?.focus();
+  if (isCodeApplied) announce(one("#promo-result", form)?.textContent ?? "");
   announce(one(".total", form)?.textContent ?? "");
 }
 

@@ -31,7 +31,7 @@ one("button[name=add]")?.addEventListener("click", (event) => {
   event.preventDefault();
   label.htmlFor = input.id = `date-${fields.length + 1}`;
   input.value = "";
-  last.after(field);
+  (fields.length === 1 && one("#ends")?.parentElement || last).after(field);
   input.focus();
 });
 

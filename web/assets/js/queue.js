@@ -1,21 +1,25 @@
-// The queue: numbers are updated from the live feed. Texts come with the page, which is refreshed periodically.
+// The queue page. A queued visitor follows the public status (`queue-place.js`), and loads the page again only for their
+// turn or a change that the status cannot show. Other visitors' pages are refreshed periodically.
 //
 //   <main data-showtime="…" data-stand="waiting" data-place="842" data-renew="5">
 //
 // When `data-stand` changes, the new page replaces this one, so that nobody has to press anything when their turn
 // comes.
 
+import { get } from "./api.js";
 import { all, one } from "./dom.js";
 import { notify, showSwitches } from "./notify.js";
 import { startTimers } from "./timers.js";
 import { backoffDelay, jitterWindow } from "./backoff.js";
 import { hasNoTickets } from "./live.js";
+import { QueuePlace } from "./queue-place.js";
 import { replaceLiveParts, replacePage, fetchPage } from "./refresh.js";
+import { leaveIfAdmitted } from "./room.js";
 import { SharedFeed } from "./shared-feed.js";
 import { number } from "./texts.js";
 
-const REFRESH_WITH_FEED = 60; // seconds; the estimated wait is a text, and changes slowly
-const NEAR_POSITIONS = 10;
+const REFRESH_WITH_FEED = 60; // seconds
+const PROMPT_RELOADS = 3; // later ones in a row wait longer: near a sell-out, the details can change back and forth
 const REFRESH_WHEN_DUE = 2; // seconds until the next try if the feed says that it is our turn, but the page does not yet
 
 /** @type {SharedFeed | undefined} */
@@ -25,6 +29,18 @@ let lastStatus; // the status that the page shows
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let next;
 let failures = 0;
+/** @type {QueuePlace | undefined} */
+let queued;
+/** @type {Record<string, ReturnType<typeof setTimeout> | undefined>} */
+const timers = {};
+const reloads = { count: 0, at: 0 };
+
+/** Takes the visitor's place from a new page. */
+function adoptPage() {
+  const main = one("main[data-version]");
+  if (queued) queued.isReplaced = true;
+  queued = main ? new QueuePlace(main) : undefined;
+}
 
 /** The data of the page. `renew` is 0 if it must not reload. */
 function queueState() {
@@ -37,7 +53,7 @@ function queueState() {
 /** Schedules a refresh, unless an earlier one is already scheduled. @param {number} seconds */
 function scheduleRefresh(seconds) {
   const at = performance.now() + seconds * 1000;
-  if (next !== undefined && at > plannedAt) return;
+  if (seconds === Infinity || next !== undefined && at > plannedAt) return;
   clearTimeout(next);
   plannedAt = at;
   next = setTimeout(refresh, seconds * 1000);
@@ -46,17 +62,16 @@ let plannedAt = 0;
 
 /** Whether it is our turn, and the page does not say so yet. @param {ReturnType<typeof queueState>} now */
 function isDue({ phase, place }) {
-  return ["waiting", "returns"].includes(phase) && place > 0 && Boolean(lastStatus) && place <= lastStatus.cursor;
+  return ["waiting", "paused", "returns"].includes(phase) && place > 0 && Boolean(lastStatus) && place <= lastStatus.cursor;
 }
 
 /** Returns the regular refresh interval in seconds. @param {ReturnType<typeof queueState>} now */
 function refreshInterval(now) {
   if (isDue(now)) return REFRESH_WHEN_DUE;
+  if (queued) return Infinity;
   // A buyer who missed a call is called next, but has no queue position to compare with the feed's cursor.
   const isNext = now.phase === "waiting" && !now.place;
-  // The feed does not report when the last held tickets are sold, which the first in the queue should see promptly.
-  const maySellOut = hasNoTickets(lastStatus) && now.phase === "waiting" && now.place - lastStatus.cursor <= NEAR_POSITIONS;
-  return feed?.flows && !isNext && !maySellOut ? Math.max(REFRESH_WITH_FEED, now.renew) : now.renew;
+  return feed?.flows && !isNext ? Math.max(REFRESH_WITH_FEED, now.renew) : now.renew;
 }
 
 async function refresh() {
@@ -78,22 +93,33 @@ async function refresh() {
     scheduleRefresh(pause);
     return;
   }
+  if (fresh.dataset.stand === "admitted") {
+    chime();
+    notify(before.showtime, one("[data-call]", response.page));
+    // Leaving would cut the chime and the notification short.
+    setTimeout(leaveIfAdmitted, sound || document.hidden ? 1500 : 0, response.page);
+    return;
+  }
   // A valid queue page can still have an error status.
   failures = response.ok ? 0 : failures + 1;
   hideOffline();
   // The join button may have been shown for an opening time that has since changed.
-  const isSame = fresh.dataset.stand === before.phase && !joins;
+  const isSame = fresh.dataset.stand === queueState().phase && !joins && !(queued && (queued.isOutdated || fresh.dataset.version !== queued.data.version));
   [joins, isMoved] = [false, false];
   if (isSame) {
     replaceLiveParts(response.page);
-    Object.assign(/** @type {HTMLElement} */ (one("main")).dataset, fresh.dataset);
+    const { dataset } = /** @type {HTMLElement} */ (one("main"));
+    for (const name of Object.keys(dataset)) delete dataset[name];
+    Object.assign(dataset, fresh.dataset);
   } else {
-    if (fresh.dataset.stand === "called" || before.phase === "before") chime();
-    replacePage(response.page, response.url);
+    if (fresh.dataset.stand === "called" || before.phase === "before" && fresh.dataset.stand !== "before") chime();
+    replacePage(response.page, response.url + (one("main[data-room]") ? location.hash : ""));
     for (const box of all("[data-sound]")) /** @type {HTMLInputElement} */ (box).checked = sound !== undefined;
     showSwitches();
     if (fresh.dataset.stand === "called") notify(before.showtime, one("main [data-call]"));
   }
+  adoptPage();
+  if (queued && lastStatus) follow(lastStatus);
   const now = queueState();
   if (!now.renew) {
     feed?.stop();
@@ -103,15 +129,71 @@ async function refresh() {
   }
 }
 
-/** Updates the numbers, and reads the page again if the texts around them have to change. @param {any} status */
+let shown = Promise.resolve();
+
+/** Shows the statuses in order, although the draw takes a moment to compute. @param {any} status */
 function follow(status) {
-  const now = queueState();
-  const { place } = now;
   const before = lastStatus;
+  // A cache may answer with an older status than the stream has sent.
+  if (before && status.history === before.history && status.sequence < before.sequence) return;
   lastStatus = status;
-  const ahead = Math.max(0, place - status.cursor - 1);
-  if (place) for (const bar of all("progress[data-progress]")) bar.setAttribute("value", String(place - ahead));
-  if (place) for (const element of all("[data-ahead]")) element.textContent = number(ahead);
+  const now = queueState();
+  // Refresh immediately when the turn comes. If the page lags behind the feed, the regular interval applies.
+  if (isDue(now) && (!before || now.place > before.cursor)) scheduleRefresh(0);
+  if (queued) shown = shown.then(showPlace).catch(() => scheduleRefresh(REFRESH_WITH_FEED * Math.random()));
+  else refreshIfChanged(status, before);
+  showAvailability(status);
+}
+
+async function showPlace() {
+  const [place, status, { phase }] = [queued, lastStatus, queueState()];
+  if (!place) return;
+  await place.show(status);
+  if (place.isReplaced) return;
+  showAvailability(status);
+  if (queueState().phase !== phase) {
+    if (phase === "before") chime();
+    one("main h1")?.setAttribute("tabindex", "-1");
+    one("main h1")?.focus({ preventScroll: true });
+    if (isDue(queueState())) scheduleRefresh(0);
+  }
+  if (!place.isOutdated || !place.data.place && status.state !== shownState) timers.reload = void clearTimeout(timers.reload);
+  shownState = status.state;
+  if (place.isOutdated) timers.reload ??= setTimeout(reload, place.reloadDelay * 1000);
+  schedulePoll();
+}
+let shownState = "";
+
+function reload() {
+  timers.reload = undefined;
+  if (!queued?.isOutdated) return;
+  reloads.count = performance.now() - reloads.at > 2 * REFRESH_WITH_FEED * 1000 ? 1 : reloads.count + 1;
+  reloads.at = performance.now();
+  scheduleRefresh(reloads.count > PROMPT_RELOADS ? REFRESH_WITH_FEED : 0);
+}
+
+/** Plans a poll if the feed's own, which can be a fifth late, would not come in time. */
+function schedulePoll() {
+  clearTimeout(timers.poll);
+  const delay = queued?.pollDelay ?? Infinity;
+  if (!feed?.flows && delay < 1.2 * lastStatus?.refreshIntervalSeconds) timers.poll = setTimeout(poll, delay * 1000);
+}
+
+/** Reads the status now, without waiting for the feed. @param {number} [failed] attempts in a row */
+async function poll(failed = 0) {
+  if (!queued) return;
+  const response = await get(`/showtimes/${showtime}/queue`);
+  clearTimeout(timers.poll);
+  if (!response.ok) {
+    timers.poll = setTimeout(() => poll(failed + 1), backoffDelay(failed + 1, response.body.retryAfter ?? REFRESH_WHEN_DUE) * 1000);
+    return;
+  }
+  follow(response.body);
+  schedulePoll();
+}
+
+/** @param {any} status */
+function showAvailability(status) {
   for (const { category, available } of status.availability ?? []) {
     for (const element of all("[data-available]")) {
       if (element.dataset.available === category) element.textContent = number(available);
@@ -120,10 +202,12 @@ function follow(status) {
   const isFull = hasNoTickets(status);
   for (const element of all("[data-full]")) element.hidden = !isFull;
   for (const element of all("[data-free]")) element.hidden = isFull;
-  if (isDue(now)) {
-    // Refresh immediately when the turn comes. If the page lags behind the feed, the regular interval applies.
-    if (!before || place > before.cursor) scheduleRefresh(0);
-  } else if (!before) {
+}
+
+/** For a page that cannot follow the status by itself. @param {any} status @param {any} before */
+function refreshIfChanged(status, before) {
+  const now = queueState();
+  if (!before) {
     // The sale may have ended between the page and the feed's first status.
     if (status.state === "closed" && now.phase !== "closed") scheduleRefresh(Math.random() * jitterWindow(status));
   } else if (before.state === "scheduled" && status.state === "prequeue" && showJoining()) {
@@ -133,19 +217,9 @@ function follow(status) {
     scheduleRefresh(Math.random() * jitterWindow(status));
   } else if (status.state !== before.state || status.message !== before.message) {
     scheduleRefresh(Math.random() * jitterWindow(status)); // affects all clients
-  } else if (place && !status.rateAchieved !== !before.rateAchieved) {
-    scheduleRefresh(1 + Math.random() * status.refreshIntervalSeconds); // the queue stalled or resumed
-  } else if (place && pluralForm(ahead) !== pluralForm(place - before.cursor - 1)) {
-    scheduleRefresh(ahead < 3 ? 0 : now.renew); // "1 person", no longer "2 people"
+  } else if (status.detailsVersion !== before.detailsVersion || now.place && status.cursor !== before.cursor) {
+    scheduleRefresh(now.renew * (0.5 + Math.random()));
   }
-  if (isFull && now.renew) scheduleRefresh(refreshInterval(now));
-}
-
-const plurals = new Intl.PluralRules(document.documentElement.lang || "en");
-
-/** The plural form that the language uses for a count. @param {number} count */
-function pluralForm(count) {
-  return plurals.select(Math.max(0, count));
 }
 
 let isMoved = false; // whether the countdown's target time has changed
@@ -167,6 +241,16 @@ function showJoining() {
   chime();
   scheduleRefresh(REFRESH_WITH_FEED * (0.8 + Math.random() * 0.4));
   return true;
+}
+
+/** Reloads once the room has been switched off, which the queue's status does not show. */
+function watchRoom() {
+  const room = one("main[data-room]")?.dataset.room;
+  const seconds = Math.max(10, 2 * (lastStatus?.refreshIntervalSeconds ?? 0)) * (0.8 + Math.random() * 0.4);
+  if (room) setTimeout(async () => {
+    if ((await get(`/rooms/${room}/status`)).body.enabled === false) scheduleRefresh(queued?.reloadDelay ?? 0);
+    watchRoom();
+  }, seconds * 1000);
 }
 
 // No connection ------------------------------------------------------------------------------------------------
@@ -223,7 +307,7 @@ const { showtime, phase, renew: first } = queueState();
 showSwitches();
 // A room's visitor has already asked for the site, so they need not ask for a place in the queue as well.
 // A browser without cookies comes back from the form to this same page, and must not join again in a loop.
-if (document.referrer !== location.href) one("form[data-joins-at-once] button")?.click();
+if (document.referrer !== location.href.split("#")[0]) one("form[data-joins-at-once] button")?.click();
 // A buyer who has just pressed "Get tickets" goes straight through an empty queue, but not after going back or reloading.
 const emptyQueue = one("form[data-joins-from]");
 const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
@@ -232,17 +316,32 @@ if (emptyQueue && arrival?.type === "navigate" && document.referrer.split("?")[0
 }
 // Other tabs show this queue in their banner. They ignore the message if nothing changed, as after a reload.
 const isIn = ["before", "waiting", "paused", "called"].includes(phase) || queueState().place > 0;
-if (phase !== "lost") new BroadcastChannel("queues").postMessage({ showtime, isIn });
+const tabs = new BroadcastChannel("queues");
+if (phase !== "lost") tabs.postMessage({ showtime, isIn });
 if (first) {
-  feed = new SharedFeed(showtime, follow, (connected) => connected || scheduleRefresh(0));
-  scheduleRefresh(first);
+  adoptPage();
+  tabs.onmessage = ({ data }) => queued && data.showtime === showtime && !data.isIn && scheduleRefresh(0);
+  const onState = (/** @type {boolean} */ connected) => {
+    clearTimeout(timers.outage);
+    if (!connected) timers.outage = setTimeout(() => scheduleRefresh(0), (queued?.reloadDelay ?? 0) * 1000);
+  };
+  feed = new SharedFeed(showtime, follow, onState, () => queued?.wantsStream ?? true);
+  if (!queued) scheduleRefresh(first);
+  watchRoom();
+  setInterval(() => queued?.updateCountdown(), REFRESH_WITH_FEED * 1000);
   document.addEventListener("timerend", (event) => {
     event.preventDefault();
+    if (queued) return queued.updateCountdown();
     if (!isMoved && showJoining()) return;
     const { spread } = /** @type {HTMLElement} */ (event.target).dataset;
     scheduleRefresh(1 + Math.random() * Math.max(Number(spread ?? 0), jitterWindow(lastStatus)));
   });
   // Shows the current state as soon as the page is visible again.
-  document.addEventListener("visibilitychange", () => document.hidden || scheduleRefresh(Math.random()));
-  addEventListener("online", () => scheduleRefresh(Math.random() * (1 + jitterWindow(lastStatus))));
+  const catchUp = (/** @type {number} */ seconds) => {
+    queued?.updateCountdown();
+    if (queued && !failures) setTimeout(poll, seconds * 1000);
+    else scheduleRefresh(seconds);
+  };
+  document.addEventListener("visibilitychange", () => document.hidden || catchUp(Math.random()));
+  addEventListener("online", () => catchUp(Math.random() * (1 + jitterWindow(lastStatus))));
 }

@@ -41,8 +41,11 @@ export function replaceLiveParts(page, names) {
     if (names && !names.includes(old.getAttribute("data-live") ?? "")) continue;
     const fresh = page.querySelector(`[data-live="${old.getAttribute("data-live")}"]`);
     if (!fresh || fresh.innerHTML === old.innerHTML) continue;
-    old.replaceChildren(...fresh.childNodes);
-    startTimers(old);
+    // A hidden element stands in for a part that is absent.
+    const isSameKind = fresh.hasAttribute("hidden") === old.hasAttribute("hidden");
+    if (isSameKind) old.replaceChildren(...fresh.childNodes);
+    else old.replaceWith(fresh);
+    startTimers(isSameKind ? old : fresh);
   }
   replaceTemplates(page);
   document.title = page.title;

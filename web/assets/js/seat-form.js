@@ -50,7 +50,7 @@ export class SeatForm {
       // The pressed button may have been removed with its offer.
       const next = one("#offer") ?? (button?.isConnected ? null : one(".basket button.main"));
       if (isAnswered) next?.focus({ preventScroll: true });
-      if (isAnswered) one("#offer")?.scrollIntoView({ block: "nearest" });
+      if (isAnswered) (one("#offer") ?? (button?.value === "find" && this.basket.count ? one(".map") : null))?.scrollIntoView({ block: "nearest" });
     } finally {
       done();
       this.isBusy = false;

@@ -73,37 +73,36 @@ export class SeatList {
   /** Updates the number of free seats of a section and its rows. @param {HTMLElement} element @param {Set<number>} rows that may have changed */
   countIn(element, rows) {
     const { venue } = this;
-    const section = venue?.sectionsByName.get(element.dataset.section ?? "");
-    if (!venue || !section) return;
-    const names = venue.rows.slice(section.firstRow, section.endRow);
+    const own = [...venue?.rowsOf(element.dataset.section ?? "") ?? []];
+    if (!venue || !own.length) return;
     for (const part of all("[data-row]", element)) {
-      const row = section.firstRow + names.indexOf(part.dataset.row ?? "");
-      if (!rows.has(row)) continue;
-      const { free, together, categories } = this.countRow(row);
+      const named = own.filter((row) => venue.rows[row] === part.dataset.row);
+      if (!named.some((row) => rows.has(row))) continue;
+      const { free, together, categories } = this.countRows(named);
       part.hidden = (!free && !part.querySelector("input:checked")) || (this.only >= 0 && !categories.has(this.only));
       const words = one("[data-free]", part);
       if (words) words.textContent = text(together > 1 ? "free" : "section-free", { free, together });
     }
     const words = one(":scope > h2 [data-free]", element);
-    if (!words) return;
-    let free = 0;
-    for (let seat = venue.rowStart[section.firstRow]; seat < venue.rowStart[section.endRow]; seat += 1) free += Number(venue.state[seat] === FREE);
-    words.textContent = text("section-free", { free });
+    if (words) words.textContent = text("section-free", { free: this.countRows(own).free });
   }
 
-  /** @param {number} row */
-  countRow(row) {
+  /** @param {number[]} rows */
+  countRows(rows) {
     const venue = /** @type {Venue} */ (this.venue);
     let [free, together, run] = [0, 0, 0];
     /** @type {Set<number>} */
     const categories = new Set();
-    for (let seat = venue.rowStart[row]; seat < venue.rowStart[row + 1]; seat += 1) {
-      const isFree = venue.state[seat] === FREE;
-      if (isFree) categories.add(venue.category[seat]);
-      free += Number(isFree);
-      run = isFree ? run + 1 : 0;
-      together = Math.max(together, run);
-      if (venue.flags[seat] & AISLE_AFTER) run = 0;
+    for (const row of rows) {
+      run = 0;
+      for (let seat = venue.rowStart[row]; seat < venue.rowStart[row + 1]; seat += 1) {
+        const isFree = venue.state[seat] === FREE;
+        if (isFree) categories.add(venue.category[seat]);
+        free += Number(isFree);
+        run = isFree ? run + 1 : 0;
+        together = Math.max(together, run);
+        if (venue.flags[seat] & AISLE_AFTER) run = 0;
+      }
     }
     return { free, together, categories };
   }

@@ -40,6 +40,8 @@ export class SeatMap {
     this.ctx = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d")); // an opaque canvas is black until it is painted
     this.names = new MapLabels(this, stage, captions, clear);
     this.painter = new SeatPainter(venue);
+    /** @type {import("./section-overview.js").SectionOverview | null} */
+    this.sections = null;
     /** @type {Set<number>} */
     this.mine = new Set();
     /** @type {number[]} */
@@ -323,7 +325,8 @@ export class SeatMap {
     const [halfWidth, halfHeight] = [size.width / 2 / view.scale, size.height / 2 / view.scale];
     const inView = { left: view.x - halfWidth, right: view.x + halfWidth, top: view.y - halfHeight, bottom: view.y + halfHeight };
     const until = performance.now() + PAINT_FOR;
-    const isWhole = this.layer.paint(inView, until);
+    const sections = this.sections?.isShown ? this.sections : null;
+    const isWhole = sections || this.layer.paint(inView, until);
     const isReady = isWhole && this.overview.paint(this.venue.grid, until);
 
     ctx.setTransform(1, 0, 0, 1, 0, 0);
@@ -333,11 +336,11 @@ export class SeatMap {
       this.overview.draw(ctx, view, scale);
       if (this.before !== this.overview) this.before.draw(ctx, view, scale);
     }
-    this.layer.draw(ctx, view, scale);
+    if (!sections) this.layer.draw(ctx, view, scale);
     ctx.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
     ctx.textAlign = "center";
     ctx.textBaseline = "middle";
-    this.names.draw();
+    (sections ?? this.names).draw();
     if (this.seatSize >= ROWS_FROM) this.names.drawRows();
     for (const seat of this.framed) this.drawFrame(seat);
     for (const seat of this.mine) this.drawMine(seat);
@@ -369,7 +372,8 @@ export class SeatMap {
       const away = Math.hypot(x - venue.x[next], y - venue.y[next]) || 1;
       const [stepX, stepY] = end === next ? [-1, 0] : [(x - venue.x[next]) / away, (y - venue.y[next]) / away];
       const [atX, atY] = [x * scale + stepX * pitch * 0.9 - left, y * scale + stepY * pitch * 0.9 - top];
-      if (atX > -pitch && atY > -pitch && atX < side + pitch && atY < side + pitch) ctx.fillText(name, atX, atY);
+      if (atX < -pitch || atY < -pitch || atX > side + pitch || atY > side + pitch) return;
+      if (venue.grid.nearest((atX + left) / scale, (atY + top) / scale, venue.grid.pitch * 0.6) < 0) ctx.fillText(name, atX, atY);
     };
     for (let row = 0; row < venue.rows.length; row += 1) {
       const [first, last] = [venue.rowStart[row], venue.rowStart[row + 1] - 1];
@@ -380,19 +384,19 @@ export class SeatMap {
   }
 
   /**
-   * Draws a selected seat as a larger, outlined square in the accent colour, so that it stands out at any scale.
+   * Draws a selected seat as a larger square in the text colour, which no price band has.
    * @param {number} seat
    */
   drawMine(seat) {
     const { ctx, venue } = this;
     const [x, y] = this.toScreen(venue.x[seat], venue.y[seat]);
     const half = Math.max(6, 0.485 * this.seatSize);
-    ctx.fillStyle = css(this.palette.lit);
-    ctx.strokeStyle = css(this.palette.ink);
+    ctx.fillStyle = css(this.palette.ink);
+    ctx.strokeStyle = css(this.palette.background);
     ctx.lineWidth = Math.max(2, 0.08 * this.seatSize);
     ctx.fillRect(x - half, y - half, half * 2, half * 2);
     ctx.strokeRect(x - half, y - half, half * 2, half * 2);
-    if (half > 8) this.names.write(venue.label(seat), x, y + 0.5, half, this.palette.onLit);
+    if (half > 8) this.names.write(venue.label(seat), x, y + 0.5, half, this.palette.background);
   }
 
   /** @param {number} seat */
@@ -419,7 +423,7 @@ export class SeatMap {
       this.canvas.style.color = `var(--${name})`;
       return /** @type {Colour} */ ((style.color.match(/[\d.]+/g) ?? ["0", "0", "0"]).slice(0, 3).map(Number));
     };
-    const names = { paper: "paper", ink: "ink", soft: "muted", edge: "border", lit: "accent", onLit: "on-accent", wash: "surface" };
+    const names = { paper: "paper", ink: "ink", soft: "muted", edge: "border", lit: "accent", wash: "surface" };
     const { paper, wash, ...palette } = /** @type {Record<keyof typeof names, Colour>} */ (
       Object.fromEntries(Object.entries(names).map(([key, name]) => [key, read(name)])));
     const categories = [1, 2, 3, 4, 5, 6].map((index) => read(`c${index}`));

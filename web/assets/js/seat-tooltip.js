@@ -36,6 +36,10 @@ export class SeatTooltip {
   /** @param {number} seat @param {number} x @param {number} y @param {boolean} pressed @param {boolean} touch */
   point(seat, x, y, pressed, touch) {
     const { map } = this;
+    if (map.sections?.isShown) {
+      map.canvas.style.cursor = seat < 0 ? "grab" : "zoom-in";
+      return pressed && seat >= 0 ? map.show(map.venue.name(seat).section) : undefined;
+    }
     const canTake = seat >= 0 && (map.mine.has(seat) || map.venue.state[seat] === FREE);
     map.canvas.style.cursor = canTake ? "pointer" : "grab";
     if (this.element.classList.contains("ask") && !pressed) return;

@@ -6,6 +6,7 @@ import { Basket } from "./basket.js";
 import { all, one } from "./dom.js";
 import { COMPANION, FREE, HELD, WHEELCHAIR, fetchVenue } from "./venue.js";
 import { SeatFeed } from "./live.js";
+import { rememberSeats, showLostHold } from "./lost-hold.js";
 import { announce, showError, clearError } from "./notices.js";
 import { leaveHold, loseHold } from "./page.js";
 import { setHoldTimer } from "./timers.js";
@@ -146,11 +147,14 @@ basket.onError = (trouble, ids) => {
   // The element still has the id of the previous hold.
   const leave = basketElement.dataset.hold ? loseHold : leaveHold;
   if (trouble === "ended") return leave();
-  showError(text(trouble, { seats: joined(ids.map(nameOf)) }));
+  showError(text(trouble === "lost" && !basket.held.size ? "lost-all" : trouble, { seats: joined(ids.map(nameOf)) }));
 };
 // Other tabs of this browser show the same basket.
 const tabs = new BroadcastChannel(`basket ${showtime}`);
-basket.onHoldSaved = () => tabs.postMessage(basket.hold);
+basket.onHoldSaved = () => {
+  tabs.postMessage(basket.hold);
+  rememberSeats(showtime, [...basket.chosen]);
+};
 tabs.onmessage = ({ data }) => basket.follow(data);
 basket.onHoldSaved(); // the form that led to this page may have changed the hold
 // In a sale without a queue, a new visitor becomes a guest only by sending a form.
@@ -227,6 +231,10 @@ function openedOn(page) {
 
 document.addEventListener("click", async (event) => {
   const link = event.target instanceof Element ? event.target.closest("a") : null;
+  if (link?.matches(".to-basket")) {
+    event.preventDefault();
+    return one("button.main", basketElement)?.focus();
+  }
   if (!link?.closest("[data-live=list]") || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
   if (await openList(link.href)) history.pushState(null, "", link.href);
@@ -256,9 +264,16 @@ function makeMap(venue) {
     const each = [...new Set(words(found.sort((a, b) => a.amount - b.amount)))];
     return [section.name, each.length ? `${section.name}, ${joined(each)}` : section.name];
   }));
-  const map = new SeatMap(mapElement, venue, { stage: text("stage"), captions });
+  const map = new SeatMap(mapElement, venue, { stage: text("stage"), captions, clear: true });
+  if (overviewModule) {
+    map.sections = new overviewModule.SectionOverview(map, venue.categories.map((name) => {
+      const found = prices.get(name);
+      return found && { amount: found.amount, labels: [text("from", { price: words([found])[0] }), ...words([found])] };
+    }));
+  }
   const price = (/** @type {number} */ seat) => words([priceOf(seat) ?? []].flat()).join();
   tip = new SeatTooltip(map, price, (seat) => choose(venue.id(seat)), (seat) => questionFor(venue.id(seat)));
+  if (map.sections) map.onMove = () => (tip?.hide(), pressFloor(map.shown === null ? "" : null));
   map.show(one("[data-floor][aria-pressed=true]", mapElement)?.dataset.floor || null);
   return map;
 }
@@ -272,7 +287,7 @@ mapElement.addEventListener("click", (event) => {
   pressFloor(button.dataset.floor);
 });
 
-/** @param {string} name of a section; empty for all */
+/** @param {string | null} name of a section; empty for all; null for none */
 function pressFloor(name) {
   for (const button of all("[data-floor]", mapElement)) button.setAttribute("aria-pressed", String(button.dataset.floor === name));
 }
@@ -287,6 +302,8 @@ document.addEventListener("change", (event) => {
 });
 
 let failures = 0;
+/** Only large venues need it. @type {typeof import("./section-overview.js") | null} */
+let overviewModule = null;
 
 /** Loads the seats, and follows their changes. */
 async function begin() {
@@ -296,11 +313,13 @@ async function begin() {
     return void setTimeout(begin, backoffDelay(++failures, 5) * 1000);
   }
   const { mark, version, size } = venue;
+  if (venue.sectionsByName.size > 8) overviewModule = await import("./section-overview.js").catch(() => null);
   mapElement.hidden = !size; // a venue may have areas only
   if (size) map = makeMap(venue);
   list.adopt(venue);
   show();
   reveal();
+  showLostHold(showtime, (id) => venue?.state[seatOf(id)] === FREE && (need.isOn || !describe(id).kind), choose);
   const feed = new SeatFeed(showtime, mark, (message) => {
     if (!venue) return;
     if ((message.seatMapVersion ?? version) !== version) {

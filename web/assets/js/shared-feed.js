@@ -13,10 +13,12 @@ export class SharedFeed {
    * @param {string} showtime
    * @param {(status: any) => void} onStatus
    * @param {(connected: boolean) => void} onState
+   * @param {() => boolean} [wantsStream] whether to try a stream now, or else to poll
    */
-  constructor(showtime, onStatus, onState) {
+  constructor(showtime, onStatus, onState, wantsStream = () => true) {
     this.showtime = showtime;
     this.onStatus = onStatus;
+    this.wantsStream = wantsStream;
     this.onState = onState;
     this.stopped = false;
     this.isStreamingElsewhere = false;
@@ -80,7 +82,7 @@ export class SharedFeed {
     this.feed = new QueueFeed(this.showtime, onStatus, (connected) => {
       this.tabs?.postMessage({ connected, flows: this.flows });
       this.onState(connected);
-    });
+    }, this.wantsStream);
   }
 
   resign() {

@@ -29,3 +29,6 @@ if (showtime && !hold) {
     clearTimeout(reload);
   });
 }
+
+// Below several areas, the basket and its timer would be out of view.
+if (hold && !one("[role=alert]")) one(".basket")?.scrollIntoView({ block: "nearest" });

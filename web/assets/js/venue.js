@@ -10,7 +10,7 @@ export const FREE = 0, HELD = 1, SOLD = 2, BLOCKED = 3;
 const STATES = ["available", "held", "sold", "blocked"];
 
 /** The flags of a seat. */
-export const WHEELCHAIR = 1, COMPANION = 2, RESTRICTED = 4, STEP_FREE = 8, AISLE_AFTER = 16;
+export const WHEELCHAIR = 1, COMPANION = 2, RESTRICTED = 4, STEP_FREE = 8, AISLE_AFTER = 16, REMOVED = 64;
 
 const STAGE_SEATS = 8; // the least depth of the stage between two sections, in distances between seats
 const STAGE_SHARE = 0.1; // its share of a large venue's depth, so that its label fits in the overview
@@ -56,7 +56,7 @@ export class Venue {
     this.rowStart = new Uint32Array(this.rows.length + 1);
     const counts = plan.sections.flatMap((section) => section.seats);
     counts.forEach((count, row) => { this.rowStart[row + 1] = this.rowStart[row] + count; });
-    this.grid = new Grid(this.x, this.y);
+    this.grid = new Grid(this.x, this.y, (seat) => !(this.flags[seat] & REMOVED));
     let row = 0;
     /** @type {Section[]} */
     this.sections = plan.sections.map(({ name, rows }) => this.measure(name, row, (row += rows.length)));
@@ -65,7 +65,9 @@ export class Venue {
     this.moveBehindStage(this.sections.find((section) => section.name === plan.behindStage));
     /** @type {Section[]} */
     this.sectionOfRow = this.sections.flatMap((section) => Array(section.endRow - section.firstRow).fill(section));
-    this.sectionsByName = new Map(this.sections.map((section) => [section.name, section]));
+    /** Seats that a correction added form further sections of the same name. @type {Map<string, Section[]>} */
+    this.sectionsByName = new Map();
+    for (const section of this.sections) this.sectionsByName.set(section.name, [...this.sectionsByName.get(section.name) ?? [], section]);
   }
 
   /** The number of seats. */
@@ -94,18 +96,21 @@ export class Venue {
 
   /** Turns a section round and centres it behind the stage. @param {Section | undefined} section */
   moveBehindStage(section) {
-    const others = this.sections.filter((other) => other !== section && other.left <= other.right);
+    const others = this.sections.filter((other) => other.name !== section?.name && other.left <= other.right);
     if (!section || !others.length) return;
     const [left, top] = [Math.min(...others.map((box) => box.left)), Math.min(...others.map((box) => box.top))];
     const right = Math.max(...others.map((box) => box.right));
     const gap = Math.max(STAGE_SEATS * this.grid.pitch, STAGE_SHARE * (this.grid.bottom - this.grid.top));
-    for (let seat = this.rowStart[section.firstRow]; seat < this.rowStart[section.endRow]; seat += 1) {
-      this.x[seat] = (left + right + section.left + section.right) / 2 - this.x[seat];
-      this.y[seat] = top - gap - (this.y[seat] - section.top);
+    const parts = this.sections.filter((part) => part.name === section.name);
+    for (const part of parts) {
+      for (let seat = this.rowStart[part.firstRow]; seat < this.rowStart[part.endRow]; seat += 1) {
+        this.x[seat] = (left + right + section.left + section.right) / 2 - this.x[seat];
+        this.y[seat] = top - gap - (this.y[seat] - section.top);
+      }
     }
-    this.grid = new Grid(this.x, this.y);
+    this.grid = new Grid(this.x, this.y, (seat) => !(this.flags[seat] & REMOVED));
     this.auditorium = { left, right, top };
-    Object.assign(section, this.measure(section.name, section.firstRow, section.endRow));
+    for (const part of parts) Object.assign(part, this.measure(part.name, part.firstRow, part.endRow));
   }
 
   // Names --------------------------------------------------------------------------------------------------------
@@ -119,6 +124,11 @@ export class Venue {
       else high = middle;
     }
     return low;
+  }
+
+  /** The rows of a section. @param {string} name */
+  *rowsOf(name) {
+    for (const { firstRow, endRow } of this.sectionsByName.get(name) ?? []) for (let row = firstRow; row < endRow; row += 1) yield row;
   }
 
   /** The number on a seat. @param {number} seat */
@@ -146,10 +156,8 @@ export class Venue {
   /** The seat with this id; -1 if there is none. Names may contain dashes, so every split is tried. @param {string} id */
   find(id) {
     for (let dash = id.indexOf("-"); dash >= 0; dash = id.indexOf("-", dash + 1)) {
-      const section = this.sectionsByName.get(id.slice(0, dash));
-      if (!section) continue;
       const rest = id.slice(dash + 1);
-      for (let row = section.firstRow; row < section.endRow; row += 1) {
+      for (const row of this.rowsOf(id.slice(0, dash))) {
         const prefix = this.prefix(row);
         if (!rest.startsWith(prefix)) continue;
         const label = rest.slice(prefix.length);
@@ -218,10 +226,13 @@ export class Venue {
  * @returns {Promise<Venue | null>} null if a request failed
  */
 export async function fetchVenue(venueId, showtime, opened, behindStage) {
-  const [map, seats] = await Promise.all([
+  let [map, seats] = await Promise.all([
     get(`/venues/${venueId}/seatmap`, MAP_COMPACT),
     get(`/showtimes/${showtime}/seats`, SEATS_COMPACT),
   ]);
+  // After a correction, the cached map may be older than this showtime's, or newer.
+  const version = seats.body.seatMapVersion;
+  if (map.ok && version && version !== map.body.version) map = await get(`/venues/${venueId}/seatmap?version=${version}`, MAP_COMPACT);
   if (!map.ok || !seats.ok) return null;
   const plan = "perUnit" in map.body ? fromCompact(map.body) : fromFull(map.body);
   const venue = new Venue({ ...plan, behindStage }, opened);

@@ -23,6 +23,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for sample in samples.iter_mut() {
         sample.details.queue.draw = sample.name == "queue-not-yet";
         sample.details.queue.hold_seconds = 600;
+        sample.details.queue.live = matches!(&*sample.name, "queue-before" | "queue-waiting").then(Default::default);
         if matches!(&sample.page, Page::Seats(seats) if seats.session_left.is_some()) {
             (sample.details.session.ticket, sample.details.session.extension_seconds) =
                 (Some("ticket_13".to_owned()), 600);

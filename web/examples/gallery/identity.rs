@@ -17,13 +17,15 @@ const ERROR_KEYS: &str = "short long common credentials password code passkey of
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key confirm-key retention close reopen venue event \
     draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller tax billing-address mail webhook entry erase \
-    ticket-types promo-code promo-code-end \
+    ticket-types promo-code promo-code-end other-dates phases entry-days correct-plan export-person code-revoke \
+    notice-attendees \
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \
     complimentary void exchange exchange-waived counter-payment write-off undo-scan something-new";
 /// Each change as `action|field|before|after|label`.
-const CHANGES: [&str; 21] = [
+const CHANGES: [&str; 23] = [
+    "other-dates|copied||price:Stalls|",
     "prices|price|€48|€52.50|Stalls",
     "prices|price|€30|€32|",
     "move|starts|Fri 12 March 2027, 19:30|Fri 19 March 2027, 19:30|",
@@ -40,15 +42,29 @@ const CHANGES: [&str; 21] = [
     "transfer|payment||€96|",
     "exchange-waived|given-away||€60|",
     "exchange-waived|retained||€20|",
+    "other-dates|copied||Returns|",
     "seller|counter-limit|100|200|",
     "tax|tax-rate|7|19|",
     "bank|holder|Abbey Theatre|Abbey Theatre Ltd|",
     "bank|iban|DE89…3000|IE29…5678|",
     "something-new|something-new|1|2|",
 ];
-const SCOPES: [&str; 14] = [
-    "shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid",
-    "scan", "counter",
+const SCOPES: [&str; 15] = [
+    "shows",
+    "door",
+    "orders",
+    "money",
+    "reports",
+    "sales",
+    "post",
+    "audit",
+    "privacy",
+    "team",
+    "buyers",
+    "openid",
+    "scan",
+    "counter",
+    "room-sessions",
 ];
 const CHALLENGE: &str =
     r#"{"parameters":{"algorithm":"PBKDF2/SHA-256","cost":1,"keyLength":32,"keyPrefix":"0","nonce":"00","salt":"00"}}"#;

@@ -322,6 +322,7 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
             Page::Statement(StatementPage { counts: vec![("doubtful", 7)], rows, ..StatementPage::default() });
         let details = &mut sample.details.organiser.statement;
         (details.preview, details.notes, details.booked) = (preview, notes.to_vec(), vec!["transfer".to_owned()]);
+        details.has_balance_mismatch = true;
         details.debits = vec![row("reversible", "transfer"), row("refund", ""), row("unmatched", "")];
     }
     let details = &mut copy_sample(samples, "statement-empty", "undone").details.organiser.statement;

@@ -62,7 +62,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         passes.iter_mut().for_each(|pass| pass.state = PassState::Used);
     }
     add_page(samples, "send", vec![row("7")], PassPage::Send { forms: Forms::default() });
-    for refusal in PASS_REFUSALS {
+    for refusal in PASS_REFUSALS.into_iter().chain(["wheelchair_space_required"]) {
         let page = PassPage::Send { forms: Forms::default() };
         add_page(samples, refusal, vec![sent("7", false)], page).refusal = Some(refusal);
     }
@@ -71,6 +71,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         add_page(samples, &format!("received-{state}"), vec![row], PassPage::Received { state, code });
     }
     add_page(samples, "return", vec![row("7"), sent("9", true), scanned("11")], PassPage::Return);
+    add_page(samples, "received-from", vec![row("7")], PassPage::Received { state: "pending", code: None }).sender =
+        Some("Ann Byrne".to_owned());
     add_page(samples, "return-nothing", Vec::new(), PassPage::Return);
     for (name, amount, is_manual) in [("card", 95, false), ("manual", 95, true), ("free", 0, false)] {
         add_page(

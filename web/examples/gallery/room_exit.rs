@@ -10,6 +10,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("needs-cookies", RoomExitKind::NeedsCookies),
         ("rejected", RoomExitKind::Rejected),
         ("invalid-link", RoomExitKind::InvalidLink),
+        ("shortened", RoomExitKind::Shortened),
         ("ended", RoomExitKind::Ended),
     ] {
         let exit = RoomExit::new(kind, "Summer sale".to_owned(), "https://shop.example/".to_owned());

@@ -13,6 +13,11 @@ const NAME: &str = "Example Shop";
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_queue_pages(samples);
     add_organiser_pages(samples);
+    let settings =
+        samples.iter().find(|it| matches!(it.page, Page::Room(_))).map(|it| it.name.clone()).unwrap_or_default();
+    if let Page::Room(page) = &mut copy_sample(samples, &settings, "off").page {
+        page.room.is_off = true;
+    }
 }
 
 /// Repeats the queue, draw and dashboard samples for a room.

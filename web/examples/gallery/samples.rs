@@ -42,6 +42,8 @@ mod reports;
 mod room_exit;
 #[path = "rooms.rs"]
 mod rooms;
+#[path = "runs.rs"]
+mod runs;
 #[path = "seat_selection.rs"]
 mod seat_selection;
 #[path = "settings.rs"]
@@ -197,6 +199,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     settings::add_all(&mut samples);
     receipts::add_all(&mut samples);
     accounting::add_all(&mut samples);
+    runs::add_all(&mut samples);
     // Without a number, pages would show the order's id.
     for Sample { page, details, .. } in &mut samples {
         if details.ticket.number.is_empty() {

@@ -115,7 +115,7 @@ fn add_confirmations(samples: &mut Vec<Sample>) {
     let begun_at = || moment(SATURDAY - DAY);
     let jobs = &mut add_variant(samples, "organiser-evenings", "jobs").jobs;
     jobs.extend(["publish", "reschedule", "cancel", "relocate"].map(|kind| (kind, Some(show().title), begun_at())));
-    jobs.extend(["tax", "statement", "erase", "other"].map(|kind| (kind, None, begun_at())));
+    jobs.extend(["tax", "statement", "erase", "settings", "plan", "other"].map(|kind| (kind, None, begun_at())));
     add_variant(samples, "office-confirm", "prices").organiser.change.new_prices =
         vec![("Stalls".to_owned(), euros(95), euros(9))];
 }

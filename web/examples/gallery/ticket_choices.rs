@@ -34,7 +34,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     pay.choices = Some(unused);
     pay.priced.iter_mut().for_each(|priced| priced.promo_code = None);
 
-    for (index, refusal) in PRICING_REFUSALS.into_iter().enumerate() {
+    for (index, refusal) in PRICING_REFUSALS.into_iter().chain(["tier_sold_out"]).enumerate() {
         let mut refused = choices.clone();
         (refused.is_code_accepted, refused.max) = (false, 2);
         *(if index < 4 { &mut refused.code_refusal } else { &mut refused.refusal }) = Some(refusal);
@@ -43,6 +43,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
     let (mut concession, mut exchanged) = (PassRow::default(), PassRow::default());
     (concession.type_name, concession.condition) = ("Concession".to_owned(), CONDITION.to_owned());
+    concession.windows = vec![[0, 7_200_000].map(|after| super::moment(super::SATURDAY + after))];
     let order = add_variant(samples, "order-tickets-linked", "types");
     (priced.promo_code, order.ticket.passes.rows) = (None, vec![concession]);
     order.pay.priced = Some(priced);

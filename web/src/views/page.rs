@@ -109,4 +109,6 @@ pub enum Page {
     Notifications(NotificationsPage),
     /// A page about accounts, teams or sale entry rules.
     Identity(IdentityPage),
+    /// A performance's phases, entry days or other dates.
+    Run(ShowtimeForm, super::RunPage),
 }

@@ -17,7 +17,7 @@ function code(lineId, generation) {
  */
 async function openDoor() {
   const door = new Door("s", await Store.open(crypto.randomUUID()), () => {});
-  door.list = /** @type {any} */ ({ keys: new Map(), check: async () => ({ result: "valid", isInside: false }) });
+  door.list = /** @type {any} */ ({ keys: new Map(), windowsOf: () => [], hasWindowEnded: () => false, check: async () => ({ result: "valid", isInside: false }) });
   return async (/** @type {string} */ code, verdict = "") => {
     door.state = verdict ? "online" : "offline";
     door.call = async () => verdict ? { ok: true, body: { result: verdict }, tag: "", date: Date.now() } : null;

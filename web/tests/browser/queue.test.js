@@ -20,11 +20,10 @@ await import("../../assets/js/queue.js");
 await until(() => MockEventSource.all.length === 1);
 const [stream] = MockEventSource.all;
 
-await test("numbers update from the feed without a request", () => {
+await test("availability updates from the feed without a request", () => {
   equal(stream.url, "/api/v1/showtimes/s/queue/live");
   stream.emit(status(60, { availability: [{ category: "Stalls", available: 3 }] }));
-  equal(["[data-ahead]", "[data-available=Stalls]"].map(text), ["39", "3"]);
-  equal(document.querySelector("progress")?.value, 61);
+  equal(text("[data-available=Stalls]"), "3");
   equal(calls.length, 0);
 });
 
@@ -37,7 +36,7 @@ await test("the no-availability notice follows the feed without a request", () =
   equal(calls.length, 0);
 });
 
-await test("a new message or plural form refreshes the page", async () => {
+await test("a page that cannot follow the status is refreshed for a new message or position", async () => {
   respondWith(() => ({ body: page("waiting", 2, "Hello") }));
   stream.emit(status(98, { message: "Hello" }));
   await until(() => text("[data-live=message]") === "Hello");
@@ -73,12 +72,20 @@ await test("a failed refresh honours Retry-After", async () => {
   equal(pauses.at(-1), 20);
 });
 
-await test("the wait estimate refreshes when the queue stalls or resumes", async () => {
-  respondWith(() => ({ body: page("waiting", 1, "Moving") }));
-  stream.emit(status(99, { message: "Bye", rateAchieved: 3 }));
-  await until(() => text("[data-live=message]") === "Moving");
-  const pauses = await captureDelays(0, () => stream.emit(status(99, { message: "Bye", rateAchieved: 0 })));
-  equal(pauses, [45, 1]);
+await test("a crowd spreads its reloads and its polls at the draw, and only its front tries streams", async () => {
+  const { QueuePlace } = await import("../../assets/js/queue-place.js");
+  const at = (/** @type {Record<string, string>} */ data) => {
+    const main = document.createElement("main");
+    Object.assign(main.dataset, data);
+    return Object.assign(new QueuePlace(main), { status: status(0, { joined: 100_000 }) });
+  };
+  const [front, back] = [at({ stand: "waiting", place: "1" }), at({ stand: "waiting", place: "1000001" })];
+  const entrant = at({ stand: "before", number: "7", opensIn: "10" });
+  await captureDelays(0, () => {
+    equal([front, back].map((it) => [it.wantsStream, it.reloadDelay]), [[true, 0], [false, 500]]);
+    equal(Math.round(entrant.pollDelay), 11);
+  });
+  await captureDelays(1, () => equal(Math.ceil(entrant.pollDelay), 14));
 });
 
 await test("the closed page updates when the sale reopens", async () => {

@@ -16,8 +16,8 @@ cash-up-kind-exchange = Umtausch
 cash-up-kind-refund = Erstattung
 cash-up-kind-reversal = Auszahlung zurückgebucht
 cash-up-tickets = { $count ->
-    [one] { $count } Karte
-   *[other] { $count } Karten
+    [one] { $count } Ticket
+   *[other] { $count } Tickets
 }
 cash-up-newest = Angezeigt werden die letzten { $shown } von { $count } Vorgängen. Der Export enthält alle.
 cash-up-nothing = An diesem Tag gab es keine Vorgänge an der Kasse.

@@ -26,9 +26,9 @@ home-nothing-yet = Noch ist nichts im Verkauf. Bitte schauen Sie später wieder 
 
 event-choose = Termin wählen
 event-no-dates = Die Termine werden noch bekannt gegeben.
-event-when = Karten
+event-when = Tickets
 event-about = Über die Veranstaltung
-event-tickets = Karten kaufen
+event-tickets = Tickets kaufen
 event-where = Veranstaltungsort
 event-category = Kategorie
 sale-soon = Bald im Verkauf
@@ -38,12 +38,12 @@ sale-paused = Warteschlange pausiert
 sale-sold_out = Ausverkauft
 sale-closed = Verkauf beendet
 event-left = { $count ->
-    [one] Nur noch { $count } Karte
-   *[other] Nur noch { $count } Karten
+    [one] Nur noch { $count } Ticket
+   *[other] Nur noch { $count } Tickets
 }
 sale-canceled = Abgesagt
-event-tickets-row = Karten
-event-sold-out = Möglicherweise werden noch Karten frei. Schauen Sie später wieder vorbei.
+event-tickets-row = Tickets
+event-sold-out = Möglicherweise werden noch Tickets frei. Schauen Sie später wieder vorbei.
 event-others = Weitere Veranstaltungen ansehen
 fact-length = Dauer
 fact-interval = Pause
@@ -75,10 +75,10 @@ seller-accessibility = Barrierefreiheit
 ## Ein Termin, der abgesagt oder verlegt ist
 
 canceled-head = Die Veranstaltung am { $day } wurde abgesagt
-canceled-money = Gekaufte Karten werden erstattet. Sie müssen nichts weiter tun.
+canceled-money = Gekaufte Tickets werden erstattet. Sie müssen nichts weiter tun.
 change-reason = Grund: { $reason }
 moved-head = Diese Veranstaltung wurde auf { $when } verschoben
-moved-from = Ursprünglicher Termin: { $when }. Die Karten bleiben gültig. Wenn Sie nicht kommen können, wenden Sie sich für eine Erstattung an den Veranstalter.
+moved-from = Ursprünglicher Termin: { $when }. Die Tickets bleiben gültig. Wenn Sie nicht kommen können, wenden Sie sich für eine Erstattung an den Veranstalter.
 moved-short = Ursprünglicher Termin: { $when }.
 moved-just-now = Diese Veranstaltung wurde gerade auf { $when } verschoben.
 moved-just-now-next = Es wurde nichts abgebucht. Wenn Ihnen der neue Termin passt, bestellen Sie bitte noch einmal.

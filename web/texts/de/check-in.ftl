@@ -1,7 +1,7 @@
 ## The organiser's check-in page
 
 org-part-door = Einlass
-scope-scan = Karten scannen
+scope-scan = Tickets scannen
 check-in-open-scanner = Scanner öffnen
 check-in-stale = Diese Zahlen sind veraltet. Prüfen Sie die Verbindung oder melden Sie sich erneut an.
 check-in-arrived = Eingecheckt
@@ -11,22 +11,22 @@ check-in-door = Eingang
 check-in-ins = Einlass
 check-in-outs = Auslass
 check-in-last-scan = Letzter Scan
-check-in-none = Es wurde noch keine Karte gescannt.
+check-in-none = Es wurde noch kein Ticket gescannt.
 check-in-conflicts = Konflikte
-check-in-conflicts-lead = Diese Karten wurden offline angenommen, wären online aber abgelehnt worden.
+check-in-conflicts-lead = Diese Tickets wurden offline angenommen, wären online aber abgelehnt worden.
 check-in-order = Bestellung { $number }
 check-in-scanners = Scanner
-check-in-scanners-lead = Koppeln Sie für jeden Eingang ein Smartphone. Gekoppelte Geräte scannen Karten für diesen Termin ohne Konto und sehen keine Namen.
+check-in-scanners-lead = Koppeln Sie für jeden Eingang ein Smartphone. Gekoppelte Geräte scannen Tickets für diesen Termin ohne Konto und sehen keine Namen.
 check-in-pair = Gerät koppeln
 check-in-paired = Gerät für { $door } koppeln
-check-in-paired-how = Scannen Sie diesen Code mit der Kamera des Geräts. Er wird nur einmal angezeigt. Jede Person, die ihn hat, kann Karten einchecken.
+check-in-paired-how = Scannen Sie diesen Code mit der Kamera des Geräts. Er wird nur einmal angezeigt. Jede Person, die ihn hat, kann Tickets einchecken.
 check-in-pairing-code = Kopplungscode
 check-in-pairing-link = Oder öffnen Sie diesen Link auf dem Gerät
 check-in-remove-lost = Das Gerät kann nicht mehr scannen, sobald es online ist. Um verbliebene Offline-Scans zu übertragen, müssen Sie es erneut koppeln.
 form-door = Name des Eingangs
 form-door-hint = Zum Beispiel Eingang Nord.
 form-error-door = Geben Sie einen Namen mit bis zu 60 Zeichen ein.
-form-error-scanners-full = Ihre Organisation hat das Limit von 50 Scannern und API-Schlüsseln erreicht. Entfernen Sie zuerst einen.
+form-error-scanners-full = Ihre Organisation hat die Höchstzahl an Scannern erreicht. Entfernen Sie zuerst einen.
 
 ## Why a scan is refused
 
@@ -44,7 +44,7 @@ scan-reason-failed = Der Scan konnte nicht gespeichert werden. Versuchen Sie es 
 
 ## The scanner
 
-scanner-title = Kartenscanner
+scanner-title = Ticketscanner
 scanner-needs-script = Der Scanner braucht JavaScript.
 scanner-unpaired = Dieses Gerät ist nicht gekoppelt
 scanner-unpaired-how = Starten Sie die Kamera und scannen Sie einen Kopplungscode von der Seite „Einlass“ des Veranstalters.
@@ -59,11 +59,11 @@ scanner-sound = Ton
 scanner-undo = Rückgängig
 scanner-close = Schließen
 scanner-search = Besucher suchen
-scanner-search-text = Name oder E-Mail-Adresse der Bestellung
+scanner-search-text = Name, E-Mail, Platz, Ticket- oder Bestellnummer
 scanner-search-button = Suchen
-scanner-nobody = Es wurden keine gültigen Karten gefunden.
+scanner-nobody = Es wurden keine gültigen Tickets gefunden.
 scanner-search-failed = Die Suche ist fehlgeschlagen. Sie braucht eine Verbindung und mindestens zwei Zeichen.
-scanner-transferred = Weitergegeben
+scanner-transferred = Weitergegeben: Suchen Sie nach der E-Mail-Adresse des Gastes
 scanner-check-in = Einchecken
 scanner-check-out = Auschecken
 scanner-connecting = Verbindung wird aufgebaut
@@ -82,10 +82,12 @@ scanner-refused = Ungültig
 scanner-undecided = Nicht geprüft
 scanner-checked-offline = Offline geprüft
 scanner-list-age = Zuletzt synchronisiert um { $time }. Spätere Erstattungen, Weitergaben und Scans an anderen Eingängen fehlen.
-scanner-no-list = Dieses Gerät hat noch keine Kartenliste. Verbinden Sie es mit dem Internet.
+scanner-no-list = Dieses Gerät hat noch keine Ticketliste. Verbinden Sie es mit dem Internet.
 scanner-sync-failed = Der Server hat die Offline-Scans abgelehnt. Sie bleiben auf diesem Gerät: { $reason }
 scanner-no-https = Ohne HTTPS sind Kamera und Offline-Scans nicht verfügbar.
-scanner-no-ed25519 = Dieser Browser kann Karten nicht offline prüfen. Aktualisieren Sie ihn oder bleiben Sie online.
+scanner-no-ed25519 = Dieser Browser kann Tickets nicht offline prüfen. Aktualisieren Sie ihn oder bleiben Sie online.
 scanner-not-stored = Diese Seite konnte nicht auf dem Gerät gespeichert werden. Laden Sie sie offline nicht neu.
-scanner-no-storage = Der Scanner konnte nicht starten. Erlauben Sie dieser Website, Daten zu speichern, und nutzen Sie kein privates Fenster.
+scanner-no-storage = Dieser Browser kann keine Daten speichern. Zum Scannen ist deshalb eine Verbindung nötig.
 scanner-no-camera = Die Kamera ist nicht verfügbar. Erlauben Sie sie in den Browsereinstellungen oder nutzen Sie einen Handscanner.
+scan-reason-wrongTime = Zu dieser Zeit nicht gültig
+scanner-ticket-for = Ticket für { $when }

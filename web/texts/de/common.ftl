@@ -4,8 +4,8 @@
 
 product-name = Vestibule
 skip = Zum Inhalt
-my-tickets = Meine Karten
-tickets-by = Karten von { $organisation }
+my-tickets = Meine Tickets
+tickets-by = Ticketverkauf: { $organisation }
 aside = Gut zu wissen
 comma = ,{" "}
 try-now = Jetzt versuchen
@@ -34,8 +34,8 @@ seats-left = { $count ->
 only-accessible = Es gibt nur noch Rollstuhl- und Begleitplätze.
 seat-name = { $section }, Reihe{"\u00A0"}{ $row }, Platz{"\u00A0"}{ $seat }
 places = { $quantity ->
-    [one] { $quantity } Karte, { $area }
-   *[other] { $quantity } Karten, { $area }
+    [one] { $quantity } Ticket, { $area }
+   *[other] { $quantity } Tickets, { $area }
 }
 choose-seats = Plätze wählen
 other-showtimes = Weitere Termine
@@ -94,7 +94,7 @@ say-left-30 = Noch 30 Sekunden
 ## Wie ein Formular ausging
 
 notice-canceled = Wir haben die Bestellung storniert.
-notice-not_open = Zurzeit sind keine Karten im Verkauf.
+notice-not_open = Zurzeit sind keine Tickets im Verkauf.
 notice-not_open-next = Es wurde nichts geändert.
 notice-order_over = Diese Bestellung lässt sich nicht mehr ändern.
 notice-order_over-next = Sie ist bereits bezahlt, storniert oder abgelaufen. Den Status sehen Sie unten.
@@ -104,7 +104,7 @@ notice-unknown = Das hat länger gedauert als erwartet.
 notice-unknown-next = Sie können es bedenkenlos noch einmal versuchen.
 notice-as_of = Stand: { $when }.
 notice-as_of-next = Wir stellen die Verbindung wieder her. Ihre Position bleibt erhalten, und diese Seite aktualisiert sich automatisch.
-notice-incomplete = Wir konnten nicht alle Ihre Karten laden.
+notice-incomplete = Wir konnten nicht alle Ihre Tickets laden.
 notice-incomplete-next = Sie bleiben gültig. Bitte versuchen Sie es in einigen Minuten noch einmal.
 notice-other = Das hat nicht geklappt.
 notice-other-next = Es wurde nichts geändert. Bitte versuchen Sie es noch einmal.

@@ -38,11 +38,11 @@ counter-auto-print = Nach jedem Verkauf drucken
 
 counter-next = Nächster Kunde
 counter-empty = Drücken Sie 1 bis 6 für die besten Plätze, oder wählen Sie im Saalplan.
-counter-empty-standing = Drücken Sie 1 bis 6, um Karten hinzuzufügen.
+counter-empty-standing = Drücken Sie 1 bis 6, um Tickets hinzuzufügen.
 counter-last = Letzter Verkauf
 counter-tickets = { $count ->
-    [one] 1 Karte
-   *[other] { $count } Karten
+    [one] 1 Ticket
+   *[other] { $count } Tickets
 }
 counter-clear = Leeren
 counter-all = Alle auf
@@ -85,17 +85,17 @@ counter-done-void = Verkauf storniert
 counter-done-exchange = Plätze umgetauscht
 counter-back-cash = Bar zurückgeben
 counter-back-terminal = Am Kartenterminal erstatten
-counter-voided = Die Karten gelten nicht mehr, und die Plätze sind wieder frei.
-counter-exchanged = Die bisherigen Karten gelten nicht mehr.
-counter-pay-by = Die Zahlung ist bis { $when } fällig. Karten und Rechnung werden ausgestellt, sobald Sie die Zahlung in der Bestellung erfassen.
+counter-voided = Die Tickets gelten nicht mehr, und die Plätze sind wieder frei.
+counter-exchanged = Die bisherigen Tickets gelten nicht mehr.
+counter-pay-by = Die Zahlung ist bis { $when } fällig. Tickets und Rechnung werden ausgestellt, sobald Sie die Zahlung in der Bestellung erfassen.
 counter-invoice-no-email = Die Bestellung hat keine E-Mail-Adresse. Teilen Sie dem Kunden die Bankverbindung selbst mit.
 counter-bank-details = Bankverbindung und Rechnungsadresse
 counter-refund-due = Eine Erstattung von { $amount } ist fällig. Den Stand sehen Sie in der Bestellung.
-counter-print = Karten drucken
-counter-pdf = Karten als PDF
+counter-print = Tickets drucken
+counter-pdf = Tickets als PDF
 counter-void = Verkauf stornieren
 counter-void-paid = Stornieren und { $amount } zurückgeben
-counter-void-free = Diese Karten stornieren
+counter-void-free = Diese Tickets stornieren
 counter-reopen = Drucken oder stornieren
 
 ## Errors, by problem code or field
@@ -104,7 +104,7 @@ counter-offline = Der Server antwortet nicht. Prüfen Sie die Verbindung, und dr
 counter-error-seats_unavailable = Einige dieser Plätze sind inzwischen vergeben. Wählen Sie andere.
 counter-error-no_seats_fit = Es gibt nicht genug passende Plätze. Versuchen Sie weniger oder eine andere Preiskategorie.
 counter-error-area_full = In diesem Bereich sind nicht genug Plätze frei.
-counter-error-too_many_seats = Ein Verkauf kann bis zu 100 Karten umfassen.
+counter-error-too_many_seats = Ein Verkauf kann bis zu 100 Tickets umfassen.
 counter-error-no_such_seat = Diese Plätze haben wir nicht gefunden. Geben Sie eine Anzahl oder Bereich, Reihe und Plätze ein.
 counter-error-hold_gone = Die Plätze sind nicht mehr reserviert. Wählen Sie sie erneut.
 counter-error-amount_changed = Die Summe hat sich geändert, und es wurde nichts verkauft. Prüfen Sie sie, und kassieren Sie dann.
@@ -114,9 +114,9 @@ counter-error-promo_code_used_up = Dieser Aktionscode ist aufgebraucht.
 counter-error-ticket_type_not_available = Eine Ticketart wird nicht mehr verkauft. Prüfen Sie die Ticketarten und die Summe.
 counter-error-void_period_over = Ein Verkauf lässt sich nur 30 Minuten lang stornieren. Erstatten Sie stattdessen die Bestellung.
 counter-error-order_changed = Die Bestellung hat sich seit dem Verkauf geändert. Erstatten Sie sie stattdessen.
-counter-error-pass_used = Eine dieser Karten wurde bereits gescannt.
-counter-error-pass_transferred = Eine dieser Karten wurde weitergegeben.
-counter-error-pass_not_valid = Eine dieser Karten gilt nicht mehr.
+counter-error-pass_used = Eines dieser Tickets wurde bereits gescannt.
+counter-error-pass_transferred = Eines dieser Tickets wurde weitergegeben.
+counter-error-pass_not_valid = Eines dieser Tickets gilt nicht mehr.
 counter-error-seat_refunded_before = Einer der neuen Plätze wurde aus dieser Bestellung erstattet. Wählen Sie einen anderen, oder verkaufen Sie ihn getrennt.
 counter-error-wrong_order_state = Diese Bestellung ist unbezahlt, storniert oder erstattet.
 counter-error-outcome_unknown = Wir konnten das nicht bestätigen. Drücken Sie dieselbe Taste erneut. Nichts wird doppelt verkauft.
@@ -126,8 +126,8 @@ counter-error-name = Geben Sie einen Namen mit bis zu 100 Zeichen ein, oder lass
 counter-error-reason = Geben Sie einen Grund ein.
 counter-error-tendered = Der erhaltene Betrag muss mindestens die Summe decken.
 counter-error-settlement = Zu dieser Bestellung gibt es eine Rückbuchung oder eine externe Erstattung. Zahlen Sie nichts aus. Erstatten Sie wie bezahlt, oder tauschen Sie ohne Ausgleich.
-counter-error-replaced = Ein anderer Verkauf hat diesen ersetzt. Verkaufen Sie die Plätze dort. Für einen Umtausch verkaufen Sie dort den neuen Platz und erstatten die alte Karte.
-counter-error-spots = Wählen Sie die Karten, die Sie zurücknehmen.
+counter-error-replaced = Ein anderer Verkauf hat diesen ersetzt. Verkaufen Sie die Plätze dort. Für einen Umtausch verkaufen Sie dort den neuen Platz und erstatten das alte Ticket.
+counter-error-spots = Wählen Sie die Tickets, die Sie zurücknehmen.
 counter-rounded = Bar, gerundet
 counter-waiver-reason = Grund (nötig, um die Differenz zu erlassen)
 counter-error-wrong_role = Bitte wenden Sie sich an die Leitung. Sie dürfen das Kassenlimit nicht überschreiten und weder mit einer anderen Zahlungsart noch nach Beginn auszahlen.

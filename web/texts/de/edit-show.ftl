@@ -3,7 +3,7 @@
 org-part-change = Preise und Termin
 form-move = Termin verschieben
 form-move-lead = Bevor sich etwas ändert, sehen Sie, wer betroffen ist.
-form-move-text = Die Karten bleiben gültig und zeigen den neuen Termin. Kann jemand nicht kommen, müssen Sie die Karten erstatten.
+form-move-text = Die Tickets bleiben gültig und zeigen den neuen Termin. Kann jemand nicht kommen, müssen Sie die Tickets erstatten.
 form-starts = Neuer Termin ({ $zone })
 form-why = Grund (optional)
 form-why-hint = Ihre Kunden sehen diesen Text.
@@ -13,14 +13,14 @@ confirm-move-head = Diesen Termin verschieben?
 confirm-old-date = Bisheriger Termin
 confirm-new-date = Neuer Termin
 confirm-move-orders = { $count ->
-    [0] Bisher hat niemand Karten gekauft.
+    [0] Bisher hat niemand Tickets gekauft.
     [one] Das betrifft { $count } bezahlte Bestellung.
    *[other] Das betrifft { $count } bezahlte Bestellungen.
 }
 confirm-move-unmailed = Der E-Mail-Versand ist nicht eingerichtet. Bitte informieren Sie Ihre Kunden selbst.
 confirm-move-transfers = Zahlungsfristen für Überweisungen werden an den neuen Termin angepasst.
 confirm-move-button = Termin verschieben
-form-done-move = Wir haben den Termin verschoben. Die Karten zeigen jetzt das neue Datum.
+form-done-move = Wir haben den Termin verschoben. Die Tickets zeigen jetzt das neue Datum.
 form-prices = Preise
 form-prices-text = Neue Preise gelten sofort. Bestehende Warenkörbe, Bestellungen und deren Erstattungen bleiben unverändert.
 confirm-prices-head = Diese Preise ändern?
@@ -33,13 +33,13 @@ form-prices-button = Preise speichern
 form-done-prices = Wir haben die Preise geändert.
 form-cancel = Termin absagen
 form-cancel-text = { $count ->
-    [0] Der Verkauf endet. Bisher hat niemand Karten gekauft.
+    [0] Der Verkauf endet. Bisher hat niemand Tickets gekauft.
     [one] Der Verkauf endet, und { $count } Bestellung wird erstattet: { $amount }.
    *[other] Der Verkauf endet, und { $count } Bestellungen werden erstattet: insgesamt { $amount }.
 }
 form-cancel-final = Das lässt sich nicht rückgängig machen.
 form-reason = Grund der Absage
-form-reason-hint = Er steht auf den Karten und auf der Seite der Veranstaltung.
+form-reason-hint = Er steht auf den Tickets und auf der Seite der Veranstaltung.
 form-cancel-button = Absage prüfen
 form-sure = Termin am { $when } absagen?
 form-sure-tell = Der E-Mail-Versand ist nicht eingerichtet. Bitte informieren Sie Ihre Kunden selbst. Laden Sie vorher die Besucherliste herunter, denn danach ist sie leer.
@@ -62,7 +62,7 @@ bulk-refund-failed = Fehlgeschlagen
 bulk-refund-by-hand = Ihr Zahlungsanbieter kann keine Erstattungen senden. Bitte erstatten Sie diese Bestellungen manuell.
 bulk-refund-again = Online-Erstattungen laufen weiter, wenn Sie diese Seite schließen. Nächste Aktualisierung in { $time }.
 bulk-refund-stop = Nicht mehr aktualisieren
-bulk-refund-told = Kunden sehen die Absage, wenn sie ihre Karten öffnen. Es wird keine E-Mail verschickt.
+bulk-refund-told = Kunden sehen die Absage, wenn sie ihre Tickets öffnen. Es wird keine E-Mail verschickt.
 bulk-refund-orders = Bestellungen ansehen
 bulk-refund-failures = { $count ->
     [one] { $count } Erstattung ist fehlgeschlagen
@@ -101,7 +101,7 @@ form-name = Name
 form-address = Adresse
 form-city = Stadt
 form-timeZone = Zeitzone
-form-timeZone-hint = Eine andere Zeitzone verschiebt die Uhrzeit aller Termine an diesem Ort. Bitte prüfen Sie danach die Zeiten.
+form-timeZone-hint = Wenn Sie die Zeitzone korrigieren, behalten Termine und Fristen ihre Ortszeit.
 form-access = Barrierefreiheit
 form-access-hint = Zum Beispiel stufenloser Zugang, Aufzug, Toiletten oder Induktionsschleife.
 form-behindStage = Bereich hinter der Bühne
@@ -146,4 +146,4 @@ form-error-small = Das Bild ist zu klein. Jede Seite braucht mindestens 100 Pixe
 form-error-quota = Ihr Bildspeicher ist voll. Bitte entfernen Sie zuerst die Bilder früherer Veranstaltungen.
 form-error-same = Das ist der bisherige Termin. Bitte geben Sie einen anderen ein.
 confirm-move-reset = Alle erneut einlassen
-confirm-move-reset-help = Bereits gescannte Karten gelten wieder, und die Einlasszahlen beginnen bei null. Wählen Sie dies nicht, wenn Ihre Gäste im Haus warten.
+confirm-move-reset-help = Bereits gescannte Tickets gelten wieder, und die Einlasszahlen beginnen bei null. Wählen Sie dies nicht, wenn Ihre Gäste im Haus warten.

@@ -228,3 +228,5 @@ export-receipt-exempt = Umsatzsteuer 0 %: { $note }
 export-receipt-note-paid = Dieser Betrag ist bezahlt.
 export-receipt-note-credited = Dieser Betrag wird der Bestellung gutgeschrieben.
 export-receipt-net-price = Einzelpreis netto: { $amount }
+export-orders-consent-at = Werbeeinwilligung erteilt am
+export-orders-consent-text = Werbeeinwilligung

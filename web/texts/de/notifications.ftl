@@ -1,9 +1,9 @@
 ## Buyer texts for sites that send email
 
-pay-email-mailed = An diese E-Mail-Adresse senden wir Ihre Karten. Wir nutzen sie nur für diese Bestellung.
-order-show-door = Zeigen Sie Ihre Karten am Einlass, auf dem Handy oder ausgedruckt.
-order-mailed = Wir haben Ihre Karten an { $email } gesendet.
-order-transfer-mailed = Nach Zahlungseingang senden wir Ihnen Ihre Karten per E-Mail. Ihre Bestellnummer lautet { $number }.
+pay-email-mailed = An diese E-Mail-Adresse senden wir Ihre Tickets. Wir nutzen sie nur für diese Bestellung.
+order-show-door = Zeigen Sie Ihre Tickets am Einlass, auf dem Handy oder ausgedruckt.
+order-mailed = Wir haben Ihre Tickets an { $email } gesendet.
+order-transfer-mailed = Nach Zahlungseingang senden wir Ihnen Ihre Tickets per E-Mail. Ihre Bestellnummer lautet { $number }.
 order-pdf = PDF herunterladen
 order-calendar = Zum Kalender hinzufügen
 contact-offer = Sie müssen kurz weg?
@@ -41,7 +41,7 @@ mails-colour-button = Branding bearbeiten
 mails-sender = Die E-Mails werden im Namen Ihrer Organisation gesendet. Antworten gehen an die E-Mail für Kundenfragen unter „Organisation“.
 mails-all = E-Mails
 mail-stalled = E-Mails verzögern sich.
-mail-stalled-next = Karten und andere E-Mails werden gesendet, sobald der Versand wieder läuft. Bitte informieren Sie Ihren Systemadministrator.
+mail-stalled-next = Tickets und andere E-Mails werden gesendet, sobald der Versand wieder läuft. Bitte informieren Sie Ihren Systemadministrator.
 mail-unsent = Der E-Mail-Versand ist noch nicht eingerichtet.
 mail-unsent-next = Bitte wenden Sie sich an Ihren Systemadministrator.
 mail-kind-turn = Sie sind dran
@@ -81,13 +81,13 @@ form-done-wording = Vorlage gespeichert.
 form-done-reset = Wir haben die Standardvorlage wiederhergestellt.
 mail-test = Test-E-Mail senden
 form-to = Ihre E-Mail-Adresse
-form-to-hint = Der Test nutzt die gespeicherte Vorlage und Beispielkarten. Bis zu 30 Tests pro Stunde sind möglich.
+form-to-hint = Der Test nutzt die gespeicherte Vorlage und Beispieltickets. Bis zu 30 Tests pro Stunde sind möglich.
 mail-test-button = Test senden
 form-done-trial = Der Test ist unterwegs. Wenn er nach einer Minute nicht da ist, sehen Sie im Spam-Ordner nach.
 org-part-messages = Nachrichten
 messages-head = E-Mail an Besucher
 messages-lead = { $count ->
-    [0] Bisher hat niemand Karten gekauft.
+    [0] Bisher hat niemand Tickets gekauft.
     [one] Wir senden die E-Mail an die Besucher aus { $count } Bestellung.
    *[other] Wir senden die E-Mail an die Besucher aus { $count } Bestellungen.
 }
@@ -110,15 +110,15 @@ form-done-message = Ihre Nachricht ist unterwegs.
 form-move-mailed = Wir senden den neuen Termin sofort per E-Mail an alle Besucher, auch bei unbezahlten Bestellungen.
 form-sure-mailed = Wir senden allen Kunden eine E-Mail mit Ihrem Grund. Wenn Sie die Besucherliste brauchen, laden Sie sie vorher herunter, denn danach ist sie leer.
 bulk-refund-mailed = Alle Kunden mit E-Mail-Adresse werden über die Absage informiert.
-office-resend = Karten erneut senden
-office-resent = Die Karten sind unterwegs an { $email }.
+office-resend = Tickets erneut senden
+office-resent = Die Tickets sind unterwegs an { $email }.
 office-resend-bank-details = Bankverbindung erneut senden
 office-resent-bank-details = Die Bankverbindung ist unterwegs an { $email }.
 office-note-resent-bank-details = Bankverbindung erneut an { $before } gesendet
 office-bounced = Unsere E-Mail an { $email } war unzustellbar.
-office-bounced-next = Prüfen Sie die E-Mail-Adresse mit dem Kunden, korrigieren Sie sie und senden Sie die Karten erneut. Der Mailserver meldet:
+office-bounced-next = Prüfen Sie die E-Mail-Adresse mit dem Kunden, korrigieren Sie sie und senden Sie die Tickets erneut. Der Mailserver meldet:
 office-note-bounced = E-Mail an { $before } unzustellbar
-office-note-resent = Karten erneut an { $before } gesendet
+office-note-resent = Tickets erneut an { $before } gesendet
 
 ## Organisers: webhooks
 
@@ -141,7 +141,7 @@ webhook-type-showtimes = Verschiebungen und Absagen
 webhook-type-inventory = Plätze
 webhook-type-queue = Warteschlange
 webhook-type-waitlist = Warteliste
-webhook-type-passes = Einlass, Weitergabe und Rückgabe von Karten
+webhook-type-passes = Einlass, Weitergabe und Rückgabe von Tickets
 webhook-single = Einzelne Ereignisse
 webhook-on = Aktiv
 webhook-off = Deaktiviert
@@ -235,4 +235,6 @@ mailbox-open = Postfach öffnen
 mailbox-from-to = Von { $from } an { $to }
 mailbox-text = Textversion anzeigen
 mailbox-empty = Noch keine E-Mails.
-mailbox-buy = Karte kaufen
+mailbox-buy = Ticket kaufen
+messages-essential = Dies ist ein wichtiger Hinweis
+messages-essential-hint = Er erreicht auch Personen, die sich abgemeldet haben. Nutzen Sie das nur für Änderungen am Besuch, etwa einen anderen Eingang.

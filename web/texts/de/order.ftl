@@ -1,12 +1,12 @@
 ## Eine Bestellung
 
 order = Bestellung
-order-paid-title = Ihre Karten
+order-paid-title = Ihre Tickets
 order-confirmed = Bestellung bestätigt
-order-no-codes-head = Keine Karten mehr in dieser Bestellung
+order-no-codes-head = Keine Tickets mehr in dieser Bestellung
 order-paid-head = Wir sehen uns am { $day }!
 order-can = Bestelldetails
-order-show = Zeigen Sie Ihre Karten am Einlass auf dem Handy oder ausgedruckt. Wir senden keine E-Mail, bitte speichern Sie deshalb den Link zu Ihren Karten.
+order-show = Zeigen Sie Ihre Tickets am Einlass auf dem Handy oder ausgedruckt. Wir senden keine E-Mail, bitte speichern Sie deshalb den Link zu Ihren Tickets.
 order-what = Bestellübersicht
 print = Drucken
 pass-name = Name
@@ -16,11 +16,10 @@ pass-exchanged = Umgetauscht
 pass-when = Termin
 pass-place = Freie Platzwahl
 pass-code = Einlasscode für { $seat }
-pass-number = Kartennummer
-pass-count = Karte { $index } von { $count }
+pass-number = Ticketnummer
 pass-used = Eingelöst
 pass-void = Nicht mehr gültig
-passes-soon = Wir haben Ihre Zahlung erhalten. Ihre Karten erscheinen gleich hier.
+passes-soon = Wir haben Ihre Zahlung erhalten. Ihre Tickets erscheinen gleich hier.
 order-canceled-title = Bestellung storniert
 order-canceled-head = Bestellung storniert
 order-canceled-lead = Ihre Plätze wurden freigegeben. Falls etwas abgebucht wurde, erstatten wir es.
@@ -28,7 +27,7 @@ order-expired-title = Bestellung abgelaufen
 order-expired-head = Ihre Bestellung ist abgelaufen
 order-expired-lead = Ihre Zahlung ging nicht rechtzeitig ein, deshalb wurden die Plätze freigegeben. Es wurde nichts abgebucht.
 order-expired-late = Ihre Zahlung ging nicht rechtzeitig ein, deshalb wurden die Plätze freigegeben.
-order-again = Neue Karten wählen
+order-again = Neue Tickets wählen
 order-refunded-title = Erstattet
 order-refunded-head = Wir haben { $amount } erstattet
 order-refunded-lead = Es kann einige Tage dauern, bis das Geld auf Ihrem Konto ist.
@@ -39,46 +38,47 @@ order-back-soon = Wir erstatten Ihnen { $amount }. Sie müssen nichts tun.
 
 ## Alle Bestellungen
 
-tickets-places = Ihre Warteschlangen
+tickets-places = Noch offen
 tickets-bought = Ihre Bestellungen
-tickets-none = Noch keine Karten
-tickets-none-why = Hier erscheinen Karten, die Sie auf diesem Gerät kaufen oder öffnen.
-tickets-missing = Fehlen Karten?
+tickets-none = Noch keine Tickets
+tickets-none-why = Hier erscheinen Tickets, die Sie auf diesem Gerät kaufen oder öffnen.
+tickets-missing = Fehlen Tickets?
 tickets-missing-why = Auf einem anderen Gerät gekauft? Wir senden Ihnen den Link gern per E-Mail.
 tickets-find-guest = Ohne Konto gekauft?
 tickets-sign-in = Sie haben ein Konto? Anmelden
 order-waits = Zahlung ausstehend
 tickets-count = { $count ->
-    [one] { $count } Karte
-   *[other] { $count } Karten
+    [one] { $count } Ticket
+   *[other] { $count } Tickets
 }
 tickets-returned = Erstattung: { $amount }
-tickets-code = Sie haben einen Kartencode?
+tickets-code = Sie haben einen Zugriffscode?
 tickets-code-hint = Zum Beispiel 0070-0001-7Q2M-X9AB-CDEF
-tickets-code-button = Karten öffnen
+tickets-code-button = Tickets öffnen
 tickets-code-wrong = Diesen Code konnten wir nicht finden. Bitte prüfen Sie Ihre Eingabe.
 tickets-code-replaced = Dieser Link wurde ersetzt. Den neuen erhalten Sie von der Person, die bestellt hat, oder vom Veranstalter.
 
-## Karten auf jedem Gerät
+## Tickets auf jedem Gerät
 
-order-void = Die Karten der Bestellung { $number } gelten nicht mehr.
+order-void = Die Tickets der Bestellung { $number } gelten nicht mehr.
 pass-wheelchair = Rollstuhlplatz
 pass-companion = Begleitplatz
 gift-on = Geschenkversion (ohne Name und Preis)
 gift-off = Name und Preis anzeigen
 gift-head = Geschenkversion
-gift-how = Drucken Sie die Karten aus oder laden Sie das PDF herunter, um sie zu verschenken. Geben Sie den Link zu dieser Seite nicht weiter: Er gehört zu Ihrer ganzen Bestellung.
+gift-how = Drucken Sie die Tickets aus oder laden Sie das PDF herunter, um sie zu verschenken. Geben Sie den Link zu dieser Seite nicht weiter: Er gehört zu Ihrer ganzen Bestellung.
 link-head = Auf einem anderen Gerät öffnen
-link-how = Dieser Link öffnet Ihre Karten in jedem Browser.
-link-picture = QR-Code mit dem Link zu Ihren Karten
+link-how = Dieser Link öffnet Ihre Tickets in jedem Browser.
+link-picture = QR-Code mit dem Link zu Ihren Tickets
 link-share = Link teilen
 link-copied = Link kopiert
-link-code = Oder geben Sie { $code } unter „Meine Karten“ ein.
-link-secret = Wer den Link hat, kann Ihre Karten benutzen und verwalten.
+link-code = Oder geben Sie { $code } unter „Meine Tickets“ ein.
+link-secret = Wer den Link hat, kann Ihre Tickets benutzen und verwalten.
 link-lost = Versehentlich geteilt?
-link-lost-what = Der alte Link funktioniert dann auf keinem Gerät mehr. Die QR-Codes Ihrer Karten bleiben gleich: Falls jemand sie kopiert haben könnte, wenden Sie sich an den Veranstalter.
+link-lost-what = Der alte Link funktioniert dann auf keinem Gerät mehr.
 link-renew = Link zurücksetzen
 link-renewed = Das ist Ihr neuer Link. Der alte funktioniert nicht mehr.
 offline-kept = Offline verfügbar
 offline-head = Sie sehen eine auf Ihrem Gerät gespeicherte Kopie.
 offline-text = Wir können gerade nicht prüfen, ob sich etwas geändert hat.
+link-reissue = Auch die QR-Codes unbenutzter Tickets ersetzen. Ausdrucke, PDFs und E-Mails mit den alten Codes werden ungültig.

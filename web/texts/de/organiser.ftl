@@ -37,7 +37,7 @@ org-which = Veranstaltungslisten
 org-coming = Kommende
 org-past = Vergangene
 org-none = Keine kommenden Veranstaltungen
-org-none-next = Legen Sie eine Veranstaltung an, um Karten zu verkaufen.
+org-none-next = Legen Sie eine Veranstaltung an, um Tickets zu verkaufen.
 org-none-past = Keine vergangenen Veranstaltungen
 org-show = Veranstaltung
 org-sale = Status
@@ -58,7 +58,7 @@ org-closed = Verkauf beendet
 ## Eine Vorstellung im Verkauf
 
 org-live = Dashboard
-org-seats-sold = Verkaufte Karten
+org-seats-sold = Verkaufte Tickets
 org-seats-of = von { $seats } im Verkauf
 org-reserved = Reserviert
 org-reserved-hint = im Warenkorb oder noch unbezahlt
@@ -115,7 +115,7 @@ org-published = Ihre Veranstaltung wurde veröffentlicht.
 org-published-next = Sie steht jetzt im Shop, und der Verkauf startet automatisch.
 org-published-open = Sie steht jetzt im Shop, und der Verkauf läuft.
 org-replaced = Dieser Eintrag wurde ersetzt.
-org-replaced-next = Hier verkaufte Karten bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
+org-replaced-next = Hier verkaufte Tickets bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
 org-replaced-see = Neuen Eintrag ansehen
 org-replaced-for-good = Dieser Verkauf ist endgültig beendet.
 org-did-pause = Die Warteschlange ist pausiert.
@@ -132,13 +132,10 @@ org-undo = Rückgängig
 ## Spätere Änderungen eines Verkaufs
 
 terms-done = Änderungen gespeichert.
-terms-done-all = Die Limits gelten jetzt für alle kommenden Termine.
 terms-all = { $count ->
-    [one] Auch für den anderen kommenden Termin übernehmen
-   *[other] Auch für die { $count } anderen kommenden Termine übernehmen
+    [one] Danach Vorschau für den anderen kommenden Termin zeigen
+   *[other] Danach Vorschau für die { $count } anderen kommenden Termine zeigen
 }
-terms-failed = Für diese Termine konnten wir die Änderung nicht übernehmen:
-terms-failed-next = Alle anderen Termine sind gespeichert. Speichern Sie erneut, um es noch einmal zu versuchen.
 terms-fixed = Das lässt sich nicht mehr ändern.
 terms-opens-hint = Ohne Angabe starten Sie den Verkauf manuell. Verschieben Sie den Start, öffnet auch die Warteschlange entsprechend früher oder später.
 terms-each-hint = Änderungen gelten nicht für Plätze, die schon im Warenkorb liegen.

@@ -5,14 +5,14 @@ pay-head = Kasse
 pay-who = Ihre Angaben
 pay-name = Name
 pay-email = E-Mail-Adresse
-pay-email-hint = Wir nutzen sie nur für Rückfragen zu dieser Bestellung. Ihre Karten erhalten Sie nach der Zahlung hier, nicht per E-Mail.
+pay-email-hint = Wir nutzen sie nur für Rückfragen zu dieser Bestellung. Ihre Tickets erhalten Sie nach der Zahlung hier, nicht per E-Mail.
 pay-how = Zahlungsart
 pay-sandbox = Testmodus: Es wird nichts abgebucht.
 card-pays = Testkarte (wird akzeptiert)
 card-declines = Testkarte (wird abgelehnt)
 card-missing = Bitte wählen Sie eine Zahlungsart
 card-wrong = Diese Kreditkarte kennen wir nicht. Bitte wählen Sie eine andere.
-name-missing = Bitte geben Sie Ihren Namen ein. Er steht auf Ihren Karten.
+name-missing = Bitte geben Sie Ihren Namen ein. Er steht auf Ihren Tickets.
 name-missing-short = Ihr Name fehlt
 name-wrong = Dieser Name enthält ein ungültiges Zeichen. Bitte geben Sie ihn noch einmal ein.
 name-wrong-short = Bitte prüfen Sie Ihren Namen
@@ -37,13 +37,13 @@ pay-free = Kostenlos bestellen
 pay-busy = Einen Moment …
 pay-unanswered = Das dauert länger als üblich. Bitte bezahlen Sie nicht noch einmal.
 pay-trying = Lassen Sie diese Seite geöffnet: Wir versuchen es weiter, und es wird nichts doppelt abgebucht.
-pay-given-up = Wir bekommen noch immer keine Verbindung. Versuchen Sie es erneut, sobald Sie wieder online sind, oder sehen Sie unter „Meine Karten“ nach. Es wird nichts doppelt abgebucht.
-returns-none = Karten werden nur erstattet, wenn die Veranstaltung ausfällt oder der Veranstalter eine Rückgabe anbietet.
+pay-given-up = Wir bekommen noch immer keine Verbindung. Versuchen Sie es erneut, sobald Sie wieder online sind, oder sehen Sie unter „Meine Tickets“ nach. Es wird nichts doppelt abgebucht.
+returns-none = Tickets werden nur erstattet, wenn die Veranstaltung ausfällt oder der Veranstalter eine Rückgabe anbietet.
 back-to-seats = Plätze ändern
 pay-what = Bestellübersicht
 all-fees = Inklusive aller Gebühren
 
-## Plätze, die nicht mehr reserviert sind, und gekaufte Karten
+## Plätze, die nicht mehr reserviert sind, und gekaufte Tickets
 
 seats-not-kept = Ihre Reservierung ist abgelaufen
 loss-time = Die Zeit ist abgelaufen, deshalb wurden Ihre Plätze freigegeben.
@@ -59,12 +59,12 @@ retake-free-button = Plätze erneut reservieren
 retake-taken-button = Andere Plätze wählen
 retake-outside-button = Zurück zur Veranstaltung
 bought = { $count ->
-    [one] Sie haben { $count } Karte für diesen Termin.
-   *[other] Sie haben { $count } Karten für diesen Termin.
+    [one] Sie haben { $count } Ticket für diesen Termin.
+   *[other] Sie haben { $count } Tickets für diesen Termin.
 }
 bought-see = { $count ->
-    [one] Karte ansehen
-   *[other] Karten ansehen
+    [one] Ticket ansehen
+   *[other] Tickets ansehen
 }
 
 ## An order that is not paid yet
@@ -79,7 +79,7 @@ order-email-hint = Links in früheren E-Mails zu dieser Bestellung werden ungül
 order-email-save = E-Mail-Adresse speichern
 order-email-saved = Wir haben die E-Mail-Adresse dieser Bestellung geändert.
 order-email-refused = Um die E-Mail-Adresse dieser Bestellung zu ändern, wenden Sie sich bitte an den Veranstalter.
-order-email-limit = Mit dieser Bestellung würde diese E-Mail-Adresse das Kartenlimit überschreiten.
+order-email-limit = Mit dieser Bestellung würde diese E-Mail-Adresse das Ticketlimit überschreiten.
 unpaid-order = Ihre Bestellung über { $amount } ist noch nicht bezahlt.
 unpaid-for = Noch { $time } reserviert.
 unpaid-until = Zahlbar bis { $when }.
@@ -93,8 +93,8 @@ notice-hold_gone-next = Die Zeit ist um, oder Sie haben die Plätze in einem and
 notice-no_more_time = Länger können wir Ihre Plätze nicht reservieren.
 notice-no_more_time-next = Bitte bezahlen Sie, bevor die Zeit abläuft.
 notice-address_limit = { $max ->
-    [one] Pro E-Mail-Adresse gibt es nur { $max } Karte. Mit dieser Adresse bereits bestellt: { $taken }.
-   *[other] Pro E-Mail-Adresse gibt es höchstens { $max } Karten. Mit dieser Adresse bereits bestellt: { $taken }.
+    [one] Pro E-Mail-Adresse gibt es nur { $max } Ticket. Mit dieser Adresse bereits bestellt: { $taken }.
+   *[other] Pro E-Mail-Adresse gibt es höchstens { $max } Tickets. Mit dieser Adresse bereits bestellt: { $taken }.
 }
 notice-address_limit-next = Das Limit gilt für alle Bestellungen mit dieser E-Mail-Adresse. Es wurde nichts abgebucht, und Ihre Plätze sind noch reserviert.
 notice-hold_changed = Ihre Plätze haben sich in einem anderen Tab geändert.
@@ -107,15 +107,15 @@ notice-payment_in_progress-next = Es wird nichts doppelt abgebucht. Das Ergebnis
 ## Ticketarten und Aktionscodes
 
 reduced-available = Ermäßigungen erhältlich
-reduced-at-checkout = Es gibt Ermäßigungen.
-choices-head = Ihre Karten
-choices-place = { $area }, Karte { $number }
+reduced-at-checkout = Ermäßigungen folgen im nächsten Schritt.
+choices-head = Ihre Tickets
+choices-place = { $area }, Ticket { $number }
 choices-full-price = Normalpreis
 choices-update = Summe aktualisieren
 promo-ask = Sie haben einen Aktionscode?
 promo-label = Aktionscode
 promo-apply = Einlösen
-promo-applied = Wir haben Ihren Code angerechnet.
+promo-applied = Ihr Code wurde eingelöst.
 promo-unused = Ihr Code ist gültig. Freigeschaltete Ticketarten finden Sie oben.
 promo-remove = Ändern oder entfernen Sie ihn, um fortzufahren.
 discount = Rabatt
@@ -129,8 +129,11 @@ pricing-promo_code_used_up = Dieser Aktionscode ist aufgebraucht.
 pricing-too_many_tries = Sie haben zu viele Codes ausprobiert. Bitte warten Sie einige Minuten.
 pricing-ticket_type_not_available = Eine gewählte Ticketart ist für diesen Platz nicht erhältlich.
 pricing-ticket_type_limit = { $max ->
-    [one] Sie können nur eine Karte dieser Art bestellen.
-   *[other] Sie können höchstens { $max } Karten dieser Art bestellen.
+    [one] Sie können nur ein Ticket dieser Art bestellen.
+   *[other] Sie können höchstens { $max } Tickets dieser Art bestellen.
 }
-pricing-wheelchair_space_required = Zu jeder Begleitkarte gehört ein Rollstuhlplatz in derselben Bestellung.
+pricing-wheelchair_space_required = Zu jedem Begleitticket gehört ein Rollstuhlplatz in derselben Bestellung.
 pricing-amount_changed = Der Gesamtbetrag hat sich geändert. Bitte prüfen Sie ihn, bevor Sie fortfahren.
+pay-email-consent = Wir benötigen sie für Ihre Bestellung und Ihre Tickets.
+promo-new-total = Code eingelöst. Ihr neuer Gesamtbetrag ist { $amount }.
+email-discount = Enthaltener Rabatt ({ $code })

@@ -3,7 +3,7 @@
 payment-method-page = Kreditkarte oder andere Online-Zahlung
 payment-method-page-hint = Sie werden zur sicheren Zahlung weitergeleitet.
 payment-method-transfer = Überweisung
-payment-method-transfer-hint = Wir reservieren Ihre Plätze bis { $when }. Ihre Karten erhalten Sie nach Zahlungseingang.
+payment-method-transfer-hint = Wir reservieren Ihre Plätze bis { $when }. Ihre Tickets erhalten Sie nach Zahlungseingang.
 payment-method-test = Testmodus: Bei Online-Zahlung und Testkarten wird nichts abgebucht.
 payment-method-none = Zurzeit ist keine Zahlungsart verfügbar. Bitte wenden Sie sich an den Veranstalter.
 
@@ -11,7 +11,7 @@ payment-method-none = Zurzeit ist keine Zahlungsart verfügbar. Bitte wenden Sie
 
 order-leaving-title = Weiterleitung zur Zahlung
 order-leaving-head = Weiterleitung zur Zahlung
-order-leaving-lead = Sie bezahlen { $amount } auf der sicheren Seite unseres Zahlungsanbieters. Danach erhalten Sie hier Ihre Karten.
+order-leaving-lead = Sie bezahlen { $amount } auf der sicheren Seite unseres Zahlungsanbieters. Danach erhalten Sie hier Ihre Tickets.
 order-leaving-go = Weiter zur Zahlung
 order-leaving-back = Zurück zur Bestellung
 order-checking-title = Wir prüfen Ihre Zahlung
@@ -19,10 +19,10 @@ order-checking-head = Wir prüfen Ihre Zahlung
 order-checking-lead = Ihre Zahlung über { $amount } ist noch nicht bestätigt. Falls Sie bezahlt haben, zahlen Sie bitte nicht noch einmal.
 order-checking-go = Ich habe noch nicht bezahlt
 order-unpaid-head = Diese Bestellung ist noch nicht bezahlt
-order-unpaid-lead = Ihre Karten erscheinen hier nach Zahlungseingang. Bezahlen können Sie auf dem Gerät, auf dem Sie bestellt haben.
+order-unpaid-lead = Ihre Tickets erscheinen hier nach Zahlungseingang. Bezahlen können Sie auf dem Gerät, auf dem Sie bestellt haben.
 order-pending-title = Wir warten auf Ihre Bank
 order-pending-head = Wir warten auf Ihre Bank
-order-pending-lead = Ihre Zahlung über { $amount } wird bearbeitet. Bitte zahlen Sie nicht noch einmal. Sobald sie bestätigt ist, finden Sie Ihre Karten hier und unter „Meine Karten“.
+order-pending-lead = Ihre Zahlung über { $amount } wird bearbeitet. Bitte zahlen Sie nicht noch einmal. Sobald sie bestätigt ist, finden Sie Ihre Tickets hier und unter „Meine Tickets“.
 order-awaited-until = Ihre Plätze sind noch { $time } reserviert. Geht Ihre Zahlung später ein, erhalten Sie die Plätze, sofern sie noch frei sind. Andernfalls erstatten wir den Betrag.
 order-awaited-again = Diese Seite wird in { $time } aktualisiert.
 order-awaited-look = Erneut prüfen
@@ -45,13 +45,13 @@ notice-provider_refuses-next = Es wurde nichts abgebucht. Bitte wählen Sie eine
 ## Zurück in einem anderen Browser
 
 elsewhere-paid = Zahlung erhalten
-elsewhere-paid-lead = Ihre Bestellung sehen Sie in dem Browser, in dem Sie bestellt haben, unter „Meine Karten“.
-elsewhere-paid-mailed = Ihre Bestätigung und Ihre Karten erhalten Sie per E-Mail. Sie können diese Seite schließen.
+elsewhere-paid-lead = Ihre Bestellung sehen Sie in dem Browser, in dem Sie bestellt haben, unter „Meine Tickets“.
+elsewhere-paid-mailed = Ihre Bestätigung und Ihre Tickets erhalten Sie per E-Mail. Sie können diese Seite schließen.
 elsewhere-pending = Ihre Zahlung ist noch nicht bestätigt
-elsewhere-pending-lead = Bitte zahlen Sie nicht noch einmal. Den Stand sehen Sie in dem Browser, in dem Sie bestellt haben, unter „Meine Karten“.
-elsewhere-pending-mailed = Bitte zahlen Sie nicht noch einmal. Sobald die Zahlung bestätigt ist, senden wir Ihnen Ihre Karten per E-Mail.
+elsewhere-pending-lead = Bitte zahlen Sie nicht noch einmal. Den Stand sehen Sie in dem Browser, in dem Sie bestellt haben, unter „Meine Tickets“.
+elsewhere-pending-mailed = Bitte zahlen Sie nicht noch einmal. Sobald die Zahlung bestätigt ist, senden wir Ihnen Ihre Tickets per E-Mail.
 elsewhere-unpaid = Zahlung nicht abgeschlossen
-elsewhere-unpaid-lead = Es wurde nichts abgebucht. Um es erneut zu versuchen, öffnen Sie „Meine Karten“ in dem Browser, in dem Sie bestellt haben.
+elsewhere-unpaid-lead = Es wurde nichts abgebucht. Um es erneut zu versuchen, öffnen Sie „Meine Tickets“ in dem Browser, in dem Sie bestellt haben.
 elsewhere-why = Ihre Bestellnummer lautet { $number }.
 
 ## Eine Überweisung
@@ -61,7 +61,7 @@ order-transfer-head = Bitte überweisen Sie { $amount }
 order-transfer-lead = Wir reservieren Ihre Plätze bis <b>{ $when }</b>. Bis dahin muss Ihre Zahlung eingehen. Bitte überweisen Sie am besten heute.
 order-transfer-part = Wir haben { $arrived } von { $total } erhalten.
 order-transfer-part-next = Bitte überweisen Sie den Rest mit demselben Verwendungszweck. Geht er nicht rechtzeitig ein, erstatten wir Ihre Zahlung.
-order-transfer-then = Nach Zahlungseingang finden Sie Ihre Karten auf dieser Seite und unter „Meine Karten“ in diesem Browser. Wir senden keine E-Mail. Ihre Bestellnummer lautet { $number }.
+order-transfer-then = Nach Zahlungseingang finden Sie Ihre Tickets auf dieser Seite und unter „Meine Tickets“ in diesem Browser. Wir senden keine E-Mail. Ihre Bestellnummer lautet { $number }.
 transfer-accountHolder = Kontoinhaber
 transfer-iban = IBAN
 transfer-bic = BIC
@@ -73,9 +73,9 @@ transfer-code = QR-Code für diese Überweisung
 transfer-code-how = Mit Banking-App scannen
 transfer-no-account = Die Bankverbindung ist gerade nicht verfügbar. Bitte wenden Sie sich an den Veranstalter.
 transfer-other = Andere Zahlungsart wählen
-transfer-other-text = Zahlen Sie jetzt den vollen Betrag, und Sie erhalten Ihre Karten sofort. Bereits überwiesene Beträge erstatten wir.
+transfer-other-text = Zahlen Sie jetzt den vollen Betrag, und Sie erhalten Ihre Tickets sofort. Bereits überwiesene Beträge erstatten wir.
 invoice = Proforma-Rechnung
-pro-forma-due = Die Zahlung ist bis { $when } fällig. Dies ist keine Rechnung im steuerlichen Sinn. Die Karten folgen nach der Zahlung.
+pro-forma-due = Die Zahlung ist bis { $when } fällig. Dies ist keine Rechnung im steuerlichen Sinn. Die Tickets folgen nach der Zahlung.
 invoice-from = Von
 invoice-to = An
 invoice-date = Datum
@@ -83,6 +83,8 @@ invoice-date = Datum
 ## Die Sandbox
 
 sandbox = Testzahlung
+sandbox-exposed = In diesem Shop gibt es Tickets ohne Bezahlung.
+sandbox-exposed-next = Testzahlungen sind eingeschaltet, und der Shop ist offenbar öffentlich erreichbar. Bitten Sie Ihren Systemadministrator, sie vor dem Verkauf abzuschalten.
 sandbox-open = { $amount } bezahlen
 sandbox-open-lead = Dies ist eine Testzahlung für die Bestellung { $number }. Wählen Sie das Ergebnis; es wird nichts abgebucht.
 sandbox-pay = Jetzt bezahlen

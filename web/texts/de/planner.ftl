@@ -102,7 +102,7 @@ plan-zone-none = Bitte wählen
 plan-see-venue = Saalplan ansehen
 plan-next-prices = Weiter: Preise
 
-plan-prices-head = Kartenpreise
+plan-prices-head = Ticketpreise
 plan-currency = Währung
 plan-group = Preiskategorie
 plan-price = Preis inklusive Gebühren
@@ -140,7 +140,7 @@ plan-next-limits = Weiter: Limits
 plan-limits-head = Limits und Warteschlange
 plan-limits-lead = Diese Werte passen für die meisten Veranstaltungen. Sie können sie jederzeit ändern.
 plan-each = Limits pro Person
-plan-each-seats = Höchstzahl an Karten pro Person
+plan-each-seats = Höchstzahl an Tickets pro Person
 plan-each-seats-hint = Gilt für alle Bestellungen zu einem Termin zusammen.
 plan-pay = Reservierungszeit im Warenkorb (Minuten)
 plan-pay-hint = So lange bleiben Plätze reserviert. Die Zeit lässt sich auf Wunsch verlängern.
@@ -172,8 +172,8 @@ plan-change = Bearbeiten
 plan-full-brings = Möglicher Umsatz: { $total }
 plan-by-hand = Manueller Start
 plan-up-to = { $max ->
-    [one] { $max } Karte pro Person
-   *[other] Bis zu { $max } Karten pro Person
+    [one] { $max } Ticket pro Person
+   *[other] Bis zu { $max } Tickets pro Person
 }
 plan-meet = So läuft der Verkauf ab
 plan-meet-join = Die Warteschlange öffnet am { $when }.
@@ -188,11 +188,11 @@ plan-meet-at-once = Der Verkauf startet mit der Veröffentlichung.
 plan-meet-undrawn = Dann wartet noch niemand, also wird nicht gelost: Wer zuerst kommt, ist zuerst dran.
 plan-meet-pace = Pro Minute werden bis zu { $rate } Personen zugelassen, und { $inside } können gleichzeitig Plätze wählen.
 plan-meet-buy = { $max ->
-    [one] Jede Person kann { $max } Karte bestellen
-   *[other] Jede Person kann bis zu { $max } Karten bestellen
+    [one] Jede Person kann { $max } Ticket bestellen
+   *[other] Jede Person kann bis zu { $max } Tickets bestellen
 } und hat { $span } Zeit zum Bezahlen.
-plan-meet-price = Eine Karte kostet { $price } inklusive Gebühren.
-plan-meet-prices = Karten kosten { $from } bis { $to } inklusive Gebühren.
+plan-meet-price = Ein Ticket kostet { $price } inklusive Gebühren.
+plan-meet-prices = Tickets kosten { $from } bis { $to } inklusive Gebühren.
 plan-meet-end = Der Verkauf endet am { $when }.
 plan-meet-end-show = Der Verkauf endet mit dem Beginn des Termins.
 plan-meet-dates = { $count ->
@@ -202,7 +202,7 @@ plan-meet-dates = { $count ->
 plan-transfers = Überweisung anbieten
 plan-transfers-hint = Gilt für alle Termine. Die Zahlungsfrist beträgt 7 Tage und endet spätestens 2 Tage vor dem Termin. Sie können das in den Verkaufseinstellungen ändern.
 plan-at-once = Die Veranstaltung erscheint sofort im Shop.
-plan-at-once-next = Termine, Preise und Verkaufseinstellungen können Sie später ändern, den Saalplan nicht.
+plan-at-once-next = Termine, Preise und Verkaufseinstellungen können Sie später ändern und den Saalplan korrigieren.
 plan-opening-passed = Der Verkaufsstart liegt in der Vergangenheit: { $when }
 plan-opening-passed-next = Sie können den Verkauf jetzt starten oder eine spätere Zeit wählen, damit sich die Warteschlange vorher füllen kann.
 plan-opening-other = Andere Zeit wählen
@@ -216,7 +216,7 @@ plan-other-sold = { $sold ->
    *[other] { $sold } Plätze verkauft, { $held } im Warenkorb
 }
 plan-other-replace = Bestehenden Termin ersetzen
-plan-other-replace-hint = Der bisherige Verkauf endet. Verkaufte Karten bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
+plan-other-replace-hint = Der bisherige Verkauf endet. Verkaufte Tickets bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
 plan-other-waiting = { $count ->
     [one] { $count } Person wartet dort und muss sich neu anstellen.
    *[other] { $count } Personen warten dort und müssen sich neu anstellen.

@@ -12,8 +12,8 @@ queue-waiting-now = { $count ->
 }
 queue-no-hurry = Keine Eile: Unter allen, die sich bis dahin anstellen, wird die Reihenfolge ausgelost.
 queue-lots = Keine Eile: Unter allen, die sich bis { $clock } anstellen, wird die Reihenfolge ausgelost. Wer später kommt, reiht sich dahinter ein.
-queue-full = Im Moment sind keine Karten verfügbar. Es können aber wieder welche frei werden.
-queue-join = Jetzt anstellen
+queue-full = Im Moment sind keine Tickets verfügbar. Es können aber wieder welche frei werden.
+queue-join = Warteschlange beitreten
 
 queue-not_yet-head = Die Warteschlange ist noch nicht geöffnet
 queue-joins-at = Anstellen können Sie sich ab { $when }.
@@ -35,16 +35,16 @@ queue-next-draw = Sie sehen Ihre Position und die voraussichtliche Wartezeit.
 queue-next-order = Die Ersten kommen an die Reihe, und Sie sehen Ihre voraussichtliche Wartezeit.
 queue-next-turn = Sie sind an der Reihe
 queue-next-turn-text = Sie haben { $claim } Zeit, um zu starten, und können { $max ->
-    [one] { $max } Karte
-   *[other] bis zu { $max } Karten
+    [one] { $max } Ticket
+   *[other] bis zu { $max } Tickets
 } wählen.
 queue-next-seats = Kasse
 queue-here-now = In der Warteschlange
 queue-for-seats = { $count ->
-    [one] { $count } Karte geht in den Verkauf.
-   *[other] { $count } Karten gehen in den Verkauf.
+    [one] { $count } Ticket geht in den Verkauf.
+   *[other] { $count } Tickets gehen in den Verkauf.
 }
-queue-not-all = Die Nachfrage ist groß, deshalb können wir keine Karten garantieren.
+queue-not-all = Die Nachfrage ist groß, deshalb können wir keine Tickets garantieren.
 queue-cheat = Ist die Auslosung fair?
 queue-cheat-text = Die Positionen werden zufällig vergeben. Niemand kennt sie vorher, auch nicht der Veranstalter.
 queue-cheat-trust = Die Positionen werden zufällig vergeben, und das Ergebnis lässt sich nachprüfen.
@@ -69,8 +69,8 @@ queue-slow = { $room ->
 queue-still = Die Warteschlange <strong>steht gerade still</strong>.
 queue-still-why = Es geht weiter, sobald jemand mit der Platzwahl fertig ist.
 queue-still-eta = Mögliche Wartezeit: { $wait }.
-queue-on-hold = Warten auf freie Karten
-queue-stands = Im Moment sind keine Karten verfügbar. Werden welche frei, bieten wir sie den Ersten in der Warteschlange an.
+queue-on-hold = Warten auf freie Tickets
+queue-stands = Im Moment sind keine Tickets verfügbar. Werden welche frei, bieten wir sie den Ersten in der Warteschlange an.
 queue-progress = Fortschritt in der Warteschlange
 queue-place = Ihre Position
 queue-kept = Ihre Position bleibt erhalten, auch wenn Sie die Seite schließen. Sobald Sie an der Reihe sind, haben Sie { $claim } Zeit, um zu starten.
@@ -90,8 +90,8 @@ queue-paused-kept = Ihre Position bleibt erhalten. Sobald es weitergeht, sehen S
 queue-called-head = Sie sind an der Reihe
 queue-come-in = Starten Sie innerhalb von { $time }
 queue-inside = { $max ->
-    [one] Sie können { $max } Karte wählen.
-   *[other] Sie können bis zu { $max } Karten wählen.
+    [one] Sie können { $max } Ticket wählen.
+   *[other] Sie können bis zu { $max } Tickets wählen.
 }
 queue-if-not = Falls Sie den Start verpassen, stellen Sie sich einfach wieder an. Sie sind dann als Nächstes an der Reihe.
 
@@ -107,21 +107,21 @@ queue-start-again = Neu beginnen
 
 queue-closed-head = Der Verkauf ist beendet
 queue-closed-at = Der Online-Verkauf endete am { $when }.
-queue-closed-lead = Online sind keine Karten mehr erhältlich.
+queue-closed-lead = Online sind keine Tickets mehr erhältlich.
 queue-closed-kept = Falls der Verkauf weitergeht, behalten Sie Ihre Position in der Warteschlange.
-queue-replaced = Karten für diesen Termin gibt es jetzt auf einer neuen Seite. Bereits gekaufte Karten bleiben gültig.
-queue-replaced-see = Karten kaufen
-queue-have-tickets = Sie haben schon Karten?
-queue-open-tickets = Meine Karten ansehen
+queue-replaced = Tickets für diesen Termin gibt es jetzt auf einer neuen Seite. Bereits gekaufte Tickets bleiben gültig.
+queue-replaced-see = Tickets kaufen
+queue-have-tickets = Sie haben schon Tickets?
+queue-open-tickets = Meine Tickets ansehen
 
 queue-sold_out-head = Ausverkauft
-queue-sold_out-lead = Leider sind alle Karten für diesen Termin verkauft.
+queue-sold_out-lead = Leider sind alle Tickets für diesen Termin verkauft.
 queue-sold_out-ahead = { $ahead ->
-    [one] Leider wurde die letzte Karte verkauft, als noch { $ahead } Person vor Ihnen war.
-   *[other] Leider wurde die letzte Karte verkauft, als noch { $ahead } Personen vor Ihnen waren.
+    [one] Leider wurde das letzte Ticket verkauft, als noch { $ahead } Person vor Ihnen war.
+   *[other] Leider wurde das letzte Ticket verkauft, als noch { $ahead } Personen vor Ihnen waren.
 }
-queue-come-back = Es können wieder Karten frei werden. Schauen Sie gern später noch einmal vorbei.
-queue-returns = Es können wieder Karten frei werden. Wir bieten sie den Ersten in der Warteschlange an.
+queue-come-back = Es können wieder Tickets frei werden. Schauen Sie gern später noch einmal vorbei.
+queue-returns = Es können wieder Tickets frei werden. Wir bieten sie den Ersten in der Warteschlange an.
 
 queue-lost-head = Ihre Position bleibt erhalten
 queue-lost-ahead = { $ahead ->
@@ -137,7 +137,7 @@ lost-again = Nächster Versuch in <span class="num" data-left></span>.
 ## Daneben
 
 queue-message = Nachricht des Veranstalters
-queue-left = Verfügbare Karten
+queue-left = Verfügbare Tickets
 queue-link = Auf einem anderen Gerät fortfahren
 queue-link-scan = Scannen Sie diesen Code mit Ihrem anderen Gerät, oder schicken Sie sich den Link.
 queue-link-picture = QR-Code für Ihre Position in der Warteschlange
@@ -160,12 +160,12 @@ turn-waiting = { $ahead ->
    *[other] Sie sind in der Warteschlange, noch <b class="num" data-before>{ $ahead }</b> vor Ihnen.
 }
 turn-paused = Die Warteschlange ist pausiert.
-turn-full = Im Moment sind keine Karten verfügbar.
-turn-called = Sie sind dran: { $time }
+turn-full = Im Moment sind keine Tickets verfügbar.
+turn-called = Sie sind dran. Noch { $time } zum Starten
 turn-start = Jetzt starten
 turn-notify = { $title }: Bitte starten Sie die Platzwahl innerhalb von { $time }.
 turn-inside = Für die Platzwahl bleiben Ihnen noch { $time }.
-turn-holds = Ihre Karten sind noch { $time } reserviert.
+turn-holds = Ihre Tickets sind noch { $time } reserviert.
 turn-missed = Ihre Zeit ist abgelaufen. Sie können sich wieder anstellen.
 turn-see = Ansehen
 turn-continue = Weiter

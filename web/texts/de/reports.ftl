@@ -31,8 +31,8 @@ report-outlets-one = Verkauft
 report-outlet-online = Online
 report-outlet-counter = An der Kasse
 report-discount = Nachlässe
-report-value = Kartenwert
-report-breakdown-hint = Karten, die Kunden noch haben, zum gezahlten Preis. Freikarten zählen als Rabatt.
+report-value = Ticketwert
+report-breakdown-hint = Tickets, die Kunden noch haben, zum gezahlten Preis. Freikarten zählen als Rabatt.
 report-taxes = MwSt.
 report-taxes-one = Steuersatz
 report-rate = { $rate } %
@@ -60,11 +60,11 @@ guests-free = Frei
 guests-others = Reserviert oder gesperrt
 guests-here = Eingecheckt
 guests-seats = Plätze
-guests-quantity = Karten
+guests-quantity = Tickets
 guests-none = Noch keine Besucher
 guests-held-for = Gesperrt für
 guests-not-booked = Noch nicht mit dem Zugangscode gebucht
-guests-earlier = Dieser Termin ersetzt einen früheren Eintrag, dessen Karten weiterhin gelten.
+guests-earlier = Dieser Termin ersetzt einen früheren Eintrag, dessen Tickets weiterhin gelten.
 guests-earlier-see = Frühere Besucherliste ansehen
 
 ## Gesperrte Plätze
@@ -102,11 +102,11 @@ blocked-submit = Plätze sperren
 blocked-release = Freigeben
 blocked-release-these = Plätze freigeben
 blocked-sold-before = Im früheren Eintrag verkauft
-blocked-sold-before-next = Diese Plätze wurden im Eintrag verkauft, den dieser Termin ersetzt. Um einen Platz freizugeben, erstatten Sie zuerst dort die Karte.
+blocked-sold-before-next = Diese Plätze wurden im Eintrag verkauft, den dieser Termin ersetzt. Um einen Platz freizugeben, erstatten Sie zuerst dort das Ticket.
 blocked-sold-before-orders = Bestellungen ansehen
 blocked-code = Zugangscode:
 blocked-code-for = Zugangscode für { $name }:
-blocked-code-how = Mit dem Code oder Link sind diese Plätze buchbar, solange der Verkauf läuft. Es gelten die regulären Preise und Kartenlimits. Die Warteschlange gilt auch mit Code, bis der freie Verkauf ausverkauft ist.
+blocked-code-how = Mit dem Code oder Link sind diese Plätze buchbar, solange der Verkauf läuft. Es gelten die regulären Preise und Ticketlimits. Die Warteschlange gilt auch mit Code, bis der freie Verkauf ausverkauft ist.
 blocked-code-link = Buchungslink, gültig bis { $when }
 blocked-code-make = Code und Link anzeigen
 blocked-picked = Ausgewählte Plätze: { $count }
@@ -132,10 +132,10 @@ stats-incomplete = Einige Termine sind gerade nicht verfügbar. Laden Sie die Se
 stats-percent = { $percent } %
 stats-sold-of = { $percent } % von { $all } im Verkauf
 stats-sales = Verkauf
-stats-for-sale = Karten im Verkauf
+stats-for-sale = Tickets im Verkauf
 stats-for-seats = { $count ->
-    [one] für { $count } Karte
-   *[other] für { $count } Karten
+    [one] für { $count } Ticket
+   *[other] für { $count } Tickets
 }
 stats-of-queued = { $percent } % der Warteschlange
 stats-of-ordered = { $percent } % der Bestellungen
@@ -183,6 +183,6 @@ stats-days = { $count ->
     [one] { $count } Tag
    *[other] { $count } Tagen
 }
-stats-how-fast = Sperrungen und erstattete Karten zählen nicht als verkauft. Zeiten sind aufgerundet.
+stats-how-fast = Sperrungen und erstattete Tickets zählen nicht als verkauft. Zeiten sind aufgerundet.
 stats-dash = Ein Strich bedeutet, dass ein Wert noch nicht erreicht ist oder nicht zutrifft.
-blocked-occupied = Karte storniert, während der Gast im Haus war
+blocked-occupied = Ticket storniert, während der Gast im Haus war

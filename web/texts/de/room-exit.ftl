@@ -8,4 +8,6 @@ room-exit-invalid-link = Dieser Link ist ungültig
 room-exit-invalid-link-lead = Er führt zu einer Seite, die nicht zu diesem Warteraum gehört.
 room-exit-ended = Der Warteraum ist geschlossen
 room-exit-ended-lead = Zurzeit wird niemand mehr eingelassen.
+room-exit-shortened = Sie sind dran, aber Ihr Link war zu lang
+room-exit-shortened-lead = Gehen Sie weiter zur Website und öffnen Sie den Link dann noch einmal.
 room-exit-continue = Weiter zur Website

@@ -13,7 +13,7 @@ legend-held = Reserviert
 legend-sold = Verkauft
 
 best-head = Bestplatzbuchung
-best-quantity = Anzahl der Karten
+best-quantity = Anzahl der Tickets
 best-find = Plätze suchen
 best-other = Andere Plätze
 best-beside = Nachbarplatz hinzufügen
@@ -22,21 +22,21 @@ best-section = Bereich
 best-anywhere = Alle Bereiche
 best-category = Preis
 best-any-price = Alle Preise
-fewer = Eine Karte weniger
-more = Eine Karte mehr
+fewer = Ein Ticket weniger
+more = Ein Ticket mehr
 seat-need = Rollstuhlplätze
 need-ask = Ist der Platz für eine Person im Rollstuhl oder ihre Begleitung?
 need-yes = Ja
 need-no = Nein
 
 all-taken = Zurzeit ausverkauft.
-all-taken-next = Die letzten Karten sind für andere reserviert. Was nicht bezahlt wird, ist danach hier wieder erhältlich.
+all-taken-next = Die letzten Tickets sind für andere reserviert. Was nicht bezahlt wird, ist danach hier wieder erhältlich.
 limit-reached = { $count ->
-    [one] Sie haben bereits eine Karte für diesen Termin. Pro Person gibt es nur eine.
-   *[other] Sie haben bereits { $count } Karten für diesen Termin. Mehr gibt es pro Person nicht.
+    [one] Sie haben bereits ein Ticket für diesen Termin. Pro Person gibt es nur eines.
+   *[other] Sie haben bereits { $count } Tickets für diesen Termin. Mehr gibt es pro Person nicht.
 }
-limit-see = Meine Karten ansehen
-limit-person = Pro Person gibt es höchstens { $limit } Karten. Sie haben schon { $bought } und können noch { $max } wählen.
+limit-see = Meine Tickets ansehen
+limit-person = Pro Person gibt es höchstens { $limit } Tickets. Sie haben schon { $bought } und können noch { $max } wählen.
 
 ## Was eine Suche vorschlägt
 
@@ -99,7 +99,7 @@ places-free = { $count ->
     [0] Ausverkauft
    *[other] { $count } frei
 }
-area-quantity = Anzahl der Karten, { $area }
+area-quantity = Anzahl der Tickets, { $area }
 area-take = In den Warenkorb
 area-unnumbered = Freie Platzwahl
 area-standing = Stehplatz
@@ -122,21 +122,21 @@ seats-add = In den Warenkorb
 ## Der Warenkorb
 
 basket = Ihr Warenkorb
-in-basket = In Ihrem Warenkorb liegen Karten für { $total }.
+in-basket = In Ihrem Warenkorb liegen Tickets für { $total }.
 in-basket-see = Zum Warenkorb
 basket-count = { $count ->
-    [0] Keine Karten
-    [one] { $count } Karte
-   *[other] { $count } Karten
+    [0] Keine Tickets
+    [one] { $count } Ticket
+   *[other] { $count } Tickets
 }
 give-back = { $seat } entfernen
 release = Alle entfernen
 total-fees = Gesamt inkl. Gebühren
 held-for = Reserviert
-held-then = Ihre Karten bleiben { $span } reserviert, damit Sie in Ruhe bezahlen können.
+held-then = Ihre Tickets bleiben { $span } reserviert, damit Sie in Ruhe bezahlen können.
 more-time = Verlängern
 more-time-ask = Brauchen Sie mehr Zeit?
-more-time-left = Ihre Karten bleiben noch { $time } reserviert.
+more-time-left = Ihre Tickets bleiben noch { $time } reserviert.
 more-time-yes = Um { $span } verlängern
 more-time-inside = Ihre Zeit zum Auswählen endet in { $time }.
 more-time-take = Auf { $span } verlängern
@@ -144,7 +144,7 @@ more-time-no = Nein, ich bin gleich fertig
 session-left = Zeit zum Auswählen
 keep-chosen = In den Warenkorb
 pay-for = { $count ->
-    [0] Bitte Karten wählen
+    [0] Bitte Tickets wählen
    *[other] Zur Kasse
 }
 
@@ -157,8 +157,8 @@ map-lost = Jemand war schneller: { $seats }. Ihre übrigen Plätze bleiben reser
 map-orphan = So bliebe ein einzelner Platz frei: { $seats }. Nehmen Sie ihn dazu, oder wählen Sie einen anderen.
 map-need = { $seats } ist für Menschen im Rollstuhl und ihre Begleitung reserviert. Um ihn zu wählen, schalten Sie „Rollstuhlplätze“ ein.
 map-limit = { $max ->
-    [one] Sie können nur eine Karte wählen.
-   *[other] Sie können bis zu { $max } Karten wählen.
+    [one] Sie können nur ein Ticket wählen.
+   *[other] Sie können bis zu { $max } Tickets wählen.
 }
 map-changed = Ihr Warenkorb wurde in einem anderen Tab oder auf einem anderen Gerät geändert.
 map-paying = Diese Plätze werden gerade bezahlt und lassen sich deshalb nicht ändern.
@@ -191,8 +191,8 @@ notice-no_seats_fit-next = Versuchen Sie es mit weniger Plätzen, einem anderen 
 notice-leaves_orphan = So bliebe ein einzelner Platz frei.
 notice-leaves_orphan-next = Nehmen Sie ihn dazu, oder rücken Sie einen Platz weiter.
 notice-too_many_seats = { $max ->
-    [one] Sie können nur eine Karte auf einmal wählen.
-   *[other] Sie können bis zu { $max } Karten auf einmal wählen.
+    [one] Sie können nur ein Ticket auf einmal wählen.
+   *[other] Sie können bis zu { $max } Tickets auf einmal wählen.
 }
 notice-too_many_seats-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie weniger.
 notice-buyer_limit = Das Limit pro Person liegt bei { $max }, und Sie haben schon { $taken }.
@@ -202,7 +202,7 @@ notice-area_full = { $available ->
     [one] Dort ist nur noch { $available } Platz frei.
    *[other] Dort sind nur noch { $available } Plätze frei.
 }
-notice-area_full-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie weniger Karten oder einen anderen Bereich.
+notice-area_full-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie weniger Tickets oder einen anderen Bereich.
 notice-nothing_chosen = Es war nichts ausgewählt.
 notice-nothing_chosen-next = Bitte treffen Sie eine Auswahl, und versuchen Sie es noch einmal.
 notice-need_not_stated = Dieser Platz ist für Menschen im Rollstuhl und ihre Begleitung reserviert.
@@ -212,3 +212,4 @@ notice-no_such_code-next = Bitte prüfen Sie Ihre Eingabe. Vielleicht ist der Co
 notice-staying = Sie haben jetzt mehr Zeit zum Auswählen.
 notice-no_more_choosing = Die Zeit zum Auswählen lässt sich nicht mehr verlängern.
 notice-no_more_choosing-next = Bitte wählen Sie Ihre Plätze, bevor die Zeit abläuft.
+map-lost-all = Jemand war schneller: { $seats }.

@@ -2,31 +2,31 @@
 
 waitlist = Warteliste
 waitlist-open = Warteliste geöffnet
-waitlist-invitation = Tragen Sie sich in die Warteliste ein, um eine Chance auf frei werdende Karten zu haben.
-waitlist-before-queue = Frei werdende Karten bieten wir zuerst der Warteliste an.
+waitlist-invitation = Tragen Sie sich in die Warteliste ein, um eine Chance auf frei werdende Tickets zu haben.
+waitlist-before-queue = Frei werdende Tickets bieten wir zuerst der Warteliste an.
 waitlist-see = Sie stehen auf Position { $position }. Eintrag ansehen
 waitlist-join = In die Warteliste eintragen
-waitlist-join-lead = Wenn Karten frei werden, reservieren wir sie bis zu { $span } für Sie. Der Eintrag ist kostenlos und unverbindlich.
-waitlist-price = Eine Karte kostet derzeit { $amount }.
-waitlist-together = Nur Plätze nebeneinander
+waitlist-join-lead = Wenn Tickets frei werden, reservieren wir sie bis zu { $span } für Sie. Der Eintrag ist kostenlos und unverbindlich.
+waitlist-price = Ein Ticket kostet derzeit { $amount }.
+waitlist-together = Plätze müssen nebeneinander liegen
 waitlist-phone = Handynummer (optional)
-waitlist-privacy = Wir nutzen Ihre Angaben nur, um Ihnen Karten anzubieten, und löschen sie danach.
+waitlist-privacy = Wir nutzen Ihre Angaben nur, um Ihnen Tickets anzubieten, und löschen sie danach.
 waitlist-no-contact = Wir können Sie nicht benachrichtigen. Bitte sehen Sie regelmäßig auf dieser Seite nach, ob ein Angebot vorliegt.
 waitlist-accessible = Für Rollstuhlplätze wenden Sie sich bitte an den Veranstalter.
-waitlist-seats-fit = Gute Nachricht: Passende Karten sind gerade verfügbar.
+waitlist-seats-fit = Gute Nachricht: Passende Tickets sind gerade verfügbar.
 waitlist-back = Zurück zur Veranstaltung
 waitlist-waiting-head = Sie stehen auf der Warteliste
 waitlist-position = Ihre Position
 waitlist-request = { $count ->
-    [one] { $count } Karte
-   *[other] { $count } Karten
+    [one] { $count } Ticket
+   *[other] { $count } Tickets
 }
 waitlist-request-any = alle Preise
 waitlist-request-together = nebeneinander
-waitlist-notified = Wir benachrichtigen Sie unter { $ways }, sobald Karten frei werden. Sie können diese Seite schließen.
-waitlist-first-fit = Wir vergeben Angebote der Reihe nach. Wer weniger Karten oder einen anderen Preis sucht, kann aber vor Ihnen eines erhalten. Die Warteliste endet mit dem Verkauf.
+waitlist-notified = Wir benachrichtigen Sie unter { $ways }, sobald Tickets frei werden. Sie können diese Seite schließen.
+waitlist-first-fit = Wir vergeben Angebote der Reihe nach. Wer weniger Tickets oder einen anderen Preis sucht, kann aber vor Ihnen eines erhalten. Die Warteliste endet mit dem Verkauf.
 waitlist-exists = Sie stehen bereits auf der Warteliste. Um Ihren Wunsch zu ändern, tragen Sie sich bitte aus und wieder ein.
-waitlist-address-taken = Diese E-Mail-Adresse steht für diesen Termin schon auf der Warteliste. Sie erhalten eine E-Mail, sobald Karten frei werden.
+waitlist-address-taken = Diese E-Mail-Adresse steht für diesen Termin schon auf der Warteliste. Sie erhalten eine E-Mail, sobald Tickets frei werden.
 waitlist-paused = Der Veranstalter hat die Warteliste pausiert. Ihre Position bleibt erhalten.
 waitlist-change-contact = Kontaktdaten ändern
 waitlist-leave = Warteliste verlassen
@@ -39,11 +39,11 @@ waitlist-left-head = Sie haben die Warteliste verlassen
 waitlist-left-lead = Wir haben Ihre Angaben gelöscht und senden Ihnen keine Angebote mehr für diesen Termin.
 waitlist-offer_ended-head = Dieses Angebot gilt nicht mehr
 waitlist-offer_ended-lead = Es ist abgelaufen, wurde abgelehnt oder bereits genutzt.
-waitlist-offer_ended-next = Wenn Sie die Karten gekauft haben, finden Sie sie in Ihrer Bestellbestätigung. Andernfalls können Sie sich erneut in die Warteliste eintragen.
+waitlist-offer_ended-next = Wenn Sie die Tickets gekauft haben, finden Sie sie in Ihrer Bestellbestätigung. Andernfalls können Sie sich erneut in die Warteliste eintragen.
 waitlist-offer-head = Ihr Angebot von der Warteliste
-waitlist-offer-until = Diese Karten sind bis { $when } für Sie reserviert. Danach gehen sie an die nächste Person. Das Angebot lässt sich weder ändern noch verlängern.
+waitlist-offer-until = Diese Tickets sind bis { $when } für Sie reserviert. Danach gehen sie an die nächste Person. Das Angebot lässt sich weder ändern noch verlängern.
 waitlist-decline = Angebot ablehnen
-waitlist-decline-lead = Die Karten gehen an die nächste Person, und Sie verlassen die Warteliste.
+waitlist-decline-lead = Die Tickets gehen an die nächste Person, und Sie verlassen die Warteliste.
 waitlist-decline-button = Ja, ablehnen
 
 # The organiser's page
@@ -54,7 +54,7 @@ waitlist-org-not-open = Die Warteliste ist eingeschaltet, nimmt aber gerade kein
 waitlist-org-off = Die Warteliste ist ausgeschaltet.
 waitlist-org-no-mail = Kunden erhalten keine E-Mail zu ihren Angeboten.
 waitlist-org-waiting = Wartende
-waitlist-org-seats = Gewünschte Karten
+waitlist-org-seats = Gewünschte Tickets
 waitlist-org-offered = Offene Angebote
 waitlist-org-demand = Nachfrage nach Preiskategorie
 waitlist-org-empty = Niemand wartet.
@@ -69,22 +69,26 @@ form-done-waitlist = Einstellungen der Warteliste gespeichert.
 
 # The erasure page
 
-privacy-records = Die E-Mail-Adresse wird auch aus diesen Einträgen entfernt. Zugehörige Wartelisteneinträge enden, und weitergegebene Karten bleiben gültig.
+privacy-records = Die E-Mail-Adresse wird auch aus diesen Einträgen entfernt. Zugehörige Wartelisteneinträge enden, und weitergegebene Tickets bleiben gültig.
 privacy-record-entry = Wartelisteneintrag:
-privacy-record-transfer = Erhaltene Karte:
+privacy-record-transfer = Erhaltenes Ticket:
 
 # The offer's email, SMS and push notification
 
-email-offer-subject = Karten sind für Sie reserviert: { $show }
-email-offer-head = Wir haben Karten für Sie
-email-offer-text = Sie stehen auf der Warteliste für diese Veranstaltung, und passende Karten sind frei geworden.
-email-offer-by = Sie können die Karten bis { $when } für { $amount } kaufen. Danach gehen sie an die nächste Person.
+email-offer-subject = Tickets sind für Sie reserviert: { $show }
+email-offer-head = Wir haben Tickets für Sie
+email-offer-text = Sie stehen auf der Warteliste für diese Veranstaltung, und passende Tickets sind frei geworden.
+email-offer-by = Sie können die Tickets bis { $when } für { $amount } kaufen. Danach gehen sie an die nächste Person.
 email-offer-button = Zur Kasse
-email-offer-decline = Wenn Sie die Karten nicht mehr möchten, öffnen Sie bitte den Link und lehnen Sie das Angebot ab.
-email-offer-secret = Leiten Sie diese E-Mail nicht weiter: Der Link öffnet Ihr Angebot und Ihre weiteren Karten für diese Veranstaltung. Wenn Sie sich nicht eingetragen haben, können Sie diese E-Mail ignorieren.
-email-offer-short = Karten für { $show } sind bis { $when } für Sie reserviert: { $link }
+email-offer-decline = Wenn Sie die Tickets nicht mehr möchten, öffnen Sie bitte den Link und lehnen Sie das Angebot ab.
+email-offer-secret = Leiten Sie diese E-Mail nicht weiter: Der Link öffnet Ihr Angebot und Ihre weiteren Tickets für diese Veranstaltung. Wenn Sie sich nicht eingetragen haben, können Sie diese E-Mail ignorieren.
+email-offer-short = Tickets für { $show } sind bis { $when } für Sie reserviert: { $link }
 email-waitlist-moved-head = Die Veranstaltung hat einen neuen Termin
-email-waitlist-moved-text = Sie stehen auf der Warteliste für diese Veranstaltung, die verschoben wurde. Sie behalten Ihren Platz, und angebotene Karten gelten für den neuen Termin.
+email-waitlist-moved-text = Sie stehen auf der Warteliste für diese Veranstaltung, die verschoben wurde. Sie behalten Ihren Platz, und angebotene Tickets gelten für den neuen Termin.
 email-waitlist-canceled-head = Die Veranstaltung wurde abgesagt
 email-waitlist-canceled-text = Sie standen auf der Warteliste für diese Veranstaltung. Die Warteliste ist nun leider geschlossen, und offene Angebote gelten nicht mehr.
 email-waitlist-button = Veranstaltung ansehen
+waitlist-your-position = Position { $position } auf der Warteliste
+email-joined-subject = Sie stehen auf der Warteliste: { $show }, { $date }
+email-waitlist-joined-head = Sie stehen auf der Warteliste
+email-waitlist-joined-text = Wir schreiben Ihnen, wenn Tickets für Sie frei werden. Um Ihre Position zu sehen oder die Liste zu verlassen, öffnen Sie die Veranstaltung auf dem Gerät, mit dem Sie sich eingetragen haben.

@@ -26,7 +26,7 @@ check-in-remove-lost = The device stops scanning as soon as it is online. To syn
 form-door = Entrance name
 form-door-hint = For example, North entrance.
 form-error-door = Enter a name of up to 60 characters.
-form-error-scanners-full = Your organisation has 50 scanners and API keys, which is the limit. Remove one first.
+form-error-scanners-full = Your organisation has reached its limit of scanners. Remove one first.
 
 ## Why a scan is refused
 
@@ -59,11 +59,11 @@ scanner-sound = Sound
 scanner-undo = Undo scan
 scanner-close = Close
 scanner-search = Find attendee
-scanner-search-text = Customer’s name or email
+scanner-search-text = Name, email, seat, or ticket or order number
 scanner-search-button = Search
 scanner-nobody = No valid tickets were found.
 scanner-search-failed = The search failed. It needs a connection and at least two characters.
-scanner-transferred = Transferred
+scanner-transferred = Transferred: search by the recipient’s email
 scanner-check-in = Check in
 scanner-check-out = Check out
 scanner-connecting = Connecting
@@ -87,5 +87,7 @@ scanner-sync-failed = The server rejected the offline scans, which stay on this 
 scanner-no-https = Without HTTPS, the camera and offline scanning are not available.
 scanner-no-ed25519 = This browser cannot verify tickets offline. Update it, or stay online.
 scanner-not-stored = This page could not be saved on the device. Do not reload it while you are offline.
-scanner-no-storage = The scanner could not start. Allow this site to store data, and do not use a private window.
+scanner-no-storage = This browser can’t store data, so scanning needs a connection.
 scanner-no-camera = The camera is not available. Allow it in the browser’s settings, or use a hand scanner.
+scan-reason-wrongTime = Not valid at this time
+scanner-ticket-for = Ticket for { $when }

@@ -228,3 +228,5 @@ export-receipt-exempt = VAT at 0%: { $note }
 export-receipt-note-paid = This amount has been paid.
 export-receipt-note-credited = This amount is credited to the order.
 export-receipt-net-price = Net unit price: { $amount }
+export-orders-consent-at = Marketing consent given at
+export-orders-consent-text = Marketing consent

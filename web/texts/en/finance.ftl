@@ -99,6 +99,7 @@ finance-file-long = This file has more than { $line } lines. Please export a sho
 
 statement = Bank statement
 statement-load = Import bank statement
+statement-balance-mismatch = The payments in this file don’t add up to its closing balance. It may be incomplete or edited, so compare it with your bank account.
 statement-hint = CSV, CAMT.053 or MT940, also as a ZIP. Transfers that you’ve already imported are skipped.
 statement-button = Preview import
 statement-payer = Payer

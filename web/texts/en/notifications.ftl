@@ -236,3 +236,5 @@ mailbox-from-to = From { $from } to { $to }
 mailbox-text = View plain text
 mailbox-empty = No emails yet.
 mailbox-buy = Buy a ticket
+messages-essential = This is an essential notice
+messages-essential-hint = It also reaches people who have unsubscribed. Use it only for changes to their visit, such as another entrance.

@@ -11,13 +11,12 @@ order-what = Order summary
 print = Print
 pass-name = Name
 pass-type = Ticket type
-pass-condition = Condition
+pass-condition = Eligibility
 pass-exchanged = Exchanged
 pass-when = Date
 pass-place = General admission
 pass-code = Entry code for { $seat }
 pass-number = Ticket number
-pass-count = Ticket { $index } of { $count }
 pass-used = Used
 pass-void = No longer valid
 passes-soon = Payment received. Your tickets will appear here in a moment.
@@ -39,7 +38,7 @@ order-back-soon = We’ll refund { $amount }. You don’t need to do anything.
 
 ## All orders
 
-tickets-places = Your queues
+tickets-places = In progress
 tickets-bought = Your orders
 tickets-none = No tickets yet
 tickets-none-why = Tickets you buy or open on this device will appear here.
@@ -76,9 +75,10 @@ link-copied = Link copied
 link-code = Or enter { $code } under “My tickets”.
 link-secret = Anyone with the link can use and manage your tickets.
 link-lost = Shared it by mistake?
-link-lost-what = The old link will stop working on all devices. Your tickets’ QR codes won’t change: if someone may have copied them, contact the organiser.
+link-lost-what = The old link will stop working on all devices.
 link-renew = Reset link
 link-renewed = This is your new link. The old one no longer works.
 offline-kept = Available offline
 offline-head = You’re viewing a copy saved on your device.
 offline-text = We can’t check for updates right now.
+link-reissue = Also replace the QR codes of unused tickets. Printouts, PDFs and emails with the old codes stop working.

@@ -132,13 +132,10 @@ org-undo = Undo
 ## Later changes of a sale
 
 terms-done = Changes saved.
-terms-done-all = The limits now apply to all upcoming dates.
 terms-all = { $count ->
-    [one] Also apply to the other upcoming date
-   *[other] Also apply to the { $count } other upcoming dates
+    [one] Then preview this for the other upcoming date
+   *[other] Then preview this for the { $count } other upcoming dates
 }
-terms-failed = We couldn’t apply the change to these dates:
-terms-failed-next = All other dates are saved. Save again to retry.
 terms-fixed = This can no longer be changed.
 terms-opens-hint = Leave empty to start sales manually. If you change this time, the queue’s opening time moves with it.
 terms-each-hint = Changes don’t affect seats that are already in a basket.

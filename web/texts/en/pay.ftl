@@ -107,7 +107,7 @@ notice-payment_in_progress-next = You won’t be charged twice. The result will 
 ## Ticket types and promo codes
 
 reduced-available = Reduced prices available
-reduced-at-checkout = Reduced prices are available.
+reduced-at-checkout = Reduced prices are applied at checkout.
 choices-head = Your tickets
 choices-place = { $area }, ticket { $number }
 choices-full-price = Full price
@@ -134,3 +134,6 @@ pricing-ticket_type_limit = { $max ->
 }
 pricing-wheelchair_space_required = Each companion ticket needs a wheelchair space in the same order.
 pricing-amount_changed = The total has changed. Please check it before you continue.
+pay-email-consent = We need it for your order and your tickets.
+promo-new-total = Code applied. Your new total is { $amount }.
+email-discount = Discount included ({ $code })

@@ -161,7 +161,7 @@ turn-waiting = { $ahead ->
 }
 turn-paused = The queue is paused.
 turn-full = No tickets are available right now.
-turn-called = It’s your turn: { $time }
+turn-called = It’s your turn. { $time } left to start
 turn-start = Start now
 turn-notify = { $title }: start choosing tickets within { $time }.
 turn-inside = You have { $time } left to choose tickets.

@@ -8,4 +8,6 @@ room-exit-invalid-link = This link isn’t valid
 room-exit-invalid-link-lead = It leads to a page that doesn’t belong to this waiting room.
 room-exit-ended = The waiting room is closed
 room-exit-ended-lead = No more visitors are being let in at the moment.
+room-exit-shortened = You’re in, but your link was too long
+room-exit-shortened-lead = Continue to the site, then open your link again.
 room-exit-continue = Continue to the site

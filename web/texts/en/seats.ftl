@@ -212,3 +212,4 @@ notice-no_such_code-next = Please check it and try again. It may have expired.
 notice-staying = We’ve extended your time to choose.
 notice-no_more_choosing = We can’t extend your time any further.
 notice-no_more_choosing-next = Please choose your seats before the time runs out.
+map-lost-all = Someone else got there first: { $seats }.

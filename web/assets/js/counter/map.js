@@ -110,7 +110,7 @@ class CounterTooltip extends SeatTooltip {
 
 /** @param {SeatMap} map */
 function addSectionButtons(map) {
-  const names = [null, ...map.venue.sections.map((section) => section.name)];
+  const names = [null, ...map.venue.sectionsByName.keys()];
   const buttons = names.map((name) => Object.assign(document.createElement("button"), {
     type: "button",
     textContent: name ?? text("whole"),

@@ -60,14 +60,15 @@ export class Door {
     await this.store.write((table) => {
       table("settings").put(name, "door");
       table("settings").put(key, "key");
-    });
+    }).catch(console.warn);
     if (key !== this.key) this.state = "connecting";
     [this.name, this.key] = [name, key];
     this.onChange();
   }
 
   async refreshStatus() {
-    [this.pending, this.conflicts] = await Promise.all([this.store.count("queue"), this.store.all("conflicts")]);
+    const stored = await Promise.all([this.store.count("queue"), this.store.all("conflicts")]).catch(() => null);
+    if (stored) [this.pending, this.conflicts] = stored;
     this.onChange();
   }
 
@@ -106,7 +107,7 @@ export class Door {
   /** Stops scanning after a key was revoked or a session ended. The queue stays until the device has access again. */
   async deny() {
     [this.state, this.key, this.list, this.listTag, this.listAt, this.counts] = ["denied", "", null, "", 0, null];
-    await this.store.write((table) => ["key", "list", "listAt"].forEach((name) => table("settings").delete(name)));
+    await this.store.write((table) => ["key", "list", "listAt"].forEach((name) => table("settings").delete(name))).catch(console.warn);
   }
 
   /**
@@ -117,12 +118,12 @@ export class Door {
   async scan(wish) {
     const scan = { ...wish, door: this.name, nonce: newNonce() };
     const id = identify(scan.code);
-    /** @type {Mark | undefined} */
-    const mark = id ? await this.store.get("marks", id.pass) : undefined;
+    /** Null if the storage has failed. Only the server can then decide. @type {Mark | undefined | null} */
+    const mark = id ? await this.store.get("marks", id.pass).catch(() => null) : undefined;
     // A scan must not overtake an unsynced scan of the same pass.
-    const isOfflineFirst = scan.code && this.list?.keys && (this.state === "offline" || mark?.syncedAt === null);
+    const isOfflineFirst = mark !== null && scan.code && this.list?.keys && (this.state === "offline" || mark?.syncedAt === null);
     const answer = isOfflineFirst ? null : await this.call("/checkins", scan, SCAN_TIMEOUT_MS);
-    if (!answer) return { scan, result: await this.scanOffline(scan, mark), isOffline: true };
+    if (!answer) return { scan, result: mark === null ? { result: "unchecked" } : await this.scanOffline(scan, mark), isOffline: true };
     /** @type {Result} */
     const result = answer.ok ? answer.body : { result: "failed" };
     if (id && ["valid", "alreadyUsed", "replaced", "void"].includes(result.result)) {
@@ -149,8 +150,13 @@ export class Door {
     const id = /** @type {NonNullable<ReturnType<typeof identify>>} */ (identify(code));
     if (mark && id.generation < mark.generation) return { result: "replaced" };
     if (action === "in" && mark?.isVoid) return { result: "void" };
-    if (action === "in" && (mark?.isInside ?? isInside)) return { result: "alreadyUsed", firstDoor: mark?.door, firstAt: mark?.at };
-    const at = new Date(Date.now() + this.clockOffsetMs).toISOString();
+    const [now, windows] = [Date.now() + this.clockOffsetMs, this.list.windowsOf(code)];
+    const isOpen = !windows.length || windows.some(({ from, until }) => Date.parse(from) <= now && now < Date.parse(until));
+    if (action === "in" && !isOpen) return { result: "wrongTime" };
+    const visit = this.list.hasWindowEnded(now, mark?.at) ? undefined : mark;
+    const isUsed = visit?.isInside ?? (isInside && !this.list.hasWindowEnded(now));
+    if (action === "in" && isUsed) return { result: "alreadyUsed", firstDoor: visit?.door, firstAt: visit?.at };
+    const at = new Date(now).toISOString();
     await this.store.write((table) => {
       table("queue").add({ scan: { ...scan, offlineAt: at } });
       table("marks").put({ ...mark, ...id, code, nonce, isInside: action === "in", door, at, syncedAt: null });
@@ -173,6 +179,8 @@ export class Door {
       if (this.state === "online") await this.adjustClock(arrivals.date);
       while (await this.sendBatch());
       if (Math.abs(Date.now() - this.listAt) > LIST_REFRESH_MS) await this.refreshList();
+    } catch (error) {
+      console.warn("the scans were not synced", error);
     } finally {
       this.isSyncing = false;
       await this.refreshStatus();
@@ -229,7 +237,7 @@ export class Door {
     [this.list, this.listTag, this.listAt] = [list, answer.tag, began];
   }
 
-  /** Searches by name, which needs a connection and a staff member's session. @param {string} text */
+  /** Searches by name, number or seat, which needs a connection and a staff member's session. @param {string} text */
   async search(text) {
     const answer = await this.call(`/passes?q=${encodeURIComponent(text)}`, null, SYNC_TIMEOUT_MS);
     return answer?.ok ? /** @type {{pass: NonNullable<Result["pass"]>, name: string | null, email: string, transferred: boolean, inside: boolean}[]} */ (answer.body.items) : null;

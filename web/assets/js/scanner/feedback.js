@@ -12,6 +12,9 @@ let audio;
 
 /** Browsers allow sound only after a user's gesture, so call this from one. */
 export function unlockSound() {
+  // An iPhone cannot vibrate for a page, and its silent mode mutes every other type of sound.
+  const { audioSession } = /** @type {{audioSession?: {type: string}}} */ (navigator);
+  if (audioSession) audioSession.type = "playback";
   audio ??= new AudioContext();
   audio.resume().catch(() => {});
 }

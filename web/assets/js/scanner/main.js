@@ -1,6 +1,7 @@
 // The ticket scanner page. This module connects the inputs (camera, hand scanner, name search) to `Door`, which decides
 // each scan, and shows the verdicts.
 
+import { get } from "../api.js";
 import { all, one } from "../dom.js";
 import { number, text } from "../texts.js";
 import { Camera } from "./camera.js";
@@ -8,7 +9,7 @@ import { Door } from "./door.js";
 import { signal, unlockSound } from "./feedback.js";
 import { listenToHandScanner } from "./hand-scanner.js";
 import { storePage } from "./install.js";
-import { decodeCode } from "./offline-list.js";
+import { decodeCode, showtimeOf } from "./offline-list.js";
 import { Store } from "./store.js";
 
 const SYNC_INTERVAL_MS = 5000;
@@ -21,7 +22,7 @@ const element = (/** @type {string} */ id) => /** @type {HTMLElement} */ (one(`#
 const input = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (element(id));
 const dialog = (/** @type {string} */ id) => /** @type {HTMLDialogElement} */ (element(id));
 const isPressed = (/** @type {string} */ id) => element(id).getAttribute("aria-pressed") === "true";
-const { showtime = "", zone } = document.body.dataset;
+const { showtime = "", former = "", zone } = document.body.dataset;
 
 /** @type {Door} */
 let door;
@@ -35,6 +36,7 @@ let previousScan = Promise.resolve();
 /** @type {boolean | undefined} */
 let isPageStored;
 let hideTimer = 0;
+let isAwake = false;
 
 /** A time of day at the venue. @param {string | number} at */
 function clock(at) {
@@ -57,6 +59,7 @@ const hasAccess = () => Boolean(door.key || door.list || door.state === "online"
 
 function warning() {
   if (door.syncError) return text("sync-failed", { reason: door.syncError });
+  if (door.store.isBroken) return text("no-storage");
   if (!isSecureContext) return text("no-https");
   if (door.list && !door.list.keys) return text("no-ed25519");
   if (door.state === "offline") return door.list ? text("list-age", { time: clock(door.listAt) }) : text("no-list");
@@ -90,6 +93,7 @@ function render() {
 
 function hideVerdict() {
   element("verdict").hidden = true;
+  element("verdict-valid").replaceChildren();
   document.body.className = "door";
 }
 
@@ -104,7 +108,7 @@ function showVerdict(action, { result, pass, ticketType, firstDoor, firstAt }, i
   document.body.className = `door ${tone}`;
   element("verdict-title").textContent = text(isValid ? `valid-${action}` : tone === "again" ? "used" : isUndecided ? "undecided" : "refused");
   element("verdict-reason").textContent = tone === "no" ? text(`reason-${result}`) : since;
-  element("verdict-place").textContent = pass ? `${pass.seat} · ${pass.category}` : isOffline && !isUndecided ? text("checked-offline") : "";
+  element("verdict-place").textContent = pass ? [...new Set([pass.seat, pass.category])].join(" · ") : isOffline && !isUndecided ? text("checked-offline") : "";
   const [type, condition] = [pass?.ticketTypeName ?? ticketType?.name, pass?.condition ?? ticketType?.condition];
   element("verdict-type").hidden = !type || tone !== "yes";
   element("verdict-type").replaceChildren(create("b", type ?? ""), condition ?? "");
@@ -112,6 +116,25 @@ function showVerdict(action, { result, pass, ticketType, firstDoor, firstAt }, i
   clearTimeout(hideTimer);
   // Staff need time to check a condition, so that verdict stays until the next scan.
   if (isValid && !(condition && tone === "yes")) hideTimer = setTimeout(hideVerdict, VALID_SHOWN_MS);
+}
+
+/** Says when a refused ticket is valid. @param {string | undefined} code @param {string} result @param {boolean} isOffline */
+async function showValidity(code, result, isOffline) {
+  // The next scan detaches this element, so a late answer is not shown for another guest.
+  const [line, bytes] = [element("verdict-valid").appendChild(create("span")), decodeCode(code ?? "")];
+  const formatIn = (/** @type {string | undefined} */ zone) => new Intl.DateTimeFormat(document.documentElement.lang.replace(/^en$/, "en-GB"), { weekday: "short", day: "numeric", month: "short", hour: "2-digit", minute: "2-digit", timeZone: zone || undefined });
+  let when = "";
+  if (result === "wrongTime") {
+    when = (door.list?.windowsOf(code) ?? []).map(({ from, until }) => formatIn(zone).formatRange(new Date(from), new Date(until))).join("; ");
+  } else if (result === "wrongShowtime" && bytes && !isOffline) {
+    const { ok, body } = await get(`/showtimes/${showtimeOf(bytes)}`);
+    if (!ok) return;
+    const [event, about] = await Promise.all([get(`/events/${body.eventId}`), get(`/events/${body.eventId}/about`)]);
+    const venue = about.body.venues?.find((/** @type {{venueId: string}} */ it) => it.venueId === body.venueId);
+    const [format, start, minutes] = [formatIn(venue?.timeZone ?? zone), Date.parse(body.startsAt), about.body.lengthMinutes];
+    when = [event.body.title, minutes >= 24 * 60 ? format.formatRange(start, start + minutes * 60_000) : format.format(start)].filter(Boolean).join(", ");
+  }
+  if (when) line.textContent = text("valid-on", { when });
 }
 
 /** @param {Parameters<Door["scan"]>[0]} wish */
@@ -123,6 +146,7 @@ function record(wish) {
     if (result.result === "valid") undoable = scan.action === "in" ? scan : null;
     else if (scan.action !== "undo") undoable = null;
     showVerdict(scan.action, result, isOffline);
+    showValidity(scan.code, result.result, isOffline).catch(console.warn);
     render();
   }).catch((error) => {
     console.error(error);
@@ -160,11 +184,19 @@ function onCameraCode(code) {
   seenAt.set(code, now);
 }
 
+/** Browsers release the lock whenever the page is hidden, and some grant it only after a gesture. */
+async function keepAwake() {
+  if (isAwake || document.hidden) return;
+  isAwake = true;
+  const lock = await navigator.wakeLock?.request("screen").catch(() => null);
+  isAwake = Boolean(lock);
+  lock?.addEventListener("release", () => isAwake = false);
+}
+
 async function startCamera() {
   write("camera-error", "");
   try {
     await camera.start();
-    navigator.wakeLock?.request("screen").catch(() => {});
   } catch {
     camera.stop();
     write("camera-error", text("no-camera"));
@@ -210,6 +242,8 @@ function listenToControls() {
     action();
   };
   for (const name of ["click", "keydown"]) document.addEventListener(name, unlockSound);
+  for (const name of ["click", "keydown", "visibilitychange"]) document.addEventListener(name, keepAwake);
+  keepAwake();
   element("start-camera").onclick = startCamera;
   element("torch").onclick = () => camera.toggleTorch();
   element("sound").onclick = () => element("sound").setAttribute("aria-pressed", String(!isPressed("sound")));
@@ -233,13 +267,13 @@ function listenToControls() {
 }
 
 async function main() {
-  door = new Door(showtime, await Store.open(showtime), render);
-  await door.load();
+  door = new Door(showtime, await Store.open(showtime, former.split(" ")), render);
+  await door.load().catch(console.warn);
   await pair(location.href);
   listenToControls();
   addEventListener("hashchange", () => pair(location.href));
   addEventListener("online", () => door.sync());
-  // Phones stop the camera and release the wake lock while the page is hidden.
+  // Phones stop the camera while the page is hidden.
   let wasFilming = false;
   document.addEventListener("visibilitychange", () => {
     if (document.hidden) {
@@ -253,7 +287,4 @@ async function main() {
   render();
 }
 
-main().catch((error) => {
-  console.error(error);
-  write("warning", text("no-storage"));
-});
+main();

@@ -1,7 +1,8 @@
 // Verifies entry codes on the device and looks them up in the list from `GET /showtimes/{id}/door`. docs/api.md
 // specifies the code, and the OpenAPI document the list.
 
-/** @typedef {{keys: {number: number, publicKey: string}[], showtimes: {showtimeId: string, canceled: boolean, passes: string, ticketTypes?: TicketType[]}[]}} ListBody */
+/** @typedef {{keys: {number: number, publicKey: string}[], showtimes: {showtimeId: string, canceled: boolean, passes: string, ticketTypes?: TicketType[]}[], windows?: EntryWindow[]}} ListBody */
+/** @typedef {{showtimeId: string, from: string, until: string, spots: [number, number][], ended: boolean}} EntryWindow */
 /** @typedef {{name: string, condition: string}} TicketType */
 
 const BASE45 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
@@ -30,6 +31,12 @@ export function decodeCode(code) {
 export function identify(code) {
   const bytes = decodeCode(code ?? "");
   return bytes && { pass: bytes.slice(2, 22).join(), generation: new DataView(bytes.buffer).getUint16(22) };
+}
+
+/** The showtime that a code names. @param {Uint8Array} bytes */
+export function showtimeOf(bytes) {
+  const digits = [...new DataView(bytes.buffer).getBigUint64(2).toString(32).padStart(13, "0")];
+  return `showtime_${digits.map((digit) => BASE32[parseInt(digit, 32)]).join("")}`;
 }
 
 /** Maps "order:spot" to a pass's packed type, generation and state. @param {string} base64 */
@@ -69,7 +76,21 @@ export class OfflineList {
   /** @param {ListBody} body @param {Map<number, CryptoKey> | null} keys */
   constructor(body, keys) {
     this.keys = keys;
+    this.windows = body.windows ?? [];
     this.showtimes = new Map(body.showtimes.map(({ showtimeId, canceled, passes, ticketTypes = [] }) => [showtimeId, { canceled, passes: decodePasses(passes), ticketTypes }]));
+  }
+
+  /** The entry windows in which a code admits. Without any, it always does. @param {string | undefined} code */
+  windowsOf(code) {
+    const bytes = decodeCode(code ?? "");
+    if (!bytes) return [];
+    const spot = new DataView(bytes.buffer).getUint32(18);
+    return this.windows.filter(({ showtimeId, spots }) => showtimeId === showtimeOf(bytes) && spots.some(([first, last]) => first <= spot && spot <= last));
+  }
+
+  /** Whether a window has ended, and all visits with it. @param {number} now @param {string | null} [since] by default, since this list was made */
+  hasWindowEnded(now, since) {
+    return this.windows.some(({ until, ended }) => Date.parse(until) <= now && (since ? Date.parse(since) < Date.parse(until) : !ended));
   }
 
   /**
@@ -92,8 +113,7 @@ export class OfflineList {
    */
   find(bytes) {
     const view = new DataView(bytes.buffer);
-    const digits = [...view.getBigUint64(2).toString(32).padStart(13, "0")].map((digit) => BASE32[parseInt(digit, 32)]);
-    const showtime = this.showtimes.get(`showtime_${digits.join("")}`);
+    const showtime = this.showtimes.get(showtimeOf(bytes));
     if (!showtime) return { result: "wrongShowtime", isInside: false };
     if (showtime.canceled) return { result: "canceled", isInside: false };
     const status = showtime.passes.get(`${BigInt.asUintN(48, view.getBigUint64(10))}:${view.getUint32(18)}`);

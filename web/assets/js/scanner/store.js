@@ -16,36 +16,66 @@ function settled(request) {
 }
 
 export class Store {
+  /** @param {string} showtime @param {string[]} [former] its ids before it was relocated, under which this device may be paired */
+  static async open(showtime, former = []) {
+    for (const id of [showtime, ...former].filter(Boolean)) {
+      const store = new Store(id);
+      if (await store.get("settings", "door").catch(() => "")) return store;
+    }
+    return new Store(showtime);
+  }
+
   /** @param {string} showtime */
-  static async open(showtime) {
-    const request = indexedDB.open(`scanner:${showtime}`, 1);
+  constructor(showtime) {
+    this.name = `scanner:${showtime}`;
+    /** @type {IDBDatabase | undefined} */
+    this.database = undefined;
+    this.isBroken = false;
+  }
+
+  async connect() {
+    const request = indexedDB.open(this.name, 1);
     request.onupgradeneeded = () => {
       request.result.createObjectStore("settings");
       request.result.createObjectStore("queue", { keyPath: "position", autoIncrement: true });
       request.result.createObjectStore("marks", { keyPath: "pass" });
       request.result.createObjectStore("conflicts", { keyPath: "nonce" });
     };
-    return new Store(await settled(request));
+    return this.database = await settled(request);
   }
 
-  /** @param {IDBDatabase} database */
-  constructor(database) {
-    this.database = database;
+  /**
+   * Runs a transaction, on a new connection if the first attempt fails: iOS closes those of pages in the background.
+   * @template T
+   * @param {(database: IDBDatabase) => Promise<T>} transaction
+   */
+  async run(transaction) {
+    for (let isRetry = false; ; isRetry = true) {
+      try {
+        const result = await transaction(this.database ?? await this.connect());
+        this.isBroken = false;
+        return result;
+      } catch (error) {
+        this.database?.close();
+        [this.database, this.isBroken] = [undefined, isRetry];
+        if (isRetry) throw error;
+      }
+    }
   }
 
   /** @param {Table} table @param {string} key */
   get(table, key) {
-    return settled(this.database.transaction(table).objectStore(table).get(key));
+    return this.run((database) => settled(database.transaction(table).objectStore(table).get(key)));
   }
 
   /** @param {Table} table @param {number} [limit] */
   all(table, limit) {
-    return settled(this.database.transaction(table).objectStore(table).getAll(null, limit));
+    return this.run((database) => settled(database.transaction(table).objectStore(table).getAll(null, limit)));
   }
 
   /** @param {Table} table */
   count(table) {
-    return settled(this.database.transaction(table).objectStore(table).count());
+    return this.run((database) => settled(database.transaction(table).objectStore(table).count()));
   }
 
   /**
@@ -54,11 +84,11 @@ export class Store {
    * @returns {Promise<void>}
    */
   write(change) {
-    return new Promise((resolve, reject) => {
-      const transaction = this.database.transaction([...this.database.objectStoreNames], "readwrite", { durability: "strict" });
-      transaction.oncomplete = () => resolve();
+    return this.run((database) => new Promise((resolve, reject) => {
+      const transaction = database.transaction([...database.objectStoreNames], "readwrite", { durability: "strict" });
+      transaction.oncomplete = () => resolve(undefined);
       transaction.onabort = () => reject(transaction.error);
       change((name) => transaction.objectStore(name));
-    });
+    }));
   }
 }

@@ -7,7 +7,7 @@ use crate::{Language, samples};
 #[test]
 fn gallery_is_identical_through_both_entry_points() {
     for language in Language::OFFERED {
-        for samples::Sample { name, page, frame, mut details } in samples::all(language) {
+        for samples::Sample { name, page, frame, mut details } in released_samples(language) {
             let html = page.render(&frame, &details).expect("a page");
             let view = released_view(page, &mut details);
             assert_eq!(render_page(&view, &frame, &details).expect("a page"), html, "{name}");
@@ -19,6 +19,7 @@ fn gallery_is_identical_through_both_entry_points() {
 pub(in crate::compat) fn released_view(page: Page, details: &mut PageDetails) -> View {
     let organiser = &mut details.organiser;
     match page {
+        Page::Run(..) => unreachable!("no release has these pages"),
         Page::Home(view) => View::Home(view),
         Page::Event(view) => View::Event(view),
         Page::Queue(view) => View::Line(view),
@@ -91,4 +92,9 @@ pub(in crate::compat) fn released_view(page: Page, details: &mut PageDetails) ->
 fn replace_list<T>(field: &mut Option<T>, page: T) -> View {
     *field = Some(page);
     View::Evenings(ShowtimeListPage::default())
+}
+
+/// The samples of the pages that the released entry point can express.
+pub(in crate::compat) fn released_samples(language: Language) -> impl Iterator<Item = samples::Sample> {
+    samples::all(language).into_iter().filter(|it| !matches!(it.page, Page::Run(..)))
 }

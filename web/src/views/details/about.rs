@@ -74,6 +74,8 @@ pub struct Seller {
     pub returns: Option<String>,
     /// URLs by kind: `terms`, `imprint`, `privacy` or `accessibility`.
     pub links: Vec<(&'static str, String)>,
+    /// The text with which checkout asks for marketing consent.
+    pub consent: Option<String>,
 }
 
 /// The picture of an event.

@@ -53,6 +53,8 @@ pub struct PageDetails {
 
     /// The unfinished jobs, each with its kind, its event's title and its start.
     pub jobs: Vec<(&'static str, Option<String>, crate::views::Moment)>,
+    /// Whether the public can reach a payment sandbox that nobody has asked for.
+    pub is_sandbox_exposed: bool,
     /// The enabled notification channels.
     pub channels: EnabledChannels,
     /// The member viewing an organiser page. If `None`, the page offers all actions.
@@ -78,6 +80,8 @@ pub struct PageDetails {
     /// For each row of a refund confirmation, how many tickets were scanned and how many were transferred.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub refund_warnings: Vec<[usize; 2]>,
+    /// Ends, phases, entry days and totals.
+    pub run: super::RunDetails,
 }
 
 /// The branding of the page's seller, or of the site's only seller.

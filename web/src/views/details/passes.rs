@@ -42,6 +42,10 @@ pub struct PassDetails {
     pub page: Option<PassPage>,
     /// For the list of all tickets: those that others have sent to the visitor.
     pub received: Vec<ReceivedCard>,
+    /// The name of the person who sent a received ticket.
+    pub sender: Option<String>,
+    /// The ticket that is preselected for a return.
+    pub chosen: Option<String>,
 }
 
 /// A received ticket in a list.
@@ -99,6 +103,8 @@ pub struct PassRow {
     pub can_send: bool,
     /// Why the buyer cannot return the ticket.
     pub return_refusal: Option<&'static str>,
+    /// Its entry windows, if it is not valid at any time.
+    pub windows: Vec<[Moment; 2]>,
 }
 
 /// A page about the tickets in [`PassDetails::rows`].

@@ -44,6 +44,8 @@ pub struct PayDetails {
     /// The ids of the page's showtimes that offer reduced prices at checkout.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub reduced: Vec<String>,
+    /// Whether tickets can be returned: `never`, `always`, or only while somebody is on the `waitlist`. `None` if unknown.
+    pub returns: Option<&'static str>,
 }
 
 /// An order that is awaiting payment, as other pages mention it.

@@ -32,6 +32,26 @@ pub struct QueuePageDetails {
     pub is_only_date: bool,
     /// The visitor's status in other queues. `None` on pages that are not for buyers.
     pub turns: Option<Vec<Turn>>,
+    /// Set if scripts can keep the page up to date from the public status alone.
+    pub live: Option<LiveQueue>,
+}
+
+/// What scripts need to compare the public status with a waiting page, and to show its later states.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct LiveQueue {
+    /// The status's `detailsVersion`.
+    pub version: u32,
+    /// The status's `history`.
+    pub history: String,
+    /// The status's `cursor`.
+    pub cursor: u64,
+    /// The status's `sequence`.
+    pub sequence: u64,
+    /// The status's `opensAt`, in Unix milliseconds.
+    pub opens_at: Option<u64>,
+    /// How many seconds the visitor will have to enter once called.
+    pub claim_seconds: u64,
 }
 
 /// Why a queue moves slowly, or not at all.

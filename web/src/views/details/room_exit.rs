@@ -36,4 +36,6 @@ pub enum RoomExitKind {
     InvalidLink,
     /// The room's run has ended.
     Ended,
+    /// The visitor is admitted, but their URL was too long to keep.
+    Shortened,
 }

@@ -41,6 +41,8 @@ pub struct RoomSummary {
     pub run: String,
     /// The state of the run's queue, as the API names it. `None` if it is unavailable.
     pub state: Option<String>,
+    /// Whether the room is switched off, and lets everybody in.
+    pub is_off: bool,
     /// When the run ends. `None` once it has ended.
     pub ends_at: Option<Moment>,
 }

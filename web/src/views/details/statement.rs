@@ -14,6 +14,8 @@ pub struct StatementDetails {
     pub notes: Vec<StatementRowNote>,
     /// The debits that reference an order. `carried` identifies the transfer that a debit may take back.
     pub debits: Vec<StatementRow>,
+    /// Whether the lines do not lead from the opening to the closing balance.
+    pub has_balance_mismatch: bool,
     /// The ids of the transfers that were just booked, for the undo form.
     pub booked: Vec<String>,
     /// After an undo, the number of reversed transfers.

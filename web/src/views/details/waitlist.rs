@@ -23,6 +23,8 @@ pub struct WaitlistDetails {
     pub records: Vec<AddressRecord>,
     /// For the erasure page: addresses that differ from the person's only by a subaddress, and are not erased.
     pub related_addresses: Vec<String>,
+    /// The visitor's entries by showtime: the position, and the end of an open offer.
+    pub entries: std::collections::BTreeMap<String, (u64, Option<Moment>)>,
 }
 
 /// A waitlist page.

@@ -1,0 +1,94 @@
+// The first view of a large venue: filled sections with their names and lowest prices, in place of single seats.
+
+import { css } from "./seat-painter.js";
+import { FREE } from "./venue.js";
+
+/** @typedef {[number, number]} Point */
+
+const SEAT_MAX = 11; // CSS pixels between seats from which seats are always shown
+const FONT_SIZES = [14, 12, 10, 9];
+
+export class SectionOverview {
+  /**
+   * @param {import("./seat-map.js").SeatMap} map
+   * @param {({amount: number, labels: string[]} | undefined)[]} prices of each category, with the longest label first
+   */
+  constructor(map, prices) {
+    this.map = map;
+    this.prices = prices;
+    const { venue } = map;
+    this.shapes = [...venue.sectionsByName.keys()].map((name) => {
+      /** @type {number[]} */
+      const seats = [];
+      for (const row of venue.rowsOf(name)) for (let seat = venue.rowStart[row]; seat < venue.rowStart[row + 1]; seat += 1) seats.push(seat);
+      const middle = (/** @type {Float32Array} */ axis) => seats.reduce((sum, seat) => sum + axis[seat], 0) / seats.length;
+      return { name, seats, x: middle(venue.x), y: middle(venue.y), outline: convexHull(seats.map((seat) => [venue.x[seat], venue.y[seat]])), path: new Path2D() };
+    }).filter((shape) => shape.seats.length);
+  }
+
+  /** Seats replace the sections once the buyer has zoomed in far enough to tell them apart. */
+  get isShown() {
+    return this.map.shown === null ? this.map.seatSize < SEAT_MAX : !this.map.shown && this.map.seatSize < SEAT_MAX * 0.7;
+  }
+
+  draw() {
+    const { map, map: { ctx, palette } } = this;
+    const bands = this.shapes.map((shape) => this.cheapestBand(shape.seats));
+    ctx.lineJoin = "round";
+    ctx.lineWidth = Math.max(1, map.seatSize);
+    this.shapes.forEach((shape, index) => {
+      shape.path = new Path2D();
+      for (const point of shape.outline) shape.path.lineTo(...map.toScreen(...point));
+      shape.path.closePath();
+      const [colour, share] = bands[index] < 0 ? [palette.edge, 0.2] : [palette.categories[bands[index] % palette.categories.length], 0.4];
+      const tint = (/** @type {number} */ part) => palette.background[part] * (1 - share) + colour[part] * share;
+      ctx.fillStyle = ctx.strokeStyle = css([tint(0), tint(1), tint(2)]);
+      ctx.fill(shape.path);
+      ctx.stroke(shape.path);
+    });
+    map.names.written = [];
+    map.names.drawStage();
+    this.shapes.forEach((shape, index) => this.label(shape, this.prices[bands[index]]?.labels ?? []));
+  }
+
+  /** The category of the cheapest free seat that the price filter admits; -1 if there is none. @param {number[]} seats */
+  cheapestBand(seats) {
+    const { venue, painter: { only } } = this.map;
+    let [band, lowest] = [-1, Infinity];
+    for (const seat of seats) {
+      const [category, amount] = [venue.category[seat], this.prices[venue.category[seat]]?.amount ?? 0];
+      if (amount < lowest && venue.state[seat] === FREE && (!only || only.has(category))) [band, lowest] = [category, amount];
+    }
+    return band;
+  }
+
+  /** Writes the most that fits into a section: "Upper 214" may become "214". @param {SectionOverview["shapes"][0]} shape @param {string[]} prices */
+  label(shape, prices) {
+    const { names, ctx, palette, size: { ratio } } = this.map;
+    const [x, y] = this.map.toScreen(shape.x, shape.y);
+    const short = shape.name.replace(/^.*[\s-](?=\S{1,4}$)/, "");
+    const isInside = (/** @type {number} */ x, /** @type {number} */ y) => ctx.isPointInPath(shape.path, x * ratio, y * ratio) || ctx.isPointInStroke(shape.path, x * ratio, y * ratio);
+    for (const lines of [...[shape.name, short].flatMap((name) => prices.map((price) => [name, price])), [shape.name], [short]]) {
+      for (const size of FONT_SIZES.filter((size) => size <= Math.max(10, 3 * this.map.seatSize))) {
+        const yOf = (/** @type {number} */ line) => y + (line - (lines.length - 1) / 2) * size * 1.1;
+        if (!lines.every((text, line) => [-0.53, 0.53].every((side) => isInside(x + side * names.widthOf(text, size), yOf(line))))) continue;
+        return lines.forEach((text, line) => names.place(text, x, yOf(line), size, palette.ink));
+      }
+    }
+  }
+}
+
+/** Andrew's monotone chain. @param {Point[]} points */
+function convexHull(points) {
+  points.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+  const turn = (/** @type {Point} */ a, /** @type {Point} */ b, /** @type {Point} */ c) => (b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0]);
+  return [points, [...points].reverse()].flatMap((sorted) => {
+    /** @type {Point[]} */
+    const chain = [];
+    for (const point of sorted) {
+      while (chain.length > 1 && turn(chain[chain.length - 2], chain[chain.length - 1], point) <= 0) chain.pop();
+      chain.push(point);
+    }
+    return chain;
+  });
+}

@@ -1,0 +1,126 @@
+//! Samples of runs, sale phases, entry days and plan corrections.
+
+use super::office::copy_sample;
+use super::{OPENING, Sample, euros, moment, show};
+use std::collections::BTreeMap;
+use vestibule_web::Page;
+use vestibule_web::views::{
+    Forms, Moment, RunPage, SaleSchedule, SettingChange, SettingPart, SettingPreview, ShowtimeForm,
+};
+
+const SETTINGS: &str = "price:Stalls type:Child code:FRIENDS10 hold:Press area:Floor access phases windows opening closing \
+    returns transfers offers waitlist message tax limits timers admission gaps addresses accessible";
+const PARTS: &str = "per-order per-buyer quota from until joining tax percent-off amount-off unlocks uses except rate active \
+    days hours claim session hold hold-total payment capacity held";
+const WORDS: &str = "dates-on dates-off dates-draw dates-fifo dates-passthrough dates-reject dates-if-wanted";
+const CONFLICTS: &str = "dearer code invitations taken band type currency uses sold full late replaced";
+
+fn day(number: u8) -> Moment {
+    moment(OPENING + i64::from(number) * 86_400_000)
+}
+
+fn fields(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
+    pairs.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect()
+}
+
+fn schedules() -> BTreeMap<String, SaleSchedule> {
+    let mut schedule = SaleSchedule::default();
+    (schedule.ends_at, schedule.phase) = (Some(day(90)), "Presale".to_owned());
+    schedule.next = Some(("General sale".to_owned(), day(2)));
+    schedule.tier = Some(("Early bird".to_owned(), euros(39), Some(day(7))));
+    schedule.windows = vec![(day(88), day(89), vec!["Stalls".to_owned(), "Circle".to_owned()])];
+    [(show().showtime, schedule)].into()
+}
+
+/// Every kind of setting, part and conflict, in no meaningful combination.
+fn previews() -> Vec<SettingPreview> {
+    let numbers = PARTS.split(' ').map(|label| (label, SettingPart::Number(4)));
+    let mut parts = numbers.chain(WORDS.split(' ').map(|word| ("", SettingPart::Word(word)))).cycle();
+    let mut conflicts = CONFLICTS.split(' ');
+    let preview = |name: &str| {
+        let (mut setting, mut change) = (SettingPreview::default(), SettingChange::default());
+        change.parts[1] = parts.by_ref().take(2).collect();
+        (change.conflict, change.is_possible) = (conflicts.next(), true);
+        (setting.name, setting.changes) = (name.to_owned(), vec![(change, (1..5).map(day).collect())]);
+        setting
+    };
+    SETTINGS.split(' ').map(preview).collect()
+}
+
+fn add_settings(samples: &mut Vec<Sample>) {
+    let performance = samples.iter().filter_map(|it| it.details.performance.clone()).find(|it| it.dates.len() > 1);
+    for (kind, done, field, error) in [
+        ("phases", "phases", "starts-0", "phase-start"),
+        ("days", "days", "days", "days-outside"),
+        ("days", "", "days", "days-overlap"),
+        ("dates", "this-date", "dates", "dates-none"),
+        ("dates", "dates", "dates", "dates-left"),
+        ("dates", "", "dates", "dates-changed"),
+    ] {
+        let (sample, mut page, mut forms) =
+            (copy_sample(samples, "pricing-empty", error), RunPage::default(), Forms::default());
+        (page.kind, page.saved, page.rows) = (kind, 1, 2);
+        page.bands = vec![("Stalls".to_owned(), euros(72)), ("Circle".to_owned(), euros(48))];
+        page.dates = (1..5).map(|number| (format!("showtime_{number}"), day(number), true)).collect();
+        if !done.is_empty() {
+            (page.settings, sample.details.run.schedules) = (previews(), schedules());
+        }
+        (forms.done, forms.values) = (Some(done.to_owned()), fields(&[("admits", "invited"), ("max", "4")]));
+        forms.wrong.insert(field.to_owned(), error);
+        sample.name = format!("run-{error}");
+        sample.frame.path = format!("/organiser/showtimes/{}/{kind}", show().showtime);
+        sample.details.performance.clone_from(&performance);
+        sample.page = Page::Run(ShowtimeForm::from(show()).with_forms(forms), page);
+    }
+    copy_sample(samples, "identity-gate", "run").details.performance = performance;
+}
+
+fn add_corrections(samples: &mut Vec<Sample>) {
+    for action in ["remove", "band", "mark", "add"] {
+        copy_sample(samples, "settings-venue", action).details.run.fields = fields(&[
+            ("fix", action),
+            ("count", "2"),
+            ("dates", "12"),
+            ("fix-seats", "Stalls A 1-2"),
+            ("fix-band", "Circle"),
+            ("fix-section", "Stalls"),
+            ("fix-row", "A"),
+            ("fix-numbers", "13, 14"),
+        ]);
+    }
+    let sample = copy_sample(samples, "settings-venue", "conflict");
+    sample.details.run.conflicts = vec![(show().title, day(1), "Stalls A 1".to_owned())];
+    if let Page::Settings(vestibule_web::views::SettingsPage::Venue { forms, .. }) = &mut sample.page {
+        forms.wrong.extend(["fix-seats", "fix-numbers"].map(|field| (field.to_owned(), field)));
+        forms.done = Some("fix".to_owned());
+    }
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    add_settings(samples);
+    add_corrections(samples);
+    let run = &mut copy_sample(samples, "seats-standing", "ended").details.run;
+    run.schedules = schedules();
+    run.schedules.values_mut().for_each(|it| it.ended.push("Friday".to_owned()));
+    copy_sample(samples, "checkout", "no-returns").details.pay.returns = Some("never");
+    let details = &mut copy_sample(samples, "checkout-types", "returns").details;
+    (details.pay.returns, details.ticket.passes.returns_until) = (Some("waitlist"), Some(day(7)));
+    details.pay.choices.as_mut().expect("the sample has choices").refusal = Some("amount_changed");
+    copy_sample(samples, "tickets", "waiting").details.waitlist.entries.insert(show().showtime, (3, None));
+    if let Page::OrganiserOrder(order) = &mut copy_sample(samples, "office-order", "erased").page {
+        (order.name, order.address) = (None, "erased@invalid".to_owned());
+    }
+    for base in ["event-one", "queue-outside", "seats"] {
+        copy_sample(samples, base, "phases").details.run.schedules = schedules();
+    }
+    copy_sample(samples, "organiser-evenings", "run").details.run.totals.insert(show().showtime, (120, 100, day(90)));
+    let run = &mut copy_sample(samples, "pricing-ticket-type", "quota").details.run;
+    (run.dearer_types, run.type_limits) = (vec!["Member".to_owned()], vec![(37, Some(100), Some(day(7)))]);
+    let consent = "Email me about future events.".to_owned();
+    copy_sample(samples, "office-order", "consent").details.run.consent = Some((day(0), consent.clone()));
+    copy_sample(samples, "checkout", "consent").details.about.seller.get_or_insert_default().consent = consent.into();
+    copy_sample(samples, "office-seats", "revoked").frame.path += "?revoked=1";
+    for (name, orders) in [("orders", "1-0042, 3-0007"), ("unknown", "")] {
+        copy_sample(samples, "identity-privacy-asks", name).details.run.fields = fields(&[("orders", orders)]);
+    }
+}

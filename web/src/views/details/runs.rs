@@ -1,0 +1,114 @@
+//! Runs, presales and festivals: settings across dates, sale phases and entry days.
+
+use crate::views::{Moment, Money};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The settings pages of a performance that [`Page::Run`](crate::Page::Run) shows.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RunPage {
+    /// `phases`, `days` or `dates`.
+    pub kind: &'static str,
+    /// The price bands with their current prices.
+    pub bands: Vec<(String, Money)>,
+    /// How many phases or days are saved.
+    pub saved: usize,
+    /// How many the form has fields for.
+    pub rows: usize,
+    /// The names and labels of the identity providers.
+    pub providers: Vec<(String, String)>,
+    /// The event's other dates, and whether each is ticked.
+    pub dates: Vec<(String, Moment, bool)>,
+    /// The settings in which those differ.
+    pub settings: Vec<SettingPreview>,
+}
+
+/// A setting that can be applied to other dates.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct SettingPreview {
+    /// The kind, and after a colon the name of the band, type, code, hold or area.
+    pub name: String,
+    /// The version that is shown.
+    pub version: String,
+    /// Whether it is ticked.
+    pub is_chosen: bool,
+    /// Each change, with the dates that would get it.
+    pub changes: Vec<(SettingChange, Vec<Moment>)>,
+}
+
+/// What would happen to a setting.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct SettingChange {
+    /// The labelled parts of the current and of the new value.
+    pub parts: [Vec<(&'static str, SettingPart)>; 2],
+    /// A warning, or the reason why nothing happens.
+    pub conflict: Option<&'static str>,
+    /// False if the conflict prevents it.
+    pub is_possible: bool,
+}
+
+/// One part of a setting's value.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(tag = "kind", content = "value", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum SettingPart {
+    /// A user's text.
+    Text(String),
+    /// A count.
+    Number(u32),
+    /// An amount.
+    Money(Money),
+    /// An instant.
+    Time(Moment),
+    /// A duration in seconds.
+    Span(u64),
+    /// The key of a translated text.
+    Word(&'static str),
+}
+
+/// What buyers learn of a performance's schedule.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct SaleSchedule {
+    /// The end, if the organiser has given one.
+    pub ends_at: Option<Moment>,
+    /// The name of the current phase, which may be empty.
+    pub phase: String,
+    /// The name and start of the next phase.
+    pub next: Option<(String, Moment)>,
+    /// The name, lowest price and end of the cheapest open tier.
+    pub tier: Option<(String, Money, Option<Moment>)>,
+    /// The entry windows, with the names of their price bands.
+    pub windows: Vec<(Moment, Moment, Vec<String>)>,
+    /// The price bands whose last entry day has ended.
+    pub ended: Vec<String>,
+    /// The cheapest open tier of each price band that has one.
+    pub band_tiers: BTreeMap<String, (String, Money)>,
+}
+
+/// What other pages show of runs, presales and festivals.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RunDetails {
+    /// By showtime.
+    pub schedules: BTreeMap<String, SaleSchedule>,
+    /// By the showtime of an event's row: its number of dates, how many of them the totals cover, and its furthest date.
+    pub totals: BTreeMap<String, (usize, usize, Moment)>,
+    /// The ticket types that cost more than the full price.
+    pub dearer_types: Vec<String>,
+    /// For each ticket type: the tickets that use its quota, the quota, and its end.
+    pub type_limits: Vec<(u32, Option<u32>, Option<Moment>)>,
+    /// When an order's buyer gave marketing consent, and its text.
+    pub consent: Option<(Moment, String)>,
+    /// The dates on which seats of a plan correction are taken, each with its title and those seats.
+    pub conflicts: Vec<(String, Moment, String)>,
+    /// The price bands of a venue.
+    pub bands: Vec<String>,
+    /// The values of fields that a page's released view model lacks.
+    pub fields: BTreeMap<String, String>,
+    /// The ends of the showtimes that last several days, whose start may not be a ticket's day.
+    pub last_days: BTreeMap<String, Moment>,
+}
