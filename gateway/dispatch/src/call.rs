@@ -39,6 +39,11 @@ impl Call {
         Self::new(Method::GET, "/health/ready".to_owned())
     }
 
+    /// The probe for load balancers, which passes while the gateway reaches any node.
+    pub fn serving() -> Self {
+        Self::new(Method::GET, "/health/serving".to_owned())
+    }
+
     fn new(method: Method, target: String) -> Self {
         Self { method, target, body: None, idempotency_key: None }
     }

@@ -14,6 +14,9 @@ use axum::routing::any;
 use vestibule_api::Code;
 use vestibule_dispatch::{ApiError, Caller, Dispatcher};
 
+/// The media type of GraphQL over HTTP. For a client that accepts it, an invalid document has status 400 and no `data`.
+const RESPONSE_TYPE: &str = "application/graphql-response+json";
+
 /// The route `/graphql`, for `Gateway::with_protocol`.
 pub fn routes(dispatcher: &Dispatcher) -> Router {
     Router::new().route("/graphql", any(handle)).with_state((schema::build(), dispatcher.clone()))
@@ -27,7 +30,16 @@ pub fn render_problem(json: &str, retry_after_secs: Option<u32>) -> Response {
 async fn handle(State((schema, dispatcher)): State<(ApiSchema, Dispatcher)>, mut head: Parts, body: Bytes) -> Response {
     let caller = dispatcher.caller(&head.headers, &head.extensions);
     if head.method == Method::POST {
-        return execute(&schema, caller, &body).await;
+        let has =
+            |name, kind| head.headers.get_all(name).iter().any(|it| it.to_str().is_ok_and(|it| it.contains(kind)));
+        let is_strict = has(header::ACCEPT, RESPONSE_TYPE);
+        let response = if is_strict && !has(header::CONTENT_TYPE, "application/json") {
+            refuse(malformed("expected the Content-Type application/json"))
+        } else {
+            execute(&schema, caller, &body, is_strict).await
+        };
+        let kind = is_strict.then_some([(header::CONTENT_TYPE, format!("{RESPONSE_TYPE}; charset=utf-8"))]);
+        return (kind, response).into_response();
     }
     match WebSocketUpgrade::from_request_parts(&mut head, &()).await {
         Ok(upgrade) => websocket::accept(upgrade, schema, caller, head.extensions).unwrap_or_else(refuse),
@@ -38,7 +50,7 @@ async fn handle(State((schema, dispatcher)): State<(ApiSchema, Dispatcher)>, mut
     }
 }
 
-async fn execute(schema: &ApiSchema, caller: Caller, body: &[u8]) -> Response {
+async fn execute(schema: &ApiSchema, caller: Caller, body: &[u8], is_strict: bool) -> Response {
     // serde would accept an array as positional fields.
     if body.trim_ascii_start().starts_with(b"[") {
         return refuse(malformed("batches are not supported: send one JSON object with a query"));
@@ -51,6 +63,11 @@ async fn execute(schema: &ApiSchema, caller: Caller, body: &[u8]) -> Response {
         None => with_codes(schema.execute(request.data(caller.clone())).await),
         Some(error) => refusal(error),
     };
+    let is_invalid =
+        result.data == async_graphql::Value::Null && result.errors.iter().all(|error| error.path.is_empty());
+    if is_strict && is_invalid {
+        return (StatusCode::BAD_REQUEST, json(&serde_json::json!({ "errors": result.errors }))).into_response();
+    }
     (caller.response_headers(), json(&result)).into_response()
 }
 
@@ -61,6 +78,6 @@ fn refuse(error: ApiError) -> Response {
     (status, retry_after, json(&refusal(error))).into_response()
 }
 
-fn json(result: &async_graphql::Response) -> Response {
+fn json(result: &impl serde::Serialize) -> Response {
     ([(header::CACHE_CONTROL, "no-store")], axum::Json(result)).into_response()
 }

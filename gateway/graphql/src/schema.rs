@@ -13,8 +13,6 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use vestibule_dispatch::{ApiError, Call, Caller};
 
-/// The maximum cost of a document. A field that is not listed below costs 1, and a list of seat labels 200.
-const COST_MAX: usize = 2_000;
 /// The cost of a call of the API.
 const CALL_COST: usize = 100;
 /// The cost of reading the seats, of which a showtime can have 200,000.
@@ -30,7 +28,7 @@ type Nullable<T> = Option<Result<T>>;
 
 pub(crate) fn build() -> ApiSchema {
     Schema::build(Query, Mutation, Subscription)
-        .limit_complexity(COST_MAX)
+        .limit_complexity(crate::errors::COST_MAX)
         .limit_directives(DIRECTIVES_PER_FIELD_MAX)
         .finish()
 }

@@ -1,4 +1,4 @@
-//! The standard health service, which follows the gateway's `/health/ready`.
+//! The standard health service, which follows the gateway's `/health/ready`, or `/health/serving` for the service `serving`.
 
 use crate::Api;
 use crate::status::to_status;
@@ -47,8 +47,10 @@ impl Health for Api {
 
 /// The empty name stands for the whole server.
 async fn probe(caller: &Caller, service: &str) -> ServingStatus {
-    if !["", SERVICE_NAME].contains(&service) {
-        return ServingStatus::ServiceUnknown;
-    }
-    caller.send(Call::readiness()).await.map_or(ServingStatus::NotServing, |_| ServingStatus::Serving)
+    let call = match service {
+        "" | SERVICE_NAME => Call::readiness(),
+        "serving" => Call::serving(),
+        _ => return ServingStatus::ServiceUnknown,
+    };
+    caller.send(call).await.map_or(ServingStatus::NotServing, |_| ServingStatus::Serving)
 }

@@ -161,8 +161,13 @@ fn pass(body: &Value) -> Option<v1::Pass> {
 }
 
 pub(crate) fn check_in(body: &Value) -> Option<v1::CheckInResult> {
+    let verdict = match body["result"].as_str() {
+        // The generated enum is released, and cannot grow.
+        Some("wrongTime") => v1::ScanVerdict::WrongShowtime,
+        _ => v1::ScanVerdict::from_str_name(&variant("SCAN_VERDICT", &body["result"])?)?,
+    };
     Some(v1::CheckInResult {
-        result: v1::ScanVerdict::from_str_name(&variant("SCAN_VERDICT", &body["result"])?)?.into(),
+        result: verdict.into(),
         pass: scanned_pass(&body["pass"]),
         first_door: text(&body["firstDoor"]),
         first_at: time(&body["firstAt"]),

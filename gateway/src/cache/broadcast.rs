@@ -7,17 +7,19 @@ use tokio::sync::broadcast::{self, Receiver, Sender, WeakSender};
 
 /// The number of seat messages buffered for a client. A client that lags further is disconnected.
 const MESSAGES_MAX: usize = 64;
+/// Queue streams are divided into this many cohorts, which get each status in turn.
+const QUEUE_COHORTS: usize = 64;
 
 /// The broadcasters of one showtime.
 pub(crate) struct Broadcasters {
     /// Buffers only the newest status.
-    pub(crate) queue: Broadcaster<StatusEvent>,
+    pub(crate) queue: [Broadcaster<StatusEvent>; QUEUE_COHORTS],
     pub(crate) seats: Broadcaster<RenderedSeats>,
 }
 
 impl Broadcasters {
     pub(crate) fn new() -> Self {
-        Self { queue: Broadcaster::new(1), seats: Broadcaster::new(MESSAGES_MAX) }
+        Self { queue: std::array::from_fn(|_| Broadcaster::new(1)), seats: Broadcaster::new(MESSAGES_MAX) }
     }
 }
 
@@ -46,6 +48,10 @@ impl<T: Clone> Broadcaster<T> {
         receiver
     }
 
+    pub(crate) fn subscriber_count(&self) -> usize {
+        self.sender.lock().as_ref().and_then(WeakSender::upgrade).map_or(0, |sender| sender.receiver_count())
+    }
+
     /// Whether the publisher should continue. After `false`, the next subscriber starts a new publisher.
     pub(crate) fn has_subscribers(&self, sender: &Sender<T>) -> bool {
         let mut current = self.sender.lock();
@@ -63,11 +69,13 @@ pub(crate) struct StatusEvent {
     pub(crate) history: u64,
     pub(crate) chain: [u8; 32],
     pub(crate) rate_achieved: u32,
+    pub(crate) details_version: u32,
     pub(crate) event: Bytes,
 }
 
 impl PartialEq for StatusEvent {
     fn eq(&self, other: &Self) -> bool {
-        (self.history, self.chain, self.rate_achieved) == (other.history, other.chain, other.rate_achieved)
+        (self.history, self.chain, self.rate_achieved, self.details_version)
+            == (other.history, other.chain, other.rate_achieved, other.details_version)
     }
 }

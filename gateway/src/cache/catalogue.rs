@@ -10,6 +10,8 @@
 //! copy, the search goes to the directory.
 
 use crate::common::error::ServiceError;
+use crate::common::running_time;
+use crate::common::running_time::LENGTH_FIELD;
 use crate::common::shared_body::SharedBody;
 use crate::common::time_zones;
 use jiff::civil::Date;
@@ -17,16 +19,16 @@ use lru::LruCache;
 use parking_lot::{Mutex, RwLock};
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroUsize;
-use std::ops::Bound;
+use std::ops::{Bound, Range};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::{OnceCell, Semaphore, watch};
 use tokio::time::Instant;
-use vestibule_cluster::ClusterCalls;
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventMatcher, EventText, Millis,
-    Sequence, Timestamp, codec,
+    OrganisationId, ProfileOf, Sequence, Timestamp, codec,
 };
 
 /// A copy this old is refreshed before a search.
@@ -54,6 +56,7 @@ const CACHED_RESULT_LEN_MAX: u32 = 50;
 
 /// The most cities or categories that are offered as a list.
 const FACETS_MAX: usize = 100;
+const PROFILES_PER_QUERY: usize = 200;
 
 /// An event leaves the default listing this long after its last showtime starts. Searches still find it.
 const DELIST_AFTER: Millis = Millis(24 * 60 * 60 * 1_000);
@@ -125,6 +128,7 @@ struct IndexedEvent {
     text: EventText,
     /// The local date of each showtime at its venue.
     days: Vec<Date>,
+    length: Option<Millis>,
 }
 
 /// Search options that only the cache supports. The directory ignores time zones and sorts only by id.
@@ -186,12 +190,7 @@ impl CatalogueCache {
 
     /// Searches the copy. `None` if there is none, or if it lacks a change that was made through this gateway.
     pub(crate) async fn find(&self, filter: &EventFilter, calendar: DateOptions) -> Option<EventsFound> {
-        // A running refresh may predate a write through this gateway. The second refresh then includes the write.
-        for _ in 0..2 {
-            if self.is_fresh() || !self.refresh().await {
-                break;
-            }
-        }
+        self.refresh_if_stale().await;
         if filter.limit > CACHED_RESULT_LEN_MAX {
             return self.search(filter, calendar).await;
         }
@@ -219,6 +218,29 @@ impl CatalogueCache {
             let _turn = self.0.turns.acquire().await;
             if self.scan_batch(&mut search)? {
                 return Some(search.found);
+            }
+        }
+    }
+
+    /// The starts and ends of an organisation's showtimes, in any order. `None` if there is no current copy.
+    pub(crate) async fn dates_of(&self, organisation: OrganisationId) -> Option<Vec<(Range<Timestamp>, EventId)>> {
+        self.refresh_if_stale().await;
+        let copy = self.0.copy.read();
+        let events = &copy.as_ref().filter(|copy| copy.index >= self.0.cluster.directory_index())?.events;
+        let own = events.iter().filter(|(_, it)| it.event.entry.organisation == organisation);
+        Some(
+            own.flat_map(|(&id, it)| {
+                it.event.starts.iter().map(move |&(at, _)| (at..running_time::end_of(at, it.length), id))
+            })
+            .collect(),
+        )
+    }
+
+    async fn refresh_if_stale(&self) {
+        // A running refresh may predate a write through this gateway. The second refresh then includes the write.
+        for _ in 0..2 {
+            if self.is_fresh() || !self.refresh().await {
+                break;
             }
         }
     }
@@ -291,14 +313,14 @@ impl CatalogueCache {
 }
 
 impl IndexedEvent {
-    fn new(event: CatalogueEvent) -> Self {
+    fn new(event: CatalogueEvent, length: Option<Millis>) -> Self {
         let zones: BTreeMap<_, _> =
             event.venues.iter().map(|venue| (venue.venue, time_zones::named(venue.time_zone.as_deref()))).collect();
         let days = event
             .starts
             .iter()
             .map(|(at, venue)| time_zones::day(*at, zones.get(venue).unwrap_or(&jiff::tz::TimeZone::UTC)));
-        Self { text: EventText::in_venues(&event.entry.details, &event.venues), days: days.collect(), event }
+        Self { text: EventText::in_venues(&event.entry.details, &event.venues), days: days.collect(), event, length }
     }
 
     fn size(&self) -> usize {
@@ -329,7 +351,7 @@ impl IndexedEvent {
             return is_wanted.then_some((Timestamp(0), entry.event));
         };
         // Undated events sort after upcoming ones, and past events last.
-        let at = match (starts().find(|at| *at > now), self.event.starts.last()) {
+        let at = match (starts().find(|at| running_time::end_of(*at, self.length) > now), self.event.starts.last()) {
             (Some(at), _) => at,
             (None, None) => Timestamp(u64::MAX - 1),
             (None, Some((at, _))) if *at + DELIST_AFTER < now && is_any_time && search.filter.text.is_none() => {
@@ -351,7 +373,7 @@ impl Inner {
             let query = DirectoryQuery::CatalogueSince { history, sequence };
             let Some(part) = self.fetch_page(&query, index).await? else { return self.read_all().await };
             let has_more = part.has_more;
-            let listed: Vec<IndexedEvent> = part.events.into_iter().map(IndexedEvent::new).collect();
+            let listed: Vec<IndexedEvent> = self.index_events(part.events, index).await?;
             let mut copy = self.copy.write();
             let Some(known) = copy.as_mut() else { continue };
             let planned: BTreeSet<EventId> = part.planned.into_iter().collect();
@@ -370,6 +392,24 @@ impl Inner {
                 return Ok(());
             }
         }
+    }
+
+    async fn index_events(&self, events: Vec<CatalogueEvent>, index: u64) -> Result<Vec<IndexedEvent>, Duration> {
+        let (mut profiles, of) = (BTreeMap::new(), |it: &CatalogueEvent| ProfileOf::Event(it.entry.event));
+        let wanted: Vec<_> = events.iter().filter(|it| !it.starts.is_empty()).map(of).collect();
+        for wanted in wanted.chunks(PROFILES_PER_QUERY) {
+            // A replica that is older than the page would leave a stale running time in the copy.
+            let found = match self.cluster.profiles(wanted.to_vec(), Consistency::Linearizable).await {
+                Err(_) => self.cluster.profiles(wanted.to_vec(), Consistency::AppliedMin(index)).await,
+                found => found,
+            };
+            profiles.extend(found.map_err(|_| BACKOFF)?);
+        }
+        let indexed = events.into_iter().map(|event| {
+            let minutes = profiles.get(&of(&event)).and_then(|it| it.get(LENGTH_FIELD));
+            IndexedEvent::new(event, running_time::stated(minutes.map(String::as_str)))
+        });
+        Ok(indexed.collect())
     }
 
     fn next_version(&self) -> u64 {
@@ -396,7 +436,7 @@ impl Inner {
             // Parts may come from several replicas. Changes since the oldest of them are read again.
             copy.sequence = copy.sequence.min(part.sequence);
             (copy.history, copy.planned) = (part.history, part.planned.into_iter().collect());
-            part.events.into_iter().for_each(|event| copy.put(IndexedEvent::new(event)));
+            self.index_events(part.events, index).await?.into_iter().for_each(|event| copy.put(event));
             if copy.size > SIZE_MAX {
                 tracing::info!(
                     event = "catalogue_uncached",

@@ -3,6 +3,8 @@
 use super::brands::load_brand;
 use super::forwards::relocated_from;
 use crate::common::error::{ServiceError, no_such_event};
+use crate::common::running_time;
+use crate::common::running_time::LENGTH_FIELD;
 use crate::common::single_flight::SingleFlight;
 use lru::LruCache;
 use parking_lot::Mutex;
@@ -13,8 +15,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, OrganisationId, Profile, ProfileOf,
-    ShowtimeRecord, ShowtimeState, VenueDetails, VenueId,
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, Millis, OrganisationId, Profile,
+    ProfileOf, ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp, VenueDetails, VenueId,
 };
 use vestibule_web::views::Brand;
 
@@ -53,6 +55,25 @@ impl CachedEvent {
     /// The showtimes offered to buyers, excluding replaced ones.
     pub(crate) fn on_offer(&self) -> impl Iterator<Item = &ShowtimeRecord> {
         self.showtimes.iter().filter(|showtime| showtime.state != ShowtimeState::Archived)
+    }
+
+    /// The running time, if the organiser has given one.
+    pub(crate) fn length(&self) -> Option<Millis> {
+        running_time::stated(self.text(ProfileOf::Event(self.event.event), LENGTH_FIELD))
+    }
+
+    pub(crate) fn end_of(&self, starts_at: Timestamp) -> Timestamp {
+        running_time::end_of(starts_at, self.length())
+    }
+
+    /// Whether a performance is upcoming or running.
+    pub(crate) fn is_current(&self, record: &ShowtimeRecord, now: Timestamp) -> bool {
+        now < self.end_of(record.starts_at)
+    }
+
+    /// The current performances apart from one.
+    pub(crate) fn other_dates(&self, id: ShowtimeId, now: Timestamp) -> impl Iterator<Item = &ShowtimeRecord> {
+        self.on_offer().filter(move |it| it.showtime != id && self.is_current(it, now))
     }
 
     /// The IANA name of a venue's time zone.

@@ -2,13 +2,15 @@
 
 use crate::common::error::ServiceError;
 use crate::common::shared_body::TaggedBody;
+use parking_lot::Mutex;
 use serde_json::Value;
 use std::sync::Arc;
+use tokio::time::Instant;
 use vestibule_api::bodies::compact_seat_map::CompactSeatMap;
 use vestibule_api::bodies::seat_map::SeatMapBody;
 use vestibule_api::media::Media;
 use vestibule_engine::{
-    OrganisationId, SEAT_COMPANION, SEAT_WHEELCHAIR, Seat, SeatId, SeatIndex, SeatMap, VenueRecord,
+    CategoryId, LineId, OrganisationId, SEAT_COMPANION, SEAT_WHEELCHAIR, Seat, SeatId, SeatIndex, SeatMap, VenueRecord,
 };
 
 /// One version of a venue's layout.
@@ -28,10 +30,14 @@ pub(crate) struct Layout {
     pub(crate) accessible: Vec<SeatId>,
     /// `"Stalls-C-12":` for every seat, one after the other, as JSON keys.
     seat_keys: Box<str>,
+    /// See [`SeatMap::as_corrected`].
+    pub(crate) corrected_map: Arc<SeatMap>,
     /// Where the key of each seat ends.
     seat_key_ends: Vec<u32>,
     full: TaggedBody,
     compact: TaggedBody,
+    /// When the gateway last looked for a newer version.
+    pub(super) checked_at: Mutex<Instant>,
 }
 
 impl Layout {
@@ -40,7 +46,8 @@ impl Layout {
         let shown = record.map.with_aisles();
         let record = &VenueRecord { map: Arc::clone(&shown), ..record.clone() };
         let index = SeatIndex::new(&shown);
-        let is_accessible = |(_, seat): &(SeatId, &Seat)| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) != 0;
+        let is_accessible =
+            |(_, seat): &(SeatId, &Seat)| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) != 0 && !seat.is_removed();
         let mut seat_keys = String::new();
         let mut seat_key_ends = Vec::with_capacity(index.seat_count());
         for label in index.labels() {
@@ -54,12 +61,14 @@ impl Layout {
             TaggedBody::new(serde_json::to_vec(&CompactSeatMap::new(record)).map_err(ServiceError::internal)?);
         Ok(Self {
             organisation: record.organisation,
+            corrected_map: if record.seat_map_version > 1 { Arc::new(map.as_corrected()) } else { Arc::clone(&map) },
             name: record.name.clone(),
             city: record.city.clone(),
             seat_map_version: record.seat_map_version,
             accessible: (0..).map(SeatId).zip(map.seats()).filter(is_accessible).map(|(seat, _)| seat).collect(),
             map,
             display_map: shown,
+            checked_at: Mutex::new(Instant::now()),
             index,
             seat_keys: seat_keys.into_boxed_str(),
             seat_key_ends,
@@ -71,6 +80,18 @@ impl Layout {
     /// The display labels of these seats.
     pub(crate) fn labels(&self, seats: &[SeatId]) -> Vec<&str> {
         seats.iter().filter_map(|&seat| self.index.label(seat)).collect()
+    }
+
+    pub(crate) fn category_of(&self, line_id: LineId) -> Option<CategoryId> {
+        match line_id.as_seat() {
+            Some(seat) => self.index.category(seat),
+            None => Some(self.map.area(line_id.as_standing()?.0)?.category),
+        }
+    }
+
+    /// Seat ids also count the seats that a correction has removed, but this does not.
+    pub(crate) fn seat_count(&self) -> usize {
+        self.corrected_map.seat_count()
     }
 
     /// The seat's `SEAT_…` flags.

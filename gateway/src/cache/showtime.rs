@@ -2,6 +2,7 @@
 
 mod mutable_details;
 mod pricing;
+mod waiting;
 
 pub(super) use mutable_details::initial_terms;
 
@@ -20,10 +21,11 @@ use crate::common::single_flight::SingleFlight;
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
-use vestibule_api::bodies::queue::StatusBody;
+use vestibule_api::bodies::queue_status::QueueStatusBody;
 use vestibule_api::bodies::seating::Seating;
 use vestibule_api::media::Media;
 use vestibule_api::since::Since;
@@ -91,6 +93,8 @@ pub(crate) struct Showtime {
     fetching: SingleFlight<u64, Status>,
     /// The next status must reflect this log index.
     index_min: Mutex<u64>,
+    /// Set once the plan was corrected. The cache then loads the showtime anew.
+    is_outdated: AtomicBool,
 }
 
 #[derive(Default)]
@@ -114,6 +118,8 @@ pub(crate) struct Status {
     /// The history to which the view's sequence belongs; 0 while it has no number.
     pub(crate) history: u64,
     pub(crate) body: SharedBody,
+    pub(crate) details_version: u32,
+    draw_seed: Option<[u8; 32]>,
     /// The log index that it reflects.
     index: u64,
     fetched_at: Instant,
@@ -152,6 +158,7 @@ impl Showtime {
             status: Mutex::new(None),
             fetching: SingleFlight::default(),
             index_min: Mutex::new(0),
+            is_outdated: AtomicBool::new(false),
         })
     }
 
@@ -161,6 +168,14 @@ impl Showtime {
 
     pub(crate) fn group(&self) -> GroupId {
         self.info.showtime.group()
+    }
+
+    pub(crate) fn is_outdated(&self) -> bool {
+        self.is_outdated.load(Ordering::Relaxed)
+    }
+
+    pub(crate) fn record_seat_map_version(&self, version: u32) {
+        self.is_outdated.fetch_or(version > self.info.seat_map_version, Ordering::Relaxed);
     }
 
     /// The data for labelling and pricing this showtime's seats and areas.
@@ -234,11 +249,14 @@ impl Showtime {
         position: Position,
     ) -> Result<Status, ServiceError> {
         self.refresh_terms_if_changed(&view, position.index).await?;
-        let body = serde_json::to_vec(&StatusBody::new(&view, history)).map_err(ServiceError::internal)?;
+        let draw_seed = self.draw_seed(&view, history, position.index).await?;
+        let details_version = self.details_version(&view, history);
+        let body = serde_json::to_vec(&QueueStatusBody::new(&view, history, draw_seed, details_version))
+            .map_err(ServiceError::internal)?;
         let (view, body) = (Arc::from(view), SharedBody::new(body));
         let (index, fetched_at) = (position.index, Instant::now());
         let age_max = self.config.status_age_max * STALE_FACTOR + LATE_MIN;
-        let status = Status { view, history, body, index, fetched_at, age_max };
+        let status = Status { view, history, body, details_version, draw_seed, index, fetched_at, age_max };
         let mut index_min = self.index_min.lock();
         if position.index >= *index_min {
             *index_min = position.index;
@@ -333,7 +351,7 @@ impl Showtime {
     pub(crate) async fn next_live(&self, due: Instant) -> Option<RenderedSeats> {
         loop {
             let applied = self.applied.notified();
-            let message = self.seats.lock().seats.as_mut().and_then(|seats| seats.next_live(false));
+            let message = self.seats.lock().seats.as_mut().and_then(|seats| seats.next_live(self.is_outdated()));
             if message.is_some() {
                 return message;
             }
@@ -400,10 +418,18 @@ impl Showtime {
 
     /// Applies an event of this showtime, or buffers it while a snapshot is loaded.
     pub(super) fn apply(&self, record: &EventRecord) {
-        if matches!(record.event, Event::PricingChanged) {
-            self.invalidate_pricing();
+        match record.event {
+            Event::PricingChanged => self.invalidate_pricing(),
+            Event::VenueUpdated { version, .. } => self.record_seat_map_version(version),
+            _ => {}
         }
         let mut followed = self.seats.lock();
+        // The directory has a correction before the shard, so the seats may have been loaded without the added ones.
+        if let (Event::VenueUpdated { .. }, Some(seats)) = (&record.event, &followed.seats)
+            && seats.view().states.len() != self.layout.index.seat_count()
+        {
+            self.is_outdated.store(true, Ordering::Relaxed);
+        }
         if let Some(loading) = &mut followed.loading {
             if loading.buffer.len() >= BUFFER_MAX {
                 loading.buffer.clear();

@@ -12,6 +12,7 @@ use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::metrics::Metrics;
 use crate::common::single_flight::SingleFlight;
+use futures::future::BoxFuture;
 use lru::LruCache;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
@@ -23,7 +24,7 @@ use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     DirectoryAnswer, DirectoryQuery, GroupId, HoldId, Holder, Refusal, ShowtimeId, ShowtimeState, TicketId, UserId,
-    VenueId,
+    VenueId, VenueRecord,
 };
 
 /// The TTL of negative cache entries, which keep guessed showtime ids from reaching the directory.
@@ -45,6 +46,8 @@ pub(crate) struct ShowtimeCache {
     in_use: Mutex<BTreeMap<ShowtimeId, Weak<Showtime>>>,
     absent: Mutex<LruCache<ShowtimeId, Instant>>,
     layouts: Mutex<LruCache<VenueId, Arc<Layout>>>,
+    former_layouts: Mutex<LruCache<(VenueId, u32), Arc<Layout>>>,
+    former_loading: SingleFlight<(VenueId, u32), Arc<Layout>>,
     showtimes_loading: SingleFlight<ShowtimeId, Arc<Showtime>>,
     layouts_loading: SingleFlight<VenueId, Arc<Layout>>,
     feeds: Mutex<BTreeMap<GroupId, Feed>>,
@@ -70,6 +73,8 @@ impl ShowtimeCache {
             in_use: Mutex::default(),
             absent: bounded(ABSENT_MAX),
             layouts: bounded(config.layouts_max),
+            former_layouts: bounded(config.layouts_max),
+            former_loading: SingleFlight::default(),
             showtimes_loading: SingleFlight::default(),
             layouts_loading: SingleFlight::default(),
             feeds: Mutex::default(),
@@ -110,6 +115,10 @@ impl ShowtimeCache {
             return Err(no_such_showtime());
         }
         showtime.refresh_schedule_if_stale().await;
+        if showtime.is_outdated() && !self.cluster.is_silent(GroupId::DIRECTORY) {
+            let cache = Arc::clone(self);
+            return self.showtimes_loading.join(id, || async move { cache.load_showtime(id).await }).await;
+        }
         Ok(showtime)
     }
 
@@ -130,7 +139,7 @@ impl ShowtimeCache {
 
     /// Returns a showtime only if it is cached. Its schedule may be stale.
     pub(crate) fn cached_showtime(&self, id: ShowtimeId) -> Option<Arc<Showtime>> {
-        self.showtimes.lock().get(&id).cloned()
+        self.showtimes.lock().get(&id).filter(|it| !it.is_outdated()).cloned()
     }
 
     /// Looks up a showtime in memory. Fails on a negative cache hit.
@@ -141,7 +150,7 @@ impl ShowtimeCache {
         if self.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX) {
             return Err(no_such_showtime());
         }
-        let held = self.in_use.lock().get(&id).and_then(Weak::upgrade);
+        let held = self.in_use.lock().get(&id).and_then(Weak::upgrade).filter(|it| !it.is_outdated());
         if let Some(showtime) = &held {
             self.showtimes.lock().put(id, Arc::clone(showtime));
         }
@@ -152,13 +161,18 @@ impl ShowtimeCache {
         if let Some(showtime) = self.lookup_showtime(id)? {
             return Ok(showtime);
         }
+        // A lagging replica must not bring the plan from before a correction back.
+        let outdated = self.showtimes.lock().peek(&id).is_some();
         let on_sale = |answer| match answer {
             DirectoryAnswer::Showtime(found) => found.filter(|record| record.state != ShowtimeState::Provisioning),
             _ => None,
         };
-        let found = self.cluster.find_in_directory(&DirectoryQuery::Showtime(id), on_sale).await?;
-        let (record, layout, room) = if let Some((record, _)) = found {
-            let layout = self.layout(record.venue).await?;
+        let found = match outdated {
+            true => self.cluster.showtime_record(id).await?,
+            false => self.cluster.find_in_directory(&DirectoryQuery::Showtime(id), on_sale).await?.map(|it| it.0),
+        };
+        let (record, layout, room) = if let Some(record) = found {
+            let layout = self.layout_version(record.venue, record.seat_map_version).await?;
             (*record, layout, None)
         } else if let Some(room) =
             self.cluster.rooms(&DirectoryQuery::RoomOfRun(id), Consistency::Linearizable).await?.pop()
@@ -181,7 +195,7 @@ impl ShowtimeCache {
         let mut held = self.in_use.lock();
         held.retain(|_, showtime| showtime.strong_count() > 0);
         // Another request may have loaded it meanwhile, if this one began before the showtime appeared.
-        let showtime = held.get(&id).and_then(Weak::upgrade).unwrap_or(showtime);
+        let showtime = held.get(&id).and_then(Weak::upgrade).filter(|it| !it.is_outdated()).unwrap_or(showtime);
         held.insert(id, Arc::downgrade(&showtime));
         drop(held);
         self.showtimes.lock().put(id, Arc::clone(&showtime));
@@ -222,6 +236,56 @@ impl ShowtimeCache {
         let (record, _) = found.ok_or(Refusal::NoSuchVenue)?;
         let layout = Arc::new(Layout::new(&record)?);
         self.layouts.lock().put(venue, Arc::clone(&layout));
+        Ok(layout)
+    }
+
+    /// One version of a venue's layout. Past showtimes keep theirs when the plan is corrected.
+    pub(crate) fn layout_version(
+        self: &Arc<Self>,
+        venue: VenueId,
+        version: u32,
+    ) -> BoxFuture<'_, Result<Arc<Layout>, ServiceError>> {
+        Box::pin(async move {
+            let current = Some(self.layout(venue).await?).filter(|it| it.seat_map_version == version);
+            if let Some(known) = current.or_else(|| self.former_layouts.lock().get(&(venue, version)).cloned()) {
+                return Ok(known);
+            }
+            let cache = Arc::clone(self);
+            self.former_loading.join((venue, version), || async move { cache.load_version(venue, version).await }).await
+        })
+    }
+
+    async fn load_version(&self, venue: VenueId, version: u32) -> Result<Arc<Layout>, ServiceError> {
+        let ask = async |query| self.cluster.ask_directory(&query, Consistency::Linearizable).await;
+        let DirectoryAnswer::SeatMap(Some(map)) = ask(DirectoryQuery::SeatMap { venue, version }).await? else {
+            return Err(Refusal::NoSuchVenue.into());
+        };
+        let DirectoryAnswer::Venue(Some(current)) = ask(DirectoryQuery::Venue(venue)).await? else {
+            return Err(Refusal::NoSuchVenue.into());
+        };
+        let is_current = current.seat_map_version == version;
+        let layout = Arc::new(Layout::new(&VenueRecord { map, seat_map_version: version, ..*current })?);
+        if is_current {
+            self.layouts.lock().put(venue, Arc::clone(&layout));
+        } else {
+            self.former_layouts.lock().put((venue, version), Arc::clone(&layout));
+        }
+        Ok(layout)
+    }
+
+    /// A venue's layout with the corrections that were made through other gateways. An unavailable directory is ignored.
+    pub(crate) async fn latest_layout(
+        self: &Arc<Self>,
+        venue: VenueId,
+        age_max: Duration,
+    ) -> Result<Arc<Layout>, ServiceError> {
+        let mut layout = self.layout(venue).await?;
+        if layout.checked_at.lock().elapsed() >= age_max && !self.cluster.is_silent(GroupId::DIRECTORY) {
+            *layout.checked_at.lock() = Instant::now();
+            while let Ok(newer) = self.layout_version(venue, layout.seat_map_version + 1).await {
+                layout = newer;
+            }
+        }
         Ok(layout)
     }
 

@@ -100,7 +100,7 @@ impl Default for GatewayConfig {
             ticket_token_ttl: Duration::from_secs(24 * 60 * 60),
             token_leeway: Duration::from_secs(5),
             first_token_keys: None,
-            heavy_work: HeavyWork::Pool(2),
+            heavy_work: HeavyWork::Pool(std::thread::available_parallelism().map_or(2, |cores| cores.get().max(2))),
             write_patience: Duration::from_secs(5),
             read_patience: Duration::from_secs(2),
             request_timeout: Duration::from_secs(20),

@@ -34,6 +34,8 @@ pub(crate) enum ServiceError {
     LacksScope(vestibule_api::rights::Scope),
     #[error("{0}: this needs the scope money")]
     NeedsMoneyScope(&'static str),
+    #[error("the order has no receipt, because it was free or its showtime had no tax terms when it was paid")]
+    NoTaxReceipt,
     #[error("second factor required: an authenticator (TOTP) code, a recovery code or a passkey")]
     SecondFactor,
     #[error("this requires a sign-in within the last ten minutes, with a second factor if the account has one")]
@@ -261,6 +263,7 @@ impl ServiceError {
             Self::Token(_) => Code::InvalidToken,
             Self::WrongToken(_) => Code::WrongToken,
             Self::WrongRole(_) | Self::LacksScope(_) | Self::NeedsMoneyScope(_) => Code::WrongRole,
+            Self::NoTaxReceipt => Code::WrongOrderState,
             Self::SecondFactor => Code::SecondFactorRequired,
             Self::SignInAgain => Code::SignInAgain,
             Self::WeakPassword(_) => Code::WeakPassword,

@@ -11,6 +11,7 @@ pub(crate) mod limits;
 pub(crate) mod metrics;
 pub(crate) mod node_control;
 pub(crate) mod retry_after;
+pub(crate) mod running_time;
 pub(crate) mod secret;
 pub(crate) mod shared_body;
 pub(crate) mod single_flight;

@@ -25,3 +25,9 @@ pub(crate) fn day(at: Timestamp, zone: &TimeZone) -> Date {
 pub(crate) fn instant(local: DateTime, zone: &TimeZone) -> Option<Timestamp> {
     u64::try_from(zone.to_ambiguous_timestamp(local).compatible().ok()?.as_millisecond()).ok().map(Timestamp)
 }
+
+/// Moves `at` as a start moves from `before` to `after`, each in its zone. Its time of day survives a change of clocks.
+pub(crate) fn shift(at: Timestamp, before: (Timestamp, &TimeZone), after: (Timestamp, &TimeZone)) -> Option<Timestamp> {
+    let offset = local(at, before.1)?.duration_since(local(before.0, before.1)?);
+    instant(local(after.0, after.1)?.checked_add(offset).ok()?, after.1)
+}

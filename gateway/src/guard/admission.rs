@@ -23,9 +23,10 @@ pub(crate) fn has_ended(room: &Room, now: Timestamp) -> bool {
     room.record.ends_at() <= now
 }
 
-/// Whether new visitors are let through: the room fails open, and its queue is unreachable or its run has ended.
-pub(crate) fn is_failing_open(room: &Room, now: Timestamp) -> bool {
-    room.record.settings.fails_open && (room.state.is_none() || has_ended(room, now))
+/// Whether new visitors are let through: the room is switched off, or it fails open and its queue
+/// is unreachable or its run has ended.
+pub(crate) fn lets_everybody_in(room: &Room, now: Timestamp) -> bool {
+    !room.options.enabled || room.record.settings.fails_open && (room.state.is_none() || has_ended(room, now))
 }
 
 /// The session of a ticket that is admitted until `until`. It never ends before the ticket's own, because the queue

@@ -19,7 +19,7 @@ use std::net::IpAddr;
 use vestibule_api::pace::poll_after_secs;
 use vestibule_api::time::time_text;
 use vestibule_engine::{QueueState, Role, TicketId, TicketState, TicketView, UserId};
-use vestibule_room_guard::{Origin, Session, Signer, cookie_values, set_cookie};
+use vestibule_room_guard::{Origin, Session, Signer, cookie_values, set_cookie, set_cross_site_cookie};
 
 const COOKIE: &str = "__cfwaitingroom";
 const COOKIE_TTL_SECS: u64 = 24 * 60 * 60;
@@ -43,14 +43,14 @@ pub(super) fn session(
     cookie_values(headers, COOKIE).find_map(|value| Session::verify(value, signer, now, &address))
 }
 
-/// Moves a client through the queue, and describes its wait.
+/// Moves a client through the queue, and describes its wait. Also returns its ticket if it is now admitted.
 pub(super) async fn respond(
     app: &AppState,
     room: &Room,
     client: &Client,
     headers: &HeaderMap,
     site: &Origin,
-) -> Result<Response, Problem> {
+) -> Result<(Response, Option<TicketId>), Problem> {
     if !app.ctx.config.guests {
         return Err(ServiceError::from(TokenError::Guest).into());
     }
@@ -94,10 +94,12 @@ pub(super) async fn respond(
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     headers.insert(header::RETRY_AFTER, HeaderValue::from(refresh_secs));
     if let Some(value) = cookie {
-        let cookie = HeaderValue::try_from(set_cookie(COOKIE, &value, COOKIE_TTL_SECS, site));
+        let set = if room.options.cross_site_cookie { set_cross_site_cookie } else { set_cookie };
+        let cookie = HeaderValue::try_from(set(COOKIE, &value, COOKIE_TTL_SECS, site));
         headers.insert(header::SET_COOKIE, cookie.map_err(Problem::internal)?);
     }
-    Ok((StatusCode::TOO_MANY_REQUESTS, headers, Extension(OwnBody), Json(body)).into_response())
+    let admitted = ticket.as_ref().filter(|it| it.session_expires_at.is_some()).map(id_of);
+    Ok(((StatusCode::TOO_MANY_REQUESTS, headers, Extension(OwnBody), Json(body)).into_response(), admitted))
 }
 
 /// Reads the client's ticket or joins as a new guest, and claims the ticket if it is called. Returns `None` if the

@@ -8,10 +8,9 @@
 //! | `Accept: application/json`         | 429 with Cloudflare's JSON |
 //! | anything else                      | 401 |
 //!
-//! A 200 never sets a cookie, because proxies differ in passing that on. A session is renewed by sending one page
-//! load through the queue instead.
+//! Proxies differ in passing on the cookie of a 200, so a 200 sets one only if the proxy sends `setCookie=1`.
 
-use super::admission::{allows, is_failing_open, signer, unix_secs};
+use super::admission::{allows, lets_everybody_in, signer, unix_secs};
 use super::cloudflare;
 use crate::http::client::Client;
 use crate::http::extract::{Id, Query};
@@ -20,13 +19,15 @@ use crate::services::{AppState, Room};
 use axum::Extension;
 use axum::body::Body;
 use axum::extract::State;
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 use std::net::IpAddr;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_engine::{QueueState, RoomId, TicketId};
-use vestibule_room_guard::{Guard, Origin, ReturnUrl, Session, Signer, TICKET_HEADER, Visitor, is_navigation};
+use vestibule_engine::{QueueState, RoomId, TicketId, Timestamp};
+use vestibule_room_guard::{
+    Guard, Origin, ReturnUrl, Session, Signer, TICKET_HEADER, Visitor, is_navigation, is_top_level_navigation,
+};
 
 /// The response for an admitted visitor of a cached room. It neither waits nor calls the cluster.
 pub(crate) fn admit_from_cache(
@@ -47,18 +48,57 @@ fn admit(
     address: impl Fn() -> Option<IpAddr>,
 ) -> Option<Response> {
     let now = app.ctx.clock.now();
-    let (signer, now) = (signer(room, id, now), unix_secs(now));
-    let session = Session::from_cookies(headers, signer, now, &address)
-        .or_else(|| cloudflare::session(headers, signer, now, &address))?;
-    if let Ok(ticket) = session.ticket.parse::<TicketId>() {
+    let lasts = |session: &Session| {
+        let Ok(ticket) = session.ticket.parse::<TicketId>() else { return now < expiry(session) };
+        if room.options.renew_on_activity && !app.rooms.is_known_to_last(room, ticket, expiry(session), now) {
+            return false;
+        }
         app.rooms.record_activity(ticket);
-        // Only a page load can go through the gateway and back without being noticed.
+        // Otherwise a page load renews the session, by going through the gateway and back.
         let is_renewable = ticket.showtime == room.record.run && room.state == Some(QueueState::Open);
-        if now >= session.renews_at && is_renewable && is_get(method, headers) && is_navigation(headers) {
-            return None;
+        let is_due = !room.options.renew_on_activity && unix_secs(now) >= session.renews_at && is_renewable;
+        !(is_due && is_get(method, headers) && is_top_level_navigation(headers))
+    };
+    let session = sessions(room, signer(room, id, now), headers, now, &address).find(lasts)?;
+    Some(allowed(HeaderValue::from_str(&session.ticket).ok()?))
+}
+
+/// The sessions in a request's cookies, including expired ones that may have been renewed.
+fn sessions(
+    room: &Room,
+    signer: Signer<'_>,
+    headers: &HeaderMap,
+    now: Timestamp,
+    address: impl Fn() -> Option<IpAddr>,
+) -> impl Iterator<Item = Session> {
+    let since = unix_secs(now).saturating_sub(room.renewal_secs());
+    let own = Session::from_cookies(headers, signer, since, &address);
+    own.into_iter().chain(std::iter::once_with(move || cloudflare::session(headers, signer, since, address)).flatten())
+}
+
+fn expiry(session: &Session) -> Timestamp {
+    Timestamp(session.expires_at.saturating_mul(1_000))
+}
+
+/// Like [`admit`], but asks the cluster about a session that another gateway may have renewed.
+async fn admit_renewed(
+    app: &AppState,
+    room: &Room,
+    id: &str,
+    request: (&Method, &HeaderMap),
+    address: Option<IpAddr>,
+) -> Option<Response> {
+    let (admitted, now) = (admit(app, room, id, request, || address), app.ctx.clock.now());
+    if admitted.is_some() || !room.options.renew_on_activity {
+        return admitted;
+    }
+    let expired: Vec<Session> = sessions(room, signer(room, id, now), request.1, now, || address).collect();
+    for session in expired {
+        if let Ok(ticket) = session.ticket.parse() {
+            app.rooms.refresh_session(room, ticket, expiry(&session)).await;
         }
     }
-    Some(allowed(HeaderValue::from_str(&session.ticket).ok()?))
+    admit(app, room, id, request, || address)
 }
 
 /// The ticket header is always set, so that it replaces one that the visitor sent.
@@ -84,12 +124,31 @@ pub(super) async fn check(
     charge_lookup(&app, &client, id).map_err(|problem| if is_status_only { not_admitted() } else { problem })?;
     let (room, id) = (app.rooms.room(id).await, id.to_string());
     if let Ok(room) = &room {
-        if let Some(response) = admit(&app, room, &id, (&method, &headers), || client.address) {
+        if let Some(response) = admit_renewed(&app, room, &id, (&method, &headers), client.address).await {
             return Ok(response);
         }
-        if is_failing_open(room, app.ctx.clock.now()) {
+        if lets_everybody_in(room, app.ctx.clock.now()) {
             return Ok(allowed(HeaderValue::from_static(Session::NO_TICKET)));
         }
+    }
+    // Envoy appends the visitor's own query, which must not count.
+    let own_query = uri.query().and_then(|query| query.split("&uri=").next()).unwrap_or_default();
+    if own_query.split('&').any(|pair| pair == "setCookie=1")
+        && cloudflare::is_requested(&headers)
+        && app.ctx.config.guests
+        && let (Ok(room), Ok(url)) = (&room, requested_url(&uri, &query, &headers))
+        && allows(room, &url)
+    {
+        let (waiting, ticket) = cloudflare::respond(&app, room, &client, &headers, url.origin()).await?;
+        let mut response = match ticket {
+            Some(ticket) => allowed(HeaderValue::try_from(ticket.to_string()).map_err(Problem::internal)?),
+            None if is_status_only => not_admitted().into_response(),
+            None => return Ok(waiting),
+        };
+        response
+            .headers_mut()
+            .extend(waiting.headers().get(header::SET_COOKIE).map(|it| (header::SET_COOKIE, it.clone())));
+        return Ok(response);
     }
     if is_status_only {
         return Err(not_admitted());
@@ -119,7 +178,7 @@ pub(super) async fn check(
         return Err(Problem::new(Code::Refused, detail).with_status(StatusCode::FORBIDDEN));
     }
     if cloudflare::is_requested(&headers) {
-        return cloudflare::respond(&app, &room, &client, &headers, url.origin()).await;
+        return Ok(cloudflare::respond(&app, &room, &client, &headers, url.origin()).await?.0);
     }
     Ok(redirect(url))
 }
@@ -134,7 +193,9 @@ pub(super) async fn callback(
 ) -> Result<Response, Problem> {
     charge_lookup(&app, &client, id)?;
     let (room, id, site) = (app.rooms.room(id).await?, id.to_string(), app.ctx.site());
-    let guard = Guard::new(signer(&room, &id, app.ctx.clock.now()), &site.origin);
+    let guard = Guard::new(signer(&room, &id, app.ctx.clock.now()), &site.origin)
+        .with_cross_site_cookie(room.options.cross_site_cookie)
+        .with_renewal_secs(room.renewal_secs());
     Ok(guard.callback(visitor(&app, &headers, &client), uri.query().unwrap_or_default()).into_response())
 }
 

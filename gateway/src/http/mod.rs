@@ -9,6 +9,7 @@ pub(crate) mod dead_letters;
 pub(crate) mod email_path;
 pub(crate) mod etag;
 pub(crate) mod extract;
+pub(crate) mod forwarded;
 pub(crate) mod language;
 pub(crate) mod links;
 pub(crate) mod negotiation;

@@ -137,6 +137,7 @@ impl From<ServiceError> for Problem {
             ServiceError::InField { field, error: service_error } => Self::from(*service_error).with("field", field),
             ServiceError::CodeRequired | ServiceError::NoSuchCode => problem.with("field", "code"),
             ServiceError::LacksScope(scope) => problem.with("scope", scope.as_str()),
+            ServiceError::NoTaxReceipt => problem.with("state", "completed"),
             ServiceError::NeedsMoneyScope(_) => problem.with("scope", "money"),
             ServiceError::WeakPassword(weakness) => problem.with("field", "password").with("reason", weakness.as_str()),
             ServiceError::OAuth(code, detail) => problem.with("error", code.as_str()).with("error_description", detail),

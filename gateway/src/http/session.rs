@@ -11,6 +11,7 @@
 //! | `code-showtime_…`  | an access code for a channel of that showtime |
 //! | `return-room…`     | the path that takes the visitor back to that room's site |
 //! | `admitted`         | an admission token, which gives priority during load shedding |
+//! | `joined`           | the result of a join, for the page that follows it |
 //! | `queues`           | the queues that this browser has joined, so that every page can show their status |
 //! | `typed`            | checkout form input, until the order is placed |
 //!
@@ -387,13 +388,28 @@ pub(crate) fn cookie(headers: &HeaderMap, name: &str, site: &Site) -> Option<Str
     cookies(headers).find(|(full, _)| strip_host_prefix(full, site) == Some(name)).map(|(_, value)| value.to_owned())
 }
 
+/// The values of several of our cookies, in one pass.
+pub(crate) fn find_cookies<'a, const N: usize>(
+    headers: &'a HeaderMap,
+    names: [&str; N],
+    site: &Site,
+) -> [Option<&'a str>; N] {
+    let mut found = [None; N];
+    for (full, value) in cookies(headers) {
+        if let Some(at) = strip_host_prefix(full, site).and_then(|name| names.iter().position(|it| *it == name)) {
+            found[at].get_or_insert(value);
+        }
+    }
+    found
+}
+
 /// Strips the `__Host-` prefix on HTTPS sites. Returns `None` if the required prefix is missing.
 fn strip_host_prefix<'a>(name: &'a str, site: &Site) -> Option<&'a str> {
     if site.is_https() { name.strip_prefix("__Host-") } else { Some(name) }
 }
 
 fn cookies(headers: &HeaderMap) -> impl Iterator<Item = (&str, &str)> {
-    let values = headers.get_all(header::COOKIE).iter().filter_map(|value| value.to_str().ok());
-    let cookies = values.flat_map(Cookie::split_parse).filter_map(Result::ok);
-    cookies.filter_map(|cookie| cookie.name_raw().zip(cookie.value_raw()))
+    let values = headers.get_all(header::COOKIE).iter().filter_map(|value| str::from_utf8(value.as_bytes()).ok());
+    let pairs = values.flat_map(|value| value.split(';')).filter_map(|pair| pair.split_once('='));
+    pairs.map(|(name, value)| (name.trim_ascii(), value.trim_ascii()))
 }

@@ -135,7 +135,12 @@ async fn guard(
     next: Next,
 ) -> Result<Response, Problem> {
     let (mut parts, body) = request.into_parts();
-    let signed_in = if who == Who::OwnerOrHouse { None } else { session::organiser(&app, &parts).await? };
+    // On the routes of an order, the buyer's cookie counts. Ticket types take the organiser's too.
+    let signed_in = if who == Who::OwnerOrHouse && !matches!(need, Some((Scope::Sales, _))) {
+        None
+    } else {
+        session::organiser(&app, &parts).await?
+    };
     let (caller, cookie) = match signed_in {
         Some(signed_in) => signed_in,
         None => (Caller::from_request_parts(&mut parts, &app).await?, None),

@@ -1,4 +1,6 @@
 //! `GET /showtimes/{id}/queue/live`: the public queue status, as server-sent events (SSE).
+//!
+//! Waking every stream at once would delay all other requests. Streams therefore form cohorts, each with its own publisher.
 
 use crate::cache::{Showtime, Status, StatusEvent};
 use crate::common::metrics::StreamEnd;
@@ -25,6 +27,14 @@ use vestibule_engine::ShowtimeId;
 
 /// How often the status is polled. At most one event is sent per interval.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// Cohorts are filled in steps of this many streams.
+const COHORT_STEP: usize = 250;
+/// Each cohort gets a new state this much later than the one before, and the last after 2.5 seconds.
+const COHORT_DELAY: Duration = Duration::from_millis(40);
+/// While only numbers change, a showtime's streams get about this many events a second together.
+const EVENTS_PER_SECOND: u32 = 5_000;
+/// A buyer still hears of their turn within this fraction of the time to claim it.
+const EVENTS_PER_CLAIM_TIME: u64 = 12;
 /// The minimum reconnect delay, in milliseconds.
 const RETRY_MS: u128 = 1_000;
 
@@ -37,8 +47,10 @@ pub(crate) async fn watch(
 ) -> Result<Response, Problem> {
     let open = app.streams.try_open("queue")?;
     let showtime = app.ctx.cache.showtime_or_run(id).await?;
+    let cohorts = &showtime.broadcasters.queue;
+    let cohort = (0..cohorts.len()).min_by_key(|&at| cohorts[at].subscriber_count() / COHORT_STEP).unwrap_or(0);
     let updates =
-        showtime.broadcasters.queue.subscribe(|readers| drop(tokio::spawn(publish(Arc::clone(&showtime), readers))));
+        cohorts[cohort].subscribe(|readers| drop(tokio::spawn(publish(Arc::clone(&showtime), cohort, readers))));
     let status = showtime.status().await?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok()?.parse().ok());
     let has_seen = status.history != 0 && last_id == Some(last_event(&status));
@@ -69,18 +81,33 @@ fn retry(app: &AppState) -> Bytes {
     format!("retry: {millis}\n\n").into()
 }
 
-/// Watches the status for all clients, while there are any.
-async fn publish(showtime: Arc<Showtime>, readers: Sender<StatusEvent>) {
-    let mut last: Option<StatusEvent> = None;
-    while showtime.broadcasters.queue.has_subscribers(&readers) {
-        match showtime.status().await {
-            Ok(status) => {
-                let event = event_of(&status);
-                if last.as_ref() != Some(&event) {
-                    // Sending fails only if all clients have left.
-                    let _ = readers.send(event.clone());
-                    last = Some(event);
-                }
+/// Watches the status for one cohort, while it has clients.
+async fn publish(showtime: Arc<Showtime>, cohort: usize, readers: Sender<StatusEvent>) {
+    let cohorts = &showtime.broadcasters.queue;
+    let (mut last, mut last_state, mut next_at) = (None, None, Instant::now());
+    while cohorts[cohort].has_subscribers(&readers) {
+        showtime.refresh_schedule_if_stale().await;
+        let mut status = showtime.status().await;
+        if let Ok(now) = &status
+            && last_state.replace(now.view.state).is_some_and(|state| state != now.view.state)
+        {
+            next_at = Instant::now();
+            if cohort > 0 {
+                sleep_until(next_at + COHORT_DELAY * cohort as u32).await;
+                status = showtime.status().await;
+            }
+        }
+        match status.map(|status| (event_of(&status), status.view.sale.admission.claim_ttl)) {
+            Ok((event, _)) if Instant::now() < next_at || last.as_ref() == Some(&event) => {}
+            Ok((event, claim_ttl)) => {
+                // Sending fails only if all clients have left.
+                let _ = readers.send(event.clone());
+                let streams: usize = cohorts.iter().map(|it| it.subscriber_count()).sum();
+                let interval = (Duration::from_secs(streams as u64) / EVENTS_PER_SECOND)
+                    .min(Duration::from_millis(claim_ttl.0 / EVENTS_PER_CLAIM_TIME));
+                // The intervals differ, so that the cohorts drift apart.
+                (last, next_at) =
+                    (Some(event), Instant::now() + interval - interval * cohort as u32 / (3 * cohorts.len() as u32));
             }
             Err(problem) => tracing::debug!(showtime = %showtime.id(), code = %problem.code(), "no status to send"),
         }
@@ -100,7 +127,13 @@ fn event_of(status: &Status) -> StatusEvent {
     event.extend_from_slice(body);
     event.extend_from_slice(b"\n\n");
     let (history, view) = (status.history, &status.view);
-    StatusEvent { history, chain: view.chain, rate_achieved: view.rate_achieved, event: event.into() }
+    StatusEvent {
+        history,
+        chain: view.chain,
+        rate_achieved: view.rate_achieved,
+        details_version: status.details_version,
+        event: event.into(),
+    }
 }
 
 /// The heartbeat lets scripts distinguish a quiet queue from a dead connection. It is an event because scripts cannot

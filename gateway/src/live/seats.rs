@@ -66,7 +66,7 @@ pub(crate) async fn watch(
     let upgrade = upgrade.read_buffer_size(INPUT_LEN_MAX).write_buffer_size(0).max_message_size(INPUT_LEN_MAX);
     let presence = watcher.track_presence(&app, id);
     Ok(upgrade.on_upgrade(async move |socket| {
-        Subscriber { app, socket, open, changes }.run(first).await;
+        Subscriber { app, socket, showtime, open, changes }.run(first).await;
         // The connection and the client's presence count until the socket closes.
         drop((connection, presence));
     }))
@@ -88,6 +88,7 @@ struct Subscriber {
     socket: WebSocket,
     open: OpenStream,
     changes: Receiver<RenderedSeats>,
+    showtime: Arc<Showtime>,
 }
 
 /// Why a stream ends.
@@ -128,41 +129,42 @@ impl Subscriber {
         let mut is_alive = true;
         loop {
             tokio::select! {
-                () = self.open.stopped() => {
-                    let within = self.app.streams.reconnect_window().as_secs();
-                    let reason = format!("this gateway stops: come again within {within} s");
-                    return End::Closed(CLOSE_RESTART, reason.into());
-                }
-                changes = self.changes.recv() => match changes {
-                    // The initial message already includes these changes.
-                    Ok(changes) if first.history == changes.history && first.sequence > changes.sequence => {}
-                    Ok(changes) => {
-                        if let Err(end) = self.send_seats(&changes).await {
-                            return end;
+                            () = self.open.stopped() => {
+                                let within = self.app.streams.reconnect_window().as_secs();
+                                let reason = format!("this gateway stops: come again within {within} s");
+                                return End::Closed(CLOSE_RESTART, reason.into());
+                            }
+                            changes = self.changes.recv() => match changes {
+                                Ok(_) if self.showtime.is_outdated() => return End::Closed(CLOSE_RESTART, Utf8Bytes::from_static("the seat map has changed")),
+            // The initial message already includes these changes.
+                                Ok(changes) if first.history == changes.history && first.sequence > changes.sequence => {}
+                                Ok(changes) => {
+                                    if let Err(end) = self.send_seats(&changes).await {
+                                        return end;
+                                    }
+                                }
+                                Err(RecvError::Lagged(_)) => {
+                                    return End::Closed(CLOSE_SLOW, Utf8Bytes::from_static("too slow: come again with ?since="));
+                                }
+                                Err(RecvError::Closed) => return End::Closed(CLOSE_RESTART, Utf8Bytes::from_static("come again")),
+                            },
+                            received = self.socket.recv() => match received {
+                                Some(Ok(Message::Ping(_) | Message::Pong(_))) => is_alive = true,
+                                Some(Ok(Message::Text(_) | Message::Binary(_))) => {
+                                    return End::Closed(CLOSE_POLICY, Utf8Bytes::from_static("this stream takes no messages"));
+                                }
+                                Some(Ok(Message::Close(_)) | Err(_)) | None => return End::Gone,
+                            },
+                            () = sleep_until(check_at) => {
+                                if !std::mem::take(&mut is_alive) {
+                                    return End::Gone;
+                                }
+                                check_at = Instant::now() + HEARTBEAT;
+                                if let Err(end) = self.send(Message::Ping(Default::default())).await {
+                                    return end;
+                                }
+                            }
                         }
-                    }
-                    Err(RecvError::Lagged(_)) => {
-                        return End::Closed(CLOSE_SLOW, Utf8Bytes::from_static("too slow: come again with ?since="));
-                    }
-                    Err(RecvError::Closed) => return End::Closed(CLOSE_RESTART, Utf8Bytes::from_static("come again")),
-                },
-                received = self.socket.recv() => match received {
-                    Some(Ok(Message::Ping(_) | Message::Pong(_))) => is_alive = true,
-                    Some(Ok(Message::Text(_) | Message::Binary(_))) => {
-                        return End::Closed(CLOSE_POLICY, Utf8Bytes::from_static("this stream takes no messages"));
-                    }
-                    Some(Ok(Message::Close(_)) | Err(_)) | None => return End::Gone,
-                },
-                () = sleep_until(check_at) => {
-                    if !std::mem::take(&mut is_alive) {
-                        return End::Gone;
-                    }
-                    check_at = Instant::now() + HEARTBEAT;
-                    if let Err(end) = self.send(Message::Ping(Default::default())).await {
-                        return end;
-                    }
-                }
-            }
         }
     }
 

@@ -41,6 +41,9 @@ impl Visit {
 
     pub(super) fn add_schedule_change(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
         let zone = cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue));
+        if let Some(length) = cached_event.and_then(CachedEvent::length).filter(|it| it.0 >= 24 * 3_600_000) {
+            self.details.run.last_days.insert(showtime.id().to_string(), moment(showtime.starts_at() + length, zone));
+        }
         let change = match (&showtime.terms().cancellation, &showtime.schedule().moved) {
             (Some(cancellation), _) => Change { moved_from: None, reason: cancellation.reason.clone() },
             (None, Some(moved)) => Change { moved_from: Some(moment(moved.from, zone)), reason: moved.reason.clone() },
@@ -83,6 +86,7 @@ pub(super) fn seller(cached_event: &CachedEvent) -> Seller {
     let mut seller = Seller::default();
     seller.name.clone_from(&cached_event.seller);
     (seller.email, seller.phone, seller.returns) = (text("email"), text("phone"), text("returns"));
+    seller.consent = text("consentText");
     seller.links = LINKS.into_iter().filter_map(|(what, name)| Some((what, text(name)?))).collect();
     seller
 }

@@ -1,6 +1,7 @@
 //! The list of events, and the page of one event with its showtimes.
 
 use super::about::{event_facts, seller, venue_directions};
+use super::saved_links::SavedLinks;
 use super::showtime_context::{available_count, is_sold_out, stale_notice};
 use super::view_models::{moment, money, show};
 use super::visit::{FrameSettings, Visit};
@@ -11,7 +12,7 @@ use crate::http::problem::Problem;
 use crate::services::AppState;
 use axum::response::Response;
 use futures::future::join_all;
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 use vestibule_api::time::{day_begins, day_ends};
@@ -147,8 +148,9 @@ async fn card(
     let day = |showtime: &ShowtimeRecord| {
         time_zones::day(showtime.starts_at, &time_zones::named(cached_event.zone(showtime.venue)))
     };
-    let is_later =
-        |showtime: &&ShowtimeRecord| showtime.starts_at > now && first.is_none_or(|first| day(showtime) >= first);
+    let is_later = |showtime: &&ShowtimeRecord| {
+        cached_event.is_current(showtime, now) && first.is_none_or(|first| day(showtime) >= first)
+    };
     let details = &cached_event.event.details;
     let later: Vec<&ShowtimeRecord> = cached_event.on_offer().filter(is_later).collect();
     let summaries =
@@ -190,13 +192,14 @@ fn price_range(prices: &[vestibule_engine::Money]) -> Option<(Money, Money)> {
 }
 
 /// `GET /events/{event}`
-pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Response, Problem> {
+pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: HeaderMap) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let cached_event = app.ctx.cached_event(id).await?;
     let now = app.ctx.clock.now();
     let (mut showtimes, mut notice) = (Vec::new(), None);
     // Past showtimes come last.
-    let (later, earlier): (Vec<_>, Vec<_>) = cached_event.on_offer().partition(|showtime| showtime.starts_at > now);
+    let (later, earlier): (Vec<_>, Vec<_>) =
+        cached_event.on_offer().partition(|showtime| cached_event.is_current(showtime, now));
     for record in later.into_iter().chain(earlier).take(SHOWTIMES_MAX) {
         let Some((row, status)) = row(&app, &cached_event, record).await else { continue };
         let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
@@ -211,10 +214,14 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
         }
         if let Some(status) = status.as_ref().filter(|status| available_count(&status.view) == 0) {
             visit.add_waitlist_invitation(record.showtime, &status.view, false).await;
+            if SavedLinks::read(&visit, &headers).waitlists().contains(&record.showtime) {
+                visit.add_waitlist_entry(record.showtime).await;
+            }
         }
         let is_selling = matches!(row.state, ShowtimeState::Open | ShowtimeState::Soon { .. } | ShowtimeState::Paused);
         if is_selling && status.as_ref().is_some_and(|status| status.stale_age().is_none()) {
             visit.mention_reduced_prices(&showtime).await;
+            visit.add_sale_schedule(&showtime, Some(&cached_event)).await;
         }
         let as_of = status.and_then(|status| stale_notice(&status, now, cached_event.zone(record.venue)));
         notice = notice.or(as_of);
@@ -255,6 +262,8 @@ async fn row(
                 opens_at: status.view.sale.opens_at.map(|at| moment(at, cached_event.zone(record.venue))),
             },
             _ if is_sold_out(&status.view) => ShowtimeState::SoldOut,
+            // Held seats that are released go to the waitlist.
+            _ if status.view.sale.waitlist && available_count(&status.view) == 0 => ShowtimeState::SoldOut,
             QueueState::Paused => ShowtimeState::Paused,
             QueueState::Open => ShowtimeState::Open,
         },

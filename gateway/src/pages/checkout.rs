@@ -50,6 +50,7 @@ pub(super) async fn checkout(
         hold_view.total = money(total);
     }
     add_payment_methods(visit, &mut pay, &context.showtime, context.cached_event.as_deref()).await;
+    visit.add_sale_schedule(&context.showtime, context.cached_event.as_deref()).boxed().await;
     visit.details.form.version = hold_fingerprint(hold);
     visit.details.pay.until = hold.expires_at.0;
     if pay.email.problem.is_some() {
@@ -114,6 +115,13 @@ pub(super) async fn add_payment_methods(
     showtime: &Showtime,
     cached_event: Option<&CachedEvent>,
 ) {
+    if let Ok(terms) = showtime.return_terms().await {
+        let terms = terms.map(|it| (it.until.min(showtime.starts_at()), it.only_with_waitlist));
+        let terms = terms.filter(|(until, _)| *until > visit.app.ctx.clock.now());
+        let zone = cached_event.and_then(|it| it.zone(showtime.info.venue));
+        visit.details.pay.returns = Some(terms.map_or("never", |it| if it.1 { "waitlist" } else { "always" }));
+        visit.details.ticket.passes.returns_until = terms.map(|(until, _)| moment(until, zone));
+    }
     let abilities = visit.app.payments.provider_capabilities(showtime.info.organisation);
     pay.cards = abilities.test_cards.iter().map(|&(token, pays)| TestCard { token: token.to_owned(), pays }).collect();
     // If this fails, the other payment methods are still offered.

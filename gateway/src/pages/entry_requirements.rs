@@ -17,6 +17,16 @@ pub(super) fn entry_path_of(id: ShowtimeId) -> String {
     format!("/showtimes/{id}/entry")
 }
 
+pub(super) fn parse_admits(text: &str) -> Option<SaleAudience> {
+    Some(match text {
+        "anybody" => SaleAudience::Anybody,
+        "confirmed" => SaleAudience::Confirmed,
+        "invited" => SaleAudience::Invited,
+        "shop" => SaleAudience::Shop,
+        other => SaleAudience::Provider(other.strip_prefix("provider:")?.to_owned()),
+    })
+}
+
 pub(super) fn requirements_view(app: &AppState, gate: &Gate) -> EntryRequirements {
     let (admits, provider) = match &gate.admits {
         SaleAudience::Anybody => ("anybody", ""),

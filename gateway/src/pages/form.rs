@@ -5,6 +5,7 @@ use super::upload::parse_multipart;
 use super::visit::Visit;
 use crate::common::error::{ServiceError, TokenError};
 use crate::common::idempotency::{IdempotencyKey, digest};
+use crate::common::validation;
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;
 use crate::http::session;
@@ -55,6 +56,11 @@ impl FromRequest<Arc<AppState>> for Form {
 }
 
 impl Form {
+    /// The address that was probably meant, unless the visitor has confirmed the one that they typed.
+    pub(super) fn suggested_email(&self) -> Option<String> {
+        validation::suggest_email(self.text("email")).filter(|_| self.text("email") != self.text("sure"))
+    }
+
     fn new(fields: Vec<(String, String)>, path: &str, body: &[u8]) -> Result<Self, Problem> {
         let page_key = fields.iter().find(|(name, _)| name == "key").map(|(_, key)| key.clone()).unwrap_or_default();
         if page_key.is_empty() {
@@ -119,9 +125,16 @@ impl Form {
 
     /// The checkout's ticket types other than the full price, and its promo code.
     pub(super) fn ticket_selection(&self) -> TicketSelection {
+        let mut selection = self.ticket_choices();
+        selection.types.retain(|it| it.1 != TicketTypeId::FULL_PRICE);
+        selection
+    }
+
+    /// The selection with the places for which the full price was chosen, which must not get a default again.
+    fn ticket_choices(&self) -> TicketSelection {
         let parse =
             |(line_id, number): (&str, &str)| Some((LineId(line_id.parse().ok()?), TicketTypeId(number.parse().ok()?)));
-        let types = self.fields_with_prefix("type-").filter_map(parse).filter(|it| it.1 != TicketTypeId::FULL_PRICE);
+        let types = self.fields_with_prefix("type-").filter_map(parse);
         // A code that is too long stays too long, so that it is refused as unknown.
         let code = self.text("promo").chars().filter(|letter| !letter.is_whitespace() && !letter.is_control());
         let code: String = code.take(PROMO_CODE_LEN_MAX + 1).collect();
@@ -140,8 +153,9 @@ impl Form {
 impl Visit {
     /// Saves the checkout's fields in a cookie, to prefill the next checkout.
     pub(super) fn save_buyer_details(&mut self, form: &Form) -> Result<(), Problem> {
-        let selection = Some(form.ticket_selection()).filter(|it| *it != TicketSelection::default());
+        let selection = Some(form.ticket_choices()).filter(|it| *it != TicketSelection::default());
         let typed = SavedBuyer::new(form.text("name"), form.text("email"), form.parsed("showtime").zip(selection));
+        let typed = SavedBuyer { consent: form.parsed("showtime").filter(|_| form.has("consent")), ..typed };
         self.add_cookie(typed.cookie(&self.app.ctx.site())?);
         self.saved_buyer = Some(typed);
         Ok(())

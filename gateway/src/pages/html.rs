@@ -1,8 +1,7 @@
 //! HTML responses and their security headers (CSP, HSTS).
 
-use axum::Extension;
 use axum::body::Body;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 
 /// HSTS for two years. Subdomains are excluded because the organisation may run other sites on them.
@@ -14,7 +13,8 @@ pub(crate) struct RenderedPage;
 
 /// Builds an HTML response. Pages are specific to one visitor, so caching is disabled.
 pub(super) fn html(status: StatusCode, page: impl Into<Body>, is_https: bool) -> Response {
-    let mut headers = HeaderMap::new();
+    // The rest is for cookies, the request id and rate limits.
+    let mut headers = HeaderMap::with_capacity(12);
     let mut set = |name, value| headers.insert(name, HeaderValue::from_static(value));
     set(header::CONTENT_TYPE, "text/html; charset=utf-8");
     set(header::CACHE_CONTROL, "no-store");
@@ -25,5 +25,8 @@ pub(super) fn html(status: StatusCode, page: impl Into<Body>, is_https: bool) ->
     if is_https {
         set(header::STRICT_TRANSPORT_SECURITY, HSTS);
     }
-    (status, headers, Extension(RenderedPage), page.into()).into_response()
+    let mut response = Response::new(page.into());
+    (*response.status_mut(), *response.headers_mut()) = (status, headers);
+    response.extensions_mut().insert(RenderedPage);
+    response
 }

@@ -4,15 +4,14 @@ use super::email_frame::render_email_frame;
 use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
 use crate::common::error::ServiceError;
-use crate::http::csrf::is_loopback;
+use crate::http::forwarded::is_forwarded;
 use crate::http::problem::Problem;
 use crate::http::responses::download;
 use crate::services::AppState;
 use axum::extract::{FromRequestParts, Path, State};
 use axum::response::Response;
+use http::StatusCode;
 use http::request::Parts;
-use http::uri::Authority;
-use http::{StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_notifications::{Email, Mailbox};
@@ -30,14 +29,10 @@ impl FromRequestParts<Arc<AppState>> for LocalMailbox {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
-        let named = parts.headers.get(header::HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
-        let is_here = named.as_ref().or(parts.uri.authority()).is_some_and(|named| is_loopback(named.host()));
-        let is_forwarded =
-            ["forwarded", "x-forwarded-for", "x-real-ip"].iter().any(|name| parts.headers.contains_key(*name));
         app.notifications
             .mailbox
             .get()
-            .filter(|_| is_here && !is_forwarded)
+            .filter(|_| !is_forwarded(&parts.uri, &parts.headers))
             .cloned()
             .map(Self)
             .ok_or_else(email_not_found)

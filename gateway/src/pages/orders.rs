@@ -8,7 +8,7 @@ use super::pass_rows::{confirmation, holder_row, sort_passes};
 use super::receipt_views::add_receipts;
 use super::showtime_context::load_event;
 use super::view_models::{self, items, money, order_number, seat_kinds, secs_until, show};
-use super::visit::{FrameSettings, Visit, error_notice, with_retry};
+use super::visit::{Confirmation, FrameSettings, Visit, error_notice, with_retry};
 use crate::cache::{CachedEvent, Showtime};
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
@@ -50,6 +50,36 @@ pub(super) enum OrderAccess {
     },
 }
 
+impl OrderAccess {
+    /// Reads what a payment form's redirect says about its outcome.
+    pub(super) fn during_payment(query: &Query) -> Option<Self> {
+        match (query.text("go"), query.text("provider")) {
+            (Some(_), _) => Some(Self::BeforeRedirect),
+            (_, Some("down")) => Some(Self::PaymentNotStarted(Notice::ProviderDown)),
+            (_, Some("refuses")) => Some(Self::PaymentNotStarted(Notice::ProviderRefuses)),
+            _ => None,
+        }
+    }
+}
+
+impl Visit {
+    fn order_path(&self, id: OrderId) -> String {
+        self.order_link.clone().unwrap_or_else(|| order_path(id))
+    }
+
+    /// Redirects to an order, by the link through which the visitor came.
+    pub(super) fn redirect_to_order(
+        self,
+        id: OrderId,
+        query: &str,
+        index: Option<u64>,
+        confirmation: Option<Confirmation>,
+    ) -> Result<Response, Problem> {
+        let path = self.order_path(id) + query;
+        self.redirect(&path, index.map(|index| (id.group(), index)), confirmation)
+    }
+}
+
 /// `GET /orders/{order}`
 pub(super) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
@@ -64,12 +94,7 @@ pub(super) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Que
     (ticket.gift, ticket.renewed) = (query.text("gift").is_some(), query.text("renewed").is_some());
     ticket.passes.done = confirmation(&query);
     visit.details.pay.email_form.is_saved = query.text("corrected").is_some();
-    let opened = match (query.text("go"), query.text("provider")) {
-        (Some(_), _) => OrderAccess::BeforeRedirect,
-        (_, Some("down")) => OrderAccess::PaymentNotStarted(Notice::ProviderDown),
-        (_, Some("refuses")) => OrderAccess::PaymentNotStarted(Notice::ProviderRefuses),
-        _ => OrderAccess::ByOwner,
-    };
+    let opened = OrderAccess::during_payment(&query).unwrap_or(OrderAccess::ByOwner);
     order_page(visit, &here, opened, None).await
 }
 
@@ -87,8 +112,8 @@ pub(super) async fn render_payment_unknown(
     id: OrderId,
     status: StatusCode,
 ) -> Result<Response, Problem> {
-    visit.path = order_path(id);
-    let page = Page::Problem(Shown::PaymentUnknown { order_href: order_path(id), retry_after: REFRESH_SECS });
+    visit.path = visit.order_path(id);
+    let page = Page::Problem(Shown::PaymentUnknown { order_href: visit.path.clone(), retry_after: REFRESH_SECS });
     visit.render(status, &page, FrameSettings { refresh_secs: Some(REFRESH_SECS), ..FrameSettings::default() }).await
 }
 
@@ -99,7 +124,7 @@ pub(super) async fn render_order_error(
     problem: Problem,
     form: &Form,
 ) -> Result<Response, Problem> {
-    visit.path = order_path(id);
+    visit.path = visit.order_path(id);
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     // If the order cannot be read, the problem is all that can be shown.
     let here = with_retry(|| app.checkout.get_order(caller, id)).await.map_err(|_| problem.clone())?;
@@ -141,8 +166,8 @@ pub(super) fn order_page<'a>(
             (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
         }
         let mut back = list_refunds(order);
-        // The short link shows an unpaid order without the forms that pay or cancel it.
-        visit.details.ticket.by_link = matches!(opened, OrderAccess::ByLink { .. });
+        visit.details.ticket.by_link = visit.order_link.is_some() || matches!(opened, OrderAccess::ByLink { .. });
+        visit.details.ticket.passes.base.clone_from(&visit.order_link);
         let is_buyer = !visit.details.ticket.by_link && visit.caller.is_some_and(|caller| caller.user == order.user);
         if is_buyer && order.state == State::PendingPayment && !is_cancelled {
             visit.track_queue(order.showtime, true);
@@ -274,7 +299,7 @@ async fn passes(
         }
         (_, Some(caller)) => match with_retry(|| app.checkout.get_order_passes(caller, id)).await {
             Ok((_, passes)) => {
-                visit.details.ticket.passes.base = (caller.user == here.order.user).then(|| order_path(id));
+                visit.details.ticket.passes.base = (caller.user == here.order.user).then(|| visit.order_path(id));
                 (app.checkout.ticket_link_code_for_order(here).await.ok(), passes)
             }
             Err(problem) => {
@@ -295,12 +320,15 @@ async fn passes(
         flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
     };
     let zone = cached_event.and_then(|cached_event| cached_event.zone(here.showtime.info.venue));
+    visit.details.pay.returns =
+        found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist"));
     let returns_until = found.returns_until(here).filter(|until| *until > app.ctx.clock.now());
     let ticket = &mut visit.details.ticket;
     ticket.marks = found.passes.iter().map(mark).collect();
     ticket.link = code.map(|code| (app.ctx.site().url(&short_link(&code)), code));
     ticket.passes.rows = found.passes.iter().map(|pass| holder_row(pass, layout)).collect();
     ticket.passes.returns_until = returns_until.map(|until| view_models::moment(until, zone));
+    visit.add_entry_windows(&here.showtime, &found.passes).await;
     found.passes.into_iter().map(|pass| view_models::pass(pass, here)).collect()
 }
 

@@ -60,7 +60,11 @@ impl HolderVisit {
     /// Adds the explanation of a refusal to the page, and returns the status. Other problems get an error page.
     pub(super) fn explain(&mut self, problem: Problem) -> Result<StatusCode, Problem> {
         let code = if problem.code() == Code::NoSuchPass { Code::PassNotValid } else { problem.code() };
-        let Some(known) = PASS_REFUSALS.into_iter().find(|known| *known == code.as_str()) else { return Err(problem) };
+        let Some(known) =
+            PASS_REFUSALS.into_iter().chain(["wheelchair_space_required"]).find(|known| *known == code.as_str())
+        else {
+            return Err(problem);
+        };
         self.visit.details.ticket.passes.refusal = Some(known);
         Ok(problem.status())
     }

@@ -4,7 +4,7 @@ use super::form::Form;
 use super::pass_page::HolderVisit;
 use super::pass_rows::holder_row;
 use super::visit::with_retry;
-use crate::common::error::no_such_order;
+use crate::common::error::{no_such_order, out_of_bounds};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use axum::response::Response;
@@ -29,12 +29,17 @@ pub(super) async fn show_form(holder: HolderVisit, query: Query) -> Result<Respo
 pub(super) async fn send(mut holder: HolderVisit, form: Form) -> Result<Response, Problem> {
     let (app, pass) = (holder.visit.app.clone(), parse_pass(&holder, form.text("pass"))?);
     let recipient = (form.text("email"), holder.visit.language);
-    let problem = match with_retry(|| app.passes.transfer_pass(&holder.access, pass.spot, recipient, &form.key)).await {
+    let sent = match form.suggested_email() {
+        Some(_) => Err(out_of_bounds("email", "the address looks mistyped").into()),
+        None => with_retry(|| app.passes.transfer_pass(&holder.access, pass.spot, recipient, &form.key)).await,
+    };
+    let problem = match sent {
         Ok(written) => return holder.confirm("sent", written.index),
         Err(problem) => problem,
     };
     let mut forms = Forms::default();
     forms.values.insert("email".to_owned(), form.text("email").to_owned());
+    forms.values.extend(form.suggested_email().map(|meant| ("meant".to_owned(), meant)));
     let status = if problem.member("field").is_some_and(|field| field == "email") {
         forms.wrong.insert("email".to_owned(), "own-email");
         problem.status()

@@ -9,7 +9,6 @@ use super::showtime_context::{path_of, pay_path_of};
 use super::visit::{Confirmation, Visit, is_transient, with_retry};
 use crate::common::error::{ServiceError, no_such_hold, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::common::validation;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::services::{HostedPayment, OrderExtras, PaymentStage};
@@ -43,10 +42,14 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     let placed = match parse_payment_method(&form) {
         _ if has_changed => Err(Problem::new(Code::HoldChanged, "the seats in the hold have changed")),
         _ if has_moved => Err(Problem::new(Code::HoldChanged, "the showtime has been rescheduled")),
-        Ok(_) if has_unconfirmed_email_typo(&form) => Err(out_of_bounds("email", "the address looks mistyped").into()),
+        Ok(_) if form.suggested_email().is_some() => Err(out_of_bounds("email", "the address looks mistyped").into()),
         Ok(_) => {
             let (buyer, priced) = ((form.text("email"), Some(form.text("name"))), parse_priced_order(&form)?);
-            let extras = OrderExtras { reference: None, priced: priced.as_ref() };
+            let extras = OrderExtras {
+                reference: None,
+                priced: priced.as_ref(),
+                consent: Some(form.text("consent")).filter(|it| !it.is_empty()),
+            };
             with_retry(|| app.checkout.place_order(caller, id, buyer, extras, visit.language, &place)).await
         }
         Err(problem) => Err(problem),
@@ -135,17 +138,12 @@ async fn render_checkout_error(
     render_form_error(id, visit, &Query::of("pay", "1"), RejectedForm { problem, form }).await
 }
 
-/// Whether the email address looks mistyped and the buyer has not yet confirmed it.
-fn has_unconfirmed_email_typo(form: &Form) -> bool {
-    form.text("email") != form.text("sure") && validation::suggest_email(form.text("email")).is_some()
-}
-
 /// `POST /orders/{order}/pay`
 pub(super) async fn pay(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let key = form.key.step("pay");
     if visit.unknown_payment_for(id).is_some() {
         // The outcome of a payment is not known yet: a second one could charge twice.
-        return visit.redirect(&order_path(id), None, None);
+        return visit.redirect_to_order(id, "", None, None);
     }
     charge(visit, id, &form, &key).await
 }
@@ -154,10 +152,7 @@ pub(super) async fn pay(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result
 pub(super) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     match with_retry(|| app.checkout.cancel_order(caller, id, &form.key)).await {
-        Ok(written) => {
-            let change = Some((id.group(), written.index));
-            visit.redirect(&order_path(id), change, Some(Confirmation::Canceled))
-        }
+        Ok(written) => visit.redirect_to_order(id, "", Some(written.index), Some(Confirmation::Canceled)),
         Err(problem) => render_order_error(visit, id, problem, &form).await,
     }
 }
@@ -168,7 +163,7 @@ async fn charge(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) ->
     match parse_payment_method(form) {
         Ok("page") => redirect_to_provider(visit, id, form, key).await,
         Ok("transfer") => match with_retry(|| app.bank_transfers.await_transfer(caller, id)).await {
-            Ok(written) => visit.redirect(&order_path(id), Some((id.group(), written.index)), None),
+            Ok(written) => visit.redirect_to_order(id, "", Some(written.index), None),
             Err(problem) => render_order_error(visit, id, problem, form).await,
         },
         Ok(_) => charge_card(visit, id, form, key).await,
@@ -212,7 +207,7 @@ async fn redirect_to_provider(
             _ => return render_order_error(visit, id, problem, form).await,
         },
     };
-    visit.redirect(&format!("{}{query}", order_path(id)), None, None)
+    visit.redirect_to_order(id, query, None, None)
 }
 
 async fn charge_card(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
@@ -224,7 +219,7 @@ async fn charge_card(mut visit: Visit, id: OrderId, form: &Form, key: &Idempoten
     )
     .await
     {
-        Ok(written) => visit.redirect(&order_path(id), Some((id.group(), written.index)), None),
+        Ok(written) => visit.redirect_to_order(id, "", Some(written.index), None),
         Err(problem) if is_transient(&problem) => {
             // The payment must be reconciled even if this browser never comes back.
             app.payments.retry_payment(caller, id, card.to_owned(), key.clone());

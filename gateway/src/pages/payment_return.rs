@@ -1,15 +1,17 @@
 //! The return URL to which a payment provider redirects buyers, whether or not they paid.
 
 use super::orders::order_path;
+use super::saved_links::SavedLinks;
 use super::view_models::order_number;
 use super::visit::{FrameSettings, Visit, with_retry};
 use crate::common::error::no_such_order;
 use crate::http::extract::Id;
+use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::services::PaymentStage;
 use axum::extract::Path;
 use axum::response::Response;
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use vestibule_engine::{OrderId, PaymentOutcome};
 use vestibule_web::Page;
 use vestibule_web::views::PaidElsewhere;
@@ -20,6 +22,7 @@ pub(super) async fn handle_return(
     Id(id): Id<OrderId>,
     Path((_, payment)): Path<(String, String)>,
     mut visit: Visit,
+    headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let payment = payment.parse().ok();
@@ -43,6 +46,12 @@ pub(super) async fn handle_return(
     if let Some(url) = return_url {
         let separator = if url.contains('?') { '&' } else { '?' };
         return visit.redirect(&format!("{url}{separator}orderId={id}&status={state}"), None, None);
+    }
+    // The payment may have begun on the page of the order's emailed link.
+    for code in SavedLinks::read(&visit, &headers).codes() {
+        if app.checkout.open_ticket_link(code).await.is_ok_and(|(bought, _)| bought.order.order == id) {
+            return visit.redirect(&short_link(code), None, None);
+        }
     }
     visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
     let page = Page::PaymentReturn(PaidElsewhere { number: order_number(id), state });

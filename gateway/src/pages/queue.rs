@@ -1,6 +1,5 @@
 //! The queue (waiting room) page of a showtime, in all its states.
 
-use super::estimate::{Estimate, estimate, is_full};
 use super::position::{is_in_queue, queue_position, turns_until};
 use super::showtime_context::{ShowtimeContext, available_count, path_of};
 use super::view_models::{moment, price_groups, secs_until};
@@ -12,12 +11,16 @@ use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::bodies::queue_pace::{QueuePace, is_full};
 use vestibule_api::pace::poll_after_secs;
+use vestibule_api::since::history_name;
 use vestibule_engine::{
     Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketId, TicketState, TicketView, Timestamp,
 };
 use vestibule_web::Page;
-use vestibule_web::views::{Lots, Message, OtherShowtime, Place, QueuePage, QueuePageDetails, QueueViewState, Show};
+use vestibule_web::views::{
+    Delay, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueuePageDetails, QueueViewState, Show,
+};
 
 /// How often a page reloads while only the organiser can change something.
 const IDLE_REFRESH_SECS: u32 = 30;
@@ -119,8 +122,27 @@ pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
     details.is_only_date = context.cached_event.as_ref().is_some_and(|event| {
         !event.on_offer().any(|other| other.showtime != context.showtime.id() && other.starts_at > context.now)
     });
-    details.delay = ticket.and_then(|ticket| estimate_wait(ticket, status)?.delay);
+    details.delay = QueuePace::of(status).filter(|_| details.place.is_some()).and_then(|pace| match pace.stalled {
+        true => Some(Delay::Still),
+        false => pace.slow.then_some(Delay::Slow { room: pace.max_active }),
+    });
+    details.live = live_queue(context);
     details
+}
+
+/// `None` unless the public status says everything about this visitor: it does not cover missed calls or waitlist offers.
+fn live_queue(context: &ShowtimeContext) -> Option<LiveQueue> {
+    let (status, ticket) = (&context.status.view, context.standing.ticket.as_ref()?);
+    let is_waiting = matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting)
+        && ticket.place.is_none_or(|place| place > status.cursor);
+    let is_running = status.state != QueueState::Closed && status.method() != Method::Reject;
+    let mut live = LiveQueue::default();
+    (live.version, live.sequence) = (context.status.details_version, status.sequence);
+    (live.history, live.cursor) = (history_name(context.status.history), status.cursor);
+    live.opens_at = status.sale.opens_at.map(|at| at.0);
+    live.claim_seconds = status.sale.admission.claim_ttl.0 / 1_000;
+    (is_waiting && is_running && context.status.stale_age().is_none() && context.standing.entry.is_none())
+        .then_some(live)
 }
 
 /// The sold-out state. Buyers can still join a queue, because released seats go to those at its front.
@@ -194,7 +216,7 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
     let (status, sale) = (&context.status.view, &context.status.view.sale);
     let secs = |span: Millis| span.0 / 1_000;
     let opens_at = opening(context);
-    let eta_secs = estimate_wait(ticket, status).map(|wait| wait.secs);
+    let eta_secs = estimate_wait(ticket, status);
     let wait = opens_at.map(|at| at - context.now);
     // The first in the queue are called as soon as anybody leaves, which can be long before the estimate.
     let is_near = turns_until(ticket, status).is_some_and(|turns| turns <= NEAR_POSITIONS);
@@ -227,7 +249,8 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
                 opens_in: opens_at.map(|at| secs_until(at, context.now)),
                 draw: is_drawn,
                 late: is_drawn && are_entrants_fixed(status) && ticket.number.0 > status.entrants,
-                joined: Some(status.joined),
+                // The cached status may not count this visitor yet.
+                joined: Some(status.joined.max(1)),
                 seats: Some(available_count(status)),
                 claim_seconds: secs(sale.admission.claim_ttl),
                 session_seconds: secs(sale.admission.session_ttl),
@@ -238,9 +261,9 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
     }
 }
 
-/// How long the owner of a ticket will wait.
-fn estimate_wait(ticket: &TicketView, status: &ShowtimeView) -> Option<Estimate> {
-    estimate(turns_until(ticket, status)?, ticket, status)
+/// How many seconds the owner of a ticket will wait.
+fn estimate_wait(ticket: &TicketView, status: &ShowtimeView) -> Option<u64> {
+    Some(QueuePace::of(status)?.wait_secs(turns_until(ticket, status)?.max(1), status.sale.admission.rate_per_minute))
 }
 
 fn clamped(secs: u64, max: u32) -> u32 {

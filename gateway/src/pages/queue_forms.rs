@@ -1,6 +1,7 @@
 //! Form handlers of the queue page.
 
 use super::form::Form;
+use super::join_receipt;
 use super::showtime::{RejectedForm, render_form_error};
 use super::showtime_context::path_of;
 use super::visit::{Confirmation, Visit, with_retry};
@@ -20,10 +21,11 @@ pub(crate) const ADMISSION_COOKIE: &str = "admitted";
 
 /// `POST /showtimes/{id}/join`. With `enter`, a buyer who is called immediately goes straight to seat selection.
 pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+    let is_new_guest = visit.caller.is_none();
     let caller = visit.caller_or_new_guest(&form).await?;
     let app = visit.app.clone();
     match with_retry(|| app.queue.join_queue(caller, id, &form.key)).await {
-        Ok(WriteResult { value: QueueJoinResult { ticket, .. }, mut index, .. }) => {
+        Ok(WriteResult { value: QueueJoinResult { ticket, joined }, mut index, replayed }) => {
             if form.has("enter") && ticket.state == TicketState::Called {
                 let ticket = TicketId { showtime: id, number: ticket.number };
                 // If the claim fails, the next page has a button to retry it.
@@ -31,6 +33,12 @@ pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
                     index = done.index;
                     set_admission_cookie(&mut visit, caller, ticket, done.value).await;
                 }
+            } else if is_new_guest
+                && joined
+                && !replayed
+                && let Some(cookie) = join_receipt::cookie(&app, *ticket, index).await
+            {
+                visit.add_cookie(cookie);
             }
             visit.redirect(&path_of(id), Some((id.group(), index)), None)
         }

@@ -3,7 +3,7 @@
 //! A connector's queue domain is the gateway's host followed by `/queue-it`. Its customer id and event id are both the
 //! room's id, and its secret key is the room's secret. The connector verifies the token itself and sets its own cookie.
 
-use super::room_entry::{admit_or_queue, first_url, render_failure};
+use super::room_entry::{SHORTENED, admit_or_queue, first_url, render_failure};
 use super::visit::Visit;
 use crate::common::error::no_such_room;
 use crate::guard::admission::{allows, unix_secs};
@@ -55,7 +55,8 @@ async fn enter(Extension(client): Extension<Client>, visit: Visit, query: Query)
         return render_failure(visit, &room, RoomExitKind::InvalidLink, None).await;
     };
     let encoded: String = form_urlencoded::byte_serialize(url.to_string().as_bytes()).collect();
-    let entry = format!("/queue-it/?e={}&t={encoded}", room.record.room);
+    let shortened = if url.is_shortened() || query.text("shortened").is_some() { SHORTENED } else { "" };
+    let entry = format!("/queue-it/?e={}&t={encoded}{shortened}", room.record.room);
     let exit = |session: &Session| with_token(&url, &token(&room, session, client.address, app.ctx.clock.now()));
     admit_or_queue(visit, &room, &url, Some(&entry), exit).await
 }
@@ -116,7 +117,7 @@ async fn integration_config(State(app): State<Arc<AppState>>, Path(id): Path<Str
             "QueueDomain": format!("{host}/queue-it"),
             "CookieDomain": "",
             "CookieValidityMinute": room.sale.admission.session_ttl.0.div_ceil(60_000),
-            "ExtendCookieValidity": false,
+            "ExtendCookieValidity": room.options.renew_on_activity,
             "IsCookieHttpOnly": true,
             "IsCookieSecure": room.return_urls().iter().all(|url| url.scheme() == "https"),
             "RedirectLogic": "AllowTParameter",
@@ -136,13 +137,15 @@ async fn integration_config(State(app): State<Arc<AppState>>, Path(id): Path<Str
 }
 
 /// The known-user token. `cv` fixes the cookie's lifetime in minutes, so that the connector sends the visitor back
-/// for a renewal.
+/// for a renewal. Without it, the connector extends its cookie with every request, as it does with Queue-it.
 fn token(room: &Room, session: &Session, address: Option<IpAddr>, now: Timestamp) -> String {
     let (id, now) = (room.record.room, unix_secs(now));
     let minutes = session.renews_at.saturating_sub(now).div_ceil(60).max(1);
     let number = session.ticket.parse::<TicketId>().map_or(TicketNumber(0), |ticket| ticket.number);
     let queue_id = queue_id(&room.secret, TicketId { showtime: room.record.run, number });
-    let mut token = format!("e_{id}~ts_{}~ce_false~q_{queue_id}~cv_{minutes}~rt_queue", now + CODE_TTL_SECS);
+    let is_extendable = room.options.renew_on_activity;
+    let validity = if is_extendable && number.0 > 0 { String::new() } else { format!("~cv_{minutes}") };
+    let mut token = format!("e_{id}~ts_{}~ce_{is_extendable}~q_{queue_id}{validity}~rt_queue", now + CODE_TTL_SECS);
     if let Some(address) = address.filter(|_| session.is_bound) {
         token = format!("{token}~hip_{}", sign(&room.secret, &address.to_string()));
     }

@@ -3,19 +3,20 @@
 use super::form::Form;
 use super::pass_page::HolderVisit;
 use super::pass_rows::{confirmation, holder_row};
+use super::saved_links::SavedLinks;
 use super::visit::with_retry;
 use crate::common::error::no_such_order;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::responses::download;
 use axum::response::Response;
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use vestibule_engine::PassTransferState;
 use vestibule_notifications::seats;
 use vestibule_web::views::{PassPage, SeatKind};
 
 /// `GET /passes/{pass}/{token}`
-pub(super) async fn show(mut holder: HolderVisit, query: Query) -> Result<Response, Problem> {
+pub(super) async fn show(mut holder: HolderVisit, headers: HeaderMap, query: Query) -> Result<Response, Problem> {
     let (here, found) = with_retry(|| holder.visit.app.passes.get_passes(&holder.access)).await?;
     let (transfer, pass) = holder.access.received().zip(found.passes.first()).ok_or_else(no_such_order)?;
     // Reading the status refreshes the cancellation state. The ticket is shown even if the read fails.
@@ -27,11 +28,16 @@ pub(super) async fn show(mut holder: HolderVisit, query: Query) -> Result<Respon
         PassTransferState::Accepted if pass.pass.code.is_some() => "accepted",
         PassTransferState::Accepted => "forwarded",
     };
+    if !matches!(state, "taken-back" | "void") {
+        SavedLinks::add(&mut holder.visit, &headers, &holder.base)?;
+    }
+    holder.visit.details.ticket.passes.sender = holder.access.sender_name();
     let (code, layout) = (pass.pass.code.clone().filter(|_| state == "accepted"), &here.showtime.layout);
     let kind = transfer.spot.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat));
     let ticket = &mut holder.visit.details.ticket;
     ticket.marks = vec![kind.map(|kind| if kind == SeatKind::Wheelchair { "wheelchair" } else { "companion" })];
     (ticket.passes.rows, ticket.passes.done) = (vec![holder_row(pass, layout)], confirmation(&query));
+    holder.visit.add_entry_windows(&here.showtime, &found.passes).await;
     holder.render(&here, PassPage::Received { state, code }, StatusCode::OK).await
 }
 

@@ -6,6 +6,7 @@ use super::pass_rows::{return_row, sort_passes};
 use super::showtime_context::load_event;
 use super::view_models::{moment, money};
 use super::visit::with_retry;
+use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::services::{ReturnQuote, parse_pass_ids};
 use axum::response::Response;
@@ -15,7 +16,8 @@ use vestibule_engine::LineId;
 use vestibule_web::views::PassPage;
 
 /// `GET …/return`
-pub(super) async fn show_form(holder: HolderVisit) -> Result<Response, Problem> {
+pub(super) async fn show_form(mut holder: HolderVisit, query: Query) -> Result<Response, Problem> {
+    holder.visit.details.ticket.passes.chosen = query.text("pass").map(str::to_owned);
     render_form(holder, None, StatusCode::OK).await
 }
 
@@ -54,6 +56,8 @@ async fn render_form(
     let (layout, cached_event) = (&here.showtime.layout, load_event(&app, &here.showtime).await);
     let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(here.showtime.info.venue));
     sort_passes(&mut found.passes, layout);
+    holder.visit.details.pay.returns =
+        found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist"));
     let is_listed = |line_id| chosen.as_ref().is_none_or(|(line_ids, _)| line_ids.contains(&line_id));
     let listed = found.passes.iter().filter(|it| it.line.is_some() && it.is_valid() && is_listed(it.pass.spot.id()));
     let details = &mut holder.visit.details.ticket.passes;

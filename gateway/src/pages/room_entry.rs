@@ -1,12 +1,13 @@
 //! The way from a room's site into the queue, and back.
 //!
-//! The site sends a visitor to an entry URL, which names the page to return to. A visitor who is not admitted gets that
-//! URL as a cookie and goes to the queue page. After the claim the entry URL is opened again, and leads to the site.
+//! The site sends a visitor to an entry URL, which names the page to return to. A visitor who is not admitted goes to the
+//! queue page with the same query, so that each tab keeps its own. After the claim the entry URL is opened again, and leads to
+//! the site. A cookie has the latest entry URL, for a tab that has lost its query.
 
 use super::showtime_context::path_of;
 use super::visit::{FrameSettings, Visit};
 use crate::common::idempotency::IdempotencyKey;
-use crate::guard::admission::{allows, has_ended, is_failing_open, session_of, signer, unix_secs};
+use crate::guard::admission::{allows, has_ended, lets_everybody_in, session_of, signer, unix_secs};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::session::{cookie, set_cookie};
@@ -22,6 +23,9 @@ use vestibule_web::views::{RoomExit, RoomExitKind};
 const ENTRY_COOKIE_SECS: u64 = 7 * 24 * 60 * 60;
 /// The length of a session that is granted while the room fails open.
 const FAIL_OPEN_SESSION_SECS: u64 = 5 * 60;
+
+/// Ends an entry URL whose return URL is only a part of what the visitor asked for.
+pub(super) const SHORTENED: &str = "&shortened=1";
 
 /// The path that takes an admitted visitor to the site.
 pub(super) fn exit_path_of(room: RoomId) -> String {
@@ -86,8 +90,9 @@ pub(super) async fn admit_or_queue(
         return render_failure(visit, room, RoomExitKind::InvalidLink, None).await;
     }
     let (app, now) = (visit.app.clone(), visit.app.ctx.clock.now());
-    let session = if is_failing_open(room, now) {
-        let expires_at = unix_secs(now) + FAIL_OPEN_SESSION_SECS;
+    let session = if lets_everybody_in(room, now) {
+        let expires_at = unix_secs(now)
+            + if room.options.enabled { FAIL_OPEN_SESSION_SECS } else { room.sale.admission.session_ttl.0 / 1_000 };
         Some(Session::new(Session::NO_TICKET, expires_at, room.record.settings.binds_address))
     } else if has_ended(room, now) {
         return render_failure(visit, room, RoomExitKind::Ended, Some(url)).await;
@@ -103,10 +108,18 @@ pub(super) async fn admit_or_queue(
                 &app.ctx.site(),
             )?);
         }
-        return visit.redirect(&path_of(room.record.run), None, None);
+        let query = entry.and_then(|entry| Some(&entry[entry.find('?')?..])).unwrap_or_default();
+        return visit.redirect(&(path_of(room.record.run) + query), None, None);
     };
-    // `form-action 'self'` also applies to the redirects after a form, so the visitor leaves through a page.
     let target = exit(&session);
+    if url.is_shortened() || entry.is_some_and(|entry| entry.ends_with(SHORTENED)) {
+        return render(visit, room, RoomExitKind::Shortened, target).await;
+    }
+    // A visitor who comes from the site sees no page, so that a download or a fragment survives a renewal.
+    if visit.is_from_elsewhere {
+        return visit.redirect(&target, None, None);
+    }
+    // `form-action 'self'` also applies to the redirects after a form, so the visitor leaves through a page.
     let refresh = HeaderValue::try_from(format!("0; url={target}")).map_err(Problem::internal)?;
     let mut response = render(visit, room, RoomExitKind::Admitted, target).await?;
     response.headers_mut().insert(header::REFRESH, refresh);
@@ -170,7 +183,7 @@ pub(super) async fn render_failure(
 
 async fn render(visit: Visit, room: &Room, kind: RoomExitKind, url: String) -> Result<Response, Problem> {
     let status = match kind {
-        RoomExitKind::Admitted => StatusCode::OK,
+        RoomExitKind::Admitted | RoomExitKind::Shortened => StatusCode::OK,
         RoomExitKind::Ended => StatusCode::GONE,
         _ => StatusCode::BAD_REQUEST,
     };

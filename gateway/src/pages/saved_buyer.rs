@@ -21,6 +21,8 @@ pub(super) struct SavedBuyer {
     pub(super) email: String,
     /// The ticket types and promo code, if any were chosen, and the showtime that they are for.
     pub(super) selection: Option<(ShowtimeId, TicketSelection)>,
+    /// The showtime at whose checkout the buyer has ticked the marketing consent.
+    pub(super) consent: Option<ShowtimeId>,
 }
 
 impl SavedBuyer {
@@ -30,19 +32,21 @@ impl SavedBuyer {
         let mut fields = cookie.split('.').map(|field| BASE64_URL_SAFE_NO_PAD.decode(field).ok());
         let (name, email) = (String::from_utf8(fields.next()??).ok()?, String::from_utf8(fields.next()??).ok()?);
         let selection = fields.next().flatten().and_then(|bytes| codec::decode(&bytes).ok());
-        Some(Self { name, email, selection })
+        let consent = fields.next().flatten().and_then(|bytes| codec::decode(&bytes).ok());
+        Some(Self { name, email, selection, consent })
     }
 
     /// Truncates both texts to [`LEN_MAX`].
     pub(super) fn new(name: &str, email: &str, selection: Option<(ShowtimeId, TicketSelection)>) -> Self {
         let [name, email] = [name, email].map(|text| text.chars().take(LEN_MAX).collect());
-        Self { name, email, selection }
+        Self { name, email, selection, consent: None }
     }
 
     /// The `Set-Cookie` value that stores the details.
     pub(super) fn cookie(&self, site: &Site) -> Result<HeaderValue, Problem> {
         let mut fields = vec![BASE64_URL_SAFE_NO_PAD.encode(&self.name), BASE64_URL_SAFE_NO_PAD.encode(&self.email)];
-        fields.extend(self.selection.iter().map(|selection| BASE64_URL_SAFE_NO_PAD.encode(codec::encode(selection))));
+        let optional = [self.selection.as_ref().map(codec::encode), self.consent.as_ref().map(codec::encode)];
+        fields.extend(optional.map(|it| BASE64_URL_SAFE_NO_PAD.encode(it.unwrap_or_default())));
         session::set_cookie(COOKIE, &fields.join("."), TTL_SECS, site)
     }
 

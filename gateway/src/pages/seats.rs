@@ -13,7 +13,7 @@ use crate::http::problem::Problem;
 use crate::services::AppState;
 use vestibule_api::Code;
 use vestibule_engine::{
-    HoldView, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatState as State, SeatsView, Section,
+    HoldView, RowOfSeats, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatState as State, SeatsView,
 };
 use vestibule_web::views::{self, Area, Hold, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
 
@@ -36,38 +36,44 @@ pub(super) async fn view(
     }
     let (status, layout) = (&context.status.view, &context.showtime.layout);
 
-    let mut sections = Vec::with_capacity(layout.map.sections.len());
-    let mut first = 0;
+    let (mut sections, mut first) = (Vec::<SectionLink>::with_capacity(layout.map.sections.len()), 0);
     // By default, list the section with the visitor's seats, or else the one with the seats that their code unlocks.
     let of_interest = held.and_then(|hold| hold.places.seats.first()).or(context.channel_seats.first());
     let of_interest =
         of_interest.and_then(|&seat| layout.display_map.sections.get(layout.index.row_of(seat)?.section as usize));
     let wanted = query.text("section").or(of_interest.map(|section| section.name.as_str()));
-    let mut open: Option<(&Section, usize, bool)> = None;
+
     for section in &layout.display_map.sections {
         let count = section.rows.iter().map(|row| row.seats.len()).sum::<usize>();
         let states = seats.states.get(first..first + count).unwrap_or_default();
         let free = states.iter().filter(|&&state| state == State::Available as u8).count();
-        sections.push(SectionLink { name: section.name.clone(), free: u32::try_from(free).unwrap_or(u32::MAX) });
-        // Prefer the wanted section, or else the first one with free seats.
-        let is_better = match wanted {
-            Some(name) => section.name == name,
-            None => free > 0,
-        };
-        if open.is_none_or(|(_, _, is_good)| !is_good && is_better) {
-            open = Some((section, first, is_better));
+        match sections.iter_mut().take_while(|_| section.is_appended()).find(|it| it.name == section.name) {
+            Some(known) => known.free += free as u32,
+            None => sections.push(SectionLink { name: section.name.clone(), free: free as u32 }),
         }
         first += count;
     }
-    let open = open.map(|(section, first, _)| {
-        let skipped = query.parsed::<usize>("row").ok().flatten().unwrap_or(0).min(section.rows.len());
-        let before = section.rows.iter().take(skipped).map(|row| row.seats.len()).sum::<usize>();
-        let mut at = first + before;
-        let rows = section.rows.iter().skip(skipped).map(|row| {
-            let ids = at..at + row.seats.len();
-            at = ids.end;
-            let seats = ids.zip(&row.seats).filter_map(|(id, seat)| row_seat(context, &seats, held, id, seat));
-            Row { name: row.name.clone(), seats: seats.collect() }
+    // Prefer the wanted section, or else the first one with free seats.
+    let open = sections.iter().find(|it| wanted.map_or(it.free > 0, |name| it.name == name)).or(sections.first());
+    let open = open.map(|section| {
+        // Seats that a correction has added are listed with their row.
+        let mut rows: Vec<Vec<RowOfSeats<'_>>> = Vec::new();
+        for part in layout
+            .display_map
+            .rows()
+            .filter(|it| it.section.name == section.name && it.row.seats.iter().any(|it| !it.is_removed()))
+        {
+            match rows.iter_mut().take_while(|_| part.section.is_appended()).find(|it| it[0].row.name == part.row.name)
+            {
+                Some(row) => row.push(part),
+                None => rows.push(vec![part]),
+            }
+        }
+        let skipped = query.parsed::<usize>("row").ok().flatten().unwrap_or(0).min(rows.len());
+        let rows = rows.iter().skip(skipped).map(|parts| {
+            let all = parts.iter().flat_map(|it| it.ids.clone().zip(&it.row.seats)).filter(|it| !it.1.is_removed());
+            let seats = all.filter_map(|(id, seat)| row_seat(context, &seats, held, id as usize, seat));
+            Row { name: parts[0].row.name.clone(), seats: seats.collect() }
         });
         OpenSection::new(section.name.clone(), skipped, rows)
     });

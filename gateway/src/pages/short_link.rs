@@ -6,22 +6,20 @@
 use super::form::Form;
 use super::orders::{OrderAccess, order_page, order_path};
 use super::pass_rows::confirmation;
-use super::tickets::{CODE_INPUT_LEN_MAX, COOKIE, LINKS_MAX, list, remembered_link_codes};
+use super::payment_forms;
+use super::saved_links::SavedLinks;
+use super::tickets::{CODE_INPUT_LEN_MAX, list};
 use super::visit::{Visit, with_retry};
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::http::responses::download;
-use crate::http::session::set_cookie;
 use crate::services::OrderDocumentKind;
 use axum::extract::Path;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::OrderId;
-
-/// The longest cookie lifetime that browsers allow: 400 days.
-const COOKIE_SECS: u64 = 400 * 24 * 60 * 60;
 
 /// `GET /t/{code}`
 pub(super) async fn open(
@@ -44,13 +42,14 @@ pub(super) async fn open(
     if typed != code {
         return visit.redirect(&short_link(&code), None, None);
     }
-    let others = remembered_link_codes(&visit, &headers).into_iter().filter(|other| *other != code);
-    let all: Vec<String> = std::iter::once(code.clone()).chain(others).take(LINKS_MAX).collect();
-    visit.add_cookie(set_cookie(COOKIE, &all.join("."), COOKIE_SECS, &app.ctx.site())?);
+    SavedLinks::add(&mut visit, &headers, &code)?;
+    visit.order_link = Some(short_link(&code));
     let (here, passes) = with_retry(|| app.checkout.with_passes((*bought).clone())).await?;
     visit.details.ticket.gift = query.text("gift").is_some();
     visit.details.ticket.passes.done = confirmation(&query);
-    order_page(visit, &here, OrderAccess::ByLink { code, passes }, None).await
+    let paying = OrderAccess::during_payment(&query)
+        .filter(|_| here.order.state == vestibule_engine::OrderState::PendingPayment);
+    order_page(visit, &here, paying.unwrap_or(OrderAccess::ByLink { code, passes }), None).await
 }
 
 /// `GET /t/{code}/passes.pdf`, `GET /t/{code}/calendar.ics`
@@ -80,6 +79,24 @@ pub(super) async fn open_entered_code(visit: Visit, query: Query) -> Result<Resp
 /// `POST /orders/{order}/link`: the buyer replaces the link.
 pub(super) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
-    let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, &form.key)).await?;
+    let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, form.has("reissue"), &form.key)).await?;
     visit.redirect(&format!("{}?renewed=1#link", order_path(id)), Some((id.group(), written.index)), None)
+}
+
+/// Lets this one request act for the buyer of a link's order.
+async fn act_for_buyer(visit: &mut Visit, code: &str) -> Result<Id<OrderId>, Problem> {
+    let (bought, code) = with_retry(|| visit.app.checkout.open_ticket_link(code)).await?;
+    visit.caller = Some(visit.app.queue.link_caller(bought.order.user, bought.order.showtime, 0));
+    visit.order_link = Some(short_link(&code));
+    Ok(Id(bought.order.order))
+}
+
+/// `POST /t/{code}/pay`
+pub(super) async fn pay(Path(code): Path<String>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+    payment_forms::pay(act_for_buyer(&mut visit, &code).await?, visit, form).await
+}
+
+/// `POST /t/{code}/cancel`
+pub(super) async fn cancel(Path(code): Path<String>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+    payment_forms::cancel(act_for_buyer(&mut visit, &code).await?, visit, form).await
 }

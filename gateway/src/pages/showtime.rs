@@ -85,7 +85,7 @@ fn render_page<'a>(
         let app = Arc::clone(&visit.app);
         let showtime = app.ctx.cache.showtime_or_run(id).await?;
         if let Some(room) = showtime.info.room {
-            return room_queue::render(visit, room, showtime, refused.map(|refused| refused.problem)).await;
+            return room_queue::render(visit, room, showtime, query, refused.map(|refused| refused.problem)).await;
         }
         visit.current_showtime = Some(id);
         let cached_event = load_event(&app, &showtime).await;
@@ -212,6 +212,10 @@ fn render_page<'a>(
         let is_new = context.standing.ticket.is_none()
             && context.standing.holds.is_empty()
             && context.standing.orders.is_empty();
+        let is_choosing = is_new || matches!(view, Page::Seats(_));
+        if is_choosing && context.showtime.info.room.is_none() && context.status.stale_age().is_none() {
+            visit.add_sale_schedule(&context.showtime, context.cached_event.as_deref()).boxed().await;
+        }
         if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
             visit.add_entry_requirements(id).boxed().await;
         }

@@ -86,10 +86,10 @@ pub(super) fn stale_notice(status: &Status, now: Timestamp, zone: Option<&str>) 
     Some(Notice::AsOf { at: view_models::moment(Timestamp(now.0.saturating_sub(age)), zone) })
 }
 
-/// The event of a showtime. `None` for a room's run. Also `None` if the directory is unavailable; pages then still
+/// The event of a showtime. `None` for a room's run or a rehearsal. Also `None` if the directory is unavailable; pages then still
 /// render, without a title.
 pub(super) async fn load_event(app: &AppState, showtime: &Showtime) -> Option<Arc<CachedEvent>> {
-    if showtime.info.room.is_some() {
+    if showtime.info.room.is_some() || showtime.id().is_rehearsal() {
         return None;
     }
     app.ctx.cached_event(showtime.info.event).await.ok()

@@ -1,26 +1,25 @@
 //! The "My tickets" page: a visitor's orders, the tickets sent to them, and the queues that they are in.
 
 use super::orders::offline_ttl_secs;
+use super::saved_links::SavedLinks;
 use super::showtime_context::load_event;
 use super::view_models::{money, show};
 use super::visit::{FrameSettings, Visit, with_retry};
+use crate::common::error::ServiceError;
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
-use crate::http::session::cookie;
-use crate::services::{quantity, refundable_amount};
+use crate::services::{AppState, quantity, refundable_amount};
 use axum::response::Response;
 use futures::FutureExt;
 use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
-use vestibule_engine::{BuyerHoldings, Money, OrderState, PassTransferState};
+use vestibule_api::pass_id::PassId;
+use vestibule_engine::{BuyerHoldings, Money, OrderState, PassTransferState, ShowtimeId};
+use vestibule_notifications::links::received_pass_path;
 use vestibule_web::Page;
 use vestibule_web::views::{MyTickets, Notice, OrderCard, ReceivedCard};
 
-/// The cookie that remembers the short links that were opened.
-pub(super) const COOKIE: &str = "links";
-/// How many links a browser remembers, the newest first.
-pub(super) const LINKS_MAX: usize = 12;
 /// Maximum length of an entered code, including spaces.
 pub(super) const CODE_INPUT_LEN_MAX: usize = 60;
 
@@ -41,7 +40,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         // The rest of the list is shown even if the account's group is unavailable.
         let found = app.accounts.list_tickets_by_email(caller).boxed().await.unwrap_or_default();
         is_complete &= found.is_complete;
-        received = found.received;
+        received.extend(found.received.into_iter().map(|(it, path)| (it.showtime, it.transfer.state, path)));
         for (order, code) in found.orders.into_iter().map(|found| (found.order, found.code)) {
             if let Some(code) = code.filter(|_| holdings.orders.iter().all(|own| own.order != order.order)) {
                 visit.details.ticket.paths.insert(order.order.to_string(), short_link(&code));
@@ -49,7 +48,23 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
             }
         }
     }
-    let codes = remembered_link_codes(&visit, headers);
+    let saved = SavedLinks::read(&visit, headers);
+    for (pass, token) in saved.passes() {
+        let path = received_pass_path(pass.order, pass.spot, token);
+        match find_received(&app, pass, token).boxed().await {
+            Ok(Some((showtime, state))) if received.iter().all(|it| it.2 != path) => {
+                received.push((showtime, state, path))
+            }
+            Ok(_) => {}
+            Err(error) => is_complete &= !error.is_server_error(),
+        }
+    }
+    for id in BTreeSet::from_iter(saved.waitlists().into_iter().chain(holdings.places.clone())) {
+        if visit.add_waitlist_entry(id).await && !holdings.places.contains(&id) {
+            holdings.places.push(id);
+        }
+    }
+    let codes = saved.codes();
     for opened in join_all(codes.iter().map(|code| app.checkout.open_ticket_link(code))).await {
         match opened {
             Ok((bought, _)) if holdings.orders.iter().any(|own| own.order == bought.order.order) => {}
@@ -100,12 +115,12 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         cached_events.extend(cached_event);
     }
     let mut cards = Vec::new();
-    for (ticket, path) in received {
-        let Ok(showtime) = app.ctx.cache.showtime(ticket.showtime).await else { continue };
+    for (id, state, path) in received {
+        let Ok(showtime) = app.ctx.cache.showtime(id).await else { continue };
         let cached_event = load_event(&app, &showtime).await;
         is_complete &= showtime.status().await.is_ok();
         visit.add_schedule_change(&showtime, cached_event.as_deref());
-        let is_pending = ticket.transfer.state == PassTransferState::Pending;
+        let is_pending = state == PassTransferState::Pending;
         cards.push((
             showtime.starts_at(),
             ReceivedCard::new(show(&showtime, cached_event.as_deref()), path, is_pending),
@@ -124,12 +139,18 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
     visit.render(status, &Page::Tickets(tickets), settings).await
 }
 
-/// The codes of the links that this browser has opened.
-pub(super) fn remembered_link_codes(visit: &Visit, headers: &HeaderMap) -> Vec<String> {
-    let codes = cookie(headers, COOKIE, &visit.app.ctx.site()).unwrap_or_default();
-    let is_code = |code: &&str| {
-        (1..=CODE_INPUT_LEN_MAX).contains(&code.len())
-            && code.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
-    };
-    codes.split('.').filter(is_code).take(LINKS_MAX).map(str::to_owned).collect()
+/// The showtime and the transfer's state of a received ticket that is still its recipient's.
+async fn find_received(
+    app: &AppState,
+    pass: PassId,
+    token: &str,
+) -> Result<Option<(ShowtimeId, PassTransferState)>, ServiceError> {
+    let access = app.passes.access_as_recipient(pass, token).await?;
+    let (here, found) = app.passes.get_passes(&access).await?;
+    let is_held = found
+        .passes
+        .iter()
+        .any(|it| it.is_valid() && it.sent.as_ref().is_none_or(|sent| sent.state == PassTransferState::Pending));
+    let state = access.received().map(|it| it.state).filter(|state| is_held && *state != PassTransferState::Cancelled);
+    Ok(state.map(|state| (here.showtime.id(), state)))
 }

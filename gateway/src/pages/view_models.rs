@@ -4,7 +4,7 @@ use crate::cache::{CachedEvent, Layout, Showtime};
 pub(super) use crate::common::validation::order_number;
 use crate::services::{OrderWithShowtime, current_lines};
 use std::collections::BTreeMap;
-use vestibule_engine::{CategoryCounts, HoldId, LineId, OrderLines, Places, SeatId, Timestamp};
+use vestibule_engine::{CategoryCounts, HoldId, LineId, OrderLines, Places, SeatId, ShowtimeRecord, Timestamp};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 use vestibule_notifications::seats;
 use vestibule_web::views::{
@@ -39,6 +39,18 @@ pub(super) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> S
         starts_at: moment(billing.starts_at, cached_event.and_then(|cached_event| cached_event.zone(info.venue))),
         venue: Some(billing.venue.name.clone()),
         city: Some(billing.venue.city.clone()),
+    }
+}
+
+/// Like [`show`], for lists that are too long to load each showtime.
+pub(super) fn show_of_record(record: &ShowtimeRecord, event: &CachedEvent) -> Show {
+    Show {
+        showtime: record.showtime.to_string(),
+        event: Some(record.event.to_string()),
+        title: event.event.details.title.clone(),
+        starts_at: moment(record.starts_at, event.zone(record.venue)),
+        venue: event.venues().find(|it| it.venue == record.venue).map(|it| it.name.clone()),
+        city: None,
     }
 }
 

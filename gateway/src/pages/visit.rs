@@ -1,6 +1,7 @@
 //! The context of a page request: the visitor, their language, and the cookies to set on the response.
 
 use super::html::html;
+use super::join_receipt;
 use super::performance_nav::load_performance_nav;
 use super::problem::error_view;
 use super::queue_banner::load_queue_statuses;
@@ -57,6 +58,9 @@ pub(super) struct Visit {
     pub(super) language: Language,
     /// The URL at which a GET shows this page.
     pub(super) path: String,
+    /// Whether the browser says that the request did not begin on one of our pages.
+    pub(super) is_from_elsewhere: bool,
+    pub(super) referer: Option<HeaderValue>,
     /// Additional template data besides the view.
     pub(super) details: Box<PageDetails>,
     /// The showtime whose queue status this page already shows. The banner omits it.
@@ -65,6 +69,8 @@ pub(super) struct Visit {
     pub(super) saved_buyer: Option<SavedBuyer>,
     /// When the request arrived.
     pub(super) started_at: Instant,
+    /// The short link by which an order was opened. It replaces the order's own path.
+    pub(super) order_link: Option<String>,
     session: Session,
     /// The showtimes for which this browser is queueing, newest first, and whether their cookie needs updating.
     queues: Vec<ShowtimeId>,
@@ -152,16 +158,19 @@ impl FromRequestParts<Arc<AppState>> for Visit {
         if let Some(language) = language::from_query(query) {
             cookies.push(session::set_cookie("lang", language.code(), language::COOKIE_TTL_SECS, &site)?);
         }
-        let seen = session::cookie(&parts.headers, "seen", &site);
+        let [seen, confirmation, unsure, passed_gate, joined] =
+            session::find_cookies(&parts.headers, ["seen", "said", "unsure", "passed", join_receipt::COOKIE], &site);
+        if let Some(joined) = joined.filter(|_| caller.is_some()) {
+            join_receipt::accept(app, joined).await;
+        }
         let seen = seen.and_then(|text| {
             let (group, index) = text.split_once('.')?;
             Some((GroupId(group.parse().ok()?), index.parse().ok()?))
         });
-        let confirmation = session::cookie(&parts.headers, "said", &site);
         let confirmation = confirmation
             .and_then(|text| CONFIRMATIONS.iter().find(|(name, _)| *name == text))
             .map(|(_, confirmation)| *confirmation);
-        let unsure = session::cookie(&parts.headers, "unsure", &site).and_then(|text| {
+        let unsure = unsure.and_then(|text| {
             let (order, payment) = text.split_once('.')?;
             Some((order.parse().ok()?, payment.parse().ok()?))
         });
@@ -169,14 +178,17 @@ impl FromRequestParts<Arc<AppState>> for Visit {
             app: Arc::clone(app),
             caller,
             staff_caller: parts.extensions.get().copied(),
-            passed_gate: session::cookie(&parts.headers, "passed", &site),
+            passed_gate: passed_gate.map(str::to_owned),
             key: None,
             language: language::negotiate(query, &parts.headers, &site),
+            is_from_elsewhere: parts.headers.get("sec-fetch-site").is_some_and(|site| site != "same-origin"),
+            referer: parts.headers.get(header::REFERER).cloned(),
             path: language::without_settings(parts.uri.path(), query),
             details: Box::default(),
             current_showtime: None,
             saved_buyer: SavedBuyer::read(&parts.headers, &site),
             started_at: began,
+            order_link: None,
             session,
             queues: session::read_queues_cookie(&parts.headers, &site),
             have_queues_changed: false,
@@ -275,8 +287,10 @@ impl Visit {
                 self.details.member = Some(staff_member_view(&self.app, caller).await);
             }
             if let Some(caller) = self.staff_caller {
+                self.details.is_sandbox_exposed = self.app.payments.sandbox_exposure.is_exposed();
                 self.details.performance = Box::pin(load_performance_nav(&self.app, caller, &self.path)).await;
             }
+            let has_fixed_query = self.path.split_once('?').is_none_or(|(_, query)| query == "pay=1");
             let mut frame = Frame::new(self.language, self.path, key);
             if self.staff_caller.is_some() {
                 // The back office has the product's colours.
@@ -298,17 +312,23 @@ impl Visit {
                     let render = move || page.render(&frame, &self.details).map(PageBody::Private);
                     self.app.ctx.file_pool.run(render).await?
                 }
-                _ => self.app.pages.render(page, frame, &self.details),
+                _ => self.app.pages.render(page, frame, &mut self.details),
             };
-            // Among private pages, only seat selection is large enough to compress. Some of the others contain secrets,
-            // which the compressed length could reveal (BREACH).
+            // The compressed length could reveal a secret that stands beside reflected input (BREACH). Seat selection and
+            // the catalogue have no secrets. Other pages reflect only their query and rejected forms.
+            let may_compress = match page {
+                Page::Seats(_) | Page::Home(_) | Page::Event(_) => true,
+                Page::Order(_) | Page::Pass(..) | Page::Checkout(_) => status == StatusCode::OK && has_fixed_query,
+                _ => false,
+            };
             let (body, takes_gzip) = match rendered.map_err(Problem::internal)? {
                 PageBody::Public(body) => (body, self.takes_gzip),
-                PageBody::Private(text) => (SharedBody::new(text), self.takes_gzip && matches!(page, Page::Seats(_))),
+                PageBody::Private(text) => (SharedBody::new(text), self.takes_gzip && may_compress),
             };
             let gzip = body.gzip_for(takes_gzip, &self.app.ctx.blocking_pool).await?;
             let is_gzip = gzip.is_some();
             let mut response = html(status, gzip.unwrap_or_else(|| body.plain().clone()), site.is_https());
+
             if is_gzip {
                 response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
             }

@@ -2,6 +2,7 @@
 
 use super::entry_requirements::entry_path_of;
 use super::form::Form;
+use super::saved_links::SavedLinks;
 use super::showtime_context::{load_event, path_of, pay_path_of};
 use super::view_models::{price_groups, show};
 use super::visit::{FrameSettings, Visit, error_notice, with_retry};
@@ -12,7 +13,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::services::{ContactMethods, WaitlistRequest};
 use axum::response::Response;
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::{OfferId, QueueState, ShowtimeId, ShowtimeView, WaitlistEntry};
 use vestibule_web::Page;
@@ -33,7 +34,12 @@ pub(super) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query
 }
 
 /// `POST /showtimes/{id}/waitlist`
-pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+pub(super) async fn join(
+    Id(id): Id<ShowtimeId>,
+    mut visit: Visit,
+    headers: HeaderMap,
+    form: Form,
+) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.caller_or_new_guest(&form).await?);
     let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty());
     let request = WaitlistRequest {
@@ -45,16 +51,22 @@ pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
     };
     let joined = if form.has("email") && request.contact.email.is_none() {
         Err(out_of_bounds("email", "an email address is required").into())
+    } else if form.suggested_email().is_some() {
+        Err(out_of_bounds("email", "the address looks mistyped").into())
     } else {
         with_retry(|| app.queue.join_waitlist(caller, id, &form.key, request)).await
     };
     let problem = match joined {
-        Ok(written) => return visit.redirect(&waitlist_path_of(id), Some((id.group(), written.index)), None),
+        Ok(written) => {
+            SavedLinks::add(&mut visit, &headers, &waitlist_path_of(id))?;
+            return visit.redirect(&waitlist_path_of(id), Some((id.group(), written.index)), None);
+        }
         Err(problem) if problem.code() == Code::NotEligible => return visit.redirect(&entry_path_of(id), None, None),
         Err(problem) => problem,
     };
     let mut forms = Forms::default();
     forms.values = FIELDS.map(|name| (name.to_owned(), form.text(name).to_owned())).into();
+    forms.values.extend(form.suggested_email().map(|meant| ("meant".to_owned(), meant)));
     let error = match (problem.code(), problem.member("field").and_then(|field| field.as_str())) {
         (Code::SeatsFit, _) => Some(("seats", "available")),
         (Code::AlreadyExists | Code::HasPlace, _) => Some(("entry", "exists")),

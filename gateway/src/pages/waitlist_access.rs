@@ -2,14 +2,16 @@
 //! authorises.
 
 use super::form::Form;
-use super::showtime_context::{available_count, path_of};
+use super::showtime_context::{available_count, load_event, path_of};
+use super::view_models::moment;
 use super::visit::{Visit, with_retry};
 use crate::http::problem::Problem;
 use crate::http::session::place_cookie;
-use crate::tokens::PlaceGrant;
+use crate::tokens::{Caller, PlaceGrant};
 use futures::FutureExt;
 use std::time::Duration;
 use vestibule_engine::{ShowtimeId, ShowtimeView, TicketId, TicketNumber};
+use vestibule_notifications::OfferLink;
 
 /// After this timeout a page omits the invitation.
 const TIMEOUT: Duration = Duration::from_millis(500);
@@ -24,6 +26,23 @@ pub(super) fn offer_ended_path_of(id: ShowtimeId) -> String {
 }
 
 impl Visit {
+    /// Adds the visitor's position on a waitlist, or the end of their offer. Returns whether an entry was found.
+    pub(super) async fn add_waitlist_entry(&mut self, id: ShowtimeId) -> bool {
+        let (app, Some(caller)) = (self.app.clone(), self.caller) else { return false };
+        let read = tokio::time::timeout(TIMEOUT, app.queue.find_waitlist_entry(caller, id).boxed());
+        let Ok(Ok(Some(found))) = read.await else { return false };
+        let mut until = None;
+        if let Some(hold) = found.entry.view.hold
+            && let Ok(offer) = app.checkout.get_hold(caller, hold).boxed().await
+        {
+            let event = load_event(&app, &found.showtime).await;
+            until =
+                Some(moment(offer.hold.expires_at, event.as_deref().and_then(|it| it.zone(found.showtime.info.venue))));
+        }
+        self.details.waitlist.entries.insert(id.to_string(), (found.entry.view.ahead.unwrap_or_default() + 1, until));
+        true
+    }
+
     /// Invites the visitor to a waitlist that takes entries. While seats are available, only a visitor who is choosing
     /// seats is invited, unless the organiser has opened the waitlist early.
     pub(super) async fn add_waitlist_invitation(&mut self, id: ShowtimeId, status: &ShowtimeView, is_choosing: bool) {
@@ -46,6 +65,12 @@ impl Visit {
         let app = self.app.clone();
         let link = with_retry(|| app.queue.verify_offer_link(form.text("offer"))).await?;
         let Some(owner) = with_retry(|| app.queue.authorise_offer_form(link)).boxed().await? else { return Ok(()) };
+        self.continue_as(owner, link).await
+    }
+
+    /// Lets this browser act for the owner of an offer, in the offer's showtime.
+    pub(super) async fn continue_as(&mut self, owner: Caller, link: OfferLink) -> Result<(), Problem> {
+        let app = self.app.clone();
         if self.caller.is_some_and(|caller| caller.user == owner.user) {
             return Ok(());
         }

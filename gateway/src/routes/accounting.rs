@@ -1,4 +1,4 @@
-//! API handlers for what orders owe, the limit for clerks and a showtime's own tax rate.
+//! API handlers for what orders owe, the rules for clerks and refunds, and a showtime's own tax rate.
 
 use super::orders::order_response;
 use crate::common::idempotency::IdempotencyKey;
@@ -12,7 +12,8 @@ use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::accounting::{
-    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, ShowtimeTax, WriteOffInput,
+    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, RefundSettings, ShowtimeTax,
+    WriteOffInput,
 };
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{OrderId, ShowtimeId};
@@ -48,6 +49,26 @@ pub(super) async fn write_off(
 ) -> Result<Response, Problem> {
     let written = app.counter.write_off(caller, id, (input.amount.into(), &input.reason), &key).await?;
     order_response(&app, &written.value, written.replayed).await
+}
+
+/// `GET /refund-settings`
+pub(super) async fn show_refund_settings(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let mut body = RefundSettings::default();
+    body.require_idempotency_key = app.ctx.refunds_require_key(caller.organiser()?.organisation()?).await?;
+    json(StatusCode::OK, &body)
+}
+
+/// `PATCH /refund-settings`
+pub(super) async fn change_refund_settings(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    Body(input): Body<RefundSettings>,
+) -> Result<Response, Problem> {
+    app.ctx.set_refunds_require_key(caller.organiser()?.organisation()?, input.require_idempotency_key).await?;
+    json(StatusCode::OK, &input)
 }
 
 /// `GET /counter-settings`

@@ -1,21 +1,54 @@
 //! The API handler that finds the personal data of an email address apart from its orders.
 
-use crate::http::extract::Query;
+use super::orders::shop_order_bodies;
+use crate::http::extract::{Body, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::json;
 use crate::services::{AppState, PersonalRecords};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
-use http::StatusCode;
+use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
+use vestibule_api::bodies::accounts::AddressInput;
 use vestibule_api::bodies::address_records::AddressRecordsBody;
+use vestibule_api::bodies::address_records::{ConsentBody, PersonExportBody};
+use vestibule_api::bodies::receipts::BillingAddressBody;
 use vestibule_api::bodies::waitlist::WaitlistEntryBody;
 
 /// `GET /address-records?email=`
 pub(super) async fn find(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
     let records = app.accounts.find_personal_records(caller, query.text("email").unwrap_or_default()).await?;
     json(StatusCode::OK, &records_body(&records))
+}
+
+/// `POST /address-records/export`. The address is in the body, so that no access log records it.
+pub(super) async fn export(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    Body(input): Body<AddressInput>,
+) -> Result<Response, Problem> {
+    export_person(&app, caller, &input.email).await
+}
+
+pub(crate) async fn export_person(app: &AppState, caller: Caller, email: &str) -> Result<Response, Problem> {
+    let orders = app.back_office.list_orders_of(caller, email).await?;
+    let ids: Vec<_> = orders.iter().map(|it| it.order.order).collect();
+    let addresses = app.receipts.list_billing_addresses(ids.clone()).await?.into_iter();
+    let body = PersonExportBody::new(
+        email.trim().to_owned(),
+        shop_order_bodies(app, &orders).await?,
+        addresses.map(|(order, it)| BillingAddressBody::new(order, it)).collect(),
+        app.ctx.order_accounts(ids).await?.into_values().filter_map(ConsentBody::of).collect(),
+        records_body(&app.accounts.find_personal_records(caller, email).await?),
+    );
+    // People read this file, so it is indented.
+    let text = serde_json::to_string_pretty(&body).and_then(serde_json::value::RawValue::from_string);
+    let mut response = json(StatusCode::OK, &text.map_err(Problem::internal)?)?;
+    response
+        .headers_mut()
+        .insert(header::CONTENT_DISPOSITION, HeaderValue::from_static("attachment; filename=\"personal-data.json\""));
+    Ok(response)
 }
 
 pub(super) fn records_body(records: &PersonalRecords) -> AddressRecordsBody {

@@ -21,7 +21,8 @@ pub(super) async fn show(
     query: Query,
 ) -> Result<Response, Problem> {
     let format = parse_format(&query)?;
-    let cash_up = app.back_office.get_cash_up(caller, query.day("day")?).await?;
+    let cash_up =
+        app.back_office.get_cash_up(caller, query.day("day")?, query.parsed("startHour")?.unwrap_or(0)).await?;
     if let Some(format) = format {
         let name = slug(&format!("{} {}", export_text("cash-up", "file", language), cash_up.day));
         return export_response(&app, move || cash_up.table(language), format, &name).await;

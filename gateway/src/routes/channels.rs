@@ -1,11 +1,13 @@
 //! API handler for channel access codes.
 
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, OptionalBody};
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{json, replayed};
 use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::extract::{Path, State};
+use axum::response::IntoResponse;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
@@ -27,4 +29,16 @@ pub(super) async fn create_code(
     let made = app.inventory.create_channel_code(&showtime, &channel, input.expires_at.map(|at| at.0)).await?;
     let body = CodeBody { code: made.code, channel, expires_at: Time(made.until), url: made.url };
     json(StatusCode::CREATED, &body)
+}
+
+/// `DELETE /showtimes/{id}/channels/{channel}/codes`
+pub(super) async fn revoke_codes(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    Path((_, channel)): Path<(String, String)>,
+    caller: Caller,
+    key: IdempotencyKey,
+) -> Result<Response, Problem> {
+    let written = app.inventory.revoke_channel_codes(caller, id, &channel, &key).await?;
+    Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
 }

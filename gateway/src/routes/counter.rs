@@ -200,6 +200,11 @@ fn parse_exchange(
     hold: &str,
     tickets: &[TicketChoice],
 ) -> Result<ExchangeRequest, Problem> {
+    if !(1..=vestibule_engine::SEATS_PER_HOLD_MAX as usize)
+        .contains(&pass_ids.iter().collect::<std::collections::BTreeSet<_>>().len())
+    {
+        return Err(crate::common::error::out_of_bounds("passIds", "an exchange takes 1 to 100 passes").into());
+    }
     Ok(ExchangeRequest {
         line_ids: parse_pass_ids(order.order.order, pass_ids)?,
         hold: parse_hold_id(hold)?,

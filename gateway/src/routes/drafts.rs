@@ -1,7 +1,7 @@
 //! Drafts: `POST /showtimes` with `draft`, and the calls that change one.
 
 use super::pagination::paginate;
-use crate::common::error::no_such_event;
+use crate::common::error::{no_such_event, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
@@ -19,6 +19,7 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::drafts::{CopyInput, DraftBody, DraftInput, DraftList, MissingBody, Times};
+use vestibule_api::bodies::runs::RepeatInput;
 use vestibule_api::bodies::sale::SaleBody;
 use vestibule_api::bodies::showtimes::MadeShowtime;
 use vestibule_api::money::amounts;
@@ -79,6 +80,20 @@ pub(super) async fn change(
     draft.event = event.or(draft.event);
     let written = save(&app, caller, &key, &headers, draft).await?;
     Ok(replayed(draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await?, written.replayed))
+}
+
+/// `POST /showtimes/{id}/repeat`
+pub(super) async fn repeat(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<RepeatInput>,
+) -> Result<Response, Problem> {
+    let last_day =
+        input.last_day.parse().map_err(|_| out_of_bounds("lastDay", "expected a date such as 2027-04-03"))?;
+    app.runs.repeat_dates(caller, id, &key, &input.weekdays, last_day).await?;
+    draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await
 }
 
 /// Saves changes. If the draft was changed by somebody else meanwhile, the response shows it as it is now.
@@ -197,7 +212,7 @@ async fn draft_body(app: &AppState, draft: &Draft) -> Result<DraftBody, Problem>
         dates,
         prices: outline.prices.iter().map(|(name, &price)| (name.clone(), price.into())).collect(),
         sale: sale_body(outline),
-        seats: layout.map(|layout| layout.index.seat_count()),
+        seats: layout.map(|layout| layout.seat_count()),
         missing: missing.collect(),
         changed_at: Time(draft.changed_at),
         version: draft.version,

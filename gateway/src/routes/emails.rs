@@ -237,7 +237,19 @@ pub(super) async fn send_message(
     Body(input): Body<WordingInput>,
 ) -> HandlerResult {
     let wording = validate_email_template(None, &input.subject, &input.text)?;
-    empty_response(StatusCode::ACCEPTED, &app.notifications.write_to_holders(caller, id, &key, &wording).await?)
+    empty_response(StatusCode::ACCEPTED, &app.notifications.write_to_holders(caller, id, &key, &wording, false).await?)
+}
+
+/// `POST /showtimes/{id}/notices`
+pub(super) async fn send_notice(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<WordingInput>,
+) -> HandlerResult {
+    let wording = validate_email_template(None, &input.subject, &input.text)?;
+    empty_response(StatusCode::ACCEPTED, &app.notifications.write_to_holders(caller, id, &key, &wording, true).await?)
 }
 
 /// `POST /orders/{id}/resend`

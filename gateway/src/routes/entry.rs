@@ -18,21 +18,10 @@ use vestibule_engine::{Fingerprint, Gate, SaleAudience, ShowtimeId};
 
 type HandlerResult = Result<Response, Problem>;
 
-fn body(Gate { admits, needs_work }: Gate) -> EntryBody {
-    let (admits, provider) = match admits {
-        SaleAudience::Anybody => (AdmitsName::Anybody, None),
-        SaleAudience::Confirmed => (AdmitsName::Confirmed, None),
-        SaleAudience::Invited => (AdmitsName::Invited, None),
-        SaleAudience::Provider(name) => (AdmitsName::Provider, Some(name)),
-        SaleAudience::Shop => (AdmitsName::Shop, None),
-    };
-    EntryBody { admits, provider, proof_of_work: needs_work }
-}
-
 /// `GET /showtimes/{id}/entry`
 pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> HandlerResult {
     app.ctx.cache.showtime(id).await?;
-    json(StatusCode::OK, &body(app.queue.get_gate(id, false).await?.gate))
+    json(StatusCode::OK, &EntryBody::from(app.queue.get_gate(id, false).await?.gate))
 }
 
 /// `PATCH /showtimes/{id}/entry`
@@ -42,7 +31,11 @@ pub(super) async fn change(
     caller: Caller,
     Body(input): Body<EntryInput>,
 ) -> HandlerResult {
-    let before = app.queue.get_gate(id, true).await?.gate;
+    let gate = parse_gate(input, app.queue.get_gate(id, true).await?.gate)?;
+    json(StatusCode::OK, &EntryBody::from(app.queue.set_gate(caller, id, gate).await?.gate))
+}
+
+pub(super) fn parse_gate(input: EntryInput, before: Gate) -> Result<Gate, Problem> {
     let admits = match (input.admits, input.provider) {
         (Some(AdmitsName::Provider), Some(name)) => SaleAudience::Provider(name),
         (Some(AdmitsName::Provider), None) | (_, Some(_)) => {
@@ -54,8 +47,7 @@ pub(super) async fn change(
         (Some(AdmitsName::Shop), _) => SaleAudience::Shop,
         (None, _) => before.admits,
     };
-    let gate = Gate { admits, needs_work: input.proof_of_work.unwrap_or(before.needs_work) };
-    json(StatusCode::OK, &body(app.queue.set_gate(caller, id, gate).await?.gate))
+    Ok(Gate { admits, needs_work: input.proof_of_work.unwrap_or(before.needs_work) })
 }
 
 /// `POST /showtimes/{id}/entry`

@@ -33,6 +33,14 @@ pub(super) async fn serving(State(app): State<Arc<AppState>>) -> Result<Response
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Serving, unreached_nodes })
 }
 
+/// `GET /health/accepting`: like `serving`, but it passes while no node answers.
+pub(super) async fn accepting(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
+    let checked = app.operations.require_accepting().await;
+    let unreached_nodes =
+        checked.map_err(|why| Problem::new(Code::NotReady, format!("not accepting requests: {why}")))?;
+    json(StatusCode::OK, &HealthBody { status: HealthStatus::Serving, unreached_nodes })
+}
+
 /// `GET /metrics`, in the text format of Prometheus.
 pub(super) async fn metrics(State(app): State<Arc<AppState>>) -> Response {
     if app.operations.hides_metrics.load(Ordering::Relaxed) {

@@ -3,7 +3,7 @@
 mod about;
 mod accounting;
 mod accounts;
-mod address_records;
+pub(crate) mod address_records;
 mod admin;
 mod amend;
 mod areas;
@@ -35,6 +35,7 @@ mod receipts;
 mod reports;
 mod returns;
 mod rooms;
+mod runs;
 mod seats;
 mod sessions;
 mod short_links;
@@ -114,6 +115,7 @@ table! {
     PATCH "/retention" Organisation(Privacy) => teams::change_retention;
     POST "/retention" Organisation(Privacy) => teams::set_retention;
     GET "/address-records" Organisation(Privacy) => address_records::find;
+    POST "/address-records/export" Organisation(Privacy, "export-person") => address_records::export;
     POST "/erasures" Organisation(Privacy, "erase") => teams::erase;
     GET "/showtimes/{showtime}/entry" Anybody => entry::show;
     PATCH "/showtimes/{showtime}/entry" Organisation(Sales, "entry") => entry::change;
@@ -182,6 +184,7 @@ table! {
     DELETE "/showtimes/{showtime}/blocks" Organisation(Sales, "unblock") => blocks::unblock;
     POST "/showtimes/{showtime}/blocks/release" Organisation(Sales, "unblock") => blocks::unblock;
     POST "/showtimes/{showtime}/channels/{channel}/codes" Organisation(Sales, "code") => channels::create_code;
+    DELETE "/showtimes/{showtime}/channels/{channel}/codes" Organisation(Sales, "code") => channels::revoke_codes;
     GET "/showtimes/{showtime}/queue" Anybody => queue::status;
     GET "/showtimes/{showtime}/queue/live" Anybody => live::queue::watch;
     GET "/showtimes/{showtime}/queue/draw" Anybody => queue::draw;
@@ -204,7 +207,10 @@ table! {
     GET "/rooms/{room}" Organisation(Sales) => rooms::show;
     PATCH "/rooms/{room}" Organisation(Sales, "room") => rooms::change;
     POST "/rooms/{room}/secret" Organisation(Sales, "room-secret") => rooms::rotate_secret;
-    DELETE "/rooms/{room}/sessions/{ticket}" Organisation(Sales) => rooms::end_session;
+    DELETE "/rooms/{room}/sessions/{ticket}" Organisation(RoomSessions) => rooms::end_session;
+    GET "/rooms/{room}/status" Anybody => rooms::status;
+    POST "/rooms/{room}/pause" Organisation(Sales, "queue") => rooms::pause;
+    POST "/rooms/{room}/resume" Organisation(Sales, "queue") => rooms::resume;
     POST "/rooms/{room}/runs" Organisation(Sales, "room-run") => rooms::start_run;
     DELETE "/rooms/{room}" Organisation(Sales, "room-delete") => rooms::delete;
     POST "/showtimes/{showtime}/waitlist" Owner => waitlist::join;
@@ -212,10 +218,19 @@ table! {
     DELETE "/showtimes/{showtime}/waitlist/{entry}" Owner => waitlist::leave;
     GET "/showtimes/{showtime}/waitlist" Organisation(Sales) => waitlist::show;
     PATCH "/showtimes/{showtime}/waitlist" Organisation(Sales, "sale") => waitlist::change;
-    GET "/showtimes/{showtime}/ticket-types" Organisation(Sales) => pricing::list_types;
+    GET "/showtimes/{showtime}/ticket-types" OwnerOrOrganisation(Sales) => pricing::list_types;
     POST "/showtimes/{showtime}/ticket-types" Organisation(Sales, "ticket-types") => pricing::set_types;
     GET "/showtimes/{showtime}/promo-codes" Organisation(Sales) => pricing::list_codes;
     POST "/showtimes/{showtime}/promo-codes" Organisation(Sales, "promo-code") => pricing::save_code;
+    POST "/showtimes/{showtime}/repeat" Organisation(Sales, "draft") => drafts::repeat;
+    GET "/showtimes/{showtime}/differences" Organisation(Sales) => runs::list_differences;
+    POST "/showtimes/{showtime}/copy-settings" Organisation(Sales, "other-dates") => runs::copy_settings;
+    GET "/showtimes/{showtime}/phases" Anybody => runs::show_phases;
+    POST "/showtimes/{showtime}/phases" Organisation(Sales, "phases") => runs::set_phases;
+    GET "/showtimes/{showtime}/entry-windows" Anybody => runs::list_windows;
+    POST "/showtimes/{showtime}/entry-windows" Organisation(Sales, "entry-days") => runs::set_windows;
+    POST "/venues/{venue}/corrections" Organisation(Sales, "correct-plan") => runs::correct_plan;
+    POST "/venues/{venue}/time-zone" Organisation(Sales, "venue") => runs::correct_time_zone;
     GET "/showtimes/{showtime}/seats" Anybody => seats::show;
     GET "/showtimes/{showtime}/live" Anybody => live::seats::watch;
     POST "/showtimes/{showtime}/holds" Owner => holds::create;
@@ -242,6 +257,7 @@ table! {
     POST "/orders/{order}/link" Organisation(Orders, "link") => box_office::link;
     GET "/orders/{order}/short-link" OwnerOrOrganisation(Orders) => short_links::show;
     POST "/orders/{order}/short-link" OwnerOrOrganisation(Orders, "link") => short_links::renew;
+    POST "/orders/{order}/reissue" OwnerOrOrganisation(Orders, "link") => short_links::reissue;
     GET "/orders/{order}/passes" OwnerOrOrganisation(Orders) => orders::passes;
     POST "/passes/{pass}/transfer" Owner => pass_transfers::transfer;
     DELETE "/passes/{pass}/transfer" Owner => pass_transfers::cancel_transfer;
@@ -276,6 +292,8 @@ table! {
     GET "/orders/{order}/balance" Organisation(Orders) => accounting::show_balance;
     POST "/orders/{order}/counter-payments" Organisation(Counter, "counter-payment") => accounting::take_payment;
     POST "/orders/{order}/write-offs" Organisation(Money, "write-off") => accounting::write_off;
+    GET "/refund-settings" Organisation(Money) => accounting::show_refund_settings;
+    PATCH "/refund-settings" Organisation(Money, "seller") => accounting::change_refund_settings;
     GET "/counter-settings" Organisation(Money) => accounting::show_counter_settings;
     PATCH "/counter-settings" Organisation(Money, "seller") => accounting::change_counter_settings;
     GET "/showtimes/{showtime}/cancellation-tasks" Organisation(Reports) => accounting::show_cancellation_tasks;
@@ -303,6 +321,7 @@ table! {
     POST "/mails/{kind}/{language}/test" Organisation(Post, "mail") => emails::test;
     GET "/showtimes/{showtime}/messages" Organisation(Sales) => emails::messages;
     POST "/showtimes/{showtime}/messages" Organisation(Sales, "message") => emails::send_message;
+    POST "/showtimes/{showtime}/notices" Organisation(Sales, "message") => emails::send_notice;
     POST "/showtimes/{showtime}/messages/preview" Organisation(Sales) => emails::preview_message;
     POST "/orders/{order}/resend" Organisation(Orders, "resend") => emails::resend;
     GET "/orders/{order}/bounces" Organisation(Orders) => emails::bounces;
@@ -346,6 +365,7 @@ table! {
     GET "/health/live" Anybody => health::live;
     GET "/health/ready" Anybody => health::ready;
     GET "/health/serving" Anybody => health::serving;
+    GET "/health/accepting" Anybody => health::accepting;
     GET "/metrics" Anybody => health::metrics;
 }
 

@@ -54,7 +54,7 @@ pub(super) async fn create(
             return Err(Problem::malformed(detail).with("field", "expectedTotal"));
         }
     };
-    let extras = OrderExtras { reference, priced: priced.as_ref() };
+    let extras = OrderExtras { reference, priced: priced.as_ref(), consent: input.marketing_consent.as_deref() };
     let written = app.checkout.place_order(caller, hold, buyer, extras, language, &key).await?;
     let mut data = ShopData::default();
     data.reference = input.external_reference;
@@ -123,6 +123,11 @@ pub(super) async fn refund(
     Body(input): Body<RefundInput>,
 ) -> Result<Response, Problem> {
     let RefundRequest { part, keeps_places, reason } = parse_refund(input)?;
+    if let Err(missing) = key.required()
+        && app.ctx.refunds_require_key(app.checkout.get_order(caller, id).await?.showtime.info.organisation).await?
+    {
+        return Err(missing.into());
+    }
     let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
     let mut response = refund_response(&app, written).await?;
     if key.required().is_err() {

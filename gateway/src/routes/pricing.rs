@@ -1,5 +1,6 @@
 //! API handlers for ticket types and promo codes.
 
+use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
@@ -14,8 +15,12 @@ use std::sync::Arc;
 use vestibule_api::bodies::pricing::{
     PromoCodeBody, PromoCodeInput, PromoCodeList, TicketTypeBody, TicketTypeList, TicketTypesInput,
 };
+use vestibule_api::time::Time;
 use vestibule_cluster::CallError;
-use vestibule_engine::{Money, PromoCode, PromoEffect, PromoLimits, ShowtimeId, TicketTypeId, normalise_promo_code};
+use vestibule_engine::{
+    Money, PromoCode, PromoEffect, PromoLimits, ShowtimeId, ShowtimeOptions, TicketAudience, TicketType, TicketTypeId,
+    normalise_promo_code,
+};
 
 /// `GET /showtimes/{id}/ticket-types`, also of a draft.
 pub(super) async fn list_types(
@@ -23,6 +28,16 @@ pub(super) async fn list_types(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
+    if caller.organiser().is_err() {
+        let showtime = app.ctx.cache.showtime(id).await?;
+        let options = showtime.pricing_options().await?;
+        let all =
+            type_bodies(&app, &showtime, &options.types, &*showtime.options().await?).into_iter().zip(&options.types);
+        let public = all.filter(|(_, it)| {
+            !it.is_retired && matches!(it.audience, TicketAudience::Anybody | TicketAudience::Companion)
+        });
+        return json(StatusCode::OK, &TicketTypeList::new(options.version, public.map(|(body, _)| body).collect()));
+    }
     let list = match app.pricing.get_ticket_types(caller, id).await {
         Err(error) if error.is_not_found() => {
             let draft = app.sales.get_own_draft(caller, id).await?;
@@ -33,7 +48,9 @@ pub(super) async fn list_types(
                     let entered = spec.prices.values().next().map(|price| price.currency);
                     let Some(currency) = entered.or(draft.outline.price_currency()) else { continue };
                     let mut body = TicketTypeBody::list(&[spec.resolve(&layout.map, currency)?], &layout.map, currency);
-                    body.iter_mut().for_each(|body| body.ticket_type = number);
+                    body.iter_mut().for_each(|body| {
+                        (body.ticket_type, body.quota, body.ends_at) = (number, spec.quota, spec.until.map(Time))
+                    });
                     items.append(&mut body);
                 }
             }
@@ -41,7 +58,7 @@ pub(super) async fn list_types(
         }
         found => {
             let (showtime, options) = found?;
-            let items = TicketTypeBody::list(&options.types, &showtime.layout.map, showtime.info.currency);
+            let items = type_bodies(&app, &showtime, &options.types, &showtime.options_now().await?);
             TicketTypeList::new(options.version, items)
         }
     };
@@ -125,4 +142,20 @@ pub(super) async fn save_code(
 fn add_limits(body: &mut PromoCodeBody, limits: PromoLimits) {
     (body.max_tickets, body.excluded_ticket_types) =
         (limits.tickets_max, limits.excluded_types.into_iter().map(|it| it.0).collect());
+}
+
+fn type_bodies(
+    app: &AppState,
+    showtime: &Showtime,
+    types: &[TicketType],
+    options: &ShowtimeOptions,
+) -> Vec<TicketTypeBody> {
+    let mut all = TicketTypeBody::list(types, &showtime.layout.map, showtime.info.currency);
+    for body in &mut all {
+        let id = TicketTypeId(body.ticket_type);
+        let limits = options.type_limits.get(&id).copied().unwrap_or_default();
+        (body.quota, body.ends_at, body.remaining) =
+            (limits.quota, limits.until.map(Time), options.tickets_left(id, app.ctx.clock.now()));
+    }
+    all
 }

@@ -5,13 +5,13 @@ use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, OptionalBody};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
-use crate::services::{AppState, Room, WriteResult};
+use crate::services::{AppState, QueueControl, Room, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, StatusCode};
+use http::{HeaderMap, HeaderValue, StatusCode, header};
 use std::sync::Arc;
-use vestibule_api::bodies::rooms::{RoomBody, RoomInput, RoomRunInput, RoomSecretInput, RoomsBody};
+use vestibule_api::bodies::rooms::{RoomBody, RoomInput, RoomRunInput, RoomSecretInput, RoomStatusBody, RoomsBody};
 use vestibule_engine::{RoomId, TicketId};
 
 /// `POST /rooms`
@@ -98,9 +98,54 @@ pub(super) async fn end_session(
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
+/// `POST /rooms/{room}/pause`
+pub(super) async fn pause(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<RoomId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    _: NoBody,
+) -> Result<Response, Problem> {
+    control(&app, id, caller, &key, QueueControl::Pause).await
+}
+
+/// `POST /rooms/{room}/resume`
+pub(super) async fn resume(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<RoomId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    _: NoBody,
+) -> Result<Response, Problem> {
+    control(&app, id, caller, &key, QueueControl::Resume).await
+}
+
+async fn control(
+    app: &AppState,
+    id: RoomId,
+    caller: Caller,
+    key: &IdempotencyKey,
+    action: QueueControl,
+) -> Result<Response, Problem> {
+    let run = app.rooms.get_room(caller, id).await?.record.run;
+    let written = app.sales.control_queue(caller, run, key, action).await?;
+    Ok(replayed(respond(app, StatusCode::OK, &*app.rooms.get_room(caller, id).await?)?, written.replayed))
+}
+
+/// `GET /rooms/{room}/status`
+pub(super) async fn status(State(app): State<Arc<AppState>>, Id(id): Id<RoomId>) -> Result<Response, Problem> {
+    let mut body = RoomStatusBody::default();
+    body.enabled = app.rooms.room(id).await?.options.enabled;
+    let mut response = json(StatusCode::OK, &body)?;
+    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("public, max-age=5"));
+    Ok(response)
+}
+
 fn body(app: &AppState, room: &Room) -> RoomBody {
     let previous_until = room.previous_secret(app.ctx.clock.now()).map(|(_, until)| until);
-    RoomBody::new(&room.record, &room.sale, room.state, previous_until, &app.ctx.site().origin)
+    let mut body = RoomBody::new(&room.record, &room.sale, room.state, previous_until, &app.ctx.site().origin);
+    body.waiting = room.state.map(|_| room.waiting);
+    body.with_options(room.options)
 }
 
 fn respond(app: &AppState, status: StatusCode, room: &Room) -> Result<Response, Problem> {

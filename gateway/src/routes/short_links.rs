@@ -31,7 +31,19 @@ pub(super) async fn renew(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let written = app.checkout.renew_ticket_link(caller, id, &key).await?;
+    let written = app.checkout.renew_ticket_link(caller, id, false, &key).await?;
+    Ok(replayed(link_response(&app, written.value)?, written.replayed))
+}
+
+/// `POST /orders/{id}/reissue`
+pub(super) async fn reissue(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    _: NoBody,
+) -> Result<Response, Problem> {
+    let written = app.checkout.renew_ticket_link(caller, id, true, &key).await?;
     Ok(replayed(link_response(&app, written.value)?, written.replayed))
 }
 

@@ -126,7 +126,7 @@ fn showtime_body(SaleSnapshot { showtime, status, schedule: billing, terms, sett
         prices: price_list(&showtime.layout.map, &terms.prices),
         sale: sale_body(settings),
         state: status.view.state.as_str(),
-        seats: showtime.layout.index.seat_count(),
+        seats: showtime.layout.seat_count(),
         group: showtime.group().0,
         moved: billing.moved.clone().map(|it| MovedBody { from: Time(it.from), at: Time(it.at), reason: it.reason }),
         cancellation: terms.cancellation.clone().map(|it| CancellationBody { at: Time(it.at), reason: it.reason }),
@@ -208,6 +208,7 @@ pub(super) async fn publish(
         opens_now: input.open_now || draft.as_ref().is_some_and(is_meant),
         overlaps: named,
         offers_transfers: false,
+        is_presale: false,
     };
     let written = app.sales.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
     Ok(replayed(showtime_response(&app, written.value).await?, written.replayed))

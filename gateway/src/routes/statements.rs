@@ -43,6 +43,7 @@ pub(super) async fn import(
     let mut body = StatementImportBody::default();
     body.items = statement.lines.into_iter().map(credit_body).collect();
     body.debits = statement.debits.into_iter().map(debit_body).collect();
+    body.balance_mismatch = statement.has_balance_mismatch;
     (body.others, body.dry_run) = (statement.others as u64, is_dry_run);
     json(StatusCode::OK, &body)
 }

@@ -14,6 +14,7 @@ use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use serde_json::json;
 use std::sync::Arc;
+use std::time::Duration;
 use vestibule_api::Code;
 use vestibule_api::bodies::venues::{
     MadeVenue, NewVenueInput, Severity, VenueBody, VenueInput, VenueList, areas_on_sale, remarks,
@@ -86,13 +87,17 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
     json(StatusCode::OK, &VenueList { items: items.collect(), next_cursor: next.map(|next| next.to_string()) })
 }
 
-/// `GET /venues/{id}/seatmap`: public and immutable.
+/// `GET /venues/{id}/seatmap`: public.
 pub(super) async fn seat_map(
     State(app): State<Arc<AppState>>,
     Id(id): Id<VenueId>,
+    query: Query,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let layout = app.ctx.cache.layout(id).await?;
+    let layout = match query.parsed("version")? {
+        Some(version) => app.ctx.cache.layout_version(id, version).await?,
+        None => app.ctx.cache.latest_layout(id, Duration::from_secs(10)).await?,
+    };
     let media = negotiate_media(&headers, Media::CompactSeatMap);
     layout.body(media).respond(&headers, &app.ctx.blocking_pool, media, "public, max-age=60").await
 }

@@ -7,7 +7,7 @@ use http::{HeaderMap, HeaderValue, Method, Request, StatusCode, header};
 
 const PATHS: [&str; 2] = ["/api/", "/.well-known/"];
 const METHODS: &str = "GET, POST, PUT, PATCH, DELETE";
-const ALLOWED: &str = "Accept, Accept-Language, Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Last-Event-ID, X-Request-Id";
+const ALLOWED: &str = "Accept, Accept-Language, Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Last-Event-ID, X-Request-Id, traceparent, tracestate";
 const EXPOSED: &str = "Age, Content-Disposition, Date, ETag, Idempotency-Replayed, Location, RateLimit, RateLimit-Policy, \
      Retry-After, Vestibule-Warning, WWW-Authenticate, X-Request-Id";
 /// How long a browser may cache a preflight response. This is Chromium's maximum.

@@ -13,6 +13,7 @@ use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::error::no_such_showtime;
 use crate::common::metrics::{RouteMetrics, ShedReason};
 use crate::common::secret::RawSecret;
+use crate::http::forwarded::is_forwarded;
 use crate::http::problem::{OwnBody, Problem};
 use crate::http::table::forward_former_id;
 use crate::pages;
@@ -78,6 +79,10 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
         return response;
     }
     let app = &*edge.app;
+    // nginx, as it comes, adds no header and names the gateway's address, but it uses HTTP/1.0.
+    app.payments
+        .sandbox_exposure
+        .check(|| request.version() == http::Version::HTTP_10 || is_forwarded(request.uri(), request.headers()));
     let started = Instant::now();
     let request_id = edge.ids.for_request(request.headers());
     let method = request.method().clone();

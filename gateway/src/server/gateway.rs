@@ -121,6 +121,13 @@ impl Gateway {
         self.with_accounts(accounts)
     }
 
+    /// For a sandbox that is meant only for this machine: once a request has come through a proxy, the log and the back
+    /// office show a warning.
+    pub fn with_sandbox_exposure_warning(self) -> Self {
+        self.app.payments.sandbox_exposure.watch();
+        self
+    }
+
     /// Sets the public URL, such as `https://tickets.example`. It is the base of generated links, and the required
     /// origin of mutating requests that use cookies. It must have no path, because pages are served at the root.
     pub fn with_public_url(self, url: &str) -> Result<Self, GatewayError> {
@@ -183,7 +190,7 @@ impl Gateway {
         self
     }
 
-    /// Makes `/health/ready` and `/health/serving` fail from now on. All other requests are still served.
+    /// Makes all health checks but `/health/live` fail from now on. All other requests are still served.
     pub fn begin_shutdown(&self) {
         self.app.operations.is_stopping.store(true, std::sync::atomic::Ordering::Relaxed);
     }

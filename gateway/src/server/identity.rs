@@ -78,6 +78,11 @@ impl Gateway {
             .collect())
     }
 
+    /// Formats an erasure as [`Self::erasures`] does.
+    pub fn tombstone(at: vestibule_engine::Timestamp, erasure: vestibule_engine::Erasure) -> String {
+        format_tombstone(at, erasure)
+    }
+
     /// Replays the erasures whose tombstones occur in `text`, for a cluster restored from a backup. Returns their
     /// number.
     pub async fn repeat_erasures(&self, text: &str) -> Result<usize, GatewayError> {

@@ -15,6 +15,11 @@ impl Gateway {
         Ok(self.app.sessions.find_organisation(name).await?)
     }
 
+    /// The names of all organisations.
+    pub async fn organisation_names(&self) -> Result<Vec<String>, GatewayError> {
+        Ok(self.app.organisations.list_organisations().await?.into_iter().map(|it| it.name).collect())
+    }
+
     /// Sets the colour (`#rrggbb`) and the logo (a JPEG, PNG or WebP file) of the organisation called `name`, which is
     /// created if needed.
     ///
@@ -28,6 +33,17 @@ impl Gateway {
         self.app.notifications.update_brand_colour(organiser, &key, colour).await?;
         self.app.catalogue.put_logo(organiser, &key, Some(logo.into())).await?;
         Ok(())
+    }
+
+    /// Like [`create_organisation`](Self::create_organisation), but returns the invitation's link instead of emailing it. It
+    /// replaces earlier links for this address. Returns `None` if `admin` is already a member.
+    pub async fn admin_invitation_link(&self, name: &str, admin: &str) -> Result<Option<String>, GatewayError> {
+        self.require_operator()?;
+        validation::check_name("name", name)?;
+        let email = validation::parse_email(admin)?;
+        let organisation = self.app.sessions.find_or_create_organisation(name, organiser_user_id(name)).await?;
+        let token = self.app.organisations.create_admin_invitation(organisation, email).await?;
+        Ok(token.map(|token| self.app.ctx.site().url(&format!("/invitations/{token}"))))
     }
 
     /// Creates the organisation called `name` unless it exists, and emails `admin` an invitation to be its admin.

@@ -6,6 +6,7 @@
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::services::AppState;
 use http::{HeaderMap, HeaderName};
+use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::{Millis, ShowtimeId};
 
@@ -15,10 +16,11 @@ const CHANNEL: &str = "rehearsal";
 /// The beginnings of the routes that simulated buyers use. Other routes ignore the header.
 const BUYER_ROUTES: [&str; 4] =
     ["/api/v1/auth/guest", "/api/v1/showtimes/{showtime}", "/api/v1/holds", "/api/v1/orders"];
+const BUYER_PAGES: [&str; 2] = ["/showtimes/{showtime}", "/showtimes/{showtime}/join"];
 
 pub(super) async fn issue_token(app: &AppState, id: ShowtimeId, lives: Duration) -> Result<String, ServiceError> {
     let until = app.ctx.clock.now() + Millis::from_secs(lives.as_secs());
-    let code = app.ctx.tokens.issue_channel_code(id, CHANNEL, until).await?;
+    let code = app.ctx.tokens.issue_channel_code((id, &BTreeMap::new()), CHANNEL, until).await?;
     Ok(format!("{id}.{}", code.filter(|_| id.is_rehearsal()).ok_or_else(no_such_showtime)?))
 }
 
@@ -26,7 +28,7 @@ pub(super) async fn issue_token(app: &AppState, id: ShowtimeId, lives: Duration)
 pub(super) fn of_request(app: &AppState, route: &str, headers: &HeaderMap) -> Option<ShowtimeId> {
     let (id, code) = headers.get(HEADER)?.to_str().ok()?.split_once('.')?;
     let id = id.parse::<ShowtimeId>().ok().filter(|id| id.is_rehearsal())?;
-    let is_buyer_route = BUYER_ROUTES.iter().any(|start| route.starts_with(start));
+    let is_buyer_route = BUYER_PAGES.contains(&route) || BUYER_ROUTES.iter().any(|start| route.starts_with(start));
     (is_buyer_route && app.ctx.tokens.verify_channel_code_locally(id, code)? == CHANNEL).then_some(id)
 }
 

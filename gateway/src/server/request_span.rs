@@ -16,6 +16,9 @@ pub(super) fn start(request: &Request, route: &str) -> Span {
     let traceparent = request.headers().get("traceparent").and_then(|value| value.to_str().ok());
     let order = changed_order(request.method(), route, request.uri().path()).map(|order| order.to_string());
     let mut span = Span::request(format_args!("{method} {route}"), traceparent, order.as_deref());
+    if let Some(state) = traceparent.and(request.headers().get("tracestate")).and_then(|value| value.to_str().ok()) {
+        span.set_trace_state(state);
+    }
     span.set_text("http.request.method", method);
     span.set_text("http.route", route);
     span

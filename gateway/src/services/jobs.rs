@@ -83,6 +83,8 @@ fn kind_of(job: &Job) -> &'static str {
         Ok(Task::Relocate(_)) => "relocate",
         Ok(Task::CopyTaxTerms | Task::CopyDocumentDetails(_)) => "tax",
         Ok(Task::BookStatement) => "statement",
+        Ok(Task::CopySettings(..) | Task::CorrectTimeZone(..)) => "settings",
+        Ok(Task::CorrectPlan) => "plan",
         Err(_) => "other",
     }
 }
@@ -235,9 +237,13 @@ impl JobService {
             },
             Task::CopyDocumentDetails(scope) => self.ctx.run_documents_job(&job, scope).await,
             Task::BookStatement => self.bank_transfers.fence_bookings(organisation, number).await,
-            Task::Publish(_) | Task::Reschedule(_) | Task::Cancel(_) | Task::Relocate(_) => {
-                self.sales.run_job(&job).await
-            }
+            Task::Publish(_)
+            | Task::Reschedule(_)
+            | Task::Cancel(_)
+            | Task::Relocate(_)
+            | Task::CopySettings(..)
+            | Task::CorrectPlan
+            | Task::CorrectTimeZone(..) => self.sales.run_job(&job).await,
         }
     }
 

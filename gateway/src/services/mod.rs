@@ -131,11 +131,15 @@ pub(crate) use sales::transfer_deadlines::default_transfer_terms;
 
 pub(crate) use back_office::cash_up::entry_kind;
 pub(crate) use back_office::sales_report::ticket_types_text;
+pub(crate) use context::calendar::Period;
 pub(crate) use context::tax_terms::OrganisationTax;
+pub(crate) use inventory::corrections::{ADDED_SEATS_MAX, Correction, SEAT_MARKS};
 pub(crate) use payments::daily_reconciliation::run_daily_checks;
 pub(crate) use payments::outflows::{COUNTER_LIMIT_FIELD, rounded_for_cash};
 pub(crate) use queue::code_list::parse_code_list;
 pub(crate) use queue::entry_gate::invitation_code_ids;
+pub(crate) use sales::differences::{Fact, Facts};
+pub(crate) use sales::other_dates::DifferingSetting;
 pub(crate) use sales::versions::SaleSnapshot;
 pub(crate) use sessions::api_key_auth::KeyId;
 pub(crate) use sessions::authentication::SignedIn;

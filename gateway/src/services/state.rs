@@ -20,6 +20,7 @@ use super::queue::QueueService;
 use super::receipts::ReceiptService;
 use super::rooms::RoomService;
 use super::sales::SalesService;
+use super::sales::runs::RunService;
 use super::sessions::SessionService;
 use crate::cache::PageCache;
 use crate::common::clock::CorrectedClock;
@@ -43,6 +44,7 @@ pub(crate) struct AppState {
     pub(crate) queue: Arc<QueueService>,
     pub(crate) pricing: Arc<PricingService>,
     pub(crate) sales: Arc<SalesService>,
+    pub(crate) runs: RunService,
     pub(crate) rooms: Arc<RoomService>,
     pub(crate) inventory: Arc<InventoryService>,
     pub(crate) payments: Arc<PaymentService>,
@@ -80,6 +82,7 @@ impl AppState {
         let pricing = PricingService::new(&ctx);
         let sales = SalesService::new(&ctx, &queue, &pricing);
         let rooms = RoomService::new(&ctx, &queue);
+        let runs = RunService::new(&ctx, &sales);
         let inventory = InventoryService::new(&ctx, &sales);
         let payments = PaymentService::new(&ctx);
         let bank_transfers = BankTransferService::new(&ctx, &payments);
@@ -111,6 +114,7 @@ impl AppState {
             queue,
             pricing,
             sales,
+            runs,
             rooms,
             inventory,
             payments,

@@ -92,7 +92,8 @@ impl Caller {
     /// Requires an organiser with this scope.
     pub(crate) fn require_scope(&self, scope: Scope) -> Result<Organiser, ServiceError> {
         self.organiser().and_then(|organiser| {
-            if self.scopes.has(scope) { Ok(organiser) } else { Err(ServiceError::LacksScope(scope)) }
+            let is_included = scope == Scope::RoomSessions && self.scopes.has(Scope::Sales);
+            if self.scopes.has(scope) || is_included { Ok(organiser) } else { Err(ServiceError::LacksScope(scope)) }
         })
     }
 

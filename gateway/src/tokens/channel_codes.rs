@@ -7,6 +7,7 @@
 use super::key_ring::KeyRing;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
+use std::collections::BTreeMap;
 use vestibule_engine::{ShowtimeId, Timestamp};
 use vestibule_notifications::links::{LETTERS, digit};
 
@@ -16,7 +17,12 @@ const LETTERS_LEN: u32 = 24;
 const MAC_BITS: u32 = 90;
 const MINUTE: u64 = 60_000;
 
-fn mac(key: &hmac::Key, showtime: ShowtimeId, channel: &str, minutes: u128) -> u128 {
+/// A showtime, and the generations of its channels.
+pub(super) type CodeScope<'a> = (ShowtimeId, &'a BTreeMap<String, u32>);
+
+/// `revocations` counts how often the codes of each channel were revoked. Without any, the MAC is that of earlier releases.
+fn mac(key: &hmac::Key, (showtime, revocations): CodeScope<'_>, channel: &str, minutes: u128) -> u128 {
+    let minutes = u128::from(revocations.get(channel).copied().unwrap_or(0)) << 64 | minutes;
     let message = [&showtime.0.to_be_bytes(), &minutes.to_be_bytes()[..], channel.as_bytes()].concat();
     let tag = hmac::sign(key, &message);
     let first = tag.as_ref().iter().take(16).fold(0, |bits: u128, &byte| bits << 8 | u128::from(byte));
@@ -39,7 +45,7 @@ fn parse(code: &str) -> Option<(&str, u128)> {
 impl KeyRing {
     /// Creates a channel code that is valid until `until`, rounded down to the minute. `None` if the name would make
     /// the code ambiguous.
-    pub(crate) fn channel_code(&self, showtime: ShowtimeId, channel: &str, until: Timestamp) -> Option<String> {
+    pub(crate) fn channel_code(&self, showtime: CodeScope<'_>, channel: &str, until: Timestamp) -> Option<String> {
         let minutes = u128::from(until.0 / MINUTE).min((1 << 30) - 1);
         let value = minutes << MAC_BITS | mac(self.codes.first()?, showtime, channel, minutes);
         let mut code = channel.to_owned();
@@ -53,7 +59,7 @@ impl KeyRing {
     }
 
     /// Verifies a code and returns its channel and expiry.
-    pub(crate) fn verify_channel_code(&self, showtime: ShowtimeId, code: &str) -> Option<(String, Timestamp)> {
+    pub(crate) fn verify_channel_code(&self, showtime: CodeScope<'_>, code: &str) -> Option<(String, Timestamp)> {
         let (channel, value) = parse(code)?;
         let (minutes, given) = (value >> MAC_BITS, value & ((1 << MAC_BITS) - 1));
         let is_ours = |channel: &String| {
@@ -78,7 +84,7 @@ mod tests {
     fn code_is_valid_only_for_its_channel() {
         let (ring, other) =
             [7, 8].map(|now| KeyRing::new(&initial_key_set(generate_keys(Timestamp(now)).unwrap())).unwrap()).into();
-        let (showtime, until) = (ShowtimeId(7), Timestamp(1_795_165_200_000));
+        let (showtime, until) = ((ShowtimeId(7), &BTreeMap::new()), Timestamp(1_795_165_200_000));
         for name in ["press", "Freunde des Hauses", "A-1", "ABCD", "клуб", "0"] {
             let code = ring.channel_code(showtime, name, until).unwrap();
             let opened = Some((name.to_owned(), until));
@@ -87,7 +93,7 @@ mod tests {
             let typed =
                 format!(" {name} {} ", letters.replace('-', " ").to_lowercase().replace('0', "o").replace('1', "l"));
             assert_eq!(ring.verify_channel_code(showtime, &typed), opened, "{typed}");
-            assert_eq!(ring.verify_channel_code(ShowtimeId(8), &code), None);
+            assert_eq!(ring.verify_channel_code((ShowtimeId(8), &BTreeMap::new()), &code), None);
             assert_eq!(other.verify_channel_code(showtime, &code), None);
             assert_eq!(ring.verify_channel_code(showtime, &format!("x{code}")), None);
             // The first letters encode the expiry.

@@ -1,7 +1,9 @@
 //! Issues and verifies tokens, with keys shared by all gateways.
 
 use super::caller::{Caller, Grant};
+use super::channel_codes::CodeScope;
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, TICKET, jti_prefix};
+use super::cookies::GUEST_COOKIE;
 use super::key_ring::{KeyRing, generate_keys, initial_key_set};
 use super::verified_cache::Keys;
 use super::verify::{LIFE_SECS_MAX, TOKEN_LEN_MAX, Verified, validate_claims, verify};
@@ -10,6 +12,7 @@ use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, TokenError};
 use crate::common::single_flight::SingleFlight;
 use parking_lot::RwLock;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
@@ -36,6 +39,8 @@ const WARN_AFTER: Duration = Duration::from_secs(60);
 const RELOAD_INTERVAL_MIN: Duration = Duration::from_millis(100);
 /// From this level on all gateways accept the issuers that the directory lists.
 const ISSUERS_LEVEL: u32 = 3;
+/// From this level on all gateways accept guest cookies with an HMAC.
+const HMAC_COOKIES_LEVEL: u32 = 5;
 
 /// Issues and checks tokens with the keys that all gateways share through the directory.
 pub(crate) struct Tokens {
@@ -253,10 +258,14 @@ impl Tokens {
 
     fn check(&self, ring: &Keys, token: &str) -> Result<Verified, TokenError> {
         let (now, leeway) = (self.clock.now(), self.config.token_leeway);
-        let known = if token.len() > TOKEN_LEN_MAX { None } else { ring.cache.get(token, now, leeway) };
-        let verified = match known {
-            Some(verified) => verified,
-            None => verify(token, ring, &self.config.issuer, now, leeway).inspect(|it| ring.cache.put(token, *it))?,
+        let verified = if token.len() > TOKEN_LEN_MAX {
+            return Err(TokenError::Malformed);
+        } else if token.starts_with(GUEST_COOKIE) {
+            ring.verify_guest(token, now, leeway)?
+        } else if let Some(verified) = ring.cache.get(token, now, leeway) {
+            verified
+        } else {
+            verify(token, ring, &self.config.issuer, now, leeway).inspect(|it| ring.cache.put(token, *it))?
         };
         // Guests may be allowed on other gateways, or may have been allowed earlier.
         if verified.caller.is_guest && !self.config.guests {
@@ -278,10 +287,16 @@ impl Tokens {
         Ok((self.sign_access(self.access_claims(ttl_secs, user, role, organisation)).await?, ttl_secs))
     }
 
-    /// Issues the access token for a guest's cookie. It may use Ed25519, because API clients, which can rely on RS256,
+    /// Issues the access token for a guest's cookie. It need not use RS256, because API clients, which can rely on that,
     /// never see it.
     pub(crate) async fn guest_cookie(self: &Arc<Self>, ttl_secs: u64, user: UserId) -> Result<String, ServiceError> {
-        let (ring, claims) = (self.ring().await?, self.access_claims(ttl_secs, user, Role::Guest, None));
+        let (ring, now) = (self.ring().await?, self.now_secs());
+        if self.level() >= HMAC_COOKIES_LEVEL
+            && let Some(value) = ring.sign_guest(user, now, now.saturating_add(ttl_secs))
+        {
+            return Ok(value);
+        }
+        let claims = self.access_claims(ttl_secs, user, Role::Guest, None);
         if self.rules().signs_cookies_with_ed25519 {
             self.sign_ed25519(&ring, &claims)
         } else {
@@ -369,7 +384,7 @@ impl Tokens {
     /// Creates a channel access code. `None` if the channel name cannot be encoded.
     pub(crate) async fn issue_channel_code(
         self: &Arc<Self>,
-        showtime: ShowtimeId,
+        showtime: CodeScope<'_>,
         channel: &str,
         until: Timestamp,
     ) -> Result<Option<String>, ServiceError> {
@@ -379,14 +394,14 @@ impl Tokens {
     /// Returns the channel and expiry of a code that is currently valid.
     pub(crate) async fn verify_channel_code(
         self: &Arc<Self>,
-        showtime: ShowtimeId,
+        showtime: CodeScope<'_>,
         code: &str,
     ) -> Result<Option<(String, Timestamp)>, ServiceError> {
         let Some((channel, mut until)) = self.ring().await?.verify_channel_code(showtime, code) else {
             return Ok(None);
         };
         if until <= self.clock.now()
-            && let Some(schedule) = self.cluster.showtime_schedule(showtime, Consistency::AppliedMin(0)).await?
+            && let Some(schedule) = self.cluster.showtime_schedule(showtime.0, Consistency::AppliedMin(0)).await?
             && let Some(moved) = &schedule.moved
             && [moved.from, moved.before].iter().any(|start| start.0.abs_diff(until.0) < 60_000)
         {
@@ -398,7 +413,8 @@ impl Tokens {
 
     /// Returns the channel of an unexpired code, using the keys that are already loaded.
     pub(crate) fn verify_channel_code_locally(&self, showtime: ShowtimeId, code: &str) -> Option<String> {
-        let (channel, until) = self.loaded.read().as_ref()?.ring.verify_channel_code(showtime, code)?;
+        let (channel, until) =
+            self.loaded.read().as_ref()?.ring.verify_channel_code((showtime, &BTreeMap::new()), code)?;
         (self.clock.now() < until).then_some(channel)
     }
 

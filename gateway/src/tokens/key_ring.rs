@@ -67,9 +67,9 @@ fn rsa_jwk(modulus: &[u8], exponent: &[u8]) -> Value {
     json!({"kty": "RSA", "alg": "RS256", "n": BASE64_URL_SAFE_NO_PAD.encode(modulus), "e": BASE64_URL_SAFE_NO_PAD.encode(exponent)})
 }
 
-/// The key for codes, derived from a token key.
-fn derive_code_key(key: &TokenKey) -> hmac::Key {
-    let own = hmac::sign(&hmac::Key::new(HMAC_SHA256, &key.der), CHANNEL.as_bytes());
+/// Derives the HMAC key for one purpose from a token key.
+fn derive_mac_key(key: &TokenKey, purpose: &str) -> hmac::Key {
+    let own = hmac::sign(&hmac::Key::new(HMAC_SHA256, &key.der), purpose.as_bytes());
     hmac::Key::new(HMAC_SHA256, own.as_ref())
 }
 
@@ -93,6 +93,8 @@ pub(crate) struct PublicKey {
     /// Set once the key has been rotated out.
     pub(super) trusted_until: Option<Timestamp>,
     pub(super) is_for_operators: bool,
+    /// The secret for cookies that name this `kid`. Only Ed25519 keys have one.
+    pub(super) cookie_key: Option<hmac::Key>,
     jwk: Value,
 }
 
@@ -108,6 +110,7 @@ impl PublicKey {
 
 struct SigningKey<K> {
     pair: K,
+    kid: String,
     created_at: Timestamp,
     /// The encoded header of every token it signs, with the dot after it.
     head: String,
@@ -117,7 +120,7 @@ impl<K> SigningKey<K> {
     fn new(pair: K, key: &TokenKey, algorithm: &str) -> Self {
         let header = json!({"alg": algorithm, "kid": key.kid, "typ": "JWT"});
         let head = BASE64_URL_SAFE_NO_PAD.encode(header.to_string()) + ".";
-        Self { pair, created_at: key.created_at, head }
+        Self { pair, kid: key.kid.clone(), created_at: key.created_at, head }
     }
 
     fn message(&self, claims: &impl Serialize) -> Result<String, KeyError> {
@@ -183,14 +186,29 @@ impl KeyRing {
             };
             public.insert(
                 key.kid.clone(),
-                PublicKey { algorithm: key.algorithm, key: decoding, trusted_until, is_for_operators: false, jwk },
+                PublicKey {
+                    algorithm: key.algorithm,
+                    key: decoding,
+                    trusted_until,
+                    is_for_operators: false,
+                    cookie_key: (key.algorithm == KeyAlgorithm::Ed25519)
+                        .then(|| derive_mac_key(key, "vestibule:cookie")),
+                    jwk,
+                },
             );
         }
         for &OperatorKey { ref kid, ref modulus, ref exponent, trusted_until } in &set.operators {
             let (key, jwk) = (DecodingKey::from_rsa_raw_components(modulus, exponent), rsa_jwk(modulus, exponent));
             public.insert(
                 kid.clone(),
-                PublicKey { algorithm: KeyAlgorithm::Rs256, key, trusted_until, is_for_operators: true, jwk },
+                PublicKey {
+                    algorithm: KeyAlgorithm::Rs256,
+                    key,
+                    trusted_until,
+                    is_for_operators: true,
+                    cookie_key: None,
+                    jwk,
+                },
             );
         }
         let missing = |name| KeyError(format!("there is no {name} key"));
@@ -198,10 +216,14 @@ impl KeyRing {
             public,
             rsa: rsa.ok_or_else(|| missing("RS256"))?,
             ed: ed.ok_or_else(|| missing("Ed25519"))?,
-            codes: codes.into_iter().map(derive_code_key).collect(),
+            codes: codes.into_iter().map(|key| derive_mac_key(key, CHANNEL)).collect(),
             current_code_keys: codes_in_force,
             set: set.clone(),
         })
+    }
+
+    pub(super) fn ed25519_kid(&self) -> &str {
+        &self.ed.kid
     }
 
     /// The public key with this `kid`.

@@ -10,7 +10,7 @@
 //! | place     | `vestibule:place`     | EdDSA     | access from another device to the queue position, holds and orders of one showtime |
 //!
 //! The access token in a buyer's cookie is an exception. It uses the faster EdDSA, because an on-sale needs many at
-//! once.
+//! once. A guest's cookie has an HMAC instead: see `cookies`.
 //!
 //! Channel access codes (`vestibule:channel`) use a shorter format, since buyers type them.
 //!
@@ -21,6 +21,7 @@
 mod caller;
 mod channel_codes;
 mod claims;
+mod cookies;
 mod identity;
 mod issuer;
 mod key_ring;
@@ -30,6 +31,7 @@ mod verified_cache;
 mod verify;
 
 pub(crate) use caller::{AuthSource, Caller, Grant, Organiser, Staff};
+pub(crate) use cookies::JoinReceipt;
 pub(crate) use issuer::{PlaceGrant, Tokens};
 pub(crate) use operator_ids::{admin_user_id, organiser_user_id};
 pub(crate) use verify::Verified;

@@ -93,7 +93,7 @@ pub(crate) fn verify(
 }
 
 /// Restricts a token to what its key is trusted for. A compromised gateway exposes every key except the operator key.
-fn apply_key_trust(
+pub(super) fn apply_key_trust(
     mut verified: Verified,
     key: &PublicKey,
     ring: &KeyRing,

@@ -123,7 +123,7 @@ async fn profiles_reach_buyers_as_escaped_text() {
         "45 minutes before",
         "The Studio",
         "query=1+Market+Street%2C+London",
-        "24 December 2026, 19:30",
+        "24 December 2026, 18:30",
         "tel:02079460000",
         ">Terms</a>",
         "Tickets by Theatre Royal",
@@ -134,7 +134,7 @@ async fn profiles_reach_buyers_as_escaped_text() {
     assert!(visitor.open("/?q=studio").await.contains("Hamlet, again"));
     let tickets = buyer(&other, &showtime, &["Stalls-A-1"]).await;
     assert!(
-        tickets.page.contains("18:45")
+        tickets.page.contains("17:45")
             && tickets.page.contains("The Studio")
             && tickets.page.contains("1 Market Street")
     );

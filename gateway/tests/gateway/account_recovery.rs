@@ -49,7 +49,7 @@ async fn guest_finds_tickets_by_email_on_a_new_device() {
 
     let [email] = fixture.expect_emails().await;
     assert_eq!((email.to.as_str(), ticket_paths(&email).len()), (ANN, 2), "{}", email.text);
-    assert_eq!(email.html.matches("<a href").count(), 3, "{}", email.html);
+    assert_eq!(email.html.matches("<a href").count(), 2, "{}", email.html);
     for path in ticket_paths(&email) {
         assert_contains_all(&browser.open(path).await.html, &[TICKET]);
     }

@@ -80,6 +80,25 @@ async fn concurrent_waivers_and_waivers_against_the_customer_keep_to_the_limit()
 }
 
 #[tokio::test(start_paused = true)]
+async fn clerk_cannot_pay_out_a_difference_that_the_customer_waived() {
+    let it = RelayFixture::without_relay().await;
+    let (clerk, order) = (clerk(&it).await, it.sold("A-1").await);
+    exchange(&it, &clerk, &order, ("Circle-A-1", -2_500, "waive")).await.expect(StatusCode::OK);
+    exchange(&it, &clerk, &order, ("Circle-A-2", -2_500, "refund")).await.expect_problem(403, "wrong_role");
+}
+
+#[tokio::test(start_paused = true)]
+async fn edited_address_wins_over_its_unchanged_fields() {
+    let it = RelayFixture::without_relay().await;
+    set_tax(&it).await;
+    let mut terms = it.read("/tax").await["terms"].take();
+    assert_eq!(it.staff("POST", "/tax", terms.clone()).await.expect(StatusCode::OK)["terms"], terms);
+    terms["address"] = json!("2 Mill Lane");
+    let saved = it.staff("POST", "/tax", terms).await.expect(StatusCode::OK)["terms"].take();
+    assert_eq!((&saved["address"], &saved["postalAddress"]), (&json!("2 Mill Lane"), &Null));
+}
+
+#[tokio::test(start_paused = true)]
 async fn buyers_return_counts_towards_the_limit_of_a_later_exchange() {
     let it = RelayFixture::open().await;
     let (clerk, order) = (clerk(&it).await, it.paid_order(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await);
@@ -103,10 +122,11 @@ async fn reissued_invoice_states_the_original_payment_date() {
         let body = json!({"name": name, "address": "Cork"});
         it.staff("POST", &format!("/orders/{}/billing-address", order.id), body).await.expect(StatusCode::OK);
         let documents = it.world.calls().document_contents(order.id.parse().unwrap()).await.unwrap();
-        dates.push(documents[dates.len() * 2].paid_at);
+        assert_eq!(documents[0].invoice, None, "the receipt stays as it was issued");
+        dates.push(documents[dates.len() * 2 + 2].paid_at);
         it.world.jump(MINUTE);
     }
-    assert!(matches!(dates[..], [None, Some(first), Some(second)] if first == second), "{dates:?}");
+    assert!(dates[0].is_some() && dates == [dates[0]; 3], "{dates:?}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -266,3 +266,17 @@ async fn rescheduling_and_refunds_include_replaced_sale() {
     assert_eq!(back["outstanding"], eur(5_000));
     assert!(ann.open(&tickets).await.contains("Reason: A storm") && !ann.page.contains("class=\"qr\""));
 }
+
+#[tokio::test(start_paused = true)]
+async fn attendee_list_outlives_a_cancellation() {
+    let it = crate::runs::open().await;
+    it.ok(
+        &format!("POST /orders/{}/refunds", it.sell(crate::support::performance::seat(1)).await.0),
+        json!({"reason": "Ill"}),
+    )
+    .await;
+    it.sell(crate::support::performance::seat(2)).await;
+    let before = it.get("~/guests").await;
+    it.ok("POST ~/cancel", json!({"reason": "Storm"})).await;
+    assert_eq!((before["items"].as_array().unwrap().len(), &it.get("~/guests").await), (1, &before));
+}

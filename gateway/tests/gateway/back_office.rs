@@ -200,9 +200,12 @@ async fn limits_are_set_for_all_dates_of_a_show_at_once() {
     let mut office = signed_in(&world, "Theatre Royal").await;
     let mut limits = async |all: &str| {
         let path = format!("/organiser/showtimes/{first}/sale");
-        assert!(office.open(&path).await.contains("Also apply to the other upcoming date"));
+        assert!(office.open(&path).await.contains("preview this for the other upcoming date"));
         let page = office.submit(&path, &[("seats", "28"), ("minutes", "20"), ("all", all)]).await;
-        assert!(page.contains("Changes saved"), "{}", page.html);
+        assert!(page.contains("saved"), "{}", page.html);
+        if !all.is_empty() {
+            office.submit_ticked(&path.replace("/sale", "/dates")).await;
+        }
         let mut limits = Vec::new();
         for id in [&first, second, &apart] {
             limits.push(see(id).await["sale"]["maxSeatsPerBuyer"] == 28);

@@ -213,7 +213,8 @@ async fn bulk_refund_reports_result_per_order() {
         ids.push(buy(&world, &showtime, wish, &format!("b{number}@example.org")).await);
     }
     let own = world.organizer().await;
-    let back = world.post(&format!("/orders/{}/refunds", ids[1])).token(&own).json(json!({"reason": "ill"}));
+    let back =
+        world.post(&format!("/orders/{}/refunds", ids[1])).token(&own).key("refund").json(json!({"reason": "ill"}));
     back.send().await.expect(StatusCode::ACCEPTED);
     let mut office = signed_in(&world, "Theatre Royal").await;
     office.open("/organiser/orders").await;
@@ -318,7 +319,7 @@ async fn exports_match_page_and_are_localised() {
     let showtime = world.showtime(on_sale()).await;
     let own = world.organizer().await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "ann@example.org").await;
-    let back = world.post(&format!("/orders/{id}/refunds")).token(&own);
+    let back = world.post(&format!("/orders/{id}/refunds")).token(&own).key("refund");
     back.json(json!({"seats": ["Stalls-A-2"], "reason": "ill"})).send().await.expect(StatusCode::ACCEPTED);
     let read = async |language: &str| {
         let path = format!("/showtimes/{showtime}/sales?format=csv");

@@ -276,3 +276,26 @@ async fn door_page_pairs_and_removes_a_scanner() {
     staff.send("POST", &path, format!("key=2&do=remove&id={}", text(&paired[0]["scannerId"]))).await;
     assert_eq!(scanners().await, json!([]));
 }
+
+#[tokio::test(start_paused = true)]
+async fn scanners_do_not_use_up_api_keys() {
+    let it = crate::runs::open().await;
+    for door in 0..51 {
+        it.ok("POST ~/scanners", json!({"door": format!("Door {door}")})).await;
+    }
+    it.ok("POST /api-keys", json!({"expiresAt": "2027-01-01T00:00:00Z", "name": "Shop", "scopes": ["sales"]})).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn staff_find_a_ticket_by_its_numbers_or_its_seat() {
+    let fixture = crate::support::notifications::RelayFixture::open().await;
+    let order = fixture.paid_order(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
+    let number = vestibule_notifications::links::order_number(order.id.parse().unwrap());
+    for (text, count) in
+        [(number.clone(), 2), (format!("{number}-2"), 1), ("Stalls-A-1".into(), 2), (format!("{number}9"), 0)]
+    {
+        let path = format!("/showtimes/{}/passes?q={text}", fixture.showtime);
+        let found = fixture.staff("GET", &path, json!(null)).await.expect(StatusCode::OK).to_string();
+        assert_eq!(found.matches("passId").count(), count, "{text}: {found}");
+    }
+}

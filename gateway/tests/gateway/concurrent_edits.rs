@@ -127,7 +127,8 @@ async fn replacement_sale_preserves_sold_seats() {
         world.post(&format!("/showtimes/{new}/blocks/release")).token(&token).json(seats).send().await
     };
     assert_eq!(release().await.expect_problem(409, "seats_unavailable")["seats"], json!(["Stalls-A-1"]));
-    let refund = world.post(&format!("/orders/{order}/refunds")).token(&token).json(json!({"reason": "ill"}));
+    let refund =
+        world.post(&format!("/orders/{order}/refunds")).token(&token).key("refund").json(json!({"reason": "ill"}));
     refund.send().await.expect(StatusCode::ACCEPTED);
     release().await.expect(StatusCode::OK);
     hold(&world, &new, json!({"seats": ["Stalls-A-1"]})).await.1.expect(StatusCode::CREATED);
@@ -420,6 +421,7 @@ async fn refund_is_reported_on_its_own_day() {
         world
             .post(&format!("/orders/{order}/refunds"))
             .token(&token)
+            .key(back["reason"].as_str().unwrap())
             .json(back)
             .send()
             .await

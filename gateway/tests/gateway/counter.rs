@@ -211,6 +211,8 @@ async fn exchange_voids_the_old_pass_and_emails_the_new_one() {
     fixture.staff("POST", &path, exchange.clone()).await.expect_problem(422, "difference_unpaid");
     exchange["settlement"] = "cash".into();
     assert_eq!(fixture.staff("POST", &path, exchange).await.expect(StatusCode::OK)["captured"], eur(5_000));
+    let read = fixture.read(&format!("/orders/{}", order.id)).await;
+    assert_eq!([&read["total"], &read["currentTotal"]], [&eur(2_500), &eur(5_000)]);
     let passes = fixture.passes_of(&order).await;
     assert_eq!(lines(&passes, &["/seat/id", "/state"]), ["Stalls-B-2 valid", "Circle-A-1 void"]);
     let [email] = fixture.expect_emails().await;

@@ -97,7 +97,7 @@ async fn ticket_email_uses_buyer_language_and_custom_template() {
     fixture.book(&order, "resend", Value::Null).await.expect(StatusCode::ACCEPTED);
     let [notice, again] = fixture.expect_emails().await;
     assert_eq!([&notice.to, &again.to], ["de@example.org", "joerg@example.org"]);
-    assert_contains_all(&again.subject, &["Ihre Karten für Hamlet"]);
+    assert_contains_all(&again.subject, &["Ihre Tickets für Hamlet"]);
     fixture.book(&fixture.order("B-2").await, "resend", Value::Null).await.expect_problem(409, "wrong_order_state");
 }
 
@@ -250,7 +250,7 @@ async fn cancellation_sends_one_email_per_order_including_free() {
     bought(&fixture, &showtime, "Circle-A-1", "Jörg Frei", "de").await;
     fixture.sold("A-1").await;
     let [_, free, _] = fixture.expect_emails().await;
-    assert_contains_all(&free.subject, &["Ihre Karten"]);
+    assert_contains_all(&free.subject, &["Ihre Tickets"]);
 
     change(&fixture, &showtime, "cancel", json!({"reason": "A <storm>"})).await;
     fixture.until("the money is back", async || fixture.get_order(&paid).await["state"] == "refunded").await;
@@ -522,7 +522,7 @@ async fn tickets_are_mailed_though_their_events_were_dropped() {
     fixture.start_relay("").await;
     let [late] = fixture.expect_emails().await;
     assert_eq!(late.to, "de@example.org");
-    assert_contains_all(&late.subject, &["Ihre Karten"]);
+    assert_contains_all(&late.subject, &["Ihre Tickets"]);
     assert_eq!(fixture.mailbox.all()[0].0.split('-').count(), 3, "the email's id has three parts");
     fixture.sold("B-1").await;
     let [_] = fixture.expect_emails().await;

@@ -49,6 +49,7 @@ async fn public_state(it: &mut Performance) -> Vec<String> {
     for id in [it.sales.clone(), lines(&it.get("/showtimes").await["items"], &["/showtimeId"])].concat() {
         let showtime = it.get(&format!("/showtimes/{id}")).await;
         state.push(format!("{id}: {} {} {}", showtime["startsAt"], showtime["state"], showtime["cancellation"]));
+        state.push(it.get(&format!("/showtimes/{id}/seats")).await["counts"].to_string());
         for part in ["sale", "transfer", "returns", "blocks", "ticket-types", "promo-codes", "scanners", "arrivals"] {
             state.push(format!("{id}/{part}: {}", it.get(&format!("/showtimes/{id}/{part}")).await));
         }
@@ -183,6 +184,18 @@ async fn new_date_moves_every_deadline() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn move_first_finishes_the_interrupted_move_of_a_replaced_sale() {
+    let mut it = Performance::open(World::new()).await;
+    it.ok("PATCH ~/returns", json!({"until": "2026-12-20T00:00:00Z"})).await;
+    let first = json!({"startsAt": "2026-12-30T19:30:00Z"});
+    *it.world.cluster.injected_fault.lock() = Some((0, InjectedFault::LostReply));
+    it.send("POST ~/move", with(&postponement(), first.clone())).await;
+    it.sales.push(text(&it.ok("POST /showtimes", with(&it.replacement(), first)).await["showtimeId"]));
+    it.ok("POST ~/move", postponement()).await;
+    assert_eq!(it.get(&format!("/showtimes/{}/returns", it.sales[0])).await["until"], "2027-01-20T00:00:00Z");
+}
+
+#[tokio::test(start_paused = true)]
 async fn staff_and_operators_see_a_stuck_job() {
     let it = busy_performance().await;
     let dead = it.sales[0].parse::<ShowtimeId>().unwrap().group();
@@ -204,4 +217,32 @@ async fn staff_and_operators_see_a_stuck_job() {
     it.world.cluster.unreachable_groups.lock().clear();
     let _ = timeout(Duration::from_secs(60), it.world.gateway.finish_jobs()).await;
     assert!(it.world.gateway.metrics().contains("vestibule_gateway_oldest_job_age_seconds 0\n"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn interrupted_change_of_other_dates_is_finished() {
+    check_interruptions(4, async |it| {
+        for date in ["2026-12-26T19:30:00Z", "2026-12-27T19:30:00Z"] {
+            crate::runs::add_date(it, date).await;
+        }
+        it.ok("POST ~/promo-codes", json!({"code": "LATER", "percentOff": 5})).await;
+        ("POST ~/copy-settings".to_owned(), crate::runs::all_differences(it).await)
+    })
+    .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn interrupted_plan_correction_is_finished() {
+    check_interruptions(3, async |it| {
+        (crate::plan_corrections::route(it), json!({"seats": ["Stalls-B-1"], "remove": true}))
+    })
+    .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn interrupted_time_zone_correction_is_finished() {
+    check_interruptions(4, async |it| {
+        (format!("POST /venues/{}/time-zone", text(&it.body["venueId"])), json!({"timeZone": "Europe/Berlin"}))
+    })
+    .await;
 }

@@ -118,12 +118,15 @@ async fn old_keys_rotate_and_cookies_are_reissued() {
     browser.open(&path).await;
     browser.submit(&format!("{path}/join"), &[]).await;
     let before = browser.cookies["__Host-session"].clone();
+    let ticket = world.post(&format!("{path}/queue/entries")).token(&before).send().await.json();
+    let ticket = ticket["ticketId"].as_str().unwrap();
     for (days, has_turned) in [(59, false), (1, true), (0, false)] {
         world.jump(days * DAY);
         assert_eq!(world.gateway.mind_keys(Some(60 * DAY)).await.unwrap(), has_turned);
     }
     browser.open("/tickets").await;
-    let [before, after] = [&before, &browser.cookies["__Host-session"]]
-        .map(|token| jsonwebtoken::dangerous::insecure_decode::<Value>(token).unwrap());
-    assert!(before.header.kid != after.header.kid && before.claims["sub"] == after.claims["sub"]);
+    let key_of = |cookie: &str| cookie.split('.').nth(1).unwrap().to_owned();
+    let after = &browser.cookies["__Host-session"];
+    assert_ne!(key_of(&before), key_of(after));
+    world.get(&format!("{path}/queue/entries/{ticket}")).token(after).send().await.expect(http::StatusCode::OK);
 }

@@ -145,3 +145,19 @@ async fn second_restore_of_a_backup_repeats_no_ticket() {
     }
     assert_eq!([it.scan(&sold[0], "lost").await, it.scan(&sold[1], "new").await], ["notFound", "valid"]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn reissue_replaces_only_unused_codes() {
+    let it = crate::runs::open().await;
+    let (order, used) = it.sell(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
+    let passes = async || it.get(&format!("/orders/{order}/passes")).await["items"].take();
+    let before = passes().await;
+    it.scan(&used, "a").await;
+    it.ok(&format!("POST /orders/{order}/reissue"), serde_json::Value::Null).await;
+    let after = passes().await;
+    assert_eq!(
+        [it.scan(&after[0], "b").await, it.scan(&before[1], "c").await, it.scan(&after[1], "d").await],
+        ["alreadyUsed", "replaced", "valid"]
+    );
+    it.world.cluster.audit();
+}

@@ -134,6 +134,13 @@ async fn queue_actions_can_be_undone() {
 /// A valid body for this call, if it needs one.
 fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> Value {
     match (right.method, right.path.strip_prefix("/api/v1").unwrap_or(right.path)) {
+        ("POST", "/showtimes/{showtime}/repeat") => json!({"weekdays": [2], "lastDay": "2027-01-31"}),
+        ("POST", "/showtimes/{showtime}/copy-settings") => json!({"settings": {}, "showtimeIds": []}),
+        ("POST", "/showtimes/{showtime}/phases") => json!({"upcoming": []}),
+        ("POST", "/showtimes/{showtime}/entry-windows") => json!({"items": []}),
+        ("POST", "/showtimes/{showtime}/notices") => json!({"subject": "Hi", "text": "Hello"}),
+        ("POST", "/venues/{venue}/corrections") => json!({"seats": ["Circle-A-2"], "accessibility": ["stepFree"]}),
+        ("POST", "/venues/{venue}/time-zone") => json!({"timeZone": "Europe/London"}),
         ("POST", "/venues") => support::venue(),
         ("POST", "/rooms") => json!({"name": "Shop", "returnUrls": ["https://shop.example/"]}),
         ("PATCH", "/rooms/{room}") => json!({"failOpen": false}),
@@ -196,6 +203,7 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> V
         ("POST", "/showtimes/{showtime}/group") => json!({"own": false}),
         ("POST", "/showtimes/{showtime}/transfer") => json!({"days": 7, "until": "2026-12-20T00:00:00Z"}),
         ("PATCH", "/showtimes/{showtime}/transfer") => json!({"days": 7}),
+        ("PATCH", "/refund-settings") => json!({"requireIdempotencyKey": true}),
         ("POST", "/refunds") => json!({"orderIds": ["order_1"], "reason": "ill"}),
         ("POST", "/showtimes/{showtime}/invitation-codes/withdraw") => json!({"codes": ["Friends-2026"]}),
         ("POST", "/showtimes/{showtime}/messages/preview") => json!({"subject": "Hi", "text": "Hello"}),

@@ -622,6 +622,7 @@ async fn a_gateway_without_token_keys_does_not_serve() {
     world.cluster.down.store(true, Ordering::SeqCst);
     let refused = world.get("/health/serving").send().await.expect_problem(503, "not_ready");
     assert_eq!(refused["detail"], "not serving: the token keys are not loaded yet");
+    world.get("/health/accepting").send().await.expect_problem(503, "not_ready");
     world.cluster.down.store(false, Ordering::SeqCst);
     assert_eq!(world.get("/health/serving").send().await.expect(StatusCode::OK)["status"], "serving");
 }

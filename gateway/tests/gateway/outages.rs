@@ -174,7 +174,7 @@ async fn gateway_is_ready_only_once_its_clock_is_confirmed_or_corrected() {
             seen
         };
         *world.cluster.reach.lock() = (1..).zip(clocks).map(node).collect();
-        for path in ["/health/ready", "/health/serving"] {
+        for path in ["/health/ready", "/health/serving", "/health/accepting"] {
             assert_eq!(world.get(path).send().await.status, status, "{path} with {clocks:?}");
         }
     }

@@ -169,7 +169,7 @@ async fn a_double_click_is_one_request() {
     let cookies = std::mem::take(&mut ann.cookies);
     let second = ann.send_once("POST", &format!("{path}/join"), body).await;
     assert_eq!((first.status, second.status), (303, 303));
-    assert_eq!(cookies.len(), ann.cookies.len());
+    assert_eq!(cookies["__Host-session"], ann.cookies["__Host-session"]);
     world.advance(Duration::from_secs(1)).await;
     assert_eq!(queue().await["joined"], 1);
 

@@ -86,6 +86,7 @@ async fn giver_never_sees_the_new_code() {
     let received = path_in(&invitation);
     assert_eq!(entry_codes(bob.open(&received).await), 0);
     assert_eq!(fixture.passes_of(&order).await[0]["transfer"]["accepted"], false, "opening the link accepts nothing");
+    assert_eq!(fixture.passes_of(&order).await[0]["transferred"], true);
     assert_eq!(entry_codes(bob.submit(&format!("{received}/accept"), &[]).await), 1);
     let pdf = fixture.world.plain("GET", &format!("{received}/ticket.pdf")).send().await;
     assert!(pdf.body.starts_with(b"%PDF"));
@@ -157,11 +158,12 @@ async fn taking_back_gives_the_buyer_a_new_code() {
     assert!(ann.submit(&format!("{link}/take-back"), &[]).await.contains("with a new entry code"));
     let new = &fixture.passes_of(&order).await[0];
     assert!(new["code"].is_string() && new["code"] != old["code"] && new["transfer"].is_null(), "{new}");
+    assert_eq!(new["transferred"], false);
     let [to_ann, to_bob] = fixture.expect_emails().await;
     assert_eq!(to_ann.pictures().unwrap().len(), 1);
     assert_contains_all(&to_bob.subject, &["transfer cancelled"]);
     as_recipient(&fixture, &received, "accept", json!({})).await.expect_problem(409, "transfer_canceled");
-    assert!(ann.open(&format!("{received}?lang=de")).await.contains("Diese Karte wurde zurückgeholt"));
+    assert!(ann.open(&format!("{received}?lang=de")).await.contains("Dieses Ticket wurde zurückgeholt"));
 }
 
 #[tokio::test(start_paused = true)]
@@ -348,4 +350,25 @@ async fn transfer_after_a_restore_does_not_repeat_a_lost_code() {
         let scan = world.ok(&staff, &check_in, json!({"code": code, "door": "North", "nonce": nonce})).await;
         assert_eq!(scan["result"] == "valid", admits, "{scan}");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn accepted_ticket_is_listed_without_an_account_until_it_is_refunded() {
+    let fixture = RelayFixture::open().await;
+    let ((order, link), mut bob) = (accepted(&fixture).await, Browser::new(&fixture.world));
+    bob.open(&link).await;
+    assert!(bob.open("/tickets").await.html.replace("&#x2f;", "/").contains(&link));
+    fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
+    assert!(!bob.open("/tickets").await.html.replace("&#x2f;", "/").contains(&link));
+}
+
+#[tokio::test(start_paused = true)]
+async fn mistyped_recipient_needs_a_confirmation() {
+    let fixture = RelayFixture::open().await;
+    let link = fixture.ticket_link(&fixture.paid_order(json!({"seats": ["Stalls-A-1"]})).await).await;
+    let (mut ann, action) = (Browser::new(&fixture.world), format!("{link}/send"));
+    let form = ann.open(&link).await.link(&format!("{action}?pass="));
+    ann.open(&form).await;
+    assert!(ann.submit(&action, &[("email", "bob@gmial.com")]).await.contains("bob@gmail.com"));
+    assert!(ann.submit(&action, &[("email", "bob@gmial.com")]).await.contains("Not accepted yet"));
 }

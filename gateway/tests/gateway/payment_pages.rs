@@ -241,9 +241,7 @@ async fn paid_order_is_confirmed_and_its_ticket_names_the_event() {
     assert!(fake.pay(&fake.last_payment()));
     let html = &return_from_provider(&mut ann, &fake).await.expect(200, "paid").html;
     let (first_screen, rest) = html.split_once("<article class=\"ticket").unwrap();
-    for text in ["Order confirmed", "passes.pdf", "calendar.ics"] {
-        assert!(first_screen.contains(text), "no {text:?} in {first_screen}");
-    }
+    assert!(first_screen.contains("Order confirmed") && rest.contains("passes.pdf") && rest.contains("calendar.ics"));
     let (ticket, rest) = rest.split_once("</article>").unwrap();
     let title = first_screen.split_once("</title>").unwrap().0.rsplit(", ").next().unwrap();
     assert!(ticket.contains(title) && ticket.contains("ticket-number") && !ticket.contains("print-only"), "{ticket}");
@@ -370,5 +368,18 @@ async fn the_organiser_is_told_when_the_queue_is_faster_than_the_provider() {
     for (rate, is_told) in [("5000", true), ("100", false)] {
         let page = staff.submit(&format!("{path}/pace"), &[("rate", rate), ("inside", "50")]).await;
         assert_eq!(page.expect(200, "console").contains("above your payment provider’s limit"), is_told);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn awaited_transfer_is_paid_or_cancelled_by_its_link() {
+    let (shop, _fake) = with_transfers().await;
+    for (seat, action, outcome) in [("A-1", "pay", "Redirecting to payment"), ("A-2", "cancel", "cancelled")] {
+        let (order, mut phone) = (ordered(&shop, seat, "transfer").await.1, Browser::new(&shop.world));
+        let link = format!("/t/{}", text(&shop.read(&format!("/orders/{order}/short-link")).await["code"]));
+        phone.open(&link).await;
+        let fields: &[_] = if action == "pay" { &[("card", "page")] } else { &[] };
+        assert_text(phone.submit(&format!("{link}/{action}"), fields).await, outcome);
+        assert_eq!(phone.open(&format!("/orders/{order}")).await.status, 404, "the link signs nobody in");
     }
 }

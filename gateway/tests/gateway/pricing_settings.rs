@@ -102,8 +102,9 @@ async fn forms_apply_types_and_codes_to_all_dates() {
         .map(|it| staff.fill(&type_action, &it));
     assert_eq!(staff.send("POST", &type_action, typo).await.status, 422);
     for _ in 0..2 {
-        assert!(staff.send("POST", &type_action, form.clone()).await.contains("saved the ticket type"));
+        assert!(staff.send("POST", &type_action, form.clone()).await.contains("saved this date"));
     }
+    staff.submit_ticked(&page.replace("/pricing", "/dates")).await;
     assert_eq!(staff.send("POST", &type_action, stale).await.status, 412);
     assert_eq!(types(&world, &first).await, ["1 Member 3000"]);
     assert_eq!(types(&world, &second).await, ["1 Child 2000", "2 Member 3000"]);
@@ -111,13 +112,15 @@ async fn forms_apply_types_and_codes_to_all_dates() {
     staff.open(&format!("{page}?new=code")).await;
     let other = staff.fill(&code_action, &[("promo-code", "CLUB"), ("promo-effect", "percent"), ("promo-value", "5")]);
     let club = [("promo-code", "club"), ("promo-effect", "1"), ("promo-max", "20"), ("all", "1")];
-    assert!(staff.submit(&code_action, &club).await.contains("0 of 20"));
+    assert!(staff.submit(&code_action, &club).await.contains("maximum orders"));
+    staff.submit_ticked(&page.replace("/pricing", "/dates")).await;
     assert_eq!(staff.send("POST", &code_action, other).await.status, 422);
     assert_eq!(codes(&world, &first).await, ["CLUB null 1 20"]);
     assert_eq!(codes(&world, &second).await, ["CLUB null 2 20"]);
 
     staff.open(&format!("{page}?code=CLUB")).await;
-    assert!(staff.submit(&code_action, &[("end", "1"), ("all", "1")]).await.contains("Ended"));
+    assert!(staff.submit(&code_action, &[("end", "1"), ("all", "1")]).await.contains("already exists there"));
+    staff.submit_ticked(&page.replace("/pricing", "/dates")).await;
     assert!(get(&world, &second, "promo-codes").await["items"][0]["endsAt"].is_string());
 }
 
@@ -142,7 +145,7 @@ async fn interrupted_publication_keeps_the_types_of_every_date() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn replacement_inherits_types_and_codes_and_a_copy_only_types() {
+async fn replacement_and_copy_inherit_types_and_codes() {
     let world = World::new();
     let (body, old) = create(&world, json!({})).await;
     add_child(&world, &old).await;
@@ -155,7 +158,7 @@ async fn replacement_inherits_types_and_codes_and_a_copy_only_types() {
     let copy = text(&copy["showtimeId"]);
     post(&world, &copy, "publish", json!({})).await.expect(StatusCode::OK);
     assert_eq!(types(&world, &copy).await, ["1 Child 2000"]);
-    assert!(codes(&world, &copy).await.is_empty());
+    assert_eq!(codes(&world, &copy).await.len(), codes(&world, &new).await.len());
 }
 
 /// Uploads a seat list with reduced prices to a new draft, and returns the draft's id.
@@ -196,4 +199,21 @@ async fn pricing_is_hidden_below_level_4() {
     let draft = import_seat_list(&world).await;
     assert!(types(&world, &draft).await.is_empty());
     assert!(staff.open(&format!("/organiser/drafts/{draft}/house")).await.contains("“Concession”, “Child”"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyers_read_only_the_public_ticket_types() {
+    let world = World::new().with_public_url(ORIGIN);
+    let (_, id) = create(&world, json!({})).await;
+    let items = [with(&child(), json!({"name": "Crew", "audience": "counter"})), child()];
+    post(&world, &id, "ticket-types", json!({"version": 0, "items": items})).await.expect(StatusCode::OK);
+    let read = world.get(&format!("/showtimes/{id}/ticket-types")).token(&world.guest().await).send().await;
+    assert_eq!(lines(&read.expect(StatusCode::OK)["items"], &["/ticketType", "/name"]), ["2 Child"]);
+    assert!(
+        signed_in(&world, ORGANISATION)
+            .await
+            .open(&format!("/api/v1/showtimes/{id}/ticket-types"))
+            .await
+            .contains("Crew")
+    );
 }

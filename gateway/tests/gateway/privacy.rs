@@ -329,3 +329,34 @@ async fn reason_that_is_entered_after_an_erasure_is_not_stored() {
     let notes = world.calls().order_notes(order.id.parse().unwrap()).await.unwrap();
     assert_eq!((notes.len(), planted_in(format!("{notes:?}").as_bytes())), (1, BTreeSet::new()));
 }
+
+#[tokio::test(start_paused = true)]
+async fn marketing_consent_is_exported_and_erased_with_its_order() {
+    let it = crate::runs::open().await;
+    let (guest, held) =
+        crate::concurrent_edits::hold(&it.world, &it.sales[0], crate::support::performance::seat(1)).await;
+    let order =
+        json!({"holdId": held.json()["holdId"], "email": "ann@example.org", "marketingConsent": "Send me news"});
+    let id = crate::support::shop::text(&it.world.ok(&guest, "POST /orders", order).await["orderId"]);
+    let export = it.ok("POST /address-records/export", json!({"email": "Ann@example.org"})).await;
+    assert_eq!(
+        (&export["orders"][0]["orderId"], &export["marketingConsents"][0]["text"]),
+        (&json!(id), &json!("Send me news"))
+    );
+    assert_eq!(it.ok("POST /address-records/export", json!({"email": "nn@example.org"})).await["orders"], json!([]));
+
+    it.world.advance(crate::runs::HOUR).await;
+    let mut staff = crate::support::browser::signed_in(&it.world, "Theatre Royal").await;
+    assert!(
+        staff
+            .send("POST", "/organiser/privacy/export", "key=1&email=ann@example.org".to_owned())
+            .await
+            .contains("Send me news")
+    );
+    for is_stored in [true, false] {
+        for path in [&format!("/organiser/orders/{id}"), "/organiser/orders?format=csv"] {
+            assert_eq!(staff.open(path).await.contains("Send me news"), is_stored, "{path}");
+        }
+        it.ok("POST /erasures", json!({"email": "ann@example.org"})).await;
+    }
+}

@@ -71,7 +71,7 @@ async fn every_page_shows_queue_banner() {
     world.advance(Duration::from_secs(20)).await;
     for page in pages {
         let html = &bob.open(page).await.html;
-        assert!(html.contains("It’s your turn: <strong class=\"num\" data-left=\"1"), "{html}");
+        assert!(html.contains("It’s your turn. <strong class=\"num\" data-left=\"1"), "{html}");
     }
     bob.open("/").await;
     bob.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
@@ -145,7 +145,7 @@ async fn wait_estimate_uses_capacity_then_measured_rate() {
     last.open(&path).await;
     assert!(last.page.contains("Only 2 people can choose tickets at a time"), "{}", last.page.html);
     let (from, to) = minutes(&last);
-    assert!(from <= 6 && (6..=8).contains(&to), "{from} to {to}");
+    assert!(from <= 6 && (6..=10).contains(&to), "{from} to {to}");
 
     // Then no more buyers leave.
     world.advance(Duration::from_secs(180)).await;

@@ -244,3 +244,18 @@ async fn page_asks_to_confirm_accessibility_need() {
     ann.submit(&hold, &[("seats", "Stalls-A-1"), ("accessible", "true")]).await.expect(200, "seats");
     assert!(ann.page.contains("data-seat=\"Stalls-A-1\""), "{}", ann.page.html);
 }
+
+#[tokio::test(start_paused = true)]
+async fn revoked_code_opens_no_seats() {
+    let it = crate::runs::open().await;
+    it.ok("POST ~/blocks", json!({"seats": ["Stalls-A-1"], "reason": "Press", "channel": "press"})).await;
+    let issue = async || it.ok("POST ~/channels/press/codes", json!({})).await["code"].take();
+    let old = issue().await;
+    it.ok("DELETE ~/channels/press/codes", serde_json::Value::Null).await;
+    for (code, works) in [(old, false), (issue().await, true)] {
+        let (_, held) =
+            crate::concurrent_edits::hold(&it.world, &it.sales[0], json!({"seats": ["Stalls-A-1"], "code": code}))
+                .await;
+        assert_eq!(held.status.is_success(), works, "{}", held.json());
+    }
+}

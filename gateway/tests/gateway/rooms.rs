@@ -254,7 +254,7 @@ async fn queue_page_speaks_of_a_site_and_follows_a_new_run() {
     bob.open(&page).await;
     bob.submit(&format!("{page}/join"), &[("enter", "1")]).await.expect(200, "waiting");
     for (language, words) in
-        [("en", [" seat", "Seats", "Tickets", " sale"]), ("de", ["Platzwahl", "Karten", "Verkauf", "Vorstellung"])]
+        [("en", [" seat", "Seats", "Tickets", " sale"]), ("de", ["Platzwahl", "Tickets", "Verkauf", "Vorstellung"])]
     {
         let shown = bob.open(&format!("{page}?lang={language}")).await.expect(200, "waiting");
         assert!(shown.contains("Example Shop") && !words.iter().any(|word| shown.contains(word)), "{}", shown.html);

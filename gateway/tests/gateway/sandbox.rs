@@ -144,3 +144,24 @@ async fn test_payment_is_not_refunded_through_stripe_after_switch() {
     let sums = lines(&shop.read("/ledger").await["sums"], &["/way", "/paid/amount", "/net/amount"]);
     assert_eq!((&*sums.join(", "), fake.kept()), ("null 10000 5000, main 5000 5000, sandbox 5000 0", 5_000));
 }
+
+#[tokio::test(start_paused = true)]
+async fn back_office_warns_once_a_default_sandbox_gets_a_forwarded_request() {
+    for (is_default, name, value, warns) in [
+        (true, "accept", "*/*", false),
+        (true, "x-forwarded-for", "192.0.2.1", true),
+        (true, "host", "tickets.example", true),
+        (false, "x-forwarded-for", "192.0.2.1", false),
+    ] {
+        let world = World::new().another_gateway_with_sandbox();
+        let cookies = crate::support::browser::signed_in(&world, ORGANISATION).await.cookies;
+        let cookies: String = cookies.iter().map(|(name, value)| format!("{name}={value}; ")).collect();
+        if is_default {
+            world.gateway.clone().with_sandbox_exposure_warning();
+        }
+        world.plain("GET", "http://localhost/").header(name, value).send().await;
+        let page = world.plain("GET", "http://localhost/organiser").header("cookie", &cookies).send().await;
+        assert_eq!(page.status, StatusCode::OK);
+        assert_eq!(String::from_utf8_lossy(&page.body).contains("can get tickets without paying"), warns, "{name}");
+    }
+}

@@ -69,6 +69,7 @@ async fn bank_transfer_terms_are_copied_to_other_dates_on_request() {
     assert_eq!(read(&world, &terms).await["days"], Value::Null);
 
     staff.submit(&form, &[("days", "5"), ("until", "2026-12-21T12:00"), ("all", "1")]).await;
+    staff.submit_ticked(&form.replace("/sale/transfers#transfers", "/dates")).await;
     let copied = read(&world, &terms).await;
     assert!(copied["days"] == 5 && copied["until"].as_str().unwrap().starts_with("2026-12-23"), "{copied}");
 }

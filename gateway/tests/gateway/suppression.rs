@@ -44,6 +44,9 @@ async fn one_click_stops_reminders_and_messages_but_not_changes() {
     change(&fixture, "move", json!({"startsAt": "2026-12-29T18:30:00Z", "reason": "Snow"})).await;
     let [moved] = fixture.expect_emails().await;
     assert_eq!(moved.unsubscribe_url, None);
+    change(&fixture, "notices", json!({"subject": "Entrance", "text": "Use the side door."})).await;
+    let [notice] = fixture.expect_emails().await;
+    assert_contains_all(&notice.text, &["Use the side door."]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -29,9 +29,11 @@ async fn roles_grant_their_scopes_and_no_cluster_routes() {
             let is_refused = answer.status == 403 && answer.code() == "wrong_role";
             // The fields of the seller have different scopes.
             let sets_bank = (rank, right.method, right.path) == (MemberRole::Finance, "PATCH", "/api/v1/seller");
+            let is_in_sales = right.path == "/api/v1/rooms/{room}/sessions/{ticket}"
+                && matches!(rank, MemberRole::Organizer | MemberRole::Admin);
             assert_eq!(
                 is_refused,
-                duty.is_none_or(|duty| !Scopes::of(rank).has(duty.scope)) && !sets_bank,
+                duty.is_none_or(|duty| !Scopes::of(rank).has(duty.scope)) && !(sets_bank || is_in_sales),
                 "{rank:?}: {right:?}"
             );
         }

@@ -477,7 +477,7 @@ async fn refresh_key_cache(world: &World) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn cookies_are_signed_with_ed25519_once_every_gateway_reads_them() {
+async fn cookies_get_a_faster_format_once_every_gateway_reads_them() {
     let world = World::at_level(2).with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let algorithm = |token: &str| jsonwebtoken::decode_header(token).unwrap().alg;
@@ -488,14 +488,18 @@ async fn cookies_are_signed_with_ed25519_once_every_gateway_reads_them() {
         browser.cookies["__Host-session"].clone()
     };
     let before = new_cookie().await;
-    world.cluster.raise_to(LEVEL_MAX);
+    world.cluster.raise_to(4);
     refresh_key_cache(&world).await;
     let after = new_cookie().await;
+    world.cluster.raise_to(LEVEL_MAX);
+    refresh_key_cache(&world).await;
+    let latest = new_cookie().await;
+    assert!(latest.starts_with("guest."), "{latest}");
     assert_eq!([&before, &after].map(|token| algorithm(token)), [Algorithm::RS256, Algorithm::EdDSA]);
     assert_eq!(algorithm(&world.guest().await), Algorithm::RS256, "guest tokens use RS256, which clients may rely on");
-    // Both guests keep their queue positions, even on a gateway that has never seen them.
+    // All guests keep their queue positions, even on a gateway that has never seen them.
     let other = world.another_gateway();
-    for token in [before, after] {
+    for token in [before, after, latest] {
         other.post(&format!("/showtimes/{showtime}/queue/entries")).token(&token).send().await.expect(StatusCode::OK);
     }
 }

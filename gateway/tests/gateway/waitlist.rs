@@ -193,8 +193,8 @@ async fn offer_is_texted_in_the_buyers_language_and_not_sent_once_it_has_ended()
     fixture.world.ok(&bob.0, &format!("DELETE {}", bob.1), Null).await;
     fixture.start_relay(&settings).await;
     let [sms] = service.expect_requests(&fixture, "/sms").await;
-    assert_contains_all(&text(&sms.json()["text"]), &["Karten für Hamlet", "/offer/"]);
-    assert_eq!(offer_to(&fixture, CAT).await.subject, "Karten sind für Sie reserviert: Hamlet");
+    assert_contains_all(&text(&sms.json()["text"]), &["Tickets für Hamlet", "/offer/"]);
+    assert_eq!(offer_to(&fixture, CAT).await.subject, "Tickets sind für Sie reserviert: Hamlet");
     assert!(offers_to(&fixture, BOB).await.is_empty());
 }
 
@@ -276,4 +276,29 @@ async fn waitlist_hears_of_a_new_date_and_a_cancellation() {
         }
     }
     assert_eq!(fixture.world.get(&offer).token(&token).send().await.status, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test(start_paused = true)]
+async fn waiting_buyer_sees_the_entry_the_offer_and_the_unpaid_order() {
+    let fixture = RelayFixture::open().await;
+    let (order, form) = (sell_stalls(&fixture).await, format!("/showtimes/{}/waitlist", fixture.showtime));
+    let (mut laptop, mut phone) = (Browser::new(&fixture.world), Browser::new(&fixture.world));
+    let request = |email| [("quantity", "1"), ("category", "Stalls"), ("email", email)];
+    laptop.open(&form).await;
+    assert!(laptop.submit(&form, &request("bob@gmial.com")).await.contains("bob@gmail.com"));
+    laptop.submit(&form, &request(BOB)).await;
+    assert_contains_all(&laptop.open("/tickets").await.html, &["Number 1 on the waiting list"]);
+    fixture.settle().await;
+    assert!(fixture.mailbox.all().iter().any(|(_, it)| it.to == BOB && it.subject.contains("on the waiting list")));
+
+    fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
+    let email = offer_to(&fixture, BOB).await;
+    assert_contains_all(&laptop.open("/tickets").await.html, &["hold these tickets for you until"]);
+    laptop.open(link_in(&email.text)).await;
+    let action = format!("/holds/{}/order", laptop.page.hold());
+    laptop.submit(&action, &[("name", "Bob"), ("email", BOB), ("card", "tok_declined")]).await;
+    fixture.world.advance(2 * HOUR).await;
+    phone.open(link_in(&email.text)).await;
+    let action = format!("{}/pay", phone.path);
+    phone.submit(&action, &[("card", "tok_ok")]).await.expect(200, "paid");
 }

@@ -13,8 +13,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryQuery, GroupId, HoldId, Money, Places, QueueState, ShowtimeRecord, ShowtimeSchedule, ShowtimeTerms,
-    ShowtimeView, Timestamp, VenueDetails,
+    DirectoryAnswer, DirectoryQuery, GroupId, HoldId, Money, Places, QueueState, ShowtimeRecord, ShowtimeSchedule,
+    ShowtimeTerms, ShowtimeView, Timestamp, VenueDetails,
 };
 
 /// A value this old is refreshed.
@@ -88,13 +88,24 @@ impl Showtime {
         Arc::clone(&self.mutable.terms.lock().value)
     }
 
-    pub(in crate::cache) async fn refresh_schedule_if_stale(self: &Arc<Self>) {
+    pub(crate) async fn refresh_schedule_if_stale(self: &Arc<Self>) {
         let age = self.mutable.schedule.lock().age();
         if age < REFRESH_AFTER || self.cluster.is_silent(GroupId::DIRECTORY) {
             return;
         }
         let showtime = Arc::clone(self);
-        let read = || async move { showtime.read_schedule(Consistency::AppliedMin(0)).await };
+        let read = || async move {
+            showtime.read_schedule(Consistency::AppliedMin(0)).await?;
+            // Only a showtime whose seats are followed learns of a corrected plan from an event.
+            let query = DirectoryQuery::Showtime(showtime.id());
+            if age < Duration::MAX
+                && let DirectoryAnswer::Showtime(Some(record)) =
+                    showtime.cluster.ask_directory(&query, Consistency::AppliedMin(0)).await?
+            {
+                showtime.record_seat_map_version(record.seat_map_version);
+            }
+            Ok(())
+        };
         let pending = self.mutable.reading_schedule.start((), read);
         if age > STALE_AFTER && tokio::time::timeout(WAIT_MAX, pending.wait()).await.is_err() {
             // Keep the stale value, and spare other callers the wait for this attempt.

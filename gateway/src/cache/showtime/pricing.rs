@@ -3,56 +3,101 @@
 use super::Showtime;
 use crate::common::error::ServiceError;
 use crate::common::single_flight::SingleFlight;
+use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::PricingOptions;
+use vestibule_cluster::ClusterCalls;
+use vestibule_engine::{PricingOptions, ReturnTerms, ShowtimeId, ShowtimeOptions};
 
 /// Limits the age of the options of a showtime whose events this gateway does not follow.
 const TTL: Duration = Duration::from_secs(10);
 
 #[derive(Default)]
 pub(super) struct PricingCache {
-    entry: Mutex<Entry>,
-    /// Reads, keyed by generation.
-    reading: SingleFlight<u64, Arc<PricingOptions>>,
+    pricing: Cached<PricingOptions>,
+    options: Cached<ShowtimeOptions>,
+    returns: Cached<Option<ReturnTerms>>,
+}
+
+#[derive(Default)]
+struct Cached<T> {
+    entry: Mutex<Entry<T>>,
+    /// By generation, so that no caller joins a read that began before an invalidation.
+    reading: SingleFlight<u64, Arc<T>>,
 }
 
 #[derive(Clone, Default)]
-struct Entry {
-    /// Counts invalidations, so that a read that began before a change is not cached.
+struct Entry<T> {
     generation: u64,
-    options: Option<Arc<PricingOptions>>,
+    value: Option<Arc<T>>,
     fresh_until: Option<Instant>,
 }
 
-impl Showtime {
-    /// The ticket types and tax terms. Concurrent callers share one query. If the group is unresponsive, returns the
-    /// last known options.
-    pub(crate) async fn pricing_options(&self) -> Result<Arc<PricingOptions>, ServiceError> {
-        let (Entry { generation, options, fresh_until }, now) = (self.pricing.entry.lock().clone(), Instant::now());
-        if let Some(options) = &options
-            && (fresh_until.is_some_and(|until| now < until) || self.cluster.is_silent(self.group()))
+type Read<T> = fn(ClusterCalls, ShowtimeId) -> BoxFuture<'static, Result<Arc<T>, ServiceError>>;
+
+impl<T: Clone + Send + Sync + 'static> Cached<T> {
+    /// Returns a stale value while the group is unavailable.
+    async fn get(&self, of: &Showtime, read: Read<T>) -> Result<Arc<T>, ServiceError> {
+        let (Entry { generation, value, fresh_until }, now) = (self.entry.lock().clone(), Instant::now());
+        if let Some(value) = &value
+            && (fresh_until.is_some_and(|until| now < until) || of.cluster.is_silent(of.group()))
         {
-            return Ok(Arc::clone(options));
+            return Ok(Arc::clone(value));
         }
-        let (cluster, id) = (self.cluster.clone(), self.id());
-        let read = || async move { cluster.pricing_options(id).await.map(Arc::new).map_err(ServiceError::from) };
-        let found = match self.pricing.reading.join(generation, read).await {
+        let found = match self.reading.join(generation, || read(of.cluster.clone(), of.id())).await {
             Ok(found) => found,
-            Err(error) => return options.ok_or(error),
+            Err(error) => return value.ok_or(error),
         };
-        let mut entry = self.pricing.entry.lock();
+        let mut entry = self.entry.lock();
         if entry.generation == generation {
-            (entry.options, entry.fresh_until) = (Some(Arc::clone(&found)), Some(now + TTL));
+            (entry.value, entry.fresh_until) = (Some(Arc::clone(&found)), Some(now + TTL));
         }
         Ok(found)
     }
 
-    /// Call this after changing the ticket types, promo codes or tax terms.
-    pub(crate) fn invalidate_pricing(&self) {
-        let mut entry = self.pricing.entry.lock();
+    fn invalidate(&self) {
+        let mut entry = self.entry.lock();
         (entry.generation, entry.fresh_until) = (entry.generation + 1, None);
+    }
+}
+
+impl Showtime {
+    /// The ticket types and tax terms.
+    pub(crate) async fn pricing_options(&self) -> Result<Arc<PricingOptions>, ServiceError> {
+        self.pricing
+            .pricing
+            .get(self, |cluster, id| Box::pin(async move { Ok(Arc::new(cluster.pricing_options(id).await?)) }))
+            .await
+    }
+
+    /// The phases, limits of ticket types and entry windows.
+    pub(crate) async fn options(&self) -> Result<Arc<ShowtimeOptions>, ServiceError> {
+        self.pricing
+            .options
+            .get(self, |cluster, id| Box::pin(async move { Ok(Arc::new(cluster.pricing_details(id).await?.options)) }))
+            .await
+    }
+
+    /// The same, uncached.
+    pub(crate) async fn options_now(&self) -> Result<ShowtimeOptions, ServiceError> {
+        Ok(self.cluster.pricing_details(self.id()).await?.options)
+    }
+
+    /// The terms on which buyers may return tickets.
+    pub(crate) async fn return_terms(&self) -> Result<Option<ReturnTerms>, ServiceError> {
+        Ok(*self
+            .pricing
+            .returns
+            .get(self, |cluster, id| Box::pin(async move { Ok(Arc::new(cluster.return_terms(id).await?)) }))
+            .await?)
+    }
+
+    /// Makes the next reads query the cluster.
+    pub(crate) fn invalidate_pricing(&self) {
+        self.pricing.pricing.invalidate();
+        self.pricing.options.invalidate();
+        self.pricing.returns.invalidate();
     }
 }

@@ -7,6 +7,7 @@ use super::shared::{
 };
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::entry_requirements::parse_admits;
 use crate::pages::entry_requirements::{entry_path_of, requirements_view};
 use crate::pages::form::Form;
 use crate::pages::queue_forms;
@@ -40,7 +41,10 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
     let own: Vec<&str> = own.iter().map(String::as_str).collect();
     let made = match form.text("do") {
         "gate" => {
-            let gate = Gate { admits: parse_admits(&form).ok_or_else(unknown_action)?, needs_work: form.has("work") };
+            let gate = Gate {
+                admits: parse_admits(form.text("admits")).ok_or_else(unknown_action)?,
+                needs_work: form.has("work"),
+            };
             with_retry(|| app.queue.set_gate(caller, id, gate.clone())).await.map(|_| Vec::new())
         }
         "make" => {
@@ -50,6 +54,13 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
         "add" => with_retry(|| app.queue.add_invitation_codes(caller, id, &own, 0, &form.key)).await,
         _ => return Err(unknown_action()),
     };
+    if let (Ok(made), true) = (&made, form.has("all")) {
+        let codes: Vec<&str> = own.iter().copied().chain(made.iter().map(String::as_str)).collect();
+        let (_, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+        for other in Vec::from_iter(event.other_dates(id, app.ctx.clock.now()).map(|it| it.showtime)) {
+            with_retry(|| app.queue.add_invitation_codes(caller, other, &codes, 0, &form.key)).await?;
+        }
+    }
     match made {
         Ok(made) if made.is_empty() => visit.redirect_to(&format!("/organiser{}?done=saved", entry_path_of(id))),
         Ok(made) => render_gate(id, caller, visit, Forms::default(), made).await,
@@ -64,16 +75,6 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
             .await
         }
     }
-}
-
-fn parse_admits(form: &Form) -> Option<SaleAudience> {
-    Some(match form.text("admits") {
-        "anybody" => SaleAudience::Anybody,
-        "confirmed" => SaleAudience::Confirmed,
-        "invited" => SaleAudience::Invited,
-        "shop" => SaleAudience::Shop,
-        other => SaleAudience::Provider(other.strip_prefix("provider:")?.to_owned()),
-    })
 }
 
 async fn render_gate(

@@ -10,7 +10,7 @@ use crate::http::extract::{Query, day};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{moment, show};
+use crate::pages::view_models::{moment, order_number, show};
 use crate::pages::visit::{Visit, with_retry};
 use crate::services::{ApiKeyParams, AppState, KeyId};
 use crate::tokens::Caller;
@@ -217,6 +217,11 @@ pub(crate) async fn erase(caller: Caller, mut visit: Visit, form: Form) -> PageR
             visit.redirect_to(&format!("{PRIVACY}?done={written}"))
         }
         Ok(email) => {
+            // The erasure is offered even if its orders cannot be listed.
+            if let Ok(orders) = visit.app.back_office.list_orders_of(caller, &email).await {
+                let numbers: Vec<_> = orders.iter().map(|it| order_number(it.order.order)).collect();
+                visit.details.run.fields.insert("orders".to_owned(), numbers.join(", "));
+            }
             visit.details.waitlist.records = address_records(&visit.app, caller, &email).await;
             visit.details.waitlist.related_addresses =
                 visit.app.accounts.find_related_addresses(caller, &email).await.unwrap_or_default();
@@ -226,6 +231,11 @@ pub(crate) async fn erase(caller: Caller, mut visit: Visit, form: Form) -> PageR
             render_privacy(caller, visit, form_with_error(&form, &["email"], to_field_error(problem)?), false).await
         }
     }
+}
+
+/// `POST /organiser/privacy/export`
+pub(crate) async fn export(caller: Caller, visit: Visit, form: Form) -> PageResult {
+    with_retry(|| crate::routes::address_records::export_person(&visit.app, caller, form.text("email"))).await
 }
 
 /// A person's waitlist entries and received tickets. Empty if a group is unavailable, which must not prevent an erasure.

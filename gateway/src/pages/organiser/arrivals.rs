@@ -112,6 +112,7 @@ fn conflict_row(OfflineConflict { scan, decision, .. }: OfflineConflict, zone: O
             ScanVerdictName::Unpaid => "unpaid",
             ScanVerdictName::Replaced => "replaced",
             ScanVerdictName::Canceled => "canceled",
+            ScanVerdictName::WrongTime => "wrongTime",
             ScanVerdictName::WrongShowtime => "wrongShowtime",
             _ => "notFound",
         },

@@ -4,6 +4,7 @@ use super::cancelled::path_of;
 use super::edited_fields::{FieldErrors, RejectedForm, edited_value, form_state};
 use super::planner::local_time::VenueTimeZone;
 use super::planner::prices::{format_amount, parse_amount};
+use super::run_page::{dearer_types, next_path};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
@@ -120,6 +121,13 @@ pub(crate) async fn reprice(
         return ask_for_confirmation(id, caller, visit, &form).await;
     }
     let changed = with_retry(|| app.sales.update_prices(caller, id, &form.key, prices.clone(), None)).await;
+    if changed.is_ok() && form.has("all") {
+        return visit.redirect(
+            &next_path(id, &form, "", &Vec::from_iter(prices.keys().map(|it| format!("price:{it}")))),
+            None,
+            None,
+        );
+    }
     redirect_or_render(id, caller, visit, &form, "prices", changed).await
 }
 
@@ -219,6 +227,8 @@ async fn render_page(
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let back = with_retry(|| app.sales.get_refund_progress(caller, id)).await?;
     visit.path = path_of(id);
+    visit.details.run.dearer_types =
+        dearer_types(&showtime, &showtime.pricing_options().await.unwrap_or_default().types);
     visit.add_schedule_change(&showtime, Some(&cached_event));
     // The page still works if this query fails, for example during an upgrade.
     let returns = app.passes.get_return_terms(caller, id).await.ok().flatten();

@@ -4,19 +4,17 @@ use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
-use crate::services::{AppState, COMPARED_MAX, DemandReport};
+use crate::services::{AppState, COMPARED_MAX, DemandReport, Period};
 use crate::tokens::Caller;
 use axum::extract::RawQuery;
 use axum::response::Response;
 use futures::stream::{self, StreamExt};
 use http::StatusCode;
-use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, Timestamp};
+use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, ShowtimeRecord, Timestamp};
 use vestibule_web::Page;
 use vestibule_web::views::{Comparison, FunnelStep, ShowChoice, ShowtimeStatsView};
 
-/// Maximum numbers of events and showtimes offered for comparison. The showtimes nearest to today are offered.
-const EVENTS_MAX: u32 = 100;
-const CHOICES_MAX: usize = 200;
+const CHOICES_MAX: usize = 5_000;
 /// How many showtimes are compared by default.
 const DEFAULT_COMPARED: usize = 5;
 /// How many showtimes are queried concurrently.
@@ -76,18 +74,9 @@ async fn render_page(visit: Visit, organisation: OrganisationId, page: &Page) ->
 
 /// Lists an organisation's past and upcoming showtimes, nearest to today first.
 async fn choices(app: &AppState, organisation: OrganisationId) -> Result<Vec<(ShowtimeId, ShowChoice)>, Problem> {
-    let mut all = Vec::new();
-    for event in app.ctx.list_organisation_events(organisation, None, EVENTS_MAX).await?.0 {
-        let Ok(cached_event) = app.ctx.cached_event(event).await else { continue };
-        all.extend(
-            cached_event
-                .on_offer()
-                .map(|record| (record.starts_at, record.showtime, record.venue, cached_event.clone())),
-        );
-    }
-    let now = app.ctx.clock.now();
-    all.sort_by_key(|(at, id, ..)| (at.0.abs_diff(now.0), *id));
-    let choices = all.into_iter().take(CHOICES_MAX).map(|(at, id, venue, cached_event)| {
+    let all = app.ctx.performances_by_date(organisation, Period::Around(app.ctx.clock.now()), CHOICES_MAX).await?;
+    let offered = all.into_iter().filter(|it| it.0.state != vestibule_engine::ShowtimeState::Archived);
+    let choices = offered.map(|(ShowtimeRecord { starts_at: at, showtime: id, venue, .. }, cached_event)| {
         let (title, starts_at) = (cached_event.event.details.title.clone(), moment(at, cached_event.zone(venue)));
         (id, ShowChoice { showtime: id.to_string(), title, starts_at, is_chosen: false })
     });

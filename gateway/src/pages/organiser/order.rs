@@ -214,7 +214,7 @@ pub(crate) async fn change_buyer(
 pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     if !form.text("renew").is_empty() {
-        let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, &form.key)).await?;
+        let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, form.has("reissue"), &form.key)).await?;
         return visit.redirect(&format!("{}?renewed=1", path_of(id)), Some((id.group(), written.index)), None);
     }
     let grant = with_retry(|| app.back_office.share_order(caller, id)).await?;
@@ -269,6 +269,9 @@ pub(super) fn render_order(
         let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
         let priced = with_retry(|| app.ctx.priced_lines_of(&here)).await?;
         let OrderWithShowtime { order, name, showtime } = here;
+        let consent = with_retry(|| app.ctx.order_accounts(vec![id])).await?.remove(&id).and_then(|it| it.consent);
+        visit.details.run.consent =
+            consent.map(|(at, text)| (moment(at, showtime.schedule().venue.time_zone.as_deref()), text));
         let cached_event = load_event(&app, &showtime).await;
         let show = show(&showtime, cached_event.as_deref());
         // Times match the ledger and the audit log. Without the directory, the venue's time zone is used.

@@ -17,13 +17,14 @@ use axum::response::Response;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use vestibule_api::bodies::orders::contact_email;
-use vestibule_engine::{OrderId, OrderLines, ShowtimeId};
+use vestibule_api::time::time_text;
+use vestibule_engine::{OrderAccount, OrderId, OrderLines, ShowtimeId};
 use vestibule_web::Language;
 use vestibule_web::views::OrderStatusView;
 
 /// Maximum number of orders in a file.
 const ORDERS_MAX: usize = 100_000;
-const COLUMNS: &str = "number day time status name email event performance seats total received refunded currency id ticket-types promo-code checked-in";
+const COLUMNS: &str = "number day time status name email event performance seats total received refunded currency id ticket-types promo-code checked-in consent-at consent-text";
 
 /// Exports every matching order. Fails if there are too many, because an incomplete file would mislead.
 pub(super) async fn export_orders(
@@ -50,9 +51,11 @@ pub(super) async fn export_orders(
             entry.insert([shown.title, starts.unwrap_or_default().strftime("%Y-%m-%d %H:%M").to_string()]);
         }
     }
+    let accounts = with_retry(|| app.ctx.order_accounts(list.orders.iter().map(|it| it.order.order).collect())).await?;
     let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(Some(&list.zone)));
     let name = slug(&format!("{} {today}", export_text("orders", "file", language)));
-    export_response(app, move || table(&list, &lines, &performances, &checked_in, language), format, &name).await
+    export_response(app, move || table(&list, &lines, &performances, &checked_in, &accounts, language), format, &name)
+        .await
 }
 
 /// `performances` has each showtime's title and local start time.
@@ -61,6 +64,7 @@ fn table(
     lines: &BTreeMap<OrderId, OrderLines>,
     performances: &BTreeMap<ShowtimeId, [String; 2]>,
     checked_in: &BTreeMap<OrderId, i64>,
+    accounts: &BTreeMap<OrderId, OrderAccount>,
     language: Language,
 ) -> Table {
     let (zone, mut words) = (time_zones::named(Some(&list.zone)), BTreeMap::new());
@@ -69,6 +73,8 @@ fn table(
         let placed = time_zones::local(order.placed_at, &zone).unwrap_or_default();
         let status = status_key(order_status_view(order, current_total(order, lines.get(&order.order))));
         let [title, starts] = performances.get(&order.showtime).cloned().unwrap_or_default();
+        let consent = accounts.get(&order.order).and_then(|it| it.consent.clone());
+        let (consent_at, consent_text) = consent.map(|(at, text)| (time_text(at), text)).unwrap_or_default();
         rows.push(vec![
             Cell::Text(order_number(order.order)),
             Cell::Day(placed.date()),
@@ -89,6 +95,8 @@ fn table(
             ),
             Cell::Text(lines.get(&order.order).and_then(|it| it.promo_code.clone()).unwrap_or_default()),
             Cell::Number(checked_in.get(&order.order).copied().unwrap_or(0)),
+            Cell::Text(consent_at),
+            Cell::Text(consent_text),
         ]);
     }
     let mut heads = headers("orders", COLUMNS, language);

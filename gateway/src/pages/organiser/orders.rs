@@ -8,10 +8,12 @@ use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{current_total, moment, money, show};
+use crate::pages::view_models::{current_total, moment, money, show, show_of_record};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::routes::parse_format;
-use crate::services::{AppState, OrderListFilter, OrderSort, OrderWithShowtime, RefundSelection, format_places};
+use crate::services::{
+    AppState, OrderListFilter, OrderSort, OrderWithShowtime, Period, RefundSelection, format_places,
+};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -28,6 +30,7 @@ use vestibule_web::views::{FoundOrder, FoundOrders, OrderSelection, OrderStatusV
 
 /// The number of orders on a page.
 const PAGE_LEN: usize = 50;
+const CHOICES_MAX: usize = 5_000;
 /// Maximum number of orders that the list counts and sorts.
 const LISTED_MAX: usize = 10_000;
 /// Maximum number of orders in one bulk refund.
@@ -160,15 +163,14 @@ async fn render_page(
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let wanted = filters.parse();
-    let coming = with_retry(|| app.back_office.list_upcoming_showtimes(organisation)).await?;
+    let coming =
+        with_retry(|| app.ctx.performances_by_date(organisation, Period::Current(app.ctx.clock.now()), CHOICES_MAX))
+            .await?;
     let found = with_retry(|| app.back_office.list_orders(caller, &wanted, LISTED_MAX)).await?;
     let (orders, next) = found.page(&cursor, PAGE_LEN);
-    let mut shows = Vec::with_capacity(coming.len());
-    for (id, cached_event) in &coming {
-        shows.extend(app.ctx.cache.showtime(*id).await.map(|showtime| show(&showtime, Some(cached_event))).ok());
-    }
+    let mut shows: Vec<_> = coming.iter().map(|(record, event)| show_of_record(record, event)).collect();
     // A past showtime can be chosen as well.
-    if let Some(id) = wanted.showtime.filter(|id| coming.iter().all(|(other, _)| other != id))
+    if let Some(id) = wanted.showtime.filter(|id| coming.iter().all(|(other, _)| other.showtime != *id))
         && let Ok(showtime) = app.ctx.cache.showtime(id).await
     {
         shows.push(show(&showtime, load_event(&app, &showtime).await.as_deref()));

@@ -6,8 +6,8 @@ use super::change::field_of;
 use super::edited_fields::FieldErrors;
 use super::planner::local_time::VenueTimeZone;
 use super::pricing_forms::{audience_name, code_values, limit_values, parse_code, parse_type, type_values};
-use super::terms::other_dates;
-use crate::cache::CachedEvent;
+use super::run_page::{dearer_types, next_path};
+
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
@@ -23,7 +23,7 @@ use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_cluster::CallError;
 use vestibule_engine::{Money, PromoCodeView, PromoEffect, ShowtimeId, TicketType, TicketTypeId};
 use vestibule_web::Page;
-use vestibule_web::views::{Forms, Moment, PricingPage, PromoCodeRow, ShowtimeForm, TicketTypeRow};
+use vestibule_web::views::{Forms, PricingPage, PromoCodeRow, ShowtimeForm, TicketTypeRow};
 
 /// The open form, and the result of the last submission.
 #[derive(Default)]
@@ -34,7 +34,6 @@ struct PageState<'a> {
     submitted: Option<&'a Form>,
     wrong: FieldErrors,
     problem: Option<Problem>,
-    failed_dates: Vec<Moment>,
 }
 
 impl<'a> PageState<'a> {
@@ -77,9 +76,9 @@ pub(crate) async fn save_type(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, mut state) = (visit.app.clone(), PageState::of_form("type", &form));
+    let (app, state) = (visit.app.clone(), PageState::of_form("type", &form));
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-    let spec = match parse_type(&form, &showtime) {
+    let spec = match parse_type(&form, &showtime, &VenueTimeZone::of(event.zone(showtime.info.venue))) {
         Ok(spec) => spec,
         Err(wrong) => return render(id, caller, visit, PageState { wrong, ..state }).await,
     };
@@ -88,13 +87,7 @@ pub(crate) async fn save_type(
     if let Err(problem) = with_retry(|| app.pricing.save_ticket_type(caller, id, version, edited, &spec)).await {
         return render(id, caller, visit, state.with_problem(problem)).await;
     }
-    let others = if form.has("all") { other_dates(&app, id, &event) } else { Vec::new() };
-    for other in others {
-        if app.pricing.copy_ticket_type(caller, other, form.text("former-name"), &spec).await.is_err() {
-            state.failed_dates.extend(date_of(&event, other));
-        }
-    }
-    finish(id, caller, visit, state, "ticket-type").await
+    finish(id, visit, &form, "ticket-type", format!("type:{}", spec.name))
 }
 
 /// `POST /organiser/showtimes/{id}/pricing/code`: with `end`, only ends the code.
@@ -106,15 +99,10 @@ pub(crate) async fn save_code(
 ) -> Result<Response, Problem> {
     let (app, mut state) = (visit.app.clone(), PageState::of_form("code", &form));
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-    let others = if form.has("all") { other_dates(&app, id, &event) } else { Vec::new() };
+
     if form.has("end") {
         with_retry(|| app.pricing.end_promo_code(caller, id, form.text("edited"))).await?;
-        for other in others {
-            if app.pricing.end_promo_code(caller, other, form.text("edited")).await.is_err() {
-                state.failed_dates.extend(date_of(&event, other));
-            }
-        }
-        return finish(id, caller, visit, state, "promo-ended").await;
+        return finish(id, visit, &form, "promo-ended", format!("code:{}", form.text("edited")));
     }
     let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
     let (promo, limits) = match parse_code(&form, showtime.info.currency, &clock) {
@@ -131,12 +119,7 @@ pub(crate) async fn save_code(
     if let Err(problem) = with_retry(|| app.pricing.save_promo_code(caller, id, &key, &promo, &limits)).await {
         return render(id, caller, visit, state.with_problem(problem)).await;
     }
-    for other in others {
-        if app.pricing.copy_promo_code(caller, (id, other), &promo, &limits).await.is_err() {
-            state.failed_dates.extend(date_of(&event, other));
-        }
-    }
-    finish(id, caller, visit, state, "promo-code").await
+    finish(id, visit, &form, "promo-code", format!("code:{}", promo.code))
 }
 
 /// `POST /organiser/showtimes/{id}/pricing/tax`
@@ -155,28 +138,13 @@ pub(crate) async fn save_rate(
         Err(why) => Err(Problem::malformed(why).with("field", "rate")),
     };
     match saved {
-        Ok(_) => finish(id, caller, visit, state, "own-rate").await,
+        Ok(_) => finish(id, visit, &form, "own-rate", "tax".to_owned()),
         Err(problem) => render(id, caller, visit, state.with_problem(problem)).await,
     }
 }
 
-fn date_of(event: &CachedEvent, id: ShowtimeId) -> Option<Moment> {
-    let record = event.on_offer().find(|record| record.showtime == id)?;
-    Some(moment(record.starts_at, event.zone(record.venue)))
-}
-
-/// Returns to the lists, or shows the form again so that the dates that failed can be retried.
-async fn finish(
-    id: ShowtimeId,
-    caller: Caller,
-    visit: Visit,
-    state: PageState<'_>,
-    done: &str,
-) -> Result<Response, Problem> {
-    if state.failed_dates.is_empty() {
-        return visit.redirect(&format!("/organiser/showtimes/{id}/pricing?done={done}"), None, None);
-    }
-    render(id, caller, visit, state).await
+fn finish(id: ShowtimeId, visit: Visit, form: &Form, done: &str, setting: String) -> Result<Response, Problem> {
+    visit.redirect(&next_path(id, form, &format!("pricing?done={done}"), &[setting]), None, None)
 }
 
 async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageState<'_>) -> Result<Response, Problem> {
@@ -193,8 +161,21 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
     let (currency, zone, now) = (showtime.info.currency, event.zone(showtime.info.venue), app.ctx.clock.now());
     let (kind, edited) = state.editor.unwrap_or_default();
     let edited_type = edited.parse().ok().and_then(|number| TicketTypeId(number).find_in(&options.types));
+
+    let limited = with_retry(|| showtime.options_now()).await?;
+    let limits = |number| limited.type_limits.get(&TicketTypeId(number)).copied().unwrap_or_default();
+    let usage = |number| {
+        (
+            limited.quota_used.get(&TicketTypeId(number)).copied().unwrap_or(0),
+            limits(number).quota,
+            limits(number).until.map(|at| moment(at, zone)),
+        )
+    };
+    visit.details.run.type_limits = (1..=options.types.len() as u8).map(usage).collect();
+    visit.details.run.dearer_types = dearer_types(&showtime, &options.types);
     let saved = match kind {
-        "type" => edited_type.map(|it| type_values(it, currency)),
+        "type" => edited_type
+            .map(|it| type_values(it, limits(edited.parse().unwrap_or(0)), currency, &VenueTimeZone::of(zone))),
         _ => (codes.iter().find(|view| view.promo.code == edited))
             .map(|view| code_values(&view.promo, currency, &VenueTimeZone::of(zone))),
     };
@@ -262,8 +243,8 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
         codes: codes.iter().map(code_row).collect(),
         editor: kind,
         edited,
-        other_dates: other_dates(&app, id, &event).len() as u64,
-        failed_dates: state.failed_dates,
+        other_dates: event.other_dates(id, now).count() as u64,
+        failed_dates: Vec::new(),
         has_conflict,
     };
     visit.add_showtime_info(&showtime, Some(&event));

@@ -9,7 +9,7 @@ use crate::services::TicketTypeSpec;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{
-    Currency, Money, PromoCode, PromoEffect, PromoLimits, TicketAudience, TicketType, TicketTypeId,
+    Currency, Money, PromoCode, PromoEffect, PromoLimits, TicketAudience, TicketType, TicketTypeId, TypeLimits,
     normalise_promo_code,
 };
 use vestibule_seatlist::whole_number;
@@ -27,12 +27,12 @@ pub(super) const fn audience_name(audience: TicketAudience) -> &'static str {
     }
 }
 
-fn text_of(value: Option<impl ToString>) -> String {
+pub(super) fn text_of(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
 }
 
 /// Parses a field that may be empty. If `parse` fails, records `error`.
-fn optional<T>(
+pub(super) fn optional<T>(
     (form, wrong): (&Form, &mut FieldErrors),
     (name, error): (&str, &'static str),
     parse: impl FnOnce(&str) -> Option<T>,
@@ -44,11 +44,16 @@ fn optional<T>(
     value
 }
 
-fn positive(text: &str) -> Option<u32> {
+pub(super) fn positive(text: &str) -> Option<u32> {
     whole_number(text).filter(|&number| number > 0)
 }
 
-pub(super) fn type_values(it: &TicketType, currency: Currency) -> BTreeMap<String, String> {
+pub(super) fn type_values(
+    it: &TicketType,
+    limits: TypeLimits,
+    currency: Currency,
+    clock: &VenueTimeZone,
+) -> BTreeMap<String, String> {
     let digits = minor_digits(&currency.to_string());
     let prices =
         it.prices.iter().enumerate().map(|(at, price)| {
@@ -59,6 +64,8 @@ pub(super) fn type_values(it: &TicketType, currency: Currency) -> BTreeMap<Strin
         ("type-condition", it.condition.clone()),
         ("type-audience", audience_name(it.audience).to_owned()),
         ("type-max", text_of(it.per_order_max)),
+        ("type-quota", text_of(limits.quota)),
+        ("type-until", text_of(limits.until.map(|at| clock.format(at)))),
         ("type-tax", text_of(it.tax_rate.map(TaxPercent))),
         ("type-retired", text_of(it.is_retired.then_some(1))),
     ];
@@ -66,7 +73,11 @@ pub(super) fn type_values(it: &TicketType, currency: Currency) -> BTreeMap<Strin
 }
 
 /// The service validates the name and the condition.
-pub(super) fn parse_type(form: &Form, showtime: &Showtime) -> Result<TicketTypeSpec, FieldErrors> {
+pub(super) fn parse_type(
+    form: &Form,
+    showtime: &Showtime,
+    clock: &VenueTimeZone,
+) -> Result<TicketTypeSpec, FieldErrors> {
     let (mut wrong, mut prices, currency) = (FieldErrors::new(), BTreeMap::new(), showtime.info.currency);
     for (at, category) in showtime.layout.map.categories.iter().enumerate() {
         let parse = |text: &str| parse_amount(text, &currency.to_string()).ok();
@@ -92,6 +103,8 @@ pub(super) fn parse_type(form: &Form, showtime: &Showtime) -> Result<TicketTypeS
         audience: audience.map(Into::into).unwrap_or_default(),
         tax_rate: optional((form, &mut wrong), ("type-tax", "type-tax"), tax_rate),
         is_retired: form.has("type-retired"),
+        quota: optional((form, &mut wrong), ("type-quota", "number"), whole_number),
+        until: optional((form, &mut wrong), ("type-until", "time"), |text| clock.parse(text, "first", &[]).ok()),
     };
     if wrong.is_empty() { Ok(spec) } else { Err(wrong) }
 }

@@ -132,9 +132,7 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
         with_retry(|| app.back_office.get_guest_list(caller, id)),
         with_retry(|| app.back_office.get_seat_states(caller, id))
     )?;
-    if let Some(path) = super::cancelled::redirect_path(&guests.showtime).await {
-        return visit.redirect(&path, None, None);
-    }
+    visit.add_schedule_change(&guests.showtime, guests.cached_event.as_deref());
     let (now, heading) = (app.ctx.clock.now(), app.ctx.organisation_name(guests.showtime.info.organisation).await);
     // Drawing the plan and sorting the list take long, and would hold up other requests.
     let (_, blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;

@@ -25,7 +25,16 @@ fn by_field<const N: usize>(values: [(&str, String); N]) -> BTreeMap<String, Str
 
 /// The values of a new room.
 pub(super) fn default_values() -> BTreeMap<String, String> {
-    let values = [("rate", "600"), ("visitors", "500"), ("session", "30"), ("idle", "5"), ("fail-open", "1")];
+    let values = [
+        ("rate", "600"),
+        ("visitors", "500"),
+        ("session", "30"),
+        ("idle", "5"),
+        ("fail-open", "1"),
+        ("renew", "1"),
+        ("cross-site", "1"),
+        ("auto-admit", "1"),
+    ];
     by_field(values.map(|(name, value)| (name, value.to_owned())))
 }
 
@@ -47,6 +56,10 @@ pub(super) fn saved_values(room: &Room) -> BTreeMap<String, String> {
         ("closes", time(sale.closes_at)),
         ("fail-open", checkbox(settings.fails_open)),
         ("bind", checkbox(settings.binds_address)),
+        ("total", minutes(sale.hold_total_max)),
+        ("renew", checkbox(room.options.renew_on_activity)),
+        ("cross-site", checkbox(room.options.cross_site_cookie)),
+        ("auto-admit", checkbox(room.options.auto_admit)),
     ])
 }
 
@@ -96,6 +109,11 @@ pub(super) fn parse_room(form: &Form) -> Result<RoomInput, Errors> {
     let mut fields = Fields { form, prefix: ROOM, errors: Errors::new() };
     let secs = |minutes: u32| u64::from(minutes) * 60;
     let mut input = RoomInput::default();
+    // The off switch is a form of its own.
+    if form.has("enabled") {
+        input.enabled = Some(form.text("enabled") == "1");
+        return Ok(input);
+    }
     input.name = fields.edited("name").map(str::to_owned);
     input.return_urls = fields.edited("urls").map(|text| text.split_whitespace().map(str::to_owned).collect());
     // An empty limit becomes 0, which is refused as out of bounds.
@@ -106,8 +124,16 @@ pub(super) fn parse_room(form: &Form) -> Result<RoomInput, Errors> {
     input.idle_seconds = fields.number("idle").map(|minutes| minutes.map(secs));
     (input.method, input.prequeue_at) = (fields.method(), fields.time("prequeue"));
     (input.opens_at, input.closes_at) = (fields.time("opens").flatten(), fields.time("closes").flatten());
-    input.fail_open = fields.edited("fail-open").map(|text| !text.is_empty());
-    input.bind_address = fields.edited("bind").map(|text| !text.is_empty());
+    [input.fail_open, input.bind_address, input.renew_on_activity, input.cross_site_cookie, input.auto_admit] =
+        ["fail-open", "bind", "renew", "cross-site", "auto-admit"]
+            .map(|name| fields.edited(name).map(|text| !text.is_empty()));
+    // These are the defaults of a new room. Left out, they also let a cluster that is being upgraded create it.
+    if !form.has("was-room-name") {
+        for option in [&mut input.renew_on_activity, &mut input.cross_site_cookie, &mut input.auto_admit] {
+            option.take_if(|is_on| *is_on);
+        }
+    }
+    input.session_total_seconds = fields.number("total").flatten().map(secs);
     fields.finish(input)
 }
 
@@ -128,6 +154,7 @@ pub(super) fn to_errors(problem: Problem, prefix: &str) -> Result<Errors, Proble
         Some("admission.ratePerMinute") => ("rate", "number"),
         Some("admission.maxActive") => ("visitors", "number"),
         Some("admission.sessionSeconds") => ("session", "number"),
+        Some("sessionTotalSeconds") => ("total", "number"),
         Some("idleSeconds") => ("idle", "number"),
         Some("method") => ("method", "room-method"),
         Some("prequeueAt") => ("prequeue", "room-start"),

@@ -166,6 +166,7 @@ fn summary(room: &Room, now: Timestamp) -> RoomSummary {
     (summary.id, summary.run) = (record.room.to_string(), record.run.to_string());
     (summary.name, summary.return_urls) = (record.settings.name.clone(), record.settings.return_urls.clone());
     summary.ends_at = (record.ends_at() > now).then(|| moment(record.ends_at(), None));
+    summary.is_off = !room.options.enabled;
     summary.state = room.state.map(|state| state.to_string());
     summary
 }

@@ -28,7 +28,7 @@ pub(super) fn draw(layout: &Layout, states: &[u8]) -> Option<VenuePlanView> {
         others: String::new(),
         texts: Vec::new(),
     };
-    for (seat, &state) in seats().zip(states) {
+    for (seat, &state) in seats().zip(states).filter(|it| !it.0.is_removed()) {
         let path = match state {
             SOLD => &mut plan.sold,
             FREE => &mut plan.free,
@@ -37,7 +37,7 @@ pub(super) fn draw(layout: &Layout, states: &[u8]) -> Option<VenuePlanView> {
         // A line of length 0 is drawn as a dot. Writing to a string cannot fail.
         let _ = write!(path, "M{} {}h0", across(seat.x), down(seat.y));
     }
-    for section in &layout.display_map.sections {
+    for section in &layout.corrected_map.sections {
         let all = || section.rows.iter().flat_map(|row| &row.seats);
         if let (Some(x), Some(y)) = (all().map(|seat| seat.x).min(), all().map(|seat| seat.y).min()) {
             plan.texts.push(PlanText {

@@ -221,6 +221,10 @@ pub(crate) async fn create_code(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    if form.has("revoke") {
+        with_retry(|| app.inventory.revoke_channel_codes(caller, id, form.text("channel"), &form.key)).await?;
+        return visit.redirect(&format!("/organiser/showtimes/{id}/seats?revoked=1"), None, None);
+    }
     match with_retry(|| app.inventory.create_channel_code(&showtime, form.text("channel"), None)).await {
         Ok(code) => {
             let code_for = form.text("channel").to_owned();

@@ -1,25 +1,28 @@
 //! The list of an organisation's showtimes, with their sales statistics.
 
 use super::stats::sale_stats;
+use crate::cache::{CachedEvent, Showtime};
+use crate::common::error::ServiceError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
-use crate::services::{AppState, Draft};
+use crate::services::{AppState, Draft, Period};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::future::join_all;
 use futures::stream::{self, StreamExt};
 use http::StatusCode;
-use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
+use vestibule_engine::{EventId, ShowtimeId, ShowtimeRecord, ShowtimeState};
 use vestibule_web::Page;
-use vestibule_web::views::{DraftRow, ShowtimeListPage, ShowtimeListRow};
+use vestibule_web::views::{DraftRow, SaleStatsView, ShowtimeListPage, ShowtimeListRow};
 
 /// How many events are on a page of the list.
-const EVENTS_MAX: u32 = 50;
+const EVENTS_MAX: usize = 50;
 /// How many showtimes are on a page of the list.
 const SHOWTIMES_MAX: usize = 200;
 /// How many showtimes are queried for statistics concurrently.
@@ -46,35 +49,47 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
             .await;
     }
     let past = query.text("past").is_some();
-    let after = query.parsed("cursor").ok().flatten();
-    let (events, next) = with_retry(|| app.ctx.list_organisation_events(organisation, after, EVENTS_MAX)).await?;
-    let now = app.ctx.clock.now();
-    let mut showtimes = Vec::new();
-    for event in events {
-        let Ok(cached_event) = app.ctx.cached_event(event).await else { continue };
-        let wanted = cached_event.showtimes.iter().filter(|showtime| (showtime.starts_at <= now) == past);
-        showtimes.extend(wanted.map(|showtime| (showtime.showtime, showtime.starts_at, cached_event.clone())));
-    }
-    showtimes.sort_by_key(|(id, starts_at, _)| (if past { Err(Reverse(*starts_at)) } else { Ok(*starts_at) }, *id));
-    showtimes.truncate(SHOWTIMES_MAX);
-    let app = &app;
-    let rows = stream::iter(showtimes).map(|(id, _, cached_event)| async move {
-        let showtime = app.ctx.cache.showtime(id).await.ok()?;
-        let figures = match showtime.status().await {
-            Ok(status) if caller.require_scope(Scope::Reports).is_ok() => {
-                sale_stats(app, caller, &showtime, Some(&cached_event), &status).await.ok()
-            }
-            _ => None,
+    let (offset, now) = (query.parsed::<usize>("cursor").ok().flatten().unwrap_or(0), app.ctx.clock.now());
+    let (app, only) = (&app, query.parsed::<EventId>("event")?);
+    let period = if past { Period::Past(now) } else { Period::Current(now) };
+    let (listed, next) = with_retry(|| select_rows(app, caller, period, only, offset)).await?;
+    let (mut rows, mut shown) = (Vec::new(), Vec::new());
+    for (event, dates) in listed {
+        let counted: Vec<_> = dates.iter().take(SHOWTIMES_MAX).map(|it| it.showtime).collect();
+        let found = stream::iter(counted).map(|id| load_date(app, caller, id, &event)).buffered(CONCURRENCY);
+        let found: Vec<_> = found.filter_map(std::future::ready).collect().await;
+        // Replaced sales count in the totals, but they are no further dates.
+        let offered: Vec<_> = dates.iter().filter(|it| it.state != ShowtimeState::Archived).collect();
+        let is_offered = |it: &Showtime| offered.iter().any(|date| date.showtime == it.id());
+        let Some((lead, own)) = found.iter().min_by_key(|(it, _)| (!is_offered(it), it.terms().cancellation.is_some()))
+        else {
+            continue;
         };
-        Some((ShowtimeListRow { show: show(&showtime, Some(&cached_event)), figures }, (showtime, cached_event)))
-    });
-    let (rows, shown): (Vec<_>, Vec<_>) = rows.buffered(CONCURRENCY).filter_map(std::future::ready).unzip().await;
+        let (mut figures, mut summed) = (own.clone(), 1);
+        for (other, more) in found.iter().filter(|it| it.0.id() != lead.id()) {
+            let (Some(sum), Some(more)) = (&mut figures, more) else { continue };
+            if sum.paid.currency == more.paid.currency {
+                (sum.sold, sum.paid.amount) = (sum.sold + more.sold, sum.paid.amount.saturating_add(more.paid.amount));
+                sum.seats += if is_offered(other) && other.terms().cancellation.is_none() { more.seats } else { 0 };
+                summed += usize::from(is_offered(other));
+            }
+        }
+        if let [_, .., last] = &dates[..] {
+            visit.details.run.totals.insert(
+                lead.id().to_string(),
+                (offered.len().max(1), summed, moment(last.starts_at, event.zone(last.venue))),
+            );
+        }
+        rows.push(ShowtimeListRow { show: show(lead, Some(&event)), figures });
+        shown.push((Arc::clone(lead), Arc::clone(&event)));
+    }
     shown.iter().for_each(|(showtime, cached_event)| visit.add_schedule_change(showtime, Some(cached_event)));
     let groups: BTreeSet<_> = shown.iter().map(|(showtime, _)| showtime.group()).collect();
     let channels = join_all(groups.into_iter().map(|group| app.notifications.cached_relay_capabilities(group))).await;
     visit.details.channels.is_mail_stalled = channels.iter().any(|channels| channels.is_mail_stalled);
     let more = if past { "past=1&" } else { "" };
-    let next = next.map(|next| format!("/organiser?{more}cursor={next}"));
+    let event = only.map(|id| format!("event={id}&")).unwrap_or_default();
+    let next = next.map(|next| format!("/organiser?{event}{more}cursor={next}"));
     let name = app.ctx.organisation_name(organisation).await;
     let settings = FrameSettings { heading: name, ..FrameSettings::default() };
     visit
@@ -84,6 +99,57 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
             settings,
         )
         .await
+}
+
+/// An event, and those of its dates that one row sums up.
+type Row = (Arc<CachedEvent>, Vec<ShowtimeRecord>);
+
+/// One row per event or, with `only`, per date of that event. Also returns the offset of the next page.
+async fn select_rows(
+    app: &AppState,
+    caller: Caller,
+    period: Period,
+    only: Option<EventId>,
+    offset: usize,
+) -> Result<(Vec<Row>, Option<usize>), ServiceError> {
+    if let Some(id) = only {
+        let event = app.ctx.cached_event(id).await?;
+        caller.organiser()?.require_owner(event.event.organisation)?;
+        let dates = period.select(&event);
+        let rows = dates.iter().skip(offset).take(EVENTS_MAX).map(|&it| (Arc::clone(&event), vec![it.clone()]));
+        return Ok((rows.collect(), Some(offset.saturating_add(EVENTS_MAX)).filter(|next| *next < dates.len())));
+    }
+    let ids = app.ctx.events_by_date(caller.organiser()?.organisation()?, period, usize::MAX).await?;
+    let (mut rows, mut count) = (Vec::new(), 0);
+    for (position, &id) in ids.iter().enumerate().skip(offset) {
+        if rows.len() == EVENTS_MAX || count >= SHOWTIMES_MAX {
+            return Ok((rows, Some(position)));
+        }
+        let found =
+            Some(app.ctx.cached_event(id).await).filter(|it| !it.as_ref().is_err_and(ServiceError::is_not_found));
+        if let Some(event) = found.transpose()? {
+            let dates: Vec<_> = period.select(&event).into_iter().cloned().collect();
+            count += dates.len();
+            rows.push((event, dates));
+        }
+    }
+    Ok((rows, None))
+}
+
+async fn load_date(
+    app: &AppState,
+    caller: Caller,
+    id: ShowtimeId,
+    event: &CachedEvent,
+) -> Option<(Arc<Showtime>, Option<SaleStatsView>)> {
+    let showtime = app.ctx.cache.showtime(id).await.ok()?;
+    let figures = match showtime.status().await {
+        Ok(status) if caller.require_scope(Scope::Reports).is_ok() => {
+            sale_stats(app, caller, &showtime, Some(event), &status).await.ok()
+        }
+        _ => None,
+    };
+    Some((showtime, figures))
 }
 
 /// Drafts with their titles, in the time zones of their venues.

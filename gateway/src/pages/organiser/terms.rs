@@ -7,6 +7,7 @@ use super::edited_fields::RejectedForm;
 use super::fields::{FieldErrors, parse_number_field, submitted_or_saved};
 use super::planner::local_time::VenueTimeZone;
 use super::return_terms;
+use super::run_page::next_path;
 use super::transfer_terms;
 use crate::cache::{CachedEvent, Showtime, Status};
 use crate::http::extract::{Id, Query};
@@ -18,16 +19,13 @@ use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::services::{AppState, DedicatedGroupStatus, DedicatedPlacement, RelocationBlocker, SaleChange};
 use crate::tokens::Caller;
 use axum::response::Response;
-use futures::stream::{self, StreamExt};
 use http::StatusCode;
 use serde_json::{Map, Value, json};
 use vestibule_api::bodies::sale::SaleInput;
 use vestibule_api::time::Time;
-use vestibule_engine::{
-    Method, Millis, QueueState, SEATS_PER_HOLD_MAX, Sale, SalePatch, ShowtimeId, Timestamp, TransferTerms,
-};
+use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, ShowtimeId, Timestamp};
 use vestibule_web::Page;
-use vestibule_web::views::{DedicatedGroupView, Fixed, Moment, PlannerFieldError, SaleTerms, SavedField};
+use vestibule_web::views::{DedicatedGroupView, Fixed, PlannerFieldError, SaleTerms, SavedField};
 
 const MINUTE: u64 = 60_000;
 /// Maximum time for choosing seats, in minutes: one day.
@@ -36,9 +34,6 @@ const SESSION_MINUTES_MAX: u32 = 1_440;
 /// within a day.
 const HOLD_MINUTES_MAX: u32 = 120;
 const HOLD_PERIODS_MAX: u32 = 11;
-/// Maximum number of other dates to which limits are copied, and how many are updated concurrently.
-const DATES_MAX: usize = 200;
-const CONCURRENCY: usize = 4;
 
 /// For each field of the API, the field of the form that shows its errors.
 const FIELDS: [(&str, &str, PlannerFieldError); 9] = [
@@ -116,7 +111,7 @@ pub(crate) async fn change(
         .await;
     }
     if body.is_empty() {
-        return copy_limits_and_respond(&showtime, caller, visit, &form, (&status.view.sale, None)).await;
+        return finish_change(id, visit, &form, None);
     }
     let input: SaleInput = serde_json::from_value(Value::Object(body)).map_err(Problem::internal)?;
     let changed = match SaleChange::from(input).patch(&status.view.sale) {
@@ -124,7 +119,7 @@ pub(crate) async fn change(
         Err(error) => Err(error.into()),
     };
     match changed {
-        Ok(sale) => copy_limits_and_respond(&showtime, caller, visit, &form, (&sale.value, Some(sale.index))).await,
+        Ok(sale) => finish_change(id, visit, &form, Some(sale.index)),
         Err(problem) => {
             let field = problem.member("field").and_then(Value::as_str).unwrap_or_default();
             let of_form = FIELDS.iter().filter(|(name, _, _)| *name == field);
@@ -135,54 +130,13 @@ pub(crate) async fn change(
     }
 }
 
-/// Copies the sale's limits to the event's other dates if the form requests it. The page lists any dates that fail.
-async fn copy_limits_and_respond(
-    showtime: &Showtime,
-    caller: Caller,
-    mut visit: Visit,
-    form: &Form,
-    (sale, index): (&Sale, Option<u64>),
-) -> Result<Response, Problem> {
-    let (app, id) = (visit.app.clone(), showtime.id());
-    let path = |done| format!("/organiser/showtimes/{id}/sale?done={done}");
-    let written = index.map(|index| (id.group(), index));
-    if form.text("all").is_empty() {
-        return visit.redirect(&path("1"), written, None);
-    }
-    let cached_event = with_retry(|| app.ctx.cached_event(showtime.info.event)).await?;
-    let (app, cached_event) = (&app, &cached_event);
-    let failed = stream::iter(other_dates(app, id, cached_event)).map(async |other| {
-        let key = form.key.step(&other.to_string());
-        let changed = with_retry(|| app.sales.update_sale(caller, other, &key, limits_of(sale))).await;
-        let record = cached_event.on_offer().find(|record| record.showtime == other).filter(|_| changed.is_err())?;
-        Some(moment(record.starts_at, cached_event.zone(record.venue)))
-    });
-    let failed: Vec<_> = failed.buffered(CONCURRENCY).collect().await;
-    visit.details.organiser.terms.failed_dates = failed.into_iter().flatten().collect();
-    if visit.details.organiser.terms.failed_dates.is_empty() {
-        return visit.redirect(&path("all"), written, None);
-    }
-    render_page(id, caller, visit, false, Extras::default()).await
+fn finish_change(id: ShowtimeId, visit: Visit, form: &Form, index: Option<u64>) -> Result<Response, Problem> {
+    let settings = ["opening", "closing", "limits", "timers"].map(str::to_owned);
+    visit.redirect(&next_path(id, form, "sale?done=1", &settings), index.map(|index| (id.group(), index)), None)
 }
 
-/// The other dates of a show that have not begun.
-pub(super) fn other_dates(app: &AppState, id: ShowtimeId, cached_event: &CachedEvent) -> Vec<ShowtimeId> {
-    let now = app.ctx.clock.now();
-    let others = cached_event.on_offer().filter(|other| other.showtime != id && other.starts_at > now);
-    others.map(|other| other.showtime).take(DATES_MAX).collect()
-}
-
-/// The settings that the page lists under "Each buyer".
-fn limits_of(sale: &Sale) -> SalePatch {
-    let has_queue = matches!(sale.method, Method::Draw | Method::Fifo);
-    SalePatch {
-        seats_per_hold_max: Some(sale.seats_per_hold_max),
-        seats_per_buyer_max: Some(sale.seats_per_buyer_max),
-        hold_ttl: Some(sale.hold_ttl),
-        hold_total_max: Some(sale.hold_total_max),
-        session_ttl: has_queue.then_some(sale.admission.session_ttl),
-        ..SalePatch::default()
-    }
+fn count_other_dates(app: &AppState, id: ShowtimeId, event: &CachedEvent) -> usize {
+    event.other_dates(id, app.ctx.clock.now()).count()
 }
 
 /// `POST /organiser/showtimes/{id}/sale/addresses`: sets whether the per-buyer limit also applies per email address.
@@ -236,7 +190,7 @@ fn dedicated_group_view(group: DedicatedGroupStatus, zone: Option<&str>) -> Dedi
 pub(crate) async fn offer_transfers(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -246,49 +200,17 @@ pub(crate) async fn offer_transfers(
     let extras = match terms.transpose() {
         Ok(terms) => match with_retry(|| app.bank_transfers.offer_transfer(caller, id, &form.key, terms)).await {
             Ok(_) => {
-                let failed = copy_transfer_terms(&app, caller, &form, (&showtime, &cached_event), terms).await;
-                if failed.is_empty() {
-                    return visit.redirect(
-                        &format!("/organiser/showtimes/{id}/sale?transfers=1#transfers"),
-                        None,
-                        None,
-                    );
-                }
-                visit.details.organiser.terms.failed_dates = failed;
-                Extras { is_offer_saved: true, ..Extras::default() }
+                return visit.redirect(
+                    &next_path(id, &form, "sale?transfers=1#transfers", &["transfers".to_owned()]),
+                    None,
+                    None,
+                );
             }
             Err(problem) => Extras { problem: Some(problem), ..Extras::default() },
         },
         Err(wrong) => Extras { offer: Some(RejectedForm { form: &form, errors: wrong }), ..Extras::default() },
     };
     render_page(id, caller, visit, false, extras).await
-}
-
-/// Copies the bank transfer terms to the event's other dates if the form requests it. Each final payment date keeps its
-/// distance from the start. Returns the dates that failed.
-async fn copy_transfer_terms(
-    app: &AppState,
-    caller: Caller,
-    form: &Form,
-    (showtime, cached_event): (&Showtime, &CachedEvent),
-    terms: Option<TransferTerms>,
-) -> Vec<Moment> {
-    let others = if form.has("all") { other_dates(app, showtime.id(), cached_event) } else { Vec::new() };
-    let mut failed = Vec::new();
-    for record in &cached_event.showtimes {
-        if !others.contains(&record.showtime) {
-            continue;
-        }
-        let terms = terms.map(|terms| {
-            let lead = showtime.starts_at().0.saturating_sub(terms.until.0);
-            TransferTerms { until: Timestamp(record.starts_at.0.saturating_sub(lead)), ..terms }
-        });
-        let key = form.key.step(&record.showtime.to_string());
-        if app.bank_transfers.offer_transfer(caller, record.showtime, &key, terms).await.is_err() {
-            failed.push(moment(record.starts_at, cached_event.zone(record.venue)));
-        }
-    }
-    failed
 }
 
 /// `POST /organiser/showtimes/{id}/sale/returns`: allows returns, or forbids them with `stop`.
@@ -455,7 +377,7 @@ async fn render_page(
         done: written,
     };
     visit.details.organiser.terms.other_dates =
-        cached_event.as_deref().map_or(0, |cached_event| other_dates(&app, id, cached_event).len() as u64);
+        cached_event.as_deref().map_or(0, |cached_event| count_other_dates(&app, id, cached_event) as u64);
     visit.details.organiser.terms.is_for_all_dates |= form.is_some_and(|form| !form.text("all").is_empty());
     let (offered, has_account) = with_retry(|| app.bank_transfers.get_transfer_terms(caller, id)).await?;
     let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, is_offer_saved);

@@ -17,6 +17,7 @@ use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
 use std::collections::BTreeMap;
+use std::time::Duration;
 use vestibule_engine::VenueId;
 use vestibule_web::views::{PlannerDetails, SettingsPage, VenueStep};
 
@@ -78,8 +79,14 @@ pub(crate) async fn save(Id(id): Id<VenueId>, caller: Caller, visit: Visit, form
     let [name, city, time_zone] = ["name", "city", "timeZone"].map(|name| edited_value(&form, name));
     let change = VenueChange { name, city, time_zone, texts, expected_digest: None };
     if errors.is_empty() {
-        match with_retry(|| app.catalogue.update_venue(caller, id, &form.key, change.clone())).await {
-            Ok(_) => return visit.redirect(&format!("{PATH}/{id}?done=venue"), None, None),
+        let update = async || match app.catalogue.check_zone_correction(caller, id, change.clone()).await? {
+            Some((former, amend)) => {
+                app.runs.correct_time_zone(caller.organiser()?.organisation()?, former, amend).await
+            }
+            None => app.catalogue.update_venue(caller, id, &form.key, change.clone()).await.map(drop),
+        };
+        match with_retry(update).await {
+            Ok(()) => return visit.redirect(&format!("{PATH}/{id}?done=venue"), None, None),
             Err(problem) if form.has(field_of(&problem)) => errors.extend([(field_of(&problem).to_owned(), "text")]),
             Err(problem) => return Err(problem),
         }
@@ -87,16 +94,17 @@ pub(crate) async fn save(Id(id): Id<VenueId>, caller: Caller, visit: Visit, form
     render_venue(id, caller, visit, (None, Some(RejectedForm { form: &form, errors })), VenueStep::default()).await
 }
 
-async fn render_venue(
+pub(super) async fn render_venue(
     id: VenueId,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     (done, refused): (Option<&str>, Option<RejectedForm<'_>>),
     plan: VenueStep,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (venue, profile) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
-    let layout = with_retry(|| app.ctx.cache.layout(id)).await?;
+    let layout = with_retry(|| app.ctx.cache.latest_layout(id, Duration::ZERO)).await?;
+    visit.details.run.bands = layout.map.categories.iter().map(|it| it.name.clone()).collect();
     let mut saved: BTreeMap<String, String> =
         [("name", venue.name), ("city", venue.city), ("timeZone", venue.time_zone.unwrap_or_default())]
             .map(|(name, text)| (name.to_owned(), text))
@@ -104,7 +112,7 @@ async fn render_venue(
     for &(name, _) in VENUE_PROFILE_FIELDS {
         saved.insert(name.to_owned(), profile.get(name).cloned().unwrap_or_default());
     }
-    let (taken, (drawing, labels)) = (Some(summarise(&layout)), draw_venue(&layout.map, &profile));
+    let (taken, (drawing, labels)) = (Some(summarise(&layout)), draw_venue(&layout.corrected_map, &profile));
     let is_refused = refused.is_some();
     let page = SettingsPage::Venue {
         id: id.to_string(),

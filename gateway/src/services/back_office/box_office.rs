@@ -5,6 +5,7 @@ use crate::cache::CachedEvent;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
+use crate::services::context::calendar::Period;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::seat_notation;
@@ -14,10 +15,10 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, CorrectEmail, CorrectionOption, EventFilter, GroupId, OrderFilter, OrderId, OrderKey, OrderNote,
-    OrderState, OrderView, OrganisationId, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    TicketId,
+    BoughtView, CorrectEmail, CorrectionOption, GroupId, OrderFilter, OrderId, OrderKey, OrderNote, OrderState,
+    OrderView, OrganisationId, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
 };
+use vestibule_notifications::links::parse_order_number;
 use vestibule_payments::bank::reference;
 
 /// The maximum page size.
@@ -28,8 +29,6 @@ const TEXT_LEN_MAX: usize = 254;
 const QUERIES_MAX: usize = 20;
 /// How many groups or showtimes are queried concurrently.
 pub(super) const CONCURRENCY: usize = 8;
-/// A seat search covers at most this many upcoming events, and `SHOWTIMES_MAX` of their showtimes.
-const EVENTS_MAX: u32 = 100;
 const SHOWTIMES_MAX: usize = 200;
 /// A search that matches more seats than this, such as a whole row, applies only to names and email addresses.
 const MATCHING_SEATS_MAX: usize = 20;
@@ -123,7 +122,10 @@ impl BackOfficeService {
 
     /// The order that a text identifies by its id, number, payment reference or ticket link code.
     async fn identify_order(&self, text: &str) -> Option<OrderId> {
-        let named = parse_order_id(text).or_else(|| reference::orders_in(text).first().copied());
+        let named = parse_order_number(text)
+            .map(|it| it.0)
+            .or_else(|| parse_order_id(text))
+            .or_else(|| reference::orders_in(text).first().copied());
         if named.is_some() || text.len() < LINK_CODE_LEN_MIN || text.contains('@') {
             return named;
         }
@@ -186,10 +188,7 @@ impl BackOfficeService {
         };
         let in_showtime = async |id: ShowtimeId| {
             let showtime = self.ctx.cache.showtime(id).await.ok()?;
-            let mut seats = seat_notation::find(text, &showtime.layout);
-            if let Some(spaced) = separate_seat_number(text).filter(|_| seats.is_empty()) {
-                seats = seat_notation::find(&spaced, &showtime.layout);
-            }
+            let seats = seat_notation::search(text, &showtime.layout);
             Some(seats).filter(|seats| seats.len() <= MATCHING_SEATS_MAX).map(|seats| (id, seats))
         };
         let mut meant = Vec::new();
@@ -205,21 +204,9 @@ impl BackOfficeService {
         &self,
         organisation: OrganisationId,
     ) -> Result<Vec<(ShowtimeId, Arc<CachedEvent>)>, ServiceError> {
-        let now = self.ctx.clock.now();
-        let filter = EventFilter {
-            organisation: Some(organisation),
-            from: Some(now),
-            limit: EVENTS_MAX,
-            ..EventFilter::default()
-        };
-        let mut coming = Vec::new();
-        for event in self.ctx.list_events(filter).await?.events.iter() {
-            let Ok(cached_event) = self.ctx.cached_event(event.event).await else { continue };
-            let later = cached_event.showtimes.iter().filter(|showtime| showtime.starts_at > now);
-            coming.extend(later.map(|showtime| (showtime.starts_at, showtime.showtime, cached_event.clone())));
-        }
-        coming.sort_by_key(|(starts_at, id, _)| (*starts_at, *id));
-        Ok(coming.into_iter().take(SHOWTIMES_MAX).map(|(_, id, cached_event)| (id, cached_event)).collect())
+        let all =
+            self.ctx.performances_by_date(organisation, Period::Current(self.ctx.clock.now()), SHOWTIMES_MAX).await?;
+        Ok(all.into_iter().map(|(record, event)| (record.showtime, event)).collect())
     }
 
     /// The change history of an order, oldest first. Access to the order must already have been checked.
@@ -282,17 +269,10 @@ impl BackOfficeService {
     }
 }
 
-/// Turns `A15` into `A 15`.
-fn separate_seat_number(text: &str) -> Option<String> {
-    let row = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
-    (row.len() < text.len() && row.ends_with(char::is_alphabetic)).then(|| format!("{row} {}", &text[row.len()..]))
-}
-
 /// Parses an order id, with or without its prefix, or an order number as printed on tickets: `1-0042`.
 pub(crate) fn parse_order_id(text: &str) -> Option<OrderId> {
-    if let Some((group, counter)) = text.split_once('-') {
-        let (group, counter) = (GroupId(group.parse().ok()?), counter.parse().ok()?);
-        return Some(OrderId::new(group, counter)).filter(|id| id.counter() == counter);
+    if let Some((id, None)) = parse_order_number(text) {
+        return Some(id);
     }
     let text = text.to_lowercase();
     text.parse().or_else(|_| format!("order_{text}").parse()).ok()

@@ -144,12 +144,21 @@ impl CashUp {
 impl BackOfficeService {
     /// The cash-up of a day in the organisation's time zone, by default today. Fails if one of the organisation's groups
     /// is unreachable, because the drawer would not agree with an incomplete list.
-    pub(crate) async fn get_cash_up(&self, caller: Caller, day: Option<Date>) -> Result<CashUp, ServiceError> {
+    pub(crate) async fn get_cash_up(
+        &self,
+        caller: Caller,
+        day: Option<Date>,
+        start_hour: u8,
+    ) -> Result<CashUp, ServiceError> {
+        if start_hour > 23 {
+            return Err(out_of_bounds("startHour", "expected an hour from 0 to 23"));
+        }
         let organisation = caller.organiser()?.organisation()?;
         let name = self.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned());
         let zone = time_zones::named(Some(&name));
-        let day = day.unwrap_or_else(|| time_zones::day(self.ctx.clock.now(), &zone));
-        let begin = |day: Date| time_zones::instant(day.at(0, 0, 0, 0), &zone);
+        let begin = |day: Date| time_zones::instant(day.at(start_hour as i8, 0, 0, 0), &zone);
+        let (now, today) = (self.ctx.clock.now(), time_zones::day(self.ctx.clock.now(), &zone));
+        let day = day.or(today.yesterday().ok().filter(|_| begin(today) > Some(now))).unwrap_or(today);
         let Some((from, until)) = begin(day).zip(day.tomorrow().ok().and_then(begin)) else {
             return Err(out_of_bounds("day", "must be between 1971 and 9998"));
         };
@@ -164,13 +173,7 @@ impl BackOfficeService {
             }
         }
         entries.sort_by_key(|entry| entry.at);
-        let (mut orders, mut accounts) = (Vec::from_iter(entries.iter().map(|it| it.order)), BTreeMap::new());
-        orders.sort_unstable();
-        orders.dedup();
-        for ids in orders.chunk_by(|one, other| one.group() == other.group()).map(<[_]>::to_vec).collect::<Vec<_>>() {
-            let found = self.ctx.cluster.order_accounts(ids[0].group(), &ids).await?;
-            accounts.extend(found.into_iter().map(|it| (it.order, it)));
-        }
+        let accounts = self.ctx.order_accounts(entries.iter().map(|it| it.order).collect()).await?;
         let showtimes = entries.iter().map(|entry| entry.showtime).collect();
         let titles = self.showtime_titles(showtimes).await;
         Ok(CashUp { day, zone: name, entries, clerks: self.get_clerk_names(organisation).await?, titles, accounts })

@@ -3,15 +3,17 @@
 use super::box_office::{CONCURRENCY, LIMIT_MAX, OrderSearch};
 use super::service::BackOfficeService;
 use crate::common::error::ServiceError;
-use crate::common::time_zones;
+use crate::common::{time_zones, validation};
 use crate::services::context::orders::OrderWithShowtime;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt};
 use jiff::civil::Date;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+use vestibule_api::rights::Scope;
 use vestibule_engine::{
     BY_TRANSFER, OrderId, OrderState, OrderView, PaymentHistory, ShowtimeId, TransactionKind, TransactionState,
+    is_same_email,
 };
 
 /// The maximum number of search pages that one list reads.
@@ -80,6 +82,21 @@ impl OrderList {
 }
 
 impl BackOfficeService {
+    /// The orders that were placed with exactly this address.
+    pub(crate) async fn list_orders_of(
+        &self,
+        caller: Caller,
+        email: &str,
+    ) -> Result<Vec<OrderWithShowtime>, ServiceError> {
+        caller.require_scope(Scope::Privacy)?;
+        let text = validation::parse_stored_email(email)?;
+        let filter =
+            OrderListFilter { text, showtime: None, state: None, days: Date::MIN..=Date::MAX, sort: OrderSort::Newest };
+        let mut list = self.list_orders(caller, &filter, 10_000).await?;
+        list.orders.retain(|it| is_same_email(&it.order.email, &filter.text));
+        if list.is_complete { Ok(list.orders) } else { Err(ServiceError::TooManyOrders) }
+    }
+
     /// The newest `len_max` matching orders of the caller's organisation, sorted.
     pub(crate) async fn list_orders(
         &self,

@@ -199,16 +199,26 @@ impl BackOfficeService {
     ) -> Result<ShowtimeGuestList, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let cached_event = self.ctx.cached_event(showtime.info.event).await.ok();
+        showtime.read_terms(Consistency::Linearizable).await?;
+        let is_cancelled = showtime.terms().cancellation.is_some();
         let mut filter = OrderFilter {
             organisation: showtime.info.organisation,
             showtime: Some(id),
-            state: Some(OrderState::Completed),
+            state: (!is_cancelled).then_some(OrderState::Completed),
             limit: PAGE_LEN,
             ..OrderFilter::default()
         };
         let (mut list, mut is_complete) = (Vec::new(), false);
         for _ in 0..QUERIES_MAX {
-            let (orders, next) = self.ctx.cluster.orders(id.group(), filter.clone()).await?;
+            let (mut orders, next) = self.ctx.cluster.orders(id.group(), filter.clone()).await?;
+            if is_cancelled {
+                // Staff still need to reach those who had tickets at the cancellation.
+                let mut accounts = self.ctx.order_accounts(orders.iter().map(|it| it.order.order).collect()).await?;
+                orders.retain_mut(|BoughtView { order, .. }| {
+                    let places = accounts.remove(&order.order).and_then(|it| it.cancelled_places);
+                    places.map(|it| order.places = it).is_some() || order.state == OrderState::Completed
+                });
+            }
             list.extend(orders.into_iter().map(|BoughtView { order, name, .. }| Guest {
                 order: order.order,
                 name,

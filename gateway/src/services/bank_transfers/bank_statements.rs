@@ -33,6 +33,7 @@ pub(crate) struct MatchedStatement {
     pub(crate) debits: Vec<StatementDebit>,
     /// The number of lines that are not incoming payments, including `debits`.
     pub(crate) others: usize,
+    pub(crate) has_balance_mismatch: bool,
     zone: TimeZone,
 }
 
@@ -115,7 +116,13 @@ impl BankTransferService {
         let others = debits.len() + statement.skipped;
         let match_all = move || {
             matcher.match_credits(&mut lines);
-            MatchedStatement { debits: matcher.match_debits(&debits, &lines), lines, others, zone: matcher.zone }
+            MatchedStatement {
+                debits: matcher.match_debits(&debits, &lines),
+                lines,
+                others,
+                has_balance_mismatch: statement.has_balance_mismatch,
+                zone: matcher.zone,
+            }
         };
         self.ctx.file_pool.run(match_all).await
     }

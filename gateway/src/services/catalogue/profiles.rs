@@ -8,6 +8,7 @@ use crate::cache::{CachedPicture, PictureName};
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::running_time::{LENGTH_FIELD, LENGTH_MINUTES_MAX};
 use crate::common::validation::{self, check_line, check_lines, check_name};
 use crate::services::context::jobs::DocumentScope;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -18,6 +19,7 @@ use vestibule_engine::{
     AccountNotice, AddressKey, AmendVenue, ChangeProfile, DescribeVenue, DirectoryAnswer, DirectoryCommand,
     DirectoryQuery, EventId, FirstCommand, GroupId, IdentityCommand, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture,
     Profile, ProfileOf, PutPicture, Refusal, RequestId, ShardCommand, UpdateVenue, UserId, VenueDetails, VenueId,
+    venue_digest,
 };
 use vestibule_payments::bank::payee;
 
@@ -51,7 +53,7 @@ pub(crate) enum ProfileFieldKind {
 
 /// The fields of each kind of profile, named as in the API and in forms.
 pub(crate) const EVENT_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
-    ("lengthMinutes", ProfileFieldKind::Number(10_080)),
+    (LENGTH_FIELD, ProfileFieldKind::Number(LENGTH_MINUTES_MAX)),
     ("intervalMinutes", ProfileFieldKind::Number(600)),
     ("doorsMinutes", ProfileFieldKind::Number(1_440)),
     ("ageMin", ProfileFieldKind::Number(99)),
@@ -66,6 +68,7 @@ pub(crate) const SELLER_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
     ("email", ProfileFieldKind::Email),
     ("phone", ProfileFieldKind::Phone),
     ("returns", ProfileFieldKind::Line),
+    ("consentText", ProfileFieldKind::Line),
     ("termsUrl", ProfileFieldKind::Link),
     ("imprintUrl", ProfileFieldKind::Link),
     ("privacyUrl", ProfileFieldKind::Link),
@@ -263,6 +266,28 @@ impl CatalogueService {
             }
         }
         Ok(())
+    }
+
+    /// Validates a change that gives a venue another time zone, and returns it with the former zone. `None` for any other change.
+    pub(crate) async fn check_zone_correction(
+        &self,
+        caller: Caller,
+        venue: VenueId,
+        change: VenueChange,
+    ) -> Result<Option<(Option<String>, AmendVenue)>, ServiceError> {
+        let ((before, profile), VenueChange { name, city, texts, .. }) =
+            (self.get_own_venue(caller, venue).await?, change.clone());
+        let zone = change.time_zone.as_deref().map(time_zone).transpose()?;
+        if zone.is_none() || zone == before.time_zone {
+            return Ok(None);
+        }
+        check_name("name", name.as_deref().unwrap_or_default())?;
+        check_line("city", city.as_deref().unwrap_or_default())?;
+        let (expected_digest, texts) = (Some(venue_digest(&before, &profile)), validate(VENUE_PROFILE_FIELDS, &texts)?);
+        Ok(Some((
+            before.time_zone,
+            AmendVenue { by: caller.user, venue, expected_digest, name, city, time_zone: zone, texts },
+        )))
     }
 
     /// Updates a venue. An unconditional change takes up to three commands, which work at any cluster level. A retry

@@ -7,7 +7,8 @@ use crate::tokens::Caller;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use std::sync::Arc;
-use vestibule_api::bodies::check_in::{OfflineKeyBody, OfflineListBody, OfflineShowtimeBody, OfflineTicketTypeBody};
+use vestibule_api::bodies::check_in::{OfflineKeyBody, OfflineShowtimeBody, OfflineTicketTypeBody};
+use vestibule_api::bodies::runs::{DoorListBody, OfflineWindowBody};
 use vestibule_engine::{LineState, ListedPass, ShowtimeId, TicketTypeId};
 
 /// The maximum number of queries per showtime. Each query reads a bounded number of orders.
@@ -29,11 +30,14 @@ impl CheckInService {
     async fn read_offline_list(&self, ids: Vec<ShowtimeId>) -> Result<Arc<TaggedBody>, ServiceError> {
         let key = |(number, key): (u8, &[u8])| OfflineKeyBody { number, public_key: BASE64_STANDARD.encode(key) };
         let keys = self.verifier().await?.public_keys().map(key).collect();
-        let mut showtimes = Vec::with_capacity(ids.len());
+        let (mut showtimes, mut windows) = (Vec::with_capacity(ids.len()), Vec::new());
         for id in ids {
+            // This comes before the passes, so that guests of an ended window never count for the next one.
+            let (details, showtime) = (self.ctx.cluster.pricing_details(id).await?, self.ctx.cache.showtime(id).await?);
+            windows.extend(OfflineWindowBody::list(id, &details, &showtime.layout.map));
             showtimes.push(self.read_listed_passes(id).await?);
         }
-        let encode = move || serde_json::to_vec(&OfflineListBody { keys, showtimes }).map(TaggedBody::new);
+        let encode = move || serde_json::to_vec(&DoorListBody::new(keys, showtimes, windows)).map(TaggedBody::new);
         self.ctx.blocking_pool.run(encode).await?.map(Arc::new).map_err(ServiceError::internal)
     }
 
@@ -106,6 +110,7 @@ impl PassEncoder {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use vestibule_api::bodies::check_in::OfflineListBody;
     use vestibule_engine::{AreaId, LineId};
 
     #[test]

@@ -39,7 +39,10 @@ impl CheckInService {
             return Err(ServiceError::WrongRole("an API key cannot create other keys: pair scanners as a member"));
         }
         let (door, now) = (parse_door(door)?.to_owned(), self.ctx.clock.now());
-        let expires_at = scanner_key_expiry(showtime.starts_at(), now);
+        let expires_at = scanner_key_expiry(
+            showtime.starts_at() + self.ctx.cached_event(showtime.info.event).await?.length().unwrap_or_default(),
+            now,
+        );
         let params = ApiKeyParams {
             name: door.clone(),
             scopes: vec![Scope::Scan.as_str().to_owned()],

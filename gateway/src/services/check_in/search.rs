@@ -5,10 +5,12 @@ use super::service::CheckInService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::normalise_search;
+use crate::services::inventory::seat_notation;
 use crate::tokens::Caller;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{BoughtView, ExactAddress, OrderFilter, OrderState, PassHolder, ShowtimeId};
+use vestibule_engine::{BoughtView, ExactAddress, OrderFilter, OrderState, PassHolder, SeatId, ShowtimeId};
+use vestibule_notifications::links::parse_order_number;
 
 const TEXT_LEN_MIN: usize = 2;
 const TEXT_LEN_MAX: usize = 254;
@@ -40,16 +42,35 @@ impl CheckInService {
         if !(TEXT_LEN_MIN..=TEXT_LEN_MAX).contains(&text.chars().count()) {
             return Err(out_of_bounds("q", format!("expected {TEXT_LEN_MIN} to {TEXT_LEN_MAX} characters")));
         }
+        let (order, position) = parse_order_number(text).unzip();
+        let numbered = match order.filter(|order| showtimes.iter().any(|it| it.group() == order.group())) {
+            Some(order) => match self.ctx.find_order(order).await {
+                Err(error) if error.is_server_error() => return Err(error),
+                found => found.ok().map(|bought| *bought),
+            },
+            None => None,
+        };
         let (mut found, mut orders_left) = (Vec::new(), ORDERS_MAX);
         for showtime in &showtimes {
             if text.contains('@') {
                 found.extend(self.find_received_passes(showtime, text).await?);
             }
-            let orders = self.search_paid_orders(showtime, &normalise_search(text), orders_left).await?;
+            let mut seats = seat_notation::search(text, &showtime.layout);
+            if seats.len() > ORDERS_MAX {
+                seats.clear();
+            }
+            let orders = match &numbered {
+                Some(bought) => Vec::from_iter((bought.order.showtime == showtime.id()).then(|| bought.clone())),
+                None => self.search_paid_orders(showtime, &normalise_search(text), &seats, orders_left).await?,
+            };
             orders_left = orders_left.saturating_sub(orders.len());
             for BoughtView { order, name, .. } in orders {
                 let Some(lines) = self.ctx.cluster.order_lines(order.order).await? else { continue };
-                found.extend(lines.lines.iter().filter(|line| line.state.is_valid()).filter_map(|line| {
+                let mut meant = Vec::from_iter(
+                    (1..).zip(&lines.lines).filter(|(at, _)| position.flatten().is_none_or(|it| it == *at)),
+                );
+                meant.sort_by_key(|(_, line)| line.spot.as_seat().is_none_or(|seat| !seats.contains(&seat)));
+                found.extend(meant.into_iter().filter(|(_, line)| line.state.is_valid()).filter_map(|(_, line)| {
                     Some(FoundPass {
                         place: PassPlace::new(&showtime.layout, order.order, line.spot)?
                             .with_type(&line.type_name, &line.condition),
@@ -88,6 +109,7 @@ impl CheckInService {
         &self,
         showtime: &Showtime,
         text: &str,
+        seats: &[SeatId],
         limit: usize,
     ) -> Result<Vec<BoughtView>, ServiceError> {
         let (mut found, mut before) = (Vec::new(), None);
@@ -100,9 +122,9 @@ impl CheckInService {
                 showtime: Some(showtime.id()),
                 state: Some(OrderState::Completed),
                 text: Some(text.to_owned()),
+                seats: seats.iter().map(|seat| (showtime.id(), *seat)).collect(),
                 before,
                 limit: (limit - found.len()) as u32,
-                ..OrderFilter::default()
             };
             let (orders, next) = self.ctx.cluster.orders(showtime.group(), filter).await?;
             found.extend(orders);

@@ -25,6 +25,8 @@ pub(crate) struct OrderExtras<'a> {
     pub(crate) reference: Option<&'a str>,
     /// The ticket types and promo code, with the total that the buyer saw. Without them, the order costs the full price.
     pub(crate) priced: Option<&'a (TicketSelection, Money)>,
+    /// The text of the marketing consent that the buyer gave.
+    pub(crate) consent: Option<&'a str>,
 }
 
 impl CheckoutService {
@@ -34,7 +36,7 @@ impl CheckoutService {
         caller: Caller,
         hold: HoldId,
         (email, name): (&str, Option<&str>),
-        OrderExtras { reference, priced }: OrderExtras<'_>,
+        OrderExtras { reference, priced, consent }: OrderExtras<'_>,
         language: Language,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
@@ -48,7 +50,9 @@ impl CheckoutService {
         if let Some((selection, _)) = priced {
             self.promo_attempts.count(user, selection.promo_code.as_deref())?;
         }
+        validation::check_line("marketingConsent", consent.unwrap_or_default())?;
         let options = [
+            consent.map(|text| OrderOption::MarketingConsent(text.to_owned())),
             name.clone().map(OrderOption::Name),
             reference.map(|reference| OrderOption::Reference(reference.to_owned())),
             priced.map(|(selection, total)| OrderOption::Priced(selection.clone(), *total)),

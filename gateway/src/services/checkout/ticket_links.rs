@@ -6,7 +6,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
-use vestibule_engine::{BoughtView, OrderId, Outcome, RenewLink, ShardCommand};
+use vestibule_engine::{AmendOrder, BoughtView, OrderAmendment, OrderId, Outcome, RenewLink, ShardCommand};
 
 impl CheckoutService {
     /// The link code for an order of the caller or the caller's organisation.
@@ -31,12 +31,16 @@ impl CheckoutService {
         &self,
         caller: Caller,
         id: OrderId,
+        reissues_codes: bool,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<String>, ServiceError> {
         self.get_order(caller, id).await?;
         let (link_key, request) = (self.ctx.link_key().await?, key.request_id(&*self.ctx.ids, caller.user));
-        let applied =
-            self.ctx.cluster.shard(id.group(), request, ShardCommand::RenewLink(RenewLink { order: id })).await?;
+        let command = match reissues_codes {
+            true => ShardCommand::AmendOrder(Box::new(AmendOrder::new(id, OrderAmendment::RenewLinkAndCodes))),
+            false => ShardCommand::RenewLink(RenewLink { order: id }),
+        };
+        let applied = self.ctx.cluster.shard(id.group(), request, command).await?;
         applied.into_write_result(None, |outcome| match outcome {
             Outcome::Stored { version } => Ok(link_key.code(id, version as u8)),
             other => Err(other),

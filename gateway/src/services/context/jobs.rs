@@ -8,11 +8,12 @@ use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::step;
 use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Job, JobOption, OrganisationId,
-    Outcome, PromoCode, Refusal, RequestId, Rules, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, UserId,
-    VenueId,
+    Outcome, PromoCode, Refusal, RequestId, Rules, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TypeLimits,
+    UserId, VenueId,
 };
 
 /// What a job does. It is stored as JSON, so names stay, and a new field needs a default.
@@ -29,6 +30,12 @@ pub(in crate::services) enum Task {
     BookStatement,
     /// Copies the title, venue and time zones that new documents show to the shards.
     CopyDocumentDetails(DocumentScope),
+    /// Gives the job's other showtimes the named settings of this one.
+    CopySettings(ShowtimeId, BTreeSet<String>),
+    /// Installs the seat map that the directory has for each showtime.
+    CorrectPlan,
+    /// Keeps the local times of deadlines, from the first time zone to the second.
+    CorrectTimeZone(Option<String>, String),
 }
 
 /// The settings of new showtimes that neither the directory nor another showtime has.
@@ -38,6 +45,14 @@ pub(in crate::services) struct Publication {
     pub(in crate::services) ticket_types: Vec<TicketType>,
     pub(in crate::services) limits_by_address: bool,
     pub(in crate::services) offers_transfers: bool,
+    /// One for each ticket type, or none.
+    pub(in crate::services) type_limits: Vec<TypeLimits>,
+    /// The showtime whose other settings they get.
+    pub(in crate::services) original: Option<ShowtimeId>,
+    /// Whether buyers need an invitation code from the start.
+    pub(in crate::services) is_presale: bool,
+    /// The running time of a new event.
+    pub(in crate::services) length_minutes: Option<u32>,
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -242,7 +257,7 @@ mod tests {
     #[test]
     fn stored_tasks_stay_readable() {
         for stored in [
-            r#"{"Publish":{"ticket_types":[],"limits_by_address":true,"offers_transfers":false}}"#,
+            r#"{"Publish":{"ticket_types":[],"limits_by_address":true,"offers_transfers":false,"type_limits":[],"original":null,"is_presale":false,"length_minutes":null}}"#,
             r#"{"Reschedule":[[7,[{"SaleEnd":9},{"TransferTerms":{"days":7,"until":8}},"ResetScans"]]]}"#,
             r#"{"Cancel":"Storm"}"#,
             r#"{"Relocate":{"showtime":7,"by":8,"request":9}}"#,

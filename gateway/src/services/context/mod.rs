@@ -1,6 +1,7 @@
 //! Settings, caches and lookups that every service needs.
 
 pub(super) mod buyer_state_cache;
+pub(super) mod calendar;
 pub(super) mod documents;
 mod due_groups;
 pub(super) mod jobs;
@@ -8,6 +9,7 @@ pub(super) mod order_prices;
 pub(super) mod orders;
 mod organisations;
 mod service;
+mod settings;
 mod showtimes;
 pub(super) mod tax_terms;
 mod ticket_keys;

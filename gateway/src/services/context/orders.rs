@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    BoughtView, BuyerHoldings, CorrectEmail, CorrectionOption, GroupId, OrderId, OrderState, OrderView, Outcome,
-    Places, ReaddressOrder, Refusal, RenameOrder, RenewLink, ResendTickets, ShardCommand, ShopData,
+    BoughtView, BuyerHoldings, CorrectEmail, CorrectionOption, GroupId, OrderAccount, OrderId, OrderState, OrderView,
+    Outcome, Places, ReaddressOrder, Refusal, RenameOrder, RenewLink, ResendTickets, ShardCommand, ShopData,
 };
 
 /// An order with its showtime, which provides seat labels. For its prices, see [`Context::get_priced_lines`].
@@ -35,6 +35,21 @@ impl OrderWithShowtime {
 const GROUP_CONCURRENCY: usize = 16;
 
 impl Context {
+    /// The accounts of orders in any groups. There are none below level 5.
+    pub(crate) async fn order_accounts(
+        &self,
+        mut orders: Vec<OrderId>,
+    ) -> Result<BTreeMap<OrderId, OrderAccount>, ServiceError> {
+        orders.sort_unstable();
+        orders.dedup();
+        let mut accounts = BTreeMap::new();
+        for ids in orders.chunk_by(|one, other| one.group() == other.group()).map(<[_]>::to_vec).collect::<Vec<_>>() {
+            accounts
+                .extend(self.cluster.order_accounts(ids[0].group(), &ids).await?.into_iter().map(|it| (it.order, it)));
+        }
+        Ok(accounts)
+    }
+
     pub(in crate::services) fn with_showtime(
         &self,
         order: Box<OrderView>,

@@ -2,10 +2,14 @@
 
 use super::service::InventoryService;
 use crate::cache::Showtime;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
+use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
-use vestibule_engine::{SeatId, ShowtimeId, Timestamp};
+use std::collections::BTreeSet;
+use vestibule_engine::{SeatId, ShowtimeChange, ShowtimeId, Timestamp};
 
 /// A channel that the caller may use. Only constructed after authorisation.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -69,15 +73,28 @@ impl InventoryService {
 
     /// The channel and expiry of a valid code, which may have been created for a former id of the showtime.
     async fn verify_code(&self, id: ShowtimeId, code: &str) -> Result<Option<(String, Timestamp)>, ServiceError> {
-        if let Some(valid) = self.ctx.tokens.verify_channel_code(id, code).await? {
-            return Ok(Some(valid));
-        }
-        for former in self.ctx.cache.former_ids(id).await? {
-            if let Some(valid) = self.ctx.tokens.verify_channel_code(former, code).await? {
-                return Ok(Some(valid));
+        let mut revoked_since = BTreeSet::new();
+        for id in [vec![id], self.ctx.cache.former_ids(id).await?].concat() {
+            let options = self.ctx.cache.showtime(id).await?.options().await?;
+            if let Some(valid) = self.ctx.tokens.verify_channel_code((id, &options.code_generations), code).await? {
+                return Ok(Some(valid).filter(|it| !revoked_since.contains(&it.0)));
             }
+            revoked_since.extend(options.code_generations.keys().cloned());
         }
         Ok(None)
+    }
+
+    /// Revokes every code that was issued for a channel. Other gateways follow within ten seconds.
+    pub(crate) async fn revoke_channel_codes(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        channel: &str,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        audit_notes::action("code-revoke");
+        let request = key.request_id(&*self.ctx.ids, self.ctx.get_own_showtime(caller, id).await?.0.user);
+        self.ctx.change_showtime(id, request, vec![ShowtimeChange::RevokeCodes(channel.to_owned())]).await
     }
 
     /// The free seats of a channel.
@@ -101,12 +118,16 @@ impl InventoryService {
         if until <= self.ctx.clock.now() {
             return Err(out_of_bounds("expiresAt", "must be in the future"));
         }
-        let code = self.ctx.tokens.issue_channel_code(showtime.id(), channel, until).await?.ok_or_else(|| {
-            out_of_bounds(
-                "channel",
-                "a channel with a code needs a name that does not begin or end with a space or a dash",
-            )
-        })?;
+        let generations = self.ctx.cluster.pricing_details(showtime.id()).await?.options.code_generations;
+        let code =
+            self.ctx.tokens.issue_channel_code((showtime.id(), &generations), channel, until).await?.ok_or_else(
+                || {
+                    out_of_bounds(
+                        "channel",
+                        "a channel with a code needs a name that does not begin or end with a space or a dash",
+                    )
+                },
+            )?;
         let encoded: String = form_urlencoded::byte_serialize(code.as_bytes()).collect();
         let url = self.ctx.site().url(&format!("/showtimes/{}?code={encoded}", showtime.id()));
         Ok(IssuedChannelCode { code, until, url })

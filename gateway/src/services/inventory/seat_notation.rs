@@ -52,6 +52,24 @@ pub(crate) fn find(text: &str, layout: &Layout) -> Vec<SeatId> {
     })
 }
 
+/// Like [`find`], for a search field, where `C12` also names a seat.
+pub(crate) fn search(text: &str, layout: &Layout) -> Vec<SeatId> {
+    let seats = find(text, layout);
+    if !seats.is_empty() {
+        return seats;
+    }
+    let words =
+        text.split([' ', ',']).filter(|word| !["", "row", "seat", "reihe", "platz"].contains(&&*word.to_lowercase()));
+    let bare = Vec::from_iter(words).join(" ");
+    find(&separate_seat_number(&bare).unwrap_or(bare), layout)
+}
+
+/// Turns `A15` into `A 15`.
+fn separate_seat_number(text: &str) -> Option<String> {
+    let row = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    (row.len() < text.len() && row.ends_with(char::is_alphabetic)).then(|| format!("{row} {}", &text[row.len()..]))
+}
+
 /// Removes the words for row and seat from the form printed on tickets: `Stalls, row H, seat 7`.
 fn strip_row_and_seat_words(line: &str) -> String {
     let line = line.to_lowercase().replace('\u{a0}', " ");
@@ -68,16 +86,21 @@ fn interpretations(line: &str, layout: &Layout) -> BTreeSet<Vec<SeatId>> {
         // Possibly an API seat label with different capitalisation.
         line = line.replace('-', " ");
     }
-    let mut found = BTreeSet::new();
+    let (mut found, mut added) = (BTreeSet::new(), Vec::new());
     let mut rows = layout.index.rows();
     for section in &layout.map.sections {
         let (spans, others) = rows.split_at(section.rows.len());
         rows = others;
-        match strip_name(&line, &section.name) {
-            None => {}
-            Some("") => drop(found.insert(seats_of(spans))),
-            Some(rest) => found.extend(parse_in_section(rest, section, spans)),
-        }
+        let meant = match strip_name(&line, &section.name) {
+            None => continue,
+            Some("") => BTreeSet::from([seats_of(spans)]),
+            Some(rest) => parse_in_section(rest, section, spans),
+        };
+        if section.is_appended() { added.extend(meant.into_iter().flatten()) } else { found.extend(meant) }
+    }
+    // Seats that a correction has added belong to the section and row of the same name.
+    if !added.is_empty() && found.len() <= 1 {
+        return BTreeSet::from([found.into_iter().flatten().chain(added).collect()]);
     }
     found
 }

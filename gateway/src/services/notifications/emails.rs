@@ -10,8 +10,9 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    DirectoryCommand, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, OrderState, RelayJob,
-    ResendTickets, SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeId, Timestamp, WriteToHolders,
+    DirectoryCommand, ERASED_ADDRESS, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, OrderState,
+    RelayJob, ResendTickets, SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeChange, ShowtimeId, Timestamp,
+    WriteToHolders,
 };
 use vestibule_notifications::{
     BookingDetails, Email, EmailKind, EmailTemplate, OrganisationSettings, invalid_placeholder, parse_colour,
@@ -185,13 +186,20 @@ impl NotificationService {
         id: ShowtimeId,
         key: &IdempotencyKey,
         template: &EmailTemplate,
+        is_essential: bool,
     ) -> Result<WriteResult<()>, ServiceError> {
-        audit_notes::action("message-attendees");
+        audit_notes::action(if is_essential { "notice-attendees" } else { "message-attendees" });
         self.ctx.get_own_showtime(caller, id).await?;
         self.require_email_relay(id.group()).await?;
         let write = async |showtime: ShowtimeId, key: &IdempotencyKey| {
             let ask = WriteToHolders { showtime, subject: template.subject.clone(), text: template.text.clone() };
             let request = key.request_id(&*self.ctx.ids, caller.user);
+            if is_essential {
+                return self
+                    .ctx
+                    .change_showtime(showtime, request, vec![ShowtimeChange::EssentialMessage(ask.subject, ask.text)])
+                    .await;
+            }
             self.ctx
                 .cluster
                 .shard(showtime.group(), request, ShardCommand::WriteToHolders(ask))
@@ -247,7 +255,11 @@ impl NotificationService {
         order: OrderId,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
-        if self.ctx.get_organisation_order(caller, order).await?.0.order.state == OrderState::PendingPayment {
+        let found = self.ctx.get_organisation_order(caller, order).await?.0.order;
+        if found.email == ERASED_ADDRESS {
+            return Err(out_of_bounds("email", "the buyer's address was erased"));
+        }
+        if found.state == OrderState::PendingPayment {
             audit_notes::action("resend-bank-details");
         }
         self.require_email_relay(order.group()).await?;

@@ -50,11 +50,17 @@ impl OperationsService {
     /// sales too.
     pub(crate) async fn gateway_health(&self) -> Result<Vec<NodeId>, String> {
         self.require_running()?;
-        let keys = tokio::time::timeout(READY_TIMEOUT, self.ctx.tokens.ring()).await;
-        match (self.ctx.cluster.isolation(), keys) {
-            (Some(isolation), _) => Err(isolation),
-            (None, Ok(Ok(_))) => self.require_checked_clock().await.map(|()| self.unreachable_nodes()),
-            (None, _) => Err("the token keys are not loaded yet".to_owned()),
+        let started = self.require_accepting().await;
+        self.ctx.cluster.isolation().map_or(started, Err)
+    }
+
+    /// Checks only that the gateway has started and is not stopping. Without any node, it still serves the outage page and the
+    /// guard's `failOpen`.
+    pub(crate) async fn require_accepting(&self) -> Result<Vec<NodeId>, String> {
+        self.require_running()?;
+        match tokio::time::timeout(READY_TIMEOUT, self.ctx.tokens.ring()).await {
+            Ok(Ok(_)) => self.require_checked_clock().await.map(|()| self.unreachable_nodes()),
+            _ => Err("the token keys are not loaded yet".to_owned()),
         }
     }
 

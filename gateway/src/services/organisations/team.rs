@@ -6,7 +6,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::secret::RawSecret;
 use crate::common::validation;
 use crate::services::sessions::TeamSubsetKey;
-use crate::services::sessions::account_store::decode_token;
+use crate::services::sessions::account_store::{decode_token, encode_token};
 use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext, language_code};
 use crate::tokens::{AuthSource, Caller, Grant};
@@ -123,6 +123,23 @@ impl OrganisationService {
         let job = ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::Invitation(id) });
         self.ctx.cluster.shard(group, request, job).await?.outcome()?;
         Ok(id)
+    }
+
+    /// Invites an admin without an email, and returns the link's token. Returns `None` if the address is a member's.
+    pub(crate) async fn create_admin_invitation(
+        &self,
+        organisation: OrganisationId,
+        email: String,
+    ) -> Result<Option<String>, ServiceError> {
+        if self.ctx.cluster.team(organisation).await?.members.values().any(|it| is_same_email(&it.email, &email)) {
+            return Ok(None);
+        }
+        let (id, secret) = (self.ctx.ids.draw() as u64, self.ctx.ids.draw());
+        let invite = TeamChange::Invite(id, email, MemberRole::Admin, language_code(Language::English));
+        for change in [invite, TeamChange::Seal(id, RawSecret::new(secret).fingerprint())] {
+            self.send_team_change(organisation, Actor::Operator, change).await?;
+        }
+        Ok(Some(encode_token(&[u128::from(organisation.0) << 64 | u128::from(id), secret])))
     }
 
     /// Returns the invitation for a link that is still valid.

@@ -20,6 +20,11 @@ pub(crate) struct PassAccess {
 }
 
 impl PassAccess {
+    /// The name of the person who sent a received pass. Only the buyer has given one.
+    pub(crate) fn sender_name(&self) -> Option<String> {
+        self.received.as_ref().filter(|it| it.from == PassHolder::Buyer).and(self.bought.name.clone())
+    }
+
     pub(crate) fn order(&self) -> OrderId {
         self.bought.order.order
     }

@@ -14,8 +14,9 @@ use std::collections::BTreeSet;
 use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
 use vestibule_engine::{
-    LineId, LineState, Money, OrderId, OrderView, PassRefusal, RefundPasses, ReturnPasses, ReturnTerms, SetReturnTerms,
-    ShardCommand, ShardQuery, ShowtimeId, Timestamp,
+    LineId, LineState, Money, OrderId, OrderLine, OrderLines, OrderView, PassRefusal, PricingRefusal, RefundPasses,
+    Refusal, ReturnPasses, ReturnTerms, SEAT_WHEELCHAIR, SetReturnTerms, ShardCommand, ShardQuery, ShowtimeId,
+    TicketAudience, Timestamp,
 };
 
 const PASSES_MAX: usize = 1_000;
@@ -59,6 +60,7 @@ impl PassService {
                 return Err(refused(refusal));
             }
         }
+        self.require_spaces_for_companions(&all, line_ids).await?;
         let view = self.payments.get_order_transactions(all.order).await?;
         let organisation = self.ctx.cache.showtime(all.showtime).await?.info.organisation;
         let asked = ReturnPasses { order: all.order, user: view.order.user, spots: line_ids.to_vec() };
@@ -72,6 +74,26 @@ impl PassService {
         Ok(ReturnQuote { amount, is_manual: self.payments.refunds_manually(organisation, &view) })
     }
 
+    /// A companion's ticket must be returned with its wheelchair space.
+    async fn require_spaces_for_companions(&self, all: &OrderLines, returned: &[LineId]) -> Result<(), ServiceError> {
+        let showtime = self.ctx.cache.showtime(all.showtime).await?;
+        let is_space =
+            |it: &&OrderLine| it.spot.as_seat().is_some_and(|seat| showtime.layout.flags(seat) & SEAT_WHEELCHAIR != 0);
+        let (gone, kept): (Vec<_>, Vec<_>) =
+            all.lines.iter().filter(|it| it.state.is_valid()).partition(|it| returned.contains(&it.spot));
+        if !gone.iter().any(is_space) {
+            return Ok(());
+        }
+        let pricing = showtime.pricing_options().await?;
+        let types = kept.iter().filter_map(|it| it.ticket_type.find_in(&pricing.types));
+        if types.filter(|it| it.audience == TicketAudience::Companion).count()
+            > kept.iter().copied().filter(is_space).count()
+        {
+            return Err(Refusal::from(PricingRefusal::CompanionNeedsWheelchairSpace).into());
+        }
+        Ok(())
+    }
+
     /// Returns the buyer's passes for a refund.
     pub(crate) async fn return_passes(
         &self,
@@ -82,6 +104,8 @@ impl PassService {
         if access.received().is_some() {
             return Err(refused(PassRefusal::NotHolder));
         }
+        let all = self.order_lines(access.order()).await?;
+        self.require_spaces_for_companions(&all, line_ids).await?;
         let command = ReturnPasses { order: access.order(), user: access.bought.order.user, spots: line_ids.to_vec() };
         let showtime = self.ctx.cache.showtime(access.bought.order.showtime).await?;
         let applied = self.send_as_holder(access, key, ShardCommand::ReturnPasses(command)).await?;
@@ -145,6 +169,7 @@ impl PassService {
         let terms = until.map(|until| ReturnTerms { until, only_with_waitlist });
         let command = ShardCommand::SetReturnTerms(SetReturnTerms { showtime: id, terms });
         let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
+        showtime.invalidate_pricing();
         applied.into_write_result(None, |_| Ok(terms))
     }
 }

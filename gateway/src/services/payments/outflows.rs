@@ -87,6 +87,9 @@ impl Outflow<'_> {
                 "the performance has started, and money would be paid back",
             )?;
             require(account.as_ref().is_none_or(|it| it.shortfall.amount == 0), "the order owes a shortfall")?;
+            // The customer has left without that money, so the clerk could keep it unnoticed.
+            let is_retained = !self.was_due && account.as_ref().is_some_and(|it| !it.retained.is_empty());
+            require(!is_retained, "the customer waived a difference of this order, and money would be paid back")?;
         }
         if let (Some(order), Some(tender), 1..) = (self.order, self.tender, refunded) {
             let all = payments.get_order_transactions(order).await?.dealings.transactions;

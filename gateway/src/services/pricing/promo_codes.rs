@@ -14,7 +14,11 @@ use vestibule_engine::{
 };
 
 /// A code of a showtime with the types `from`, for one with the types `to`. `None` if that lacks the type it unlocks.
-pub(super) fn for_other_types(promo: &PromoCode, from: &[TicketType], to: &[TicketType]) -> Option<PromoCode> {
+pub(in crate::services) fn for_other_types(
+    promo: &PromoCode,
+    from: &[TicketType],
+    to: &[TicketType],
+) -> Option<PromoCode> {
     let effect = match promo.effect {
         PromoEffect::Unlock(it) if from != to => PromoEffect::Unlock(find_by_name(to, &it.find_in(from)?.name)?),
         effect => effect,
@@ -23,7 +27,11 @@ pub(super) fn for_other_types(promo: &PromoCode, from: &[TicketType], to: &[Tick
 }
 
 /// The same limits for another list of types, matched by name.
-pub(super) fn limits_for_other_types(limits: &PromoLimits, from: &[TicketType], to: &[TicketType]) -> PromoLimits {
+pub(in crate::services) fn limits_for_other_types(
+    limits: &PromoLimits,
+    from: &[TicketType],
+    to: &[TicketType],
+) -> PromoLimits {
     let mut copy = limits.clone();
     let translate =
         |id: &TicketTypeId| id.find_in(from).filter(|_| from != to).map_or(Some(*id), |it| find_by_name(to, &it.name));
@@ -94,25 +102,6 @@ impl PricingService {
         };
         audit_notes::change("promo-code", "", promo.code.as_str());
         Ok(written)
-    }
-
-    /// Saves a code of the showtime `from` in another date of the event, where it has a limit of its own.
-    pub(crate) async fn copy_promo_code(
-        &self,
-        caller: Caller,
-        (from, to): (ShowtimeId, ShowtimeId),
-        promo: &PromoCode,
-        limits: &PromoLimits,
-    ) -> Result<(), ServiceError> {
-        let (source, source_options) = self.get_ticket_types(caller, from).await?;
-        let (target, target_options) = self.get_ticket_types(caller, to).await?;
-        if matches!(promo.effect, PromoEffect::Amount(_)) && source.info.currency != target.info.currency {
-            return Err(out_of_bounds("amountOff", "the other date has a different currency"));
-        }
-        let promo = for_other_types(promo, &source_options.types, &target_options.types)
-            .ok_or_else(|| out_of_bounds("unlocksTicketType", "the other date has no such ticket type"))?;
-        let limits = limits_for_other_types(limits, &source_options.types, &target_options.types);
-        self.save_promo_code(caller, to, &IdempotencyKey::new(None), &promo, &limits).await.map(drop)
     }
 
     /// Ends a code now, unless the showtime lacks it or it has ended.

@@ -5,15 +5,16 @@
 use super::promo_codes::for_other_types;
 use super::promo_codes::limits_for_other_types;
 use super::service::PricingService;
+use super::ticket_types::find_by_name;
 use crate::common::error::ServiceError;
-use crate::services::context::jobs::Fence;
+use crate::services::context::jobs::{Fence, Publication};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, Millis, OrganisationId, PROMO_CODES_MAX, PromoCodeView,
     PutSetting, RequestId, Secret, Setting, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TicketType,
-    Timestamp, VenueId,
+    Timestamp, TypeLimits, VenueId,
 };
 
 /// The prefix of the settings that hold [`PendingTypes`].
@@ -44,17 +45,19 @@ impl PendingTypes {
 }
 
 impl PricingService {
-    /// The ticket types and promo codes of a new showtime. Without `types`, it gets those of a replaced sale.
+    /// The ticket types and promo codes of a new showtime. Without types of its own, it gets those of a replaced sale.
     pub(in crate::services) async fn initial_pricing(
         &self,
         record: &ShowtimeRecord,
-        types: Vec<TicketType>,
+        publication: &Publication,
         replaced: &[ShowtimeId],
     ) -> Result<Vec<ShowtimeChange>, ServiceError> {
         let cluster = &self.ctx.cluster;
         let stored = cluster.pricing_options(record.showtime).await?.types;
-        let (mut types, mut codes) = (if stored.is_empty() { types } else { stored }, BTreeMap::new());
+        let (mut types, mut codes) =
+            (if stored.is_empty() { publication.ticket_types.clone() } else { stored }, BTreeMap::new());
         let (mut limited, mut own_tax) = (Vec::new(), None);
+        let mut limits = publication.type_limits.clone();
         for &old in replaced {
             let currency = self.ctx.cache.showtime(old).await?.info.currency;
             if record.prices.first().is_none_or(|price| price.currency != currency) {
@@ -67,6 +70,16 @@ impl PricingService {
             let own = if source.has_promo_codes { cluster.promo_codes(old).await? } else { Vec::new() };
             let details = cluster.pricing_details(old).await?;
             own_tax = own_tax.or(details.own_tax);
+            limits.resize(types.len(), TypeLimits::default());
+            for (it, limits) in types.iter().zip(&mut limits) {
+                let Some(id) = find_by_name(&source.types, &it.name) else { continue };
+                if publication.ticket_types.is_empty() && *limits == TypeLimits::default() {
+                    *limits = details.options.type_limits.get(&id).copied().unwrap_or_default();
+                }
+                // The tickets of the replaced sale stay valid, so they still use the quota.
+                limits.quota =
+                    limits.quota.map(|it| it.saturating_sub(details.options.quota_used.get(&id).copied().unwrap_or(0)));
+            }
             for PromoCodeView { promo, uses, .. } in own {
                 if let Some(promo) = for_other_types(&promo, &source.types, &types) {
                     if let Some(limits) =
@@ -84,8 +97,11 @@ impl PricingService {
         }
         let codes =
             codes.into_values().take(PROMO_CODES_MAX).map(|(promo, uses)| ShowtimeChange::PromoCode(promo, uses));
-        Ok((!types.is_empty())
-            .then_some(ShowtimeChange::TicketTypes(types))
+        let types = (!types.is_empty()).then(|| match limits.iter().all(|it| *it == TypeLimits::default()) {
+            true => ShowtimeChange::TicketTypes(types),
+            false => ShowtimeChange::LimitedTicketTypes(0, types.into_iter().zip(limits).collect()),
+        });
+        Ok(types
             .into_iter()
             .chain(codes)
             .chain(limited)

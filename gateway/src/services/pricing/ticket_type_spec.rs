@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::pricing::{TicketAudienceName, TicketTypeInput};
 use vestibule_api::money::amounts;
 use vestibule_engine::{
-    Currency, Money, PRICE_MAX, SeatMap, TICKET_TYPE_CONDITION_LEN_MAX, TICKET_TYPE_NAME_LEN_MAX, TICKET_TYPES_MAX,
-    TaxRate, TicketType,
+    Currency, Money, PRICE_MAX, SeatMap, ShowtimeOptions, TICKET_TYPE_CONDITION_LEN_MAX, TICKET_TYPE_NAME_LEN_MAX,
+    TICKET_TYPES_MAX, TaxRate, TicketType, TicketTypeId, Timestamp, TypeLimits,
 };
 
 /// See [`TicketType`]. Drafts store it as JSON, so no field may be renamed.
@@ -22,6 +22,8 @@ pub(crate) struct TicketTypeSpec {
     pub(crate) audience: TicketAudienceName,
     pub(crate) tax_rate: Option<TaxRate>,
     pub(crate) is_retired: bool,
+    pub(crate) quota: Option<u32>,
+    pub(crate) until: Option<Timestamp>,
 }
 
 impl From<TicketTypeInput> for TicketTypeSpec {
@@ -34,12 +36,31 @@ impl From<TicketTypeInput> for TicketTypeSpec {
             audience: input.audience,
             tax_rate: input.tax_rate.map(|percent| percent.0),
             is_retired: input.retired,
+            quota: input.quota,
+            until: input.ends_at.map(|it| it.0),
         }
     }
 }
 
 impl TicketTypeSpec {
-    pub(crate) fn of(it: &TicketType, map: &SeatMap, currency: Currency) -> Self {
+    /// All types of a showtime.
+    pub(crate) fn list(
+        types: &[TicketType],
+        options: &ShowtimeOptions,
+        map: &SeatMap,
+        currency: Currency,
+    ) -> Vec<Self> {
+        let limits = (1..=u8::MAX).map(|it| options.type_limits.get(&TicketTypeId(it)).copied().unwrap_or_default());
+        types.iter().zip(limits).map(|(it, limits)| Self::of(it, limits, map, currency)).collect()
+    }
+
+    pub(crate) fn limits(&self) -> TypeLimits {
+        let mut limits = TypeLimits::default();
+        (limits.quota, limits.until) = (self.quota, self.until);
+        limits
+    }
+
+    fn of(it: &TicketType, limits: TypeLimits, map: &SeatMap, currency: Currency) -> Self {
         let prices = (map.categories.iter().zip(&it.prices))
             .filter_map(|(category, &amount)| Some((category.name.clone(), Money { amount: amount?, currency })));
         Self {
@@ -50,6 +71,8 @@ impl TicketTypeSpec {
             audience: it.audience.into(),
             tax_rate: it.tax_rate,
             is_retired: it.is_retired,
+            quota: limits.quota,
+            until: limits.until,
         }
     }
 

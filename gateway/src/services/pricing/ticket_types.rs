@@ -5,14 +5,17 @@ use super::ticket_type_spec::TicketTypeSpec;
 use crate::cache::Showtime;
 use crate::common::audit_notes;
 use crate::common::error::ServiceError;
-use crate::common::idempotency::IdempotencyKey;
+use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_engine::{Money, PricingOptions, SetTicketTypes, ShardCommand, ShowtimeId, TicketType, TicketTypeId};
+use vestibule_engine::{
+    Money, PricingOptions, SetTicketTypes, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TicketTypeId,
+    TypeLimits,
+};
 
 /// The type with this name, preferring one that is on sale.
-pub(super) fn find_by_name(types: &[TicketType], name: &str) -> Option<TicketTypeId> {
+pub(in crate::services) fn find_by_name(types: &[TicketType], name: &str) -> Option<TicketTypeId> {
     let named = types.iter().zip(1..=u8::MAX).filter(|(it, _)| it.name.eq_ignore_ascii_case(name));
     named.min_by_key(|(it, _)| it.is_retired).map(|(_, number)| TicketTypeId(number))
 }
@@ -42,7 +45,15 @@ impl PricingService {
         let types = TicketTypeSpec::resolve_all(specs, map, currency)?;
         let request = key.request_id(&*self.ctx.ids, caller.organiser()?.user);
         let command = ShardCommand::SetTicketTypes(SetTicketTypes { showtime: id, version, types: types.clone() });
-        let written = self.change(&showtime, request, command).await?;
+        let had_limits = !self.ctx.cluster.pricing_details(id).await?.options.type_limits.is_empty();
+        let written = if had_limits || specs.iter().any(|it| it.limits() != TypeLimits::default()) {
+            let all = types.iter().cloned().zip(specs.iter().map(TicketTypeSpec::limits)).collect();
+            self.ctx
+                .change_showtime(id, step(request, "limits"), vec![ShowtimeChange::LimitedTicketTypes(version, all)])
+                .await?
+        } else {
+            self.change(&showtime, request, command).await?
+        };
         for (old, new) in before.types.iter().zip(&types) {
             for (category, (&from, &to)) in map.categories.iter().zip(old.prices.iter().zip(&new.prices)) {
                 if let (Some(from), Some(to)) = (from, to) {
@@ -64,29 +75,13 @@ impl PricingService {
         spec: &TicketTypeSpec,
     ) -> Result<(), ServiceError> {
         let (showtime, options) = self.get_ticket_types(caller, id).await?;
-        let of = |it: &TicketType| TicketTypeSpec::of(it, &showtime.layout.map, showtime.info.currency);
-        let mut specs: Vec<TicketTypeSpec> = options.types.iter().map(of).collect();
+        let limits = self.ctx.cluster.pricing_details(id).await?.options;
+        let mut specs = TicketTypeSpec::list(&options.types, &limits, &showtime.layout.map, showtime.info.currency);
         match edited.and_then(|it| usize::from(it.0).checked_sub(1)).filter(|&index| index < specs.len()) {
             Some(index) => specs[index] = spec.clone(),
             None if specs.contains(spec) => {}
             None => specs.push(spec.clone()),
         }
         self.set_ticket_types(caller, id, &IdempotencyKey::new(None), version, &specs).await.map(drop)
-    }
-
-    /// Saves a type in another date of the event, where it replaces the type with its former or its new name.
-    pub(crate) async fn copy_ticket_type(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-        former_name: &str,
-        spec: &TicketTypeSpec,
-    ) -> Result<(), ServiceError> {
-        let (_, PricingOptions { version, types, .. }) = self.get_ticket_types(caller, id).await?;
-        let edited = find_by_name(&types, former_name).or_else(|| find_by_name(&types, &spec.name));
-        if edited.is_none() && spec.is_retired {
-            return Ok(());
-        }
-        self.save_ticket_type(caller, id, version, edited, spec).await
     }
 }

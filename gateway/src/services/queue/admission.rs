@@ -32,6 +32,7 @@ impl QueueService {
             return Err(ServiceError::WrongToken("this token is for another queue"));
         }
         self.ctx.cache.check_group(showtime.group(), no_such_showtime).await?;
+        let _in_flight = self.joins.wait().await;
         let applied = if caller.has_credentials() {
             self.submit_gate_credentials(caller, showtime, Default::default(), Some(key)).boxed().await?
         } else {

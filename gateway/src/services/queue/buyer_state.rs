@@ -1,6 +1,6 @@
 //! A buyer's state in a showtime: queue ticket, holds and orders.
 //!
-//! Queued buyers reload the waiting page constantly, so the state is served from a cache while it cannot have changed:
+//! Browsers without scripts reload the waiting page, so the state is served from a cache while it cannot have changed:
 //! a queue position is final once drawn, and the public status shows the queue's progress.
 
 use super::service::QueueService;
@@ -8,12 +8,12 @@ use super::waitlist::entry_owner;
 use crate::cache::{Showtime, Status};
 use crate::common::error::ServiceError;
 use crate::services::context::buyer_state_cache::{BuyerState, CachedBuyerState};
-use crate::tokens::{Caller, Grant};
+use crate::tokens::{Caller, Grant, JoinReceipt};
 use std::sync::Arc;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BuyerView, HoldAnswer, HoldId, OrderId, Sale, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId,
+    BuyerView, HoldAnswer, HoldId, OrderId, Sale, ShardAnswer, ShardQuery, ShowtimeId, TicketId, Timestamp, UserId,
 };
 
 /// Only this many of the newest orders are shown.
@@ -66,6 +66,17 @@ impl QueueService {
             self.presence.record_ticket(ticket);
         }
         Ok(state)
+    }
+
+    /// Caches the state of a buyer who has only just joined, unless this gateway knows of something later.
+    pub(crate) fn cache_new_buyer(&self, JoinReceipt { ticket, index, at }: JoinReceipt) {
+        let id = TicketId { showtime: ticket.showtime, number: ticket.number };
+        if self.ctx.cache.ticket_log_index(id) <= index {
+            self.ctx.buyer_states.0.lock().get_or_insert((ticket.showtime, ticket.user), || {
+                let state = Arc::new(BuyerState { ticket: Some(ticket), ..BuyerState::default() });
+                CachedBuyerState { state, index, read_at: Instant::now(), at }
+            });
+        }
     }
 
     /// The caller's last cached state, and when it was read.

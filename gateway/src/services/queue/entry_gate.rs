@@ -64,12 +64,17 @@ impl QueueService {
     /// Sets the gate for a sale of the caller's organisation.
     pub(crate) async fn set_gate(&self, caller: Caller, id: ShowtimeId, gate: Gate) -> Result<GateView, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
+        self.check_provider(&gate)?;
+        self.sessions.send_identity_command(id.group(), IdentityCommand::SetGate(id, gate)).await?;
+        self.get_gate(id, true).await
+    }
+
+    pub(in crate::services) fn check_provider(&self, gate: &Gate) -> Result<(), ServiceError> {
         if matches!(&gate.admits, SaleAudience::Provider(name) if self.sessions.providers().iter().all(|it| it.name != *name))
         {
             return Err(out_of_bounds("provider", "no identity provider with this name is configured on this gateway"));
         }
-        self.sessions.send_identity_command(id.group(), IdentityCommand::SetGate(id, gate)).await?;
-        self.get_gate(id, true).await
+        Ok(())
     }
 
     /// Adds the invitation codes in `own` and generates `count` more. Returns the generated codes, since only

@@ -6,6 +6,7 @@ mod buyer_state;
 pub(super) mod code_list;
 pub(super) mod draw;
 pub(super) mod entry_gate;
+mod join_batching;
 mod presence;
 pub(super) mod queue_contacts;
 mod service;

@@ -1,5 +1,6 @@
 //! The state and dependencies of [`QueueService`].
 
+use super::join_batching::JoinBatching;
 use crate::common::ttl_cache::TtlCache;
 use crate::presence::Presence;
 use crate::services::context::Context;
@@ -14,6 +15,7 @@ pub(crate) struct QueueService {
     pub(super) notifications: Arc<NotificationService>,
     pub(super) sessions: Arc<SessionService>,
     pub(crate) presence: Arc<Presence>,
+    pub(super) joins: JoinBatching,
     pub(super) gates: TtlCache<ShowtimeId, GateView>,
     pub(super) waitlists: TtlCache<ShowtimeId, WaitlistAvailability>,
 }
@@ -36,6 +38,7 @@ impl QueueService {
             notifications: Arc::clone(notifications),
             sessions: Arc::clone(sessions),
             presence: Arc::default(),
+            joins: JoinBatching::default(),
             gates: TtlCache::new(1_024),
             waitlists: TtlCache::new(1_024),
         })

@@ -11,8 +11,8 @@ use futures::FutureExt;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Denial, EnterWaitlist, JoinWaitlist, LeaveWaitlist, Millis, OfferId, Outcome, Refusal, RequestId, ShardCommand,
-    ShowtimeId, UserId, WaitlistEntry,
+    Denial, EnterWaitlist, JoinWaitlist, LeaveWaitlist, Millis, OfferId, OrderId, OrderState, Outcome, Refusal,
+    RequestId, ShardCommand, ShowtimeId, UserId, WaitlistEntry,
 };
 use vestibule_notifications::OfferLink;
 use vestibule_web::Language;
@@ -129,7 +129,7 @@ impl QueueService {
         let is_current = |(entry, _): &(WaitlistEntry, u64)| {
             (entry.view.showtime, entry.view.user, entry.view.hold) == (link.showtime, link.user, Some(link.hold))
         };
-        Ok(found.filter(is_current).map(|(_, index)| self.offer_link_caller(link, index)))
+        Ok(found.filter(is_current).map(|(_, index)| self.link_caller(link.user, link.showtime, index)))
     }
 
     /// Like [`Self::open_offer_link`], but also accepts an offer that has just been ordered.
@@ -139,13 +139,28 @@ impl QueueService {
         }
         let (orders, now) =
             (self.ctx.cluster.holdings(link.hold.group(), link.user).await?.orders, self.ctx.clock.now());
-        let is_ordered = orders.iter().any(|it| it.hold == link.hold && now < it.placed_at + RESUBMISSION_WINDOW);
-        Ok(is_ordered.then(|| self.offer_link_caller(link, 0)))
+        let is_ordered = orders.iter().any(|it| {
+            it.hold == link.hold && (it.state == OrderState::PendingPayment || now < it.placed_at + RESUBMISSION_WINDOW)
+        });
+        Ok(is_ordered.then(|| self.link_caller(link.user, link.showtime, 0)))
     }
 
-    fn offer_link_caller(&self, link: OfferLink, log_index: u64) -> Caller {
-        let grant = Grant::DeviceLink { showtime: link.showtime, log_index };
-        let is_guest = self.ctx.config.guests && link.user.home().is_none();
-        Caller { by_cookie: true, ..Caller::without_staff_role(link.user, grant, is_guest) }
+    /// The order of an offer, while it awaits its payment, and its buyer.
+    pub(crate) async fn unpaid_order_of_offer(
+        &self,
+        link: OfferLink,
+    ) -> Result<Option<(OrderId, Caller)>, ServiceError> {
+        let orders = self.ctx.cluster.holdings(link.hold.group(), link.user).await?.orders;
+        let unpaid = orders.iter().find(|it| it.hold == link.hold && it.state == OrderState::PendingPayment);
+        Ok(unpaid.map(|it| (it.order, self.link_caller(link.user, link.showtime, 0))))
+    }
+
+    /// The buyer whose emailed link was verified, limited to the link's showtime.
+    pub(crate) fn link_caller(&self, user: UserId, showtime: ShowtimeId, log_index: u64) -> Caller {
+        let is_guest = self.ctx.config.guests && user.home().is_none();
+        Caller {
+            by_cookie: true,
+            ..Caller::without_staff_role(user, Grant::DeviceLink { showtime, log_index }, is_guest)
+        }
     }
 }

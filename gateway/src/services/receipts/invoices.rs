@@ -1,7 +1,6 @@
 //! An order's documents and its billing address. The caller has checked access to the order.
 
-use super::party::parse_party;
-use super::party::parse_postal_address;
+use super::party::{drop_echoed_fields, parse_party, parse_postal_address};
 use super::service::{CONCURRENCY, ReceiptService};
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
@@ -9,8 +8,8 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use futures::stream::{self, StreamExt, TryStreamExt};
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    AmendOrder, BillingAddress, OrderAmendment, OrderId, OrderReceipts, OrderView, PostalAddress, SetBillingAddress,
-    ShardCommand, UserId,
+    AmendOrder, BillingAddress, OrderAmendment, OrderId, OrderReceipts, OrderState, OrderView, PostalAddress,
+    SetBillingAddress, ShardCommand, UserId,
 };
 
 impl ReceiptService {
@@ -24,10 +23,15 @@ impl ReceiptService {
         order: &OrderView,
         by: UserId,
         key: &IdempotencyKey,
-        (mut billing, fields): (BillingAddress, Option<PostalAddress>),
+        (mut billing, mut fields): (BillingAddress, Option<PostalAddress>),
     ) -> Result<WriteResult<()>, ServiceError> {
+        drop_echoed_fields(&mut fields, self.get_postal_address(order).await?.as_ref(), &billing.address);
         let fields = parse_postal_address(fields, &mut billing.address)?;
-        let (order, billing) = (order.order, parse_party("name", &billing)?);
+        let billing = parse_party("name", &billing)?;
+        if order.state == OrderState::Completed && self.get_order_receipts(order).await?.receipts.is_empty() {
+            return Err(ServiceError::NoTaxReceipt);
+        }
+        let order = order.order;
         let send = |command| self.ctx.cluster.shard(order.group(), key.request_id(&*self.ctx.ids, by), command);
         if let Some(fields) = fields {
             match send(ShardCommand::AmendOrder(Box::new(AmendOrder::new(

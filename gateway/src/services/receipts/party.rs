@@ -58,11 +58,23 @@ pub(super) fn parse_postal_address(
     if !COUNTRIES.split(' ').any(|code| code == it.country) {
         return Err(out_of_bounds("country", "expected an ISO 3166-1 alpha-2 code, such as DE"));
     }
-    let PostalAddress { line1, line2, postal_code, city, country, .. } = &it;
+    *text = address_text(&it);
+    Ok(Some(it))
+}
+
+fn address_text(PostalAddress { line1, line2, postal_code, city, country, .. }: &PostalAddress) -> String {
     let town = match country.as_str() {
         "GB" | "IE" | "US" | "CA" | "AU" | "NZ" => format!("{city} {postal_code}"),
         _ => format!("{postal_code} {city}"),
     };
-    *text = format!("{line1}\n{line2}\n{town}\n{country}");
-    Ok(Some(it))
+    format!("{line1}\n{line2}\n{town}\n{country}")
+}
+
+/// A caller that edits only the `text` of an address may send the `stored` fields back. They must not undo the edit.
+pub(super) fn drop_echoed_fields(fields: &mut Option<PostalAddress>, stored: Option<&PostalAddress>, text: &str) {
+    fields.take_if(|it| {
+        Some(&*it) == stored
+            && !text.trim().is_empty()
+            && !address_text(it).split_whitespace().eq(text.split_whitespace())
+    });
 }

@@ -25,7 +25,10 @@ impl ReceiptService {
     pub(crate) async fn render_receipts(&self, order: &OrderView, language: Language) -> Result<File, ServiceError> {
         let found = self.get_order_receipts(order).await?;
         let Some((last, _)) = found.receipts.last() else {
-            return Err(Refusal::WrongOrderState { state: order.state }.into());
+            return Err(match order.state {
+                vestibule_engine::OrderState::Completed => ServiceError::NoTaxReceipt,
+                state => Refusal::WrongOrderState { state }.into(),
+            });
         };
         let made_at = found.invoice.as_ref().map_or(last.at, |invoice| invoice.at.max(last.at));
         let showtime = self.ctx.cache.showtime(order.showtime).await?;

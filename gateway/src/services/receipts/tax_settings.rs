@@ -1,7 +1,6 @@
 //! Saves an organisation's tax terms, and copies them to its current showtimes.
 
-use super::party::parse_party;
-use super::party::parse_postal_address;
+use super::party::{drop_echoed_fields, parse_party, parse_postal_address};
 use super::service::{CONCURRENCY, ReceiptService};
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
@@ -53,16 +52,22 @@ impl ReceiptService {
         &self,
         caller: Caller,
         key: &IdempotencyKey,
-        terms: OrganisationTax,
+        mut terms: OrganisationTax,
     ) -> Result<WriteResult<TaxSettings>, ServiceError> {
         let organiser = caller.organiser()?;
         let organisation = organiser.organisation()?;
+        let before = self.ctx.organisation_tax_terms(organisation).await?;
+        drop_echoed_fields(
+            &mut terms.postal_address,
+            before.as_ref().and_then(|it| it.postal_address.as_ref()),
+            &terms.terms.address,
+        );
         let note = terms.exemption_note.trim().to_owned();
         let value = Some(Secret(serde_json::to_string(&parse_terms(terms)?).map_err(ServiceError::internal)?));
         if !self.is_tax_supported().await? {
             return Err(CallError::Upgrading.into());
         }
-        if self.ctx.organisation_tax_terms(organisation).await?.is_some_and(|before| before.exemption_note != note) {
+        if before.is_some_and(|before| before.exemption_note != note) {
             self.ctx.freeze_documents(organisation, DocumentScope::Organisation).await?;
         }
         let setting = PutSetting { organisation, name: TAX_SETTING.to_owned(), expected_version: None, value };

@@ -76,33 +76,32 @@ impl RoomService {
 
     /// Adds the state of its run to a room, and caches them. `is_linearizable` says how the record was read.
     pub(super) async fn with_run(&self, record: RoomRecord, is_linearizable: bool) -> Result<Arc<Room>, ServiceError> {
-        if record.ends_at() <= self.ctx.clock.now() {
-            let sale = record.sale.clone();
-            return Ok(self.cache.put(Room::new(record, sale, Some(QueueState::Closed))));
+        let options = self.read_options(&record, is_linearizable).await?;
+        let mut room = Room::new(record, options);
+        if room.record.ends_at() <= self.ctx.clock.now() {
+            room.state = Some(QueueState::Closed);
+            return Ok(self.cache.put(room));
         }
-        let mut run = self.run_state(&record, is_linearizable).await;
+        let run = self.read_run(&mut room, is_linearizable).await;
         if run.as_ref().is_err_and(ServiceError::is_not_found) {
             if !is_linearizable {
                 return Err(no_such_room());
             }
             // Provisioning was interrupted, or a restored backup of the run's group is older than the directory's.
-            run = match self.provision_run(&record).await {
-                Ok(()) => self.run_state(&record, true).await,
-                Err(error) => Err(error),
-            };
+            if self.provision_run(&room.record).await.is_ok() {
+                let _ = self.read_run(&mut room, true).await;
+            }
         }
-        let (sale, state) = run.unwrap_or_else(|_| (record.sale.clone(), None));
-        Ok(self.cache.put(Room::new(record, sale, state)))
+        Ok(self.cache.put(room))
     }
 
-    async fn run_state(
-        &self,
-        record: &RoomRecord,
-        is_linearizable: bool,
-    ) -> Result<(vestibule_engine::Sale, Option<QueueState>), ServiceError> {
-        let run = self.ctx.cache.showtime_or_run(record.run).await?;
+    /// After a failure, the room has no state.
+    async fn read_run(&self, room: &mut Room, is_linearizable: bool) -> Result<(), ServiceError> {
+        let run = self.ctx.cache.showtime_or_run(room.record.run).await?;
         let status = if is_linearizable { run.status_now().await? } else { run.status().await? };
-        Ok((status.view.sale.clone(), Some(status.view.state).filter(|_| status.stale_age().is_none())))
+        (room.sale, room.waiting) = (status.view.sale.clone(), status.view.joined.saturating_sub(status.view.cursor));
+        room.state = Some(status.view.state).filter(|_| status.stale_age().is_none());
+        Ok(())
     }
 
     /// Creates a room's current run in its group, or updates its idle timeout and purge deadline. Idempotent.

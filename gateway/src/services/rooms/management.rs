@@ -17,8 +17,8 @@ use vestibule_api::Code;
 use vestibule_api::bodies::rooms::{RoomInput, RoomRunInput};
 use vestibule_cluster::Consistency::Linearizable;
 use vestibule_engine::{
-    ChangeRoom, DirectoryCommand, DirectoryQuery, OrganisationId, PurgeShowtime, Refusal, RequestId, RoomChange,
-    RoomId, RoomRecord, RoomSecret, ShardCommand, ShowtimeId, TicketId, UpdateSale,
+    ChangeRoom, DirectoryCommand, DirectoryQuery, OrganisationId, Outcome, PurgeShowtime, Refusal, RequestId,
+    RoomChange, RoomId, RoomRecord, RoomSecret, ShardCommand, ShowtimeId, TicketId, UpdateSale,
 };
 
 /// How often a change without `If-Match` is tried while others change the room.
@@ -31,6 +31,7 @@ impl RoomService {
     /// Creates a room and its first run.
     pub(crate) async fn create_room(&self, caller: Caller, key: &IdempotencyKey, input: &RoomInput) -> Written {
         let organisation = caller.organiser()?.organisation()?;
+        self.check_options(input).await?;
         let (settings, sale) = new_room(input, self.ctx.clock.now())?;
         let request = key.request_id(&*self.ctx.ids, caller.user);
         // A retry arrives at the same id.
@@ -38,7 +39,8 @@ impl RoomService {
         let (secret, draw_secret) = (RoomSecret(self.generate_secret()), self.generate_secret());
         let change = RoomChange::Create { settings, secret, sale, draw_secret };
         audit_notes::created(id);
-        let replayed = self.send_change(request, (organisation, id), change).await?;
+        let replayed = self.send_change(request, (organisation, id), change).await?.replayed;
+        self.store_options((organisation, id), 1, input).await?;
         self.reload(id, replayed).await
     }
 
@@ -91,6 +93,7 @@ impl RoomService {
         let (room, now) = (self.get_room(caller, id).await?, self.ctx.clock.now());
         let (before, run) = (&room.record, room.record.run);
         let settings = changed_settings(&before.settings, input)?;
+        self.check_options(input).await?;
         let patch = queue_patch(&room.sale, input, now)?;
         let (sale, expected) = (patch.apply(&room.sale), expected_version.unwrap_or(before.version));
         let mut index = 0;
@@ -101,7 +104,9 @@ impl RoomService {
             index = applied.into_write_result(None, Ok)?.index;
         }
         let change = RoomChange::Update { expected_version: Some(expected), settings, sale };
-        let replayed = self.send_change(request, (before.organisation, id), change).await?;
+        let WriteResult { value: version, replayed, .. } =
+            self.send_change(request, (before.organisation, id), change).await?;
+        self.store_options((before.organisation, id), version, input).await?;
         let after = self.read_room(id, Linearizable).await?;
         if after.ends_at() > now {
             self.provision_run(&after).await?;
@@ -121,7 +126,8 @@ impl RoomService {
         let owner = self.own_record(caller, id).await?.organisation;
         let change =
             RoomChange::RotateSecret { secret: RoomSecret(self.generate_secret()), keeps_previous: !revokes_previous };
-        let replayed = self.send_change(key.request_id(&*self.ctx.ids, caller.user), (owner, id), change).await?;
+        let replayed =
+            self.send_change(key.request_id(&*self.ctx.ids, caller.user), (owner, id), change).await?.replayed;
         self.reload(id, replayed).await
     }
 
@@ -137,7 +143,7 @@ impl RoomService {
         let sale = new_run(&before.sale, input, self.ctx.clock.now())?;
         let change = RoomChange::StartRun { sale, draw_secret: self.generate_secret() };
         let request = key.request_id(&*self.ctx.ids, caller.user);
-        let replayed = self.send_change(request, (before.organisation, id), change).await?;
+        let replayed = self.send_change(request, (before.organisation, id), change).await?.replayed;
         let written = self.reload(id, replayed).await?;
         if written.value.record.run != before.run {
             self.purge_run(before.run).await;
@@ -174,19 +180,22 @@ impl RoomService {
         Ok(record)
     }
 
-    /// Returns whether the reply is a replay.
+    /// Returns the room's version after the change.
     async fn send_change(
         &self,
         request: RequestId,
         (organisation, room): (OrganisationId, RoomId),
         change: RoomChange,
-    ) -> Result<bool, ServiceError> {
+    ) -> Result<WriteResult<u64>, ServiceError> {
         let command = DirectoryCommand::ChangeRoom(Box::new(ChangeRoom { room, organisation, change }));
         let applied = self.ctx.cluster.directory(request, command).await?;
         if applied.result == Err(Refusal::NoSuchShowtime) {
             return Err(no_such_room());
         }
-        Ok(applied.into_write_result(None, Ok)?.replayed)
+        applied.into_write_result(None, |outcome| match outcome {
+            Outcome::Stored { version } => Ok(version),
+            other => Err(other),
+        })
     }
 
     async fn reload(&self, id: RoomId, replayed: bool) -> Written {

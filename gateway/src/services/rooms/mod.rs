@@ -2,6 +2,9 @@
 
 mod lookup;
 mod management;
+mod options;
+mod renewal;
+mod renewal_cache;
 pub(super) mod room;
 mod room_cache;
 mod service;

@@ -1,6 +1,7 @@
 //! A room as the gateway uses it.
 
 use url::Url;
+use vestibule_api::bodies::rooms::RoomOptions;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Millis, QueueState, RoomRecord, RoomSecret, Sale, Timestamp};
 
@@ -16,6 +17,10 @@ pub(crate) struct Room {
     pub(crate) sale: Sale,
     /// The state of the run's queue, which is closed once the run has ended. `None` while the cluster does not answer.
     pub(crate) state: Option<QueueState>,
+    pub(crate) options: RoomOptions,
+    pub(super) options_version: u64,
+    /// How many visitors have not been called yet.
+    pub(crate) waiting: u64,
     /// The current secret as the organiser copies it: 64 hexadecimal digits.
     pub(crate) secret: String,
     previous_secret: Option<(String, Timestamp)>,
@@ -23,21 +28,30 @@ pub(crate) struct Room {
 }
 
 impl Room {
-    pub(super) fn new(record: RoomRecord, sale: Sale, state: Option<QueueState>) -> Self {
+    /// A room whose run has not been read.
+    pub(super) fn new(record: RoomRecord, (options, options_version): (RoomOptions, u64)) -> Self {
         let text = |secret: RoomSecret| hex(&secret.0);
         Self {
             secret: text(record.secret),
             previous_secret: record.previous_secret.map(|(secret, at)| (text(secret), at + PREVIOUS_SECRET_TTL)),
             return_urls: record.settings.return_urls.iter().filter_map(|url| Url::parse(url).ok()).collect(),
+            sale: record.sale.clone(),
             record,
-            sale,
-            state,
+            state: None,
+            options,
+            options_version,
+            waiting: 0,
         }
     }
 
     /// The secret before the last rotation and the end of its validity, if it is still valid.
     pub(crate) fn previous_secret(&self, now: Timestamp) -> Option<(&str, Timestamp)> {
         self.previous_secret.as_ref().filter(|(_, until)| now < *until).map(|(secret, until)| (&**secret, *until))
+    }
+
+    /// How long after its own expiry a cookie may belong to a renewed session.
+    pub(crate) fn renewal_secs(&self) -> u64 {
+        if self.options.renew_on_activity { self.sale.hold_total_max.0 / 1_000 } else { 0 }
     }
 
     /// The allowed return URLs. The first one is where visitors go if they asked for no page.

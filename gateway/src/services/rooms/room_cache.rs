@@ -41,7 +41,10 @@ impl RoomCache {
             let oldest = rooms.iter().min_by_key(|(_, (_, at))| *at).map(|(id, _)| *id);
             rooms.retain(|id, _| Some(*id) != oldest);
         }
-        let later = rooms.get(&id).map(|(known, _)| known).filter(|known| known.record.version > room.record.version);
+        let later = rooms
+            .get(&id)
+            .map(|(known, _)| known)
+            .filter(|known| known.record.version > room.record.version || known.options_version > room.options_version);
         let room = later.cloned().unwrap_or(room);
         rooms.insert(id, (Arc::clone(&room), Instant::now()));
         room

@@ -2,7 +2,7 @@
 
 use super::service::RoomService;
 use crate::common::error::{ServiceError, no_such_ticket};
-use vestibule_engine::{LeaveQueue, Refusal, ShardAnswer, ShardCommand, ShardQuery, TicketId};
+use vestibule_engine::{LeaveQueue, Refusal, ShardAnswer, ShardCommand, ShardQuery, TicketId, TicketView};
 
 impl RoomService {
     /// Records in memory that an admitted visitor is active. The next presence report restarts their idle timeout.
@@ -10,13 +10,26 @@ impl RoomService {
         self.queue.presence.record_admitted(ticket);
     }
 
+    pub(super) async fn read_ticket(
+        &self,
+        TicketId { showtime, number }: TicketId,
+        index_min: u64,
+    ) -> Result<TicketView, ServiceError> {
+        let query = ShardQuery::Ticket { showtime, number };
+        let pick = |answer| if let ShardAnswer::Ticket(ticket) = answer { ticket } else { None };
+        Ok(self
+            .ctx
+            .cluster
+            .find_in_shard(showtime.group(), &query, index_min, pick)
+            .await?
+            .ok_or_else(no_such_ticket)?
+            .0)
+    }
+
     /// Ends a session, so that the next visitor is admitted. The caller must have checked who asks. Idempotent.
     pub(crate) async fn end_session(&self, ticket: TicketId) -> Result<(), ServiceError> {
         let TicketId { showtime, number } = ticket;
-        let query = ShardQuery::Ticket { showtime, number };
-        let pick = |answer| if let ShardAnswer::Ticket(ticket) = answer { ticket } else { None };
-        let found = self.ctx.cluster.find_in_shard(showtime.group(), &query, 0, pick).await?;
-        let user = found.ok_or_else(no_such_ticket)?.0.user;
+        let user = self.read_ticket(ticket, 0).await?.user;
         let command = ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket: number });
         let applied = self.ctx.cluster.shard_idempotent(showtime.group(), command).await?;
         self.ctx.cache.record_ticket_change(ticket, applied.position.index);

@@ -6,12 +6,16 @@ use crate::cache::Layout;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::time_zones;
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::time::time_text;
 use vestibule_engine::{
     Currency, EventDetails, Method, Money, Sale, ShowtimeId, TicketType, Timestamp, VenueDetails, VenueId,
 };
+
+/// The maximum number of dates in one draft.
+pub(super) const DATES_MAX: usize = 100;
 
 /// The contents of a draft, stored as JSON. Every new field needs a default, and no field may be renamed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -39,6 +43,10 @@ pub(crate) struct Outline {
     /// layout.
     pub(crate) original: Option<ShowtimeId>,
     pub(crate) crowd: ExpectedDemand,
+    /// The running time of a new event.
+    pub(crate) length_minutes: Option<u32>,
+    /// The start and the closing of the copied sale, until the copy has a date.
+    pub(crate) copied_closing: Option<(Timestamp, Timestamp)>,
 }
 
 /// See [`SaleChange::accessible_opens_hours`].
@@ -112,13 +120,46 @@ impl Outline {
         let zone = time_zones::named(self.zone.as_deref());
         // Keep the first date's offset from the start in the venue's local time, so that noon stays noon across a
         // daylight saving change.
-        let moved = |closes_at| {
-            let [closes, first, date] = [closes_at, first, date].map(|at| time_zones::local(at, &zone));
-            time_zones::instant(closes?.checked_add(date?.duration_since(first?)).ok()?, &zone)
-        };
+        let moved = |closes_at| time_zones::shift(closes_at, (first, &zone), (date, &zone));
         let closes_at =
             self.sale.closes_at.and_then(|at| if date == first { Some(at) } else { moved(at) }).unwrap_or(date);
         Sale { closes_at: Some(closes_at), ..self.sale.clone() }
+    }
+
+    /// Repeats each time of day from its first date until `last_day`, on these days of the week, where Monday is 1.
+    pub(crate) fn repeat(&mut self, weekdays: &[u8], last_day: Date, zone: Option<&str>) -> Result<(), ServiceError> {
+        if weekdays.is_empty() || weekdays.iter().any(|it| !(1..=7).contains(it)) {
+            return Err(out_of_bounds("weekdays", "expected days from 1 for Monday to 7 for Sunday"));
+        }
+        let (zone, mut all) = (time_zones::named(zone), BTreeSet::from_iter(self.dates.iter().copied()));
+        if all.first().is_none_or(|&first| time_zones::day(first, &zone) > last_day) {
+            return Err(out_of_bounds("lastDay", "the draft needs a date on or before this day"));
+        }
+        for first in self.dates.iter().filter_map(|&at| time_zones::local(at, &zone)) {
+            let days = std::iter::successors(first.tomorrow().ok(), |it| it.tomorrow().ok())
+                .take_while(|it| it.date() <= last_day);
+            let chosen = days.filter(|it| weekdays.contains(&(it.weekday().to_monday_one_offset() as u8)));
+            all.extend(chosen.take(DATES_MAX).filter_map(|it| time_zones::instant(it, &zone)));
+        }
+        if all.len() > DATES_MAX {
+            return Err(out_of_bounds("lastDay", format!("the rule gives more than {DATES_MAX} dates")));
+        }
+        // The end of the sale is relative to the first date.
+        if let (Some(&first), Some(_)) = (all.first(), self.sale.closes_at) {
+            self.sale = self.sale_for_date(first);
+        }
+        self.dates = all.into_iter().collect();
+        Ok(())
+    }
+
+    /// Once a copy has a date, its sale ends as long before or after the start as the original's.
+    pub(crate) fn restore_copied_closing(&mut self) {
+        if let Some(&first) = self.dates.first()
+            && let Some((start, end)) = self.copied_closing.take()
+        {
+            let zone = time_zones::named(self.zone.as_deref());
+            self.sale.closes_at = self.sale.closes_at.or(time_zones::shift(end, (start, &zone), (first, &zone)));
+        }
     }
 
     /// The currency of the prices, if there are any.

@@ -4,6 +4,7 @@
 //! A showtime keeps its draft's id unless it is assigned a different, dedicated group. The directory stores the
 //! [`Outline`] as opaque text.
 
+use super::draft_outline::DATES_MAX;
 use super::draft_outline::{AccessibleHours, Outline, PublishBlocker};
 use super::expected_demand::ExpectedDemand;
 use super::overlap::OverlapResolution;
@@ -21,15 +22,13 @@ use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::{Caller, Organiser};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::time::Duration;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money,
     OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, ShowtimeId, ShowtimeState,
-    Timestamp, VenueId,
+    Timestamp, TypeLimits, VenueId,
 };
-
-/// The maximum number of showtimes per draft.
-const DATES_MAX: usize = 100;
 
 /// A stored draft with its parsed outline.
 #[derive(Debug, Clone)]
@@ -64,6 +63,7 @@ pub(crate) struct PublishOptions {
     pub(crate) offers_transfers: bool,
     /// How to treat overlapping showtimes at the venue. `None` skips the overlap check.
     pub(crate) overlaps: Option<OverlapResolution>,
+    pub(crate) is_presale: bool,
 }
 
 fn parse_draft(record: DraftRecord) -> Result<Draft, ServiceError> {
@@ -117,6 +117,7 @@ impl SalesService {
         }
         if let Some(dates) = change.dates {
             outline.dates = dates;
+            outline.restore_copied_closing();
         }
         if let Some(prices) = change.prices {
             outline.currency = prices.values().next().map(|price| price.currency).or(outline.currency);
@@ -228,7 +229,7 @@ impl SalesService {
         };
         let (outline, now) = (&self.with_venue_time_zone(draft.outline.clone()).await?, self.ctx.clock.now());
         let layout = match outline.venue {
-            Some(venue) => Some(self.ctx.cache.layout(venue).await?),
+            Some(venue) => Some(self.ctx.cache.latest_layout(venue, Duration::ZERO).await?),
             None => None,
         };
         if let Some(gap) = outline.publish_blockers(draft.event.is_none(), layout.as_deref(), now).first() {
@@ -265,7 +266,21 @@ impl SalesService {
         }
         let offers_transfers = options.offers_transfers
             && self.ctx.organisation_profile_field(draft.organisation, "iban").await?.is_some();
-        let publication = Publication { ticket_types, offers_transfers, ..Publication::default() };
+        let type_limits: Vec<_> = outline.ticket_types.iter().map(TicketTypeSpec::limits).collect();
+        if (options.is_presale || type_limits.iter().any(|it| *it != TypeLimits::default()))
+            && !self.ctx.stores_jobs().await
+        {
+            return Err(CallError::Upgrading.into());
+        }
+        let publication = Publication {
+            ticket_types,
+            offers_transfers,
+            type_limits,
+            original,
+            is_presale: options.is_presale,
+            length_minutes: outline.length_minutes.filter(|_| draft.event.is_none()),
+            ..Publication::default()
+        };
         let how = SchedulingOptions {
             accessible,
             overlaps: named,
@@ -346,6 +361,10 @@ impl SalesService {
         if outline.sale.opens_at.is_some_and(|at| at <= now) {
             (outline.sale.prequeue_at, outline.sale.opens_at, outline.sale.beacon) = (None, None, None);
         }
+        if let (Some(first), true) = (first_date, dates.is_empty()) {
+            let end = outline.sale.closes_at.filter(|end| *end != first);
+            outline.copied_closing = end.map(|end| (first, end));
+        }
         outline.sale.closes_at = match (first_date, dates.first()) {
             (Some(first), Some(&date)) => {
                 Outline { dates: vec![first], ..outline.clone() }.sale_for_date(date).closes_at
@@ -363,13 +382,15 @@ impl SalesService {
         let names = layout.map.categories.iter().map(|category| category.name.clone());
         let hours = self.accessible_hours(&showtime).await?;
         let types = self.ctx.cluster.pricing_options(id).await?.types;
+        let options = self.ctx.cluster.pricing_details(id).await?.options;
         let (sale, prices) = (showtime.status().await?.view.sale.clone(), &showtime.terms().prices);
         let outline = Outline {
             venue: Some(info.venue),
             currency: prices.first().map(|price| price.currency),
             prices: names.zip(prices.iter().copied()).collect(),
-            ticket_types: (types.iter().filter(|it| !it.is_retired))
-                .map(|it| TicketTypeSpec::of(it, &layout.map, info.currency))
+            ticket_types: TicketTypeSpec::list(&types, &options, &layout.map, info.currency)
+                .into_iter()
+                .filter(|it| !it.is_retired)
                 .collect(),
             sale,
             accessible: Some(AccessibleHours { hours }),
@@ -381,7 +402,7 @@ impl SalesService {
     }
 
     /// Sets the outline's time zone to the venue's, if the venue has one.
-    async fn with_venue_time_zone(&self, mut outline: Outline) -> Result<Outline, ServiceError> {
+    pub(super) async fn with_venue_time_zone(&self, mut outline: Outline) -> Result<Outline, ServiceError> {
         if let Some(query) = outline.venue.map(DirectoryQuery::VenueDetails)
             && let DirectoryAnswer::VenueDetails(Some(venue)) =
                 self.ctx.cluster.ask_directory(&query, Consistency::Linearizable).await?

@@ -1,11 +1,26 @@
 //! Runs the jobs that change sales.
 
+use super::copy_settings::copy_settings;
 use super::relocation::Relocation;
 use super::service::SalesService;
-use crate::common::error::ServiceError;
-use crate::services::context::jobs::{Fence, Publication, Task};
+use super::time_zone::keep_local_times;
+use crate::common::error::{ServiceError, no_such_showtime};
+use crate::services::context::Context;
+use crate::services::context::jobs::{DocumentScope, Fence, Publication, Task, require_applied};
 use futures::future::BoxFuture;
-use vestibule_engine::{Job, OrganisationId, RequestId, ShowtimeId, ShowtimeRecord};
+use std::sync::Arc;
+use vestibule_engine::{Job, OrganisationId, RequestId, ShowtimeChange, ShowtimeId, ShowtimeRecord};
+
+/// One step of a plan correction. Idempotent.
+async fn install_seat_map(ctx: &Context, fence: Fence, id: ShowtimeId) -> Result<(), ServiceError> {
+    let ShowtimeRecord { venue, event, seat_map_version: version, .. } =
+        *ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
+    let map = Arc::clone(&ctx.cache.layout_version(venue, version).await?.map);
+    require_applied(ctx.apply_changes(fence, id, vec![ShowtimeChange::SeatMap(venue, version, map)]).await?)?;
+    ctx.cache.showtime(id).await?.record_seat_map_version(version);
+    ctx.event_cache.evict(event);
+    Ok(())
+}
 
 impl SalesService {
     /// Puts showtimes on sale that were scheduled together. `publication` is used if they have no job, as below level 5.
@@ -15,21 +30,21 @@ impl SalesService {
         publication: Publication,
     ) -> Result<(), ServiceError> {
         let Some(first) = records.first() else { return Ok(()) };
-        self.finish_jobs_of(first.organisation, first.showtime).await?;
+        self.finish_jobs_of(first.organisation, &[first.showtime]).await?;
         let ids: Vec<_> = records.iter().map(|record| record.showtime).collect();
         self.run_task(Fence::Request(RequestId(first.showtime.0.into())), &Task::Publish(publication), &ids).await
     }
 
-    /// Finishes the jobs of a showtime, oldest first. One that fails does not hold up the later ones, whose changes it
+    /// Finishes the jobs of these showtimes, oldest first. One that fails does not hold up the later ones, whose changes it
     /// can no longer overwrite.
-    pub(super) async fn finish_jobs_of(
+    pub(in crate::services) async fn finish_jobs_of(
         &self,
         organisation: OrganisationId,
-        id: ShowtimeId,
+        ids: &[ShowtimeId],
     ) -> Result<(), ServiceError> {
         let mut result = Ok(());
         for job in self.ctx.jobs_of(organisation).await? {
-            if job.showtimes.contains(&id) {
+            if ids.iter().any(|id| job.showtimes.contains(id)) {
                 result = result.and(self.run_job(&job).await);
             }
         }
@@ -44,6 +59,9 @@ impl SalesService {
                 return Relocation::of_job(self, job, intent).resume().await;
             }
             self.run_task(Fence::Job(job.number), &task, &job.showtimes).await?;
+            if let Task::CorrectTimeZone(..) = task {
+                return self.ctx.run_documents_job(job, DocumentScope::Organisation).await;
+            }
             self.ctx.finish_job(job.organisation, job.number).await;
             Ok(())
         })
@@ -66,6 +84,14 @@ impl SalesService {
                         self.deadlines.apply_new_date(fence, id, own.unwrap_or_default()).await
                     }
                     Task::Cancel(reason) => self.apply_cancellation(fence, id, reason).await,
+                    Task::CopySettings(from, _) if *from == id => Ok(()),
+                    Task::CopySettings(from, names) => {
+                        copy_settings(&self.ctx, fence, (*from, id), &|name| names.contains(name)).await.map(drop)
+                    }
+                    Task::CorrectPlan => install_seat_map(&self.ctx, fence, id).await,
+                    Task::CorrectTimeZone(from, to) => {
+                        keep_local_times(&self.ctx, fence, id, [from.as_deref(), Some(to)]).await
+                    }
                     Task::Relocate(_) | Task::CopyTaxTerms | Task::CopyDocumentDetails(_) | Task::BookStatement => {
                         Err(ServiceError::internal("the task has no steps per showtime"))
                     }

@@ -1,7 +1,10 @@
 //! Preparing, publishing and changing sales.
 
 mod accessible_seats;
+mod copy_settings;
+mod date_settings;
 pub(super) mod dedicated_group;
+pub(super) mod differences;
 pub(super) mod draft_outline;
 pub(super) mod drafts;
 mod email_limit;
@@ -9,15 +12,19 @@ pub(super) mod expected_demand;
 mod jobs;
 mod new_showtime;
 pub(super) mod occupied;
+pub(super) mod other_dates;
 pub(super) mod overlap;
+mod phases;
 pub(super) mod precondition;
 pub(super) mod provisioning;
 pub(super) mod queue_control;
 pub(super) mod relocation;
 pub(super) mod reschedule;
+pub(super) mod runs;
 pub(super) mod sale_settings;
 mod service;
 pub(super) mod showtime_changes;
+pub(super) mod time_zone;
 pub(super) mod transfer_deadlines;
 pub(super) mod versions;
 

@@ -1,17 +1,18 @@
 //! The job of a publication: creates each showtime in its shard, applies all its settings, and activates it.
 
+use super::copy_settings::copy_settings;
 use super::transfer_deadlines::default_transfer_terms;
 use crate::cache::relocated_from;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::step;
+use crate::common::running_time::LENGTH_FIELD;
 use crate::services::context::Context;
 use crate::services::context::jobs::{Fence, Publication, require_applied};
 use crate::services::pricing::PricingService;
 use std::sync::Arc;
-use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    ActivateShowtime, CreateShowtime, DirectoryAnswer, DirectoryCommand, DirectoryQuery, RequestId, SeatMap,
-    ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState,
+    ActivateShowtime, ChangeProfile, CreateShowtime, DirectoryCommand, Gate, Profile, ProfileOf, RequestId,
+    SaleAudience, ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, UserId,
 };
 
 /// The steps for one showtime.
@@ -52,7 +53,7 @@ impl Provisioner {
         record: &ShowtimeRecord,
     ) -> Result<(Vec<ShowtimeChange>, Vec<ShowtimeId>), ServiceError> {
         let showtime = record.showtime;
-        let map = self.planned_seat_map(record).await?;
+        let map = Arc::clone(&self.ctx.cache.layout_version(record.venue, record.seat_map_version).await?.map);
         let (replaced, _) = self.ctx.cluster.succession(showtime).await?;
         // This stops their counters too, before their seats are read.
         for &old in &replaced {
@@ -74,23 +75,6 @@ impl Provisioner {
         Ok((inheritance.changes(&map), replaced))
     }
 
-    /// The venue's plan may have changed since the job began.
-    async fn planned_seat_map(&self, record: &ShowtimeRecord) -> Result<Arc<SeatMap>, ServiceError> {
-        let (layout, version) = (self.ctx.cache.layout(record.venue).await?, record.seat_map_version);
-        if layout.seat_map_version == version {
-            return Ok(Arc::clone(&layout.map));
-        }
-        match self
-            .ctx
-            .cluster
-            .ask_directory(&DirectoryQuery::SeatMap { venue: record.venue, version }, Consistency::Linearizable)
-            .await?
-        {
-            DirectoryAnswer::SeatMap(Some(map)) => Ok(map),
-            _ => Err(ServiceError::internal("the showtime's seat map is missing")),
-        }
-    }
-
     /// Call this after creating the showtime: tax terms that are saved later then reach it through their own job.
     async fn own_settings(
         &self,
@@ -107,6 +91,10 @@ impl Provisioner {
             details.map(ShowtimeChange::DocumentDetails),
             tax.map(|it| ShowtimeChange::TaxTerms(Box::new(it.terms))),
             publication.limits_by_address.then_some(ShowtimeChange::LimitByAddress),
+            publication
+                .is_presale
+                .then_some(ShowtimeChange::Gate(Gate { admits: SaleAudience::Invited, needs_work: false })),
+            publication.is_presale.then(|| ShowtimeChange::Phases("Presale".to_owned(), Vec::new())),
             offers_transfers.then_some(ShowtimeChange::TransferTerms(transfers)),
         ];
         Ok(changes.into_iter().flatten().collect())
@@ -121,33 +109,21 @@ impl Provisioner {
         replaced: &[ShowtimeId],
         publication: &Publication,
     ) -> Result<(), ServiceError> {
-        changes.extend(self.pricing.initial_pricing(record, publication.ticket_types.clone(), replaced).await?);
-        if let Some(old) = relocated_from(record) {
-            changes.extend(self.relocated_settings(old).await?);
+        changes.extend(self.pricing.initial_pricing(record, publication, replaced).await?);
+        require_applied(self.ctx.apply_changes(fence, record.showtime, changes).await?)?;
+        if let Some(minutes) = publication.length_minutes {
+            let texts = Profile::from([(LENGTH_FIELD.to_owned(), minutes.to_string())]);
+            let change = ChangeProfile { by: UserId(0), of: ProfileOf::Event(record.event), texts };
+            let request = step(RequestId(record.event.0.into()), "running time");
+            self.ctx.cluster.directory(request, DirectoryCommand::ChangeProfile(change)).await?.outcome()?;
         }
-        require_applied(self.ctx.apply_changes(fence, record.showtime, changes).await?)
-    }
-
-    /// The settings that only a showtime's shard stores, besides its blocks and pricing.
-    async fn relocated_settings(&self, id: ShowtimeId) -> Result<Vec<ShowtimeChange>, ServiceError> {
-        let (cluster, old) = (&self.ctx.cluster, self.ctx.cache.showtime(id).await?);
-        old.read_terms(Consistency::Linearizable).await?;
-        let waitlist = if_supported(cluster.waitlist_status(id, Consistency::Linearizable).await)?;
-        let changes = [
-            cluster.counts_addresses(id).await?.then_some(ShowtimeChange::LimitByAddress),
-            old.terms().transfer.map(ShowtimeChange::TransferTerms),
-            if_supported(cluster.return_terms(id).await)?.map(ShowtimeChange::ReturnTerms),
-            waitlist.and_then(|waitlist| waitlist.terms).map(ShowtimeChange::WaitlistTerms),
-            old.status_now().await?.view.message.clone().map(ShowtimeChange::QueueMessage),
-        ];
-        Ok(changes.into_iter().flatten().collect())
-    }
-}
-
-/// A node that is too old for a query has no such setting.
-pub(super) fn if_supported<T>(answer: Result<Option<T>, CallError>) -> Result<Option<T>, CallError> {
-    match answer {
-        Err(CallError::Upgrading) => Ok(None),
-        answer => answer,
+        let Some(original) = relocated_from(record).or(publication.original) else { return Ok(()) };
+        // The draft has the other settings, and blocks are inherited together with the seats of replaced sales.
+        let is_wanted = |name: &str| match name.split(':').next().unwrap_or(name) {
+            "code" | "tax" => replaced.is_empty(),
+            "transfers" => !publication.offers_transfers,
+            kind => ["access", "phases", "windows", "returns", "offers", "message", "addresses"].contains(&kind),
+        };
+        require_applied(copy_settings(&self.ctx, fence, (original, record.showtime), &is_wanted).await?)
     }
 }

@@ -12,6 +12,7 @@ use crate::services::context::jobs::{Publication, Task};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
+use std::time::Duration;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
@@ -55,7 +56,7 @@ impl SalesService {
         let organiser = caller.organiser()?;
         let entry = self.ctx.find_event(new.event, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
         organiser.require_owner(entry.organisation)?;
-        let layout = self.ctx.cache.layout(new.venue).await?;
+        let layout = self.ctx.cache.latest_layout(new.venue, Duration::ZERO).await?;
         organiser.require_owner(layout.organisation)?;
         let prices = prices_in_layout_order(&layout, new.prices)?;
         new.sale.check()?;

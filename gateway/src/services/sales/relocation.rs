@@ -305,11 +305,11 @@ impl SalesService {
         let Ok((ShardAnswer::Showtime(Some(view)), _)) = answer else { return Ok(id) };
         // Every relocation leaves such a sale behind. Other sales stay editable while the directory is unavailable.
         if view.state != QueueState::Closed || !is_unused(&view) {
-            let _ =
-                tokio::time::timeout(EARLIER_JOBS_TIMEOUT, self.finish_jobs_of(showtime.info.organisation, id)).await;
+            let _ = tokio::time::timeout(EARLIER_JOBS_TIMEOUT, self.finish_jobs_of(showtime.info.organisation, &[id]))
+                .await;
             return Ok(id);
         }
-        self.finish_jobs_of(showtime.info.organisation, id).await?;
+        self.finish_jobs_of(showtime.info.organisation, &[id]).await?;
         let settings = self.ctx.cluster.settings(showtime.info.organisation).await?;
         for relocation in Relocation::list(self, showtime.info.organisation, &settings) {
             if relocation.intent.showtime == id {

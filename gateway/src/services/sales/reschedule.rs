@@ -1,7 +1,7 @@
 //! Rescheduling. One command moves the showtime, the sales that it replaced and its scanner keys in the directory, and a
 //! job takes the new date and deadlines to the shards.
 
-use super::new_showtime::if_supported;
+use super::date_settings::{if_supported, shift_windows};
 use super::precondition::{Precondition, explain_mismatch};
 use super::service::SalesService;
 use super::transfer_deadlines::{Deadlines, venue_zone};
@@ -58,8 +58,10 @@ impl SalesService {
         self.check_not_replaced(id).await?;
         showtime.read_schedule(Consistency::Linearizable).await?;
         let (organisation, before) = (showtime.info.organisation, showtime.starts_at());
+        let sales = [vec![Arc::clone(&showtime)], self.ctx.list_replaced_showtimes(id).await?].concat();
+        let ids: Vec<_> = sales.iter().map(|sale| sale.id()).collect();
         // The deadlines must have followed every earlier move. Those moves are not part of this audit log entry.
-        effects::track(self.finish_jobs_of(organisation, id)).await.0?;
+        effects::track(self.finish_jobs_of(organisation, &ids)).await.0?;
         let status = showtime.status_now().await?;
         audit_notes::time("starts", Some(before), Some(starts_at));
         // A retry finds the showtime at its new start, and the directory replays the first result.
@@ -87,11 +89,12 @@ impl SalesService {
             None => FirstCommand::MoveShowtime(ask),
             expected_start_secs => FirstCommand::MoveShowtimeFrom(MoveShowtimeFrom { expected_start_secs, to: ask }),
         };
-        let sales = [vec![Arc::clone(&showtime)], self.ctx.list_replaced_showtimes(id).await?].concat();
-        let ids: Vec<_> = sales.iter().map(|sale| sale.id()).collect();
         let resets = resets_check_ins.unwrap_or(resets_check_ins_by_default(before, starts_at, self.ctx.clock.now()));
         let task = self.deadlines.plan_new_date(&sales, (before, starts_at), resets).await?;
-        let mut options = self.deadlines.scanner_key_expiries(organisation, &ids, (before, starts_at)).await?;
+        let length = self.ctx.cached_event(showtime.info.event).await?.length().unwrap_or_default();
+        let paired = [ids.clone(), self.ctx.cache.former_ids(id).await?].concat();
+        let mut options =
+            self.deadlines.scanner_key_expiries(organisation, &paired, (before + length, starts_at + length)).await?;
         options.extend(ids.iter().skip(1).copied().map(JobOption::Showtime));
         // After a concurrent move, the deadlines that were read may belong to either start.
         showtime.read_schedule(Consistency::Linearizable).await?;
@@ -117,7 +120,7 @@ impl SalesService {
         let written = applied.into_write_result(None, |_| Ok(())).map_err(explain_mismatch)?;
         self.ctx.event_cache.evict(showtime.info.event);
         showtime.read_schedule(Consistency::AppliedMin(written.index)).await?;
-        self.finish_jobs_of(organisation, id).await?;
+        self.finish_jobs_of(organisation, &[id]).await?;
         Ok(written)
     }
 
@@ -186,10 +189,8 @@ impl Deadlines {
         showtime.read_terms(Consistency::Linearizable).await?;
         let (view, zone) = (showtime.status_now().await?.view, venue_zone(showtime));
         let returns = if_supported(self.ctx.cluster.return_terms(showtime.id()).await)?;
-        // Shifting the local time keeps a deadline's time of day across a change of clocks.
-        let local = |at| time_zones::local(at, &zone);
-        let shifted =
-            |at| time_zones::instant(local(at)?.checked_add(local(after)?.duration_since(local(before)?)).ok()?, &zone);
+        let shifted = |at| time_zones::shift(at, (before, &zone), (after, &zone));
+        let windows = self.ctx.cluster.pricing_details(showtime.id()).await?.options.windows;
         let now = self.ctx.clock.now();
         let end = view.sale.closes_at.filter(|end| view.state != QueueState::Closed || *end > now).map(|end| {
             let end = Timestamp(end.0.saturating_add(after.0).saturating_sub(before.0));
@@ -197,6 +198,7 @@ impl Deadlines {
         });
         let changes = [
             end.map(ShowtimeChange::SaleEnd),
+            (!windows.is_empty()).then(|| ShowtimeChange::EntryWindows(shift_windows(&windows, shifted))),
             showtime
                 .terms()
                 .transfer

@@ -61,7 +61,7 @@ impl SalesService {
         let written =
             if let Some(applied) = self.ctx.begin_job(request, task.begin(organisation, None, options)?).await? {
                 let written = applied.into_write_result(None, |_| Ok(()))?;
-                self.finish_jobs_of(organisation, id).await?;
+                self.finish_jobs_of(organisation, &[id]).await?;
                 showtime.read_terms(Consistency::Linearizable).await?;
                 written
             } else {

@@ -57,7 +57,7 @@ impl fmt::Display for KeyId {
     }
 }
 
-/// How long a scanner key outlasts the start of its showtime, so that an offline device can still sync.
+/// How long a scanner key outlasts its showtime, so that an offline device can still sync.
 pub(in crate::services) const SCANNER_KEY_GRACE: Millis = Millis::from_secs(3 * 24 * 60 * 60);
 /// The engine refuses keys that last longer than a year.
 const KEY_TTL_MAX: Millis = Millis::from_secs(360 * 24 * 60 * 60);

@@ -47,6 +47,14 @@ impl<'a> Browser<'a> {
         form_urlencoded::Serializer::new(String::new()).extend_pairs(hidden).extend_pairs(typed).finish()
     }
 
+    /// Submits a form with the boxes that the page has ticked.
+    pub async fn submit_ticked(&mut self, action: &str) -> &Page {
+        let inputs = self.page.html.split("<input").skip(1).filter_map(|input| input.split('>').next());
+        let field = |input| Some((unescaped(attribute(input, "name")?), unescaped(attribute(input, "value")?)));
+        let ticked: Vec<_> = inputs.filter(|input| input.ends_with(" checked")).filter_map(field).collect();
+        self.submit(action, &Vec::from_iter(ticked.iter().map(|(name, value)| (&**name, &**value)))).await
+    }
+
     pub async fn submit(&mut self, action: &str, typed: &[(&str, &str)]) -> &Page {
         let body = self.fill(action, typed);
         self.send("POST", action, body).await
@@ -93,7 +101,11 @@ impl<'a> Browser<'a> {
                 self.cookies.insert(name.to_owned(), value.to_owned());
             }
         }
-        let html = String::from_utf8(answer.body.to_vec()).unwrap();
+        let mut html = String::from_utf8(answer.body.to_vec()).unwrap();
+        // Only scripts show these texts, so no assertion may find them.
+        if let Some(start) = html.find("<template id=\"queue-parts\">") {
+            html.replace_range(start..start + html[start..].find("</template>").unwrap(), "<template>");
+        }
         Page { status: answer.status.as_u16(), headers: answer.headers, html }
     }
 }

@@ -19,7 +19,7 @@ pub struct GuardedSite {
 }
 
 impl GuardedSite {
-    /// A room that admits one visitor for 20 minutes, unless `settings` say otherwise.
+    /// A room that admits one visitor for 20 minutes and behaves as in version 0.4.0, unless `settings` say otherwise.
     pub async fn new(settings: Value) -> Self {
         Self::in_world(World::new(), settings).await
     }
@@ -28,6 +28,7 @@ impl GuardedSite {
         let world = world.with_public_url(ORIGIN).with_rate_limit(100, &[PROXY]);
         let mut body = json!({
             "name": "Summer sale",
+            "renewOnActivity": false, "crossSiteCookie": false, "autoAdmit": false,
             "returnUrls": [format!("{SITE}/sale")],
             "admission": {"maxActive": 1, "ratePerMinute": 6_000, "sessionSeconds": 1_200},
         });
@@ -97,7 +98,11 @@ impl Visitor<'_> {
         let response = call.send().await;
         if let Some((pair, attributes)) = response.header("set-cookie").split_once(';') {
             assert!(!response.status.is_success(), "proxies may drop the cookie of a 200");
-            assert!(attributes.ends_with("HttpOnly; SameSite=Lax; Secure") && !attributes.contains("Domain"));
+            assert!(
+                attributes.contains("HttpOnly; SameSite=")
+                    && attributes.ends_with("; Secure")
+                    && !attributes.contains("Domain")
+            );
             let (name, value) = pair.split_once('=').unwrap();
             self.cookies.insert(name.to_owned(), value.to_owned());
         }

@@ -1,25 +1,23 @@
 //! The start page of the box office: today's performances, then the next ones.
 
+use crate::cache::CachedEvent;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
 use crate::pages::showtime_context::available_count;
-use crate::pages::view_models::moment;
+use crate::pages::view_models::show_of_record;
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
-use crate::services::AppState;
+use crate::services::{AppState, Period};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::future::join_all;
 use http::StatusCode;
-use vestibule_engine::{EventFilter, EventId, ShowtimeId, Timestamp};
+use vestibule_engine::{ShowtimeId, ShowtimeRecord, Timestamp};
 use vestibule_web::Page;
-use vestibule_web::views::{CounterPage, CounterPerformance, Show};
+use vestibule_web::views::{CounterPage, CounterPerformance};
 
-const EVENTS_MAX: u32 = 1_000;
-const PERFORMANCES_MAX: usize = 1_000;
+const PERFORMANCES_MAX: usize = 5_000;
 /// The number of performances whose available places are read.
 const COUNTED_MAX: usize = 30;
-/// The number of events that are read concurrently.
-const CONCURRENCY: usize = 8;
 /// No performance of today began earlier than this before now.
 const LONGEST_DAY_MILLIS: u64 = 25 * 60 * 60 * 1_000;
 
@@ -27,17 +25,14 @@ const LONGEST_DAY_MILLIS: u64 = 25 * 60 * 60 * 1_000;
 pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
     let is_upgrading = !with_retry(|| app.counter.is_supported()).await?;
-    let from = Some(Timestamp(app.ctx.clock.now().0.saturating_sub(LONGEST_DAY_MILLIS)));
-    let filter = EventFilter { organisation: Some(organisation), from, limit: EVENTS_MAX, ..EventFilter::default() };
-    let found = with_retry(|| app.ctx.list_events(filter.clone())).await?;
-    let events: Vec<EventId> = found.events.iter().filter(|_| !is_upgrading).map(|event| event.event).collect();
-    let mut upcoming = Vec::new();
-    for chunk in events.chunks(CONCURRENCY) {
-        let reads: Vec<_> = chunk.iter().map(|&event| performances_of(&app, event)).collect();
-        upcoming.extend(join_all(reads).await.into_iter().flatten());
-    }
-    upcoming.sort_by_key(|(id, row)| (row.show.starts_at.millis, *id));
-    upcoming.truncate(PERFORMANCES_MAX);
+    let now = app.ctx.clock.now();
+    let period = Period::Current(Timestamp(now.0.saturating_sub(LONGEST_DAY_MILLIS)));
+    let found = with_retry(|| app.ctx.performances_by_date(organisation, period, PERFORMANCES_MAX)).await?;
+    let upcoming: Vec<_> = found
+        .iter()
+        .filter(|_| !is_upgrading)
+        .filter_map(|(record, event)| Some((record.showtime, row(record, event, now)?)))
+        .collect();
     let reads: Vec<_> = upcoming.iter().take(COUNTED_MAX).map(|(id, _)| availability(&app, *id)).collect();
     let mut counts = join_all(reads).await.into_iter();
     let rows = upcoming.into_iter().filter_map(|(_, row)| match counts.next().flatten() {
@@ -50,27 +45,13 @@ pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Probl
     visit.render(StatusCode::OK, &page, settings).await
 }
 
-/// An event's performances from today on. The list is empty if the event cannot be read.
-async fn performances_of(app: &AppState, id: EventId) -> Vec<(ShowtimeId, CounterPerformance)> {
-    let Ok(event) = app.ctx.cached_event(id).await else { return Vec::new() };
-    let mut rows = Vec::new();
-    for record in event.on_offer() {
-        let zone = time_zones::named(event.zone(record.venue));
-        let (day, today) = (time_zones::day(record.starts_at, &zone), time_zones::day(app.ctx.clock.now(), &zone));
-        if day >= today {
-            let venue = event.venues().find(|venue| venue.venue == record.venue);
-            let show = Show {
-                showtime: record.showtime.to_string(),
-                event: Some(id.to_string()),
-                title: event.event.details.title.clone(),
-                starts_at: moment(record.starts_at, event.zone(record.venue)),
-                venue: venue.map(|venue| venue.name.clone()),
-                city: None,
-            };
-            rows.push((record.showtime, CounterPerformance { show, is_today: day == today, left: None }));
-        }
-    }
-    rows
+/// A performance is listed until it ends, and for the whole day on which it starts.
+fn row(record: &ShowtimeRecord, event: &CachedEvent, now: Timestamp) -> Option<CounterPerformance> {
+    let zone = time_zones::named(event.zone(record.venue));
+    let (day, today) = (time_zones::day(record.starts_at, &zone), time_zones::day(now, &zone));
+    let is_listed =
+        record.state != vestibule_engine::ShowtimeState::Archived && (day == today || event.is_current(record, now));
+    is_listed.then(|| CounterPerformance { show: show_of_record(record, event), is_today: day <= today, left: None })
 }
 
 enum Availability {

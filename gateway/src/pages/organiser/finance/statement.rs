@@ -147,6 +147,7 @@ async fn render(
     });
     let details = &mut visit.details.organiser.statement;
     (details.preview, details.debits) = (preview, debits.collect());
+    details.has_balance_mismatch = statement.has_balance_mismatch;
     let others = statement.others.saturating_sub(details.debits.len());
     results.render(caller, visit, others).await
 }

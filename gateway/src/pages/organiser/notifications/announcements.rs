@@ -38,7 +38,10 @@ pub(crate) async fn send(
 ) -> Result<Response, Problem> {
     let (wrong, asks) = match parse_template(&form, None) {
         Ok(wording) if form.has("sure") => {
-            with_retry(|| visit.app.notifications.write_to_holders(caller, id, &form.key, &wording)).await?;
+            with_retry(|| {
+                visit.app.notifications.write_to_holders(caller, id, &form.key, &wording, form.has("essential"))
+            })
+            .await?;
             return visit.redirect(&format!("{}?done=message", path(id)), None, None);
         }
         Ok(_) => (FieldErrors::new(), !form.has("edit")),

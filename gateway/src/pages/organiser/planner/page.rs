@@ -30,7 +30,8 @@ impl PlannerContext {
                 if let Some(venue) = self.outline.venue {
                     (_, profile) = self.app.catalogue.get_own_venue(self.caller, venue).await?;
                 }
-                (step.drawing, visit.details.organiser.planner.labels) = drawing::draw_venue(&layout.map, &profile);
+                (step.drawing, visit.details.organiser.planner.labels) =
+                    drawing::draw_venue(&layout.corrected_map, &profile);
             }
             visit.details.organiser.planner.venue_dates =
                 venue::creation_dates(&self.app, &self.venues, &step.venues).await;
@@ -48,6 +49,7 @@ impl PlannerContext {
             overlaps::add_overlaps(&self, &mut visit.details.organiser.planner).await;
         }
         visit.details.organiser.planner.wants_dedicated_group = self.outline.crowd.is_hot();
+        visit.details.run.fields.entry("ends".to_owned()).or_insert(show::saved_end(&self).unwrap_or_default());
         let zone = self.outline.effective_time_zone(&self.venues);
         // An edit conflict has its own message.
         let (theirs, problem) = match problem {

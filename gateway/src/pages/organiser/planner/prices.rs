@@ -41,7 +41,7 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErro
     let outline = &mut context.outline;
     outline.currency = Some(currency);
     outline.prices.clear();
-    for (at, category) in layout.map.categories.iter().enumerate() {
+    for (at, category) in layout.corrected_map.categories.iter().enumerate() {
         let field = format!("price-{at}");
         let text = form.text(&field);
         if text.is_empty() {
@@ -84,7 +84,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> PricesStep 
         kept.map_or_else(usual, |currency| currency.to_string())
     });
     let Some(layout) = &context.layout else { return PricesStep { currency, ..PricesStep::default() } };
-    let seats = seats_by_category(&layout.map);
+    let seats = seats_by_category(&layout.corrected_map);
     let digits = minor_digits(&currency);
     let group = |(at, (category, &seats)): (usize, (&vestibule_engine::Category, &u64))| {
         let price = outline.prices.get(&category.name);
@@ -101,13 +101,13 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> PricesStep 
     PricesStep {
         // Before this step is first saved, all prices are missing, so nothing is marked.
         missing: match kept {
-            Some(_) => layout.map.categories.iter().map(|it| &it.name).filter(is_unpriced).cloned().collect(),
+            Some(_) => layout.corrected_map.categories.iter().map(|it| &it.name).filter(is_unpriced).cloned().collect(),
             None => Vec::new(),
         },
         currencies: currencies()
             .map(|code| CurrencyChoice { code: code.to_owned(), unit: 10_u32.pow(minor_digits(code)) })
             .collect(),
-        groups: layout.map.categories.iter().zip(&seats).enumerate().map(group).collect(),
+        groups: layout.corrected_map.categories.iter().zip(&seats).enumerate().map(group).collect(),
         seats: seats.iter().sum(),
         total: sold_out_total(context).map(money),
         currency,

@@ -31,6 +31,7 @@ fn parse_answers(form: &Form) -> PublishOptions {
         opens_now: form.text("open") == "now",
         overlaps: Some(named),
         offers_transfers: form.has("transfers"),
+        is_presale: form.has("presale"),
     }
 }
 

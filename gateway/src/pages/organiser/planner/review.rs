@@ -12,7 +12,7 @@ pub(super) fn view(context: &PlannerContext) -> ReviewStep {
     let zone = outline.effective_time_zone(&context.venues);
     let costs = outline.prices.values().copied();
     let span = costs.clone().min_by_key(|price| price.amount).zip(costs.max_by_key(|price| price.amount));
-    let map = context.layout.as_ref().map(|layout| &layout.map);
+    let map = context.layout.as_ref().map(|layout| &layout.corrected_map);
     let groups = map.into_iter().flat_map(|map| map.categories.iter().zip(venue::seats_by_category(map)));
     let groups = groups.map(|(category, seats)| PricedGroup {
         name: category.name.clone(),

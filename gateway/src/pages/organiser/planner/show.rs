@@ -2,10 +2,11 @@
 
 use super::context::PlannerContext;
 use crate::common::error::ServiceError;
+use crate::common::running_time::LENGTH_MINUTES_MAX;
 use crate::common::validation::{check_line, check_lines, check_name};
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
-use vestibule_engine::Timestamp;
+use vestibule_engine::{Millis, Timestamp};
 use vestibule_web::views::{PlannerFieldError, ShowStep};
 
 /// The number of empty date fields shown by default, and after a user without JavaScript asks for more.
@@ -56,6 +57,23 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErro
         outline.sale.closes_at = Some(Timestamp((closes_at.0 + first.0).saturating_sub(before.0)));
     }
     outline.dates = dates;
+    outline.restore_copied_closing();
+    if let Some(&first) = outline.dates.first().filter(|_| form.has("ends")) {
+        let end = clock.parse(form.text("ends"), "first", &[]).ok();
+        let minutes = end.and_then(|end| u32::try_from(end.0.checked_sub(first.0)? / 60_000).ok());
+        outline.length_minutes = minutes.filter(|it| (1..=LENGTH_MINUTES_MAX).contains(it));
+        wrong.extend(
+            (outline.length_minutes.is_none() && !form.text("ends").is_empty())
+                .then(|| ("ends".to_owned(), PlannerFieldError::Time)),
+        );
+    }
+    let weekdays: Vec<u8> = (1..=7).filter(|day| form.has(&format!("weekday-{day}"))).collect();
+    if !outline.dates.is_empty() && (!weekdays.is_empty() || !form.text("last-day").is_empty()) {
+        let zone = outline.effective_time_zone(&context.venues).map(str::to_owned);
+        if form.parsed("last-day").is_none_or(|day| outline.repeat(&weekdays, day, zone.as_deref()).is_err()) {
+            wrong.insert("last-day".to_owned(), PlannerFieldError::Time);
+        }
+    }
     if form.has("later") {
         // A draft may be incomplete.
         wrong.retain(|_, wrong| *wrong != PlannerFieldError::Needed);
@@ -66,6 +84,12 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErro
 /// Whether the form is empty, ignoring the prefilled city.
 pub(super) fn is_blank(form: &Form) -> bool {
     ["title", "category", "description", "date"].iter().all(|name| form.all(name).is_empty())
+}
+
+/// The end of the first date, as its field shows it.
+pub(super) fn saved_end(context: &PlannerContext) -> Option<String> {
+    let length = Millis::from_secs(u64::from(context.outline.length_minutes?) * 60);
+    Some(context.clock().format(*context.outline.dates.first()? + length))
 }
 
 pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> ShowStep {

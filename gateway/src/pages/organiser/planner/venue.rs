@@ -137,7 +137,7 @@ async fn count_seats(app: &AppState, venues: &[VenueDetails]) -> BTreeMap<VenueI
     let asked = venues.iter().rev().take(COUNTED_MAX).map(|venue| async {
         // If this fails, the page only omits the count.
         let layout = app.ctx.cache.layout(venue.venue).await.ok()?;
-        Some((venue.venue, seats_by_category(&layout.map).iter().sum()))
+        Some((venue.venue, seats_by_category(&layout.corrected_map).iter().sum()))
     });
     join_all(asked).await.into_iter().flatten().collect()
 }
@@ -186,8 +186,11 @@ fn set_prices(context: &mut PlannerContext, prices: &[CategoryPrice]) {
     outline.currency = Some(currency);
     outline.prices.retain(|_, price| price.currency == currency);
     for CategoryPrice { category, price, .. } in prices {
-        let is_sold =
-            context.layout.iter().flat_map(|layout| &layout.map.categories).any(|known| known.name == *category);
+        let is_sold = context
+            .layout
+            .iter()
+            .flat_map(|layout| &layout.corrected_map.categories)
+            .any(|known| known.name == *category);
         // If the list has conflicting prices, leave the price empty for the next step.
         match price.as_ref().filter(|price| is_sold && price.currency.as_ref().is_none_or(|named| *named == code)) {
             Some(price) => outline
@@ -285,7 +288,7 @@ pub(super) fn selected_venue(context: &PlannerContext) -> Option<ChosenVenue> {
 
 /// Counts a venue's seats by section and kind.
 pub(in crate::pages::organiser) fn summarise(layout: &Layout) -> ChosenVenue {
-    let map = &layout.map;
+    let map = &layout.corrected_map;
     let with = |flag: u8| map.seats().filter(|seat| seat.flags & flag != 0).count() as u64;
     let sections = map.sections.iter().map(|section| VenuePart {
         name: section.name.clone(),

@@ -1,0 +1,41 @@
+//! The parts of the public status that let a browser wait without loading its page again.
+
+use super::Showtime;
+use crate::common::error::{ServiceError, no_such_showtime};
+use vestibule_engine::{ShardAnswer, ShardQuery, ShowtimeView, codec, fingerprint};
+
+impl Showtime {
+    /// The seed of the draw, as of log index `index`. A draw always changes the state or the entrants, so only then is it read.
+    pub(super) async fn draw_seed(
+        &self,
+        view: &ShowtimeView,
+        history: u64,
+        index: u64,
+    ) -> Result<Option<[u8; 32]>, ServiceError> {
+        if view.entrants == 0 {
+            return Ok(None);
+        }
+        if let Some(known) = &*self.status.lock()
+            && (known.history, known.view.state, known.view.entrants) == (history, view.state, view.entrants)
+        {
+            return Ok(known.draw_seed);
+        }
+        let pick = |answer| if let ShardAnswer::Draw(draw) = answer { draw } else { None };
+        let found = self.cluster.find_in_shard(self.group(), &ShardQuery::Draw(self.id()), index, pick).await?;
+        Ok(found.ok_or_else(no_such_showtime)?.0.bundle.map(|bundle| bundle.seed))
+    }
+
+    /// A hash of what the waiting page shows, but its script cannot update from the status.
+    pub(super) fn details_version(&self, view: &ShowtimeView, history: u64) -> u32 {
+        let (sale, categories) = (&view.sale, &view.availability);
+        let left: usize = categories.iter().map(|counts| counts.available as usize).sum();
+        let is_sold_out = left == 0 && categories.iter().all(|counts| counts.held == 0);
+        let is_only_accessible = (1..=self.layout.accessible.len()).contains(&left) && self.has_only_accessible();
+        let prices: Vec<_> = categories.iter().map(|counts| counts.price).collect();
+        // A room's start is the end of its run, which no page shows.
+        let starts_at = self.info.room.is_none().then(|| self.starts_at());
+        let terms = (sale.method, sale.admission.claim_ttl, sale.hold_ttl, sale.seats_per_hold_max, prices, starts_at);
+        let stock = (is_sold_out, is_only_accessible, sale.waitlist.then_some(left == 0));
+        fingerprint(&[&codec::encode(&(history, terms, stock))]) as u32
+    }
+}

@@ -1,0 +1,100 @@
+//! The form that corrects a venue's seating plan, and its confirmation.
+
+use super::change::field_of;
+use super::edited_fields::{FieldErrors, RejectedForm};
+use super::venues::render_venue;
+use crate::cache::Layout;
+use crate::common::error::out_of_bounds;
+use crate::http::extract::Id;
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::view_models::moment;
+use crate::pages::visit::{Visit, with_retry};
+use crate::services::{ADDED_SEATS_MAX, Correction, SEAT_MARKS, format_seats, parse_seats};
+use crate::tokens::Caller;
+use axum::response::Response;
+use std::time::Duration;
+use vestibule_engine::VenueId;
+use vestibule_web::views::VenueStep;
+
+/// Reads seat numbers such as `13, 15` or `1-12`.
+fn parse_numbers(text: &str) -> Vec<String> {
+    let parts = text.split(',').map(str::trim).filter(|it| !it.is_empty()).flat_map(|part| {
+        let range = part
+            .split_once(['-', '–'])
+            .and_then(|(from, to)| Some(from.trim().parse::<u32>().ok()?..=to.trim().parse().ok()?));
+        range.map_or(vec![part.to_owned()], |range| range.take(ADDED_SEATS_MAX + 1).map(|it| it.to_string()).collect())
+    });
+    parts.take(ADDED_SEATS_MAX + 1).collect()
+}
+
+fn parse(form: &Form, layout: &Layout) -> Option<Correction> {
+    let category = |name| layout.map.category_id(form.text(name));
+    let seats = || parse_seats(form.text("fix-seats"), layout).ok();
+    Some(match form.text("fix") {
+        "remove" => Correction::Remove(seats()?),
+        "band" => Correction::Change(seats()?, Some(category("fix-band")?), None),
+        "mark" => {
+            Correction::Change(seats()?, None, Some(SEAT_MARKS.iter().filter(|it| form.has(it.0)).map(|it| it.1).sum()))
+        }
+        "add" => {
+            let (section, typed) = (form.text("fix-section").to_owned(), form.text("fix-row"));
+            let rows = layout.map.rows().filter(|it| it.section.name == section).map(|it| it.row.name.as_str());
+            let row = rows
+                .filter(|it| it.eq_ignore_ascii_case(typed))
+                .min_by_key(|it| *it != typed)
+                .unwrap_or(typed)
+                .to_owned();
+            Correction::Add {
+                section,
+                row,
+                numbers: parse_numbers(form.text("fix-numbers")),
+                category: category("fix-new-band")?,
+                marks: 0,
+            }
+        }
+        _ => return None,
+    })
+}
+
+pub(crate) async fn save(
+    Id(id): Id<VenueId>,
+    caller: Caller,
+    mut visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let (app, mut errors) = (visit.app.clone(), FieldErrors::new());
+    let (venue, _) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
+    let layout = with_retry(|| app.ctx.cache.latest_layout(id, Duration::ZERO)).await?;
+    let checked = match parse(&form, &layout) {
+        Some(correction) => with_retry(|| app.inventory.check_correction(caller, id, correction.clone())).await,
+        None => Err(out_of_bounds("seats", "the plan has no such seats").into()),
+    };
+    let run = &mut visit.details.run;
+    run.fields = form.to_resend().into_iter().filter(|it| !["sure", "count", "dates"].contains(&&*it.0)).collect();
+    match checked {
+        Ok(it) if !it.conflicts.is_empty() => {
+            for (showtime, seats) in it.conflicts.iter().take(20) {
+                let (event, start) = (
+                    app.ctx.cached_event(showtime.info.event).await?,
+                    moment(showtime.starts_at(), venue.time_zone.as_deref()),
+                );
+                run.conflicts.push((event.event.details.title.clone(), start, format_seats(seats, &layout).join("; ")));
+            }
+        }
+        Ok(it) if form.has("sure") => {
+            app.inventory.correct_plan(caller, it).await?;
+            return visit.redirect(&format!("/organiser/settings/venues/{id}?done=fix"), None, None);
+        }
+        Ok(it) => run
+            .fields
+            .extend([("count".to_owned(), it.seats.to_string()), ("dates".to_owned(), it.dates.len().to_string())]),
+        Err(problem) if matches!(field_of(&problem), "seats" | "numbers") => {
+            let field = if form.text("fix") == "add" { "fix-numbers" } else { "fix-seats" };
+            errors.insert(field.to_owned(), field);
+        }
+        Err(problem) => return Err(problem),
+    }
+    let refused = (!errors.is_empty()).then_some(RejectedForm { form: &form, errors });
+    render_venue(id, caller, visit, (None, refused), VenueStep::default()).await
+}

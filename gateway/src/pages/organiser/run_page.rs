@@ -1,0 +1,62 @@
+//! What the pages for phases, entry days and other dates share.
+
+use super::cancelled;
+use super::edited_fields::FieldErrors;
+use crate::cache::{CachedEvent, Showtime};
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::view_models::{money, show};
+use crate::pages::visit::{FrameSettings, Visit};
+use axum::response::Response;
+use http::StatusCode;
+use std::sync::Arc;
+use vestibule_engine::{ShowtimeId, TicketType};
+use vestibule_web::Page;
+use vestibule_web::views::{Forms, RunPage, ShowtimeForm};
+
+/// The submitted values with their errors, or else the saved values.
+pub(super) fn form_values(
+    saved: Vec<(String, String)>,
+    submitted: Option<(&Form, FieldErrors)>,
+    done: Option<&str>,
+) -> Forms {
+    let (values, wrong) = submitted.map_or((saved, FieldErrors::new()), |(form, wrong)| (form.to_resend(), wrong));
+    let mut forms = Forms::default();
+    (forms.values, forms.wrong, forms.done) = (values.into_iter().collect(), wrong, done.map(str::to_owned));
+    forms
+}
+
+/// Where a saved form leads: back to its page or, if it should apply to other dates, to the preview of these settings.
+pub(super) fn next_path(id: ShowtimeId, form: &Form, back: &str, settings: &[String]) -> String {
+    if form.text("all").is_empty() {
+        return format!("/organiser/showtimes/{id}/{back}");
+    }
+    let query = form_urlencoded::Serializer::new(String::new()).append_pair("settings", &settings.join("\n")).finish();
+    format!("/organiser/showtimes/{id}/dates?done=this-date&{query}")
+}
+
+/// The names of the ticket types that cost more than the full price of a band.
+pub(super) fn dearer_types(showtime: &Showtime, types: &[TicketType]) -> Vec<String> {
+    let terms = showtime.terms();
+    let is_dearer = |it: &&TicketType| it.prices.iter().zip(&terms.prices).any(|(own, full)| *own > Some(full.amount));
+    types.iter().filter(|it| !it.is_retired).filter(is_dearer).map(|it| it.name.clone()).collect()
+}
+
+pub(super) async fn render_run_page(
+    mut visit: Visit,
+    (showtime, event): (Arc<Showtime>, Arc<CachedEvent>),
+    forms: Forms,
+    mut page: RunPage,
+) -> Result<Response, Problem> {
+    if let Some(path) = cancelled::redirect_path(&showtime).await {
+        return visit.redirect(&path, None, None);
+    }
+    let names = showtime.layout.map.categories.iter().map(|it| it.name.clone());
+    page.bands = names.zip(showtime.terms().prices.iter().copied().map(money)).collect();
+    visit.add_showtime_info(&showtime, Some(&event));
+    visit.add_sale_schedule(&showtime, Some(&event)).await;
+    let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+    let view = ShowtimeForm::from(show(&showtime, Some(&event))).with_forms(forms);
+    let settings = FrameSettings { heading: Some(event.seller.clone()), ..FrameSettings::default() };
+    visit.render(status, &Page::Run(view, page), settings).await
+}

@@ -1,0 +1,88 @@
+//! A room's switches that only gateways read. One setting of the organisation stores them for all its rooms.
+
+use super::service::RoomService;
+use crate::common::error::ServiceError;
+use std::collections::BTreeMap;
+use vestibule_api::Code;
+use vestibule_api::bodies::rooms::{RoomInput, RoomOptions};
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{DirectoryQuery, Level, OrganisationId, RequestId, RoomId, RoomRecord};
+
+const SETTING: &str = "room-options";
+const LEVEL: Level = 5;
+const NAMES: [&str; 4] = ["enabled", "renew", "crossSite", "autoAdmit"];
+/// How often a write is tried while others change rooms of the organisation.
+const ATTEMPTS_MAX: u32 = 8;
+
+/// By room and name: the room's version when the switch was set, and its value. The version keeps a replayed request
+/// from undoing a later one.
+type Stored = BTreeMap<u64, BTreeMap<String, (u64, bool)>>;
+
+fn given(input: &RoomInput) -> [Option<bool>; 4] {
+    [input.enabled, input.renew_on_activity, input.cross_site_cookie, input.auto_admit]
+}
+
+impl RoomService {
+    async fn has_options(&self) -> Result<bool, ServiceError> {
+        Ok(self.ctx.cluster.level().await? >= Some(LEVEL))
+    }
+
+    /// Refuses a switch that a gateway of the previous release would ignore.
+    pub(super) async fn check_options(&self, input: &RoomInput) -> Result<(), ServiceError> {
+        let [enabled, others @ ..] = given(input);
+        if (enabled == Some(false) || others.contains(&Some(true))) && !self.has_options().await? {
+            return Err(CallError::Upgrading.into());
+        }
+        Ok(())
+    }
+
+    /// A room's options, and the version of the setting. A room without stored options behaves as in version 0.4.0.
+    pub(super) async fn read_options(
+        &self,
+        room: &RoomRecord,
+        is_linearizable: bool,
+    ) -> Result<(RoomOptions, u64), ServiceError> {
+        let consistency = if is_linearizable { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
+        let (stored, version): (Stored, _) = self.ctx.read_setting(room.organisation, SETTING, consistency).await?;
+        let [enabled, others @ ..] = NAMES.map(|name| Some(stored.get(&room.room.0)?.get(name)?.1));
+        let mut options = RoomOptions::default();
+        options.enabled = enabled.unwrap_or(true);
+        [options.renew_on_activity, options.cross_site_cookie, options.auto_admit] =
+            others.map(Option::unwrap_or_default);
+        Ok((options, version))
+    }
+
+    /// Stores the switches of the input that gave the room this version. In a new room, absent ones are on.
+    pub(super) async fn store_options(
+        &self,
+        (organisation, id): (OrganisationId, RoomId),
+        version: u64,
+        input: &RoomInput,
+    ) -> Result<(), ServiceError> {
+        let values = given(input).map(|value| value.or((version == 1).then_some(true)));
+        if values == [None; 4] || !self.has_options().await? {
+            return Ok(());
+        }
+        let mut attempts = 1;
+        loop {
+            let (mut stored, read): (Stored, _) =
+                self.ctx.read_setting(organisation, SETTING, Consistency::Linearizable).await?;
+            for (name, value) in NAMES.into_iter().zip(values).filter_map(|(name, value)| Some((name, value?))) {
+                let known = stored.entry(id.0).or_default().entry(name.to_owned()).or_default();
+                if known.0 < version {
+                    *known = (version, value);
+                }
+            }
+            let rooms = self.ctx.cluster.rooms(&DirectoryQuery::Rooms(organisation), Consistency::Linearizable).await?;
+            stored.retain(|id, _| rooms.iter().any(|it| it.room.0 == *id));
+            match self
+                .ctx
+                .write_setting(RequestId(self.ctx.ids.draw()), organisation, SETTING, Some(read), &stored)
+                .await
+            {
+                Err(error) if error.code() == Code::VersionMismatch && attempts < ATTEMPTS_MAX => attempts += 1,
+                result => return result,
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! The service for runs, presales and festivals.
+
+use super::service::SalesService;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::Context;
+use crate::services::context::write_result::WriteResult;
+use crate::tokens::Caller;
+use jiff::civil::Date;
+use std::sync::Arc;
+use vestibule_engine::ShowtimeId;
+
+/// Changes that span several dates, or follow a schedule.
+pub(crate) struct RunService {
+    pub(super) ctx: Arc<Context>,
+    pub(super) sales: Arc<SalesService>,
+}
+
+impl RunService {
+    pub(in crate::services) fn new(ctx: &Arc<Context>, sales: &Arc<SalesService>) -> Self {
+        Self { ctx: Arc::clone(ctx), sales: Arc::clone(sales) }
+    }
+
+    /// Adds dates to a draft by a rule: see [`Outline::repeat`].
+    pub(crate) async fn repeat_dates(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        weekdays: &[u8],
+        last_day: Date,
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
+        let mut draft = self.sales.get_unpublished_draft(caller, id).await?;
+        let (before, zone) =
+            (draft.outline.dates.clone(), self.sales.with_venue_time_zone(draft.outline.clone()).await?.zone);
+        draft.outline.repeat(weekdays, last_day, zone.as_deref())?;
+        if draft.outline.dates == before {
+            return Ok(WriteResult { value: id, replayed: true, index: 0 });
+        }
+        self.sales.save_draft(caller, key, &draft).await
+    }
+}

@@ -1,0 +1,135 @@
+//! Corrects a venue's time zone, so that its performances and their deadlines keep their local times.
+
+use super::date_settings::{DateSettings, shift_windows};
+use super::runs::RunService;
+use super::service::SalesService;
+use crate::common::error::ServiceError;
+use crate::common::{effects, time_zones};
+use crate::services::context::Context;
+use crate::services::context::jobs::{DocumentScope, Fence, Task};
+use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
+use futures::{StreamExt, TryStreamExt, stream};
+use std::cmp::Reverse;
+use vestibule_cluster::CallError;
+use vestibule_engine::{
+    AmendVenue, FirstCommand, JobOption, OrganisationId, PromoCode, PromoCodeView, QueueState, RequestId, ReturnTerms,
+    SaleAmendment, SalePatch, ShowtimeChange, ShowtimeId, ShowtimeRecord, Timestamp, TransferTerms, VenueId,
+};
+
+/// A job names at most this many showtimes. Older ones keep their instants.
+const SHOWTIMES_MAX: usize = 1_000;
+
+fn same_local_time(at: Timestamp, zones: [Option<&str>; 2]) -> Option<Timestamp> {
+    let [from, to] = zones.map(time_zones::named);
+    time_zones::instant(time_zones::local(at, &from)?, &to)
+}
+
+impl RunService {
+    /// Makes an amendment that includes a time zone. It needs the digest of the venue whose zone is `former_zone`.
+    pub(crate) async fn correct_time_zone(
+        &self,
+        organisation: OrganisationId,
+        former_zone: Option<String>,
+        amend: AmendVenue,
+    ) -> Result<(), ServiceError> {
+        let (venue, zone) = (amend.venue, amend.time_zone.clone().unwrap_or_default());
+        let mut records = settled_showtimes(&self.sales, organisation, venue).await?;
+        records.truncate(SHOWTIMES_MAX);
+        let start = |it: &ShowtimeRecord| {
+            let corrected = same_local_time(it.starts_at, [former_zone.as_deref(), Some(&zone)])?;
+            Some(JobOption::CorrectedStart(it.showtime, it.starts_at, corrected))
+        };
+        let options = records.iter().filter_map(start).collect();
+        self.ctx.freeze_documents(organisation, DocumentScope::Organisation).await?;
+        let begin = Task::CorrectTimeZone(former_zone, zone).begin(
+            organisation,
+            Some(FirstCommand::AmendVenue(amend)),
+            options,
+        )?;
+        self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
+        self.ctx.event_cache.evict_all();
+        self.ctx.cache.evict_venue(venue);
+        self.sales.finish_jobs_of(organisation, &Vec::from_iter(records.iter().map(|it| it.showtime))).await
+    }
+}
+
+/// A venue's showtimes, latest first, after their jobs have finished.
+pub(in crate::services) async fn settled_showtimes(
+    sales: &SalesService,
+    organisation: OrganisationId,
+    venue: VenueId,
+) -> Result<Vec<ShowtimeRecord>, ServiceError> {
+    let read = async || {
+        let events = stream::iter(sales.ctx.read_organisation_events(organisation).await?);
+        let mut all: Vec<ShowtimeRecord> =
+            events.map(|it| sales.ctx.read_showtimes(it)).buffered(16).try_concat().await?;
+        all.retain(|it| it.venue == venue);
+        all.sort_by_key(|it| Reverse(it.starts_at));
+        Ok::<_, ServiceError>(all)
+    };
+    if !sales.ctx.jobs_of(organisation).await?.is_empty() {
+        let ids: Vec<_> = read().await?.iter().map(|it| it.showtime).collect();
+        effects::track(sales.finish_jobs_of(organisation, &ids)).await.0?;
+    }
+    read().await
+}
+
+/// One step of the job. The shard skips a repeated step, which would shift the deadlines twice.
+pub(super) async fn keep_local_times(
+    ctx: &Context,
+    fence: Fence,
+    id: ShowtimeId,
+    zones: [Option<&str>; 2],
+) -> Result<(), ServiceError> {
+    let (date, now) = (DateSettings::read(ctx, id).await?, ctx.clock.now());
+    let (sale, options) = (&date.view.sale, &date.details.options);
+    // What has already happened stays as it is.
+    let shift = |at| same_local_time(at, zones).filter(|_| at > now);
+    let shift_end = |until: Option<Timestamp>| until.map(|at| shift(at).unwrap_or(at));
+    let mut changes = vec![ShowtimeChange::CorrectedStart(date.record.starts_at, date.record.version)];
+
+    // A draw's beacon round fixes the instant of its opening.
+    let is_ahead = matches!(date.view.state, QueueState::Scheduled | QueueState::Prequeue) && sale.beacon.is_none();
+    let [prequeue_at, opens_at] = [sale.prequeue_at, sale.opens_at].map(|at| shift(at.filter(|_| is_ahead)?).map(Some));
+    let closes_at = sale.closes_at.and_then(shift).filter(|_| date.view.state != QueueState::Closed).map(Some);
+    let patch = Box::new(SalePatch { prequeue_at, opens_at, closes_at, ..SalePatch::default() });
+    changes.push(ShowtimeChange::Sale(SaleAmendment::Settings {
+        patch,
+        accessible_hours: None,
+        counts_addresses: None,
+    }));
+    changes.extend(
+        date.returns.and_then(|it| Some(ShowtimeChange::ReturnTerms(ReturnTerms { until: shift(it.until)?, ..it }))),
+    );
+    changes.extend(
+        date.transfers
+            .and_then(|it| Some(ShowtimeChange::TransferTerms(TransferTerms { until: shift(it.until)?, ..it }))),
+    );
+    if !options.windows.is_empty() {
+        changes.push(ShowtimeChange::EntryWindows(shift_windows(&options.windows, |at| same_local_time(at, zones))));
+    }
+    if !options.phases.is_empty() {
+        let mut phases = options.phases.clone();
+        phases.iter_mut().for_each(|it| it.starts_at = shift(it.starts_at).unwrap_or(it.starts_at));
+        changes.push(ShowtimeChange::Phases(options.phase_name.clone(), phases));
+    }
+    if !options.type_limits.is_empty() {
+        let limits =
+            date.ticket_types().into_iter().map(|it| TicketTypeSpec { until: shift_end(it.until), ..it }.limits());
+        changes.push(ShowtimeChange::LimitedTicketTypes(
+            date.pricing.version,
+            date.pricing.types.iter().cloned().zip(limits).collect(),
+        ));
+    }
+    for PromoCodeView { promo, .. } in date.codes.iter().filter(|it| it.promo.until > Some(now)) {
+        let limits = date.details.promo_limits.get(&promo.code).cloned().unwrap_or_default();
+        changes.push(ShowtimeChange::LimitedPromoCode(
+            PromoCode { until: shift_end(promo.until), ..promo.clone() },
+            limits,
+        ));
+    }
+    for (change, refusal) in ctx.apply_changes(fence, id, changes).await? {
+        tracing::warn!(event = "new_deadline_refused", showtime = %id, ?change, %refusal, "a rescheduled sale kept a deadline");
+    }
+    Ok(())
+}
