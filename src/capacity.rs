@@ -1,4 +1,4 @@
-//! `vestibule capacity`: capacity planning for an on-sale, based on the costs measured by `just bench-scale`.
+//! `vestibule capacity`: capacity planning for an on-sale, based on the costs measured by `just bench-arrivals` and `just bench-scale`.
 
 use crate::cli::CapacityArgs;
 use serde::Serialize;
@@ -14,8 +14,15 @@ struct Cost {
 
 // The highest value at any cluster size in `docs/performance.md`, "More nodes".
 const HOLD: Cost = Cost { nodes: 50.0, gateway: 70.0, bytes: 1_500.0 };
-const JOIN: Cost = Cost { nodes: 58.0, gateway: 110.0, bytes: 1_390.0 };
-const STATUS: Cost = Cost { nodes: 0.4, gateway: 22.0, bytes: 1_210.0 };
+// From the section "Arrivals". An arrival is the landing page, the join and the first waiting page.
+const ARRIVAL: Cost = Cost { nodes: 100.0, gateway: 510.0, bytes: 20_000.0 };
+/// Every buyer loads the page once more: for their turn, or at the sell-out.
+const LATER_PAGE: Cost = Cost { nodes: 28.0, gateway: 220.0, bytes: 12_000.0 };
+const STATUS: Cost = Cost { nodes: 1.0, gateway: 47.0, bytes: 1_700.0 };
+/// Fitted to that benchmark's on-sale, like the cost of a busy group's many small log entries, in microseconds a second.
+const STREAM_EVENT: Cost = Cost { nodes: 0.0, gateway: 25.0, bytes: 1_000.0 };
+
+const BUSY_GROUP: f64 = 500e3;
 
 /// Plan for 50% utilisation, since load is uneven.
 const HEADROOM: f64 = 2.0;
@@ -24,23 +31,30 @@ const GROUP_COMMANDS_MAX: f64 = 83_000.0;
 /// The range of the status polling interval. Larger queues poll less often.
 const POLL_INTERVAL_SECS: (f64, f64) = (5.0, 60.0);
 const POLLS_PER_SECOND: f64 = 10_000.0;
-/// The model assumes two seats per order, this many hold-sized requests per order, and all orders within `SALE_SECS`.
+/// The limits of each show: its browsers that try a stream, the events that one gateway sends them, and their reloads.
+const STREAMS_MAX: u64 = 100_000;
+const EVENTS_PER_SECOND: f64 = 5_000.0;
+const RELOADS_PER_SECOND: f64 = 2_000.0;
+/// The model assumes two seats per order, and this many hold-sized requests per order.
 const ORDER_REQUESTS: f64 = 10.0;
-const SALE_SECS: f64 = 30.0 * 60.0;
 
 // Bytes of memory on a node: `docs/operations/run.md`, "Memory".
 const NODE_BYTES: f64 = 100e6;
 const SEAT_BYTES: f64 = 79.0 + 168.0 + (600.0 + 1_200.0) / 2.0;
 const QUEUE_TICKET_BYTES: f64 = 47.0;
-/// The stored reply and event of one join. A group retains at most a million replies and four million events.
-const RETAINED_BYTES: f64 = 300.0;
+/// The stored reply and event of one join, fitted to the peak of `just bench-million`. A group retains at most
+/// a million replies and four million events.
+const RETAINED_BYTES: f64 = 550.0;
 const RETAINED_MAX: f64 = 4e6;
 /// The log of a node, with its spare files.
 const LOG_BYTES: f64 = 300e6;
 /// A checkpoint is smaller than the state, but sled keeps old pages for a while, and a second one may be received.
 const DISK_PER_MEMORY: f64 = 4.0;
-/// A gateway with full caches, and each of its connections.
-const GATEWAY_BYTES: f64 = 500e6;
+/// A busy gateway, each of its cached buyers, each HTTP/2 stream and each connection.
+const GATEWAY_BYTES: f64 = 150e6;
+const CACHED_BUYER_BYTES: f64 = 500.0;
+const CACHED_BUYERS_MAX: f64 = 200_000.0;
+const STREAM_BYTES: f64 = 4e3;
 const CONNECTION_BYTES: f64 = 16e3;
 
 /// The resources that an on-sale needs.
@@ -55,10 +69,15 @@ struct Estimate {
     megabits_per_second: u64,
     joins_per_second: u64,
     statuses_per_second: u64,
+    pages_per_second: u64,
     /// How many waiting buyers can have a live stream. The others poll.
     streams: u64,
     /// The minimum time for one group to process all joins of its show.
     minutes_min: u64,
+    /// The expected use, without headroom: of all nodes and gateways over the whole sale, and of one process at its peak.
+    processor_seconds: u64,
+    node_peak_megabytes: u64,
+    gateway_peak_megabytes: u64,
 }
 
 fn round_up(amount: f64) -> u64 {
@@ -67,10 +86,17 @@ fn round_up(amount: f64) -> u64 {
 
 fn estimate(args: CapacityArgs) -> Estimate {
     let (buyers, seats, shows) = (args.buyers as f64, args.seats as f64, args.shows as f64);
-    let joins = buyers / (args.minutes as f64 * 60.0);
-    let statuses = buyers / (buyers / shows / POLLS_PER_SECOND).clamp(POLL_INTERVAL_SECS.0, POLL_INTERVAL_SECS.1);
-    let holds = (seats / 2.0).min(buyers) * ORDER_REQUESTS / SALE_SECS;
-    let a_second = |of: fn(Cost) -> f64| HEADROOM * (joins * of(JOIN) + statuses * of(STATUS) + holds * of(HOLD));
+    let (arrival_secs, sale_secs) = (args.minutes as f64 * 60.0, args.sale_minutes as f64 * 60.0);
+    let poll_interval =
+        |waiting: f64| (waiting / shows / POLLS_PER_SECOND).clamp(POLL_INTERVAL_SECS.0, POLL_INTERVAL_SECS.1);
+    let uncached = if args.cdn { 0.0 } else { 1.0 };
+    let (joins, statuses) = (buyers / arrival_secs, uncached * buyers / poll_interval(buyers));
+    let (holds, reloads) =
+        ((seats / 2.0).min(buyers) * ORDER_REQUESTS / sale_secs, buyers.min(shows * RELOADS_PER_SECOND));
+    // The arrivals are over before the sell-out's reloads begin.
+    let a_second = |of: fn(Cost) -> f64| {
+        HEADROOM * ((joins * of(ARRIVAL)).max(reloads * of(LATER_PAGE)) + statuses * of(STATUS) + holds * of(HOLD))
+    };
     let machines = |micros: f64| round_up(micros / 1e6 / args.cores as f64);
 
     // A show has three replicas, so it cannot use more nodes.
@@ -81,18 +107,44 @@ fn estimate(args: CapacityArgs) -> Estimate {
     // One spare gateway is added below, to tolerate a failure.
     let megabits = round_up(a_second(|cost| cost.bytes) * 8.0 / 1e6);
     let working = machines(a_second(|cost| cost.gateway)).max(megabits.div_ceil(args.megabits));
+    let streams_of = |gateways: u64| {
+        (gateways * args.streams.unwrap_or(args.connections * 4 / 5)).min(args.buyers).min(args.shows * STREAMS_MAX)
+    };
+    let (gateways, streams) = ((working + 1) as f64, streams_of(working + 1) as f64);
+    let gateway_bytes =
+        GATEWAY_BYTES + buyers.min(CACHED_BUYERS_MAX) * CACHED_BUYER_BYTES + streams / gateways * STREAM_BYTES;
+
+    let total = |cost: Cost| cost.nodes + cost.gateway;
+    let waiting_micros = |waiting: f64| {
+        let events = waiting.min(streams).min(gateways * shows * EVENTS_PER_SECOND);
+        uncached * (waiting - streams).max(0.0) / poll_interval(waiting) * total(STATUS) + events * total(STREAM_EVENT)
+    };
+    // The queue grows evenly, stays full during the sale, and empties as its buyers learn of the sell-out.
+    let growing: f64 = (0..10).map(|step| waiting_micros(buyers * (f64::from(step) + 0.5) / 10.0) / 10.0).sum();
+    let micros = buyers * (total(ARRIVAL) + uncached * total(STATUS) + total(LATER_PAGE))
+        + holds * sale_secs * total(HOLD)
+        + [(joins, arrival_secs), (holds, sale_secs), (reloads, buyers / reloads)]
+            .map(|(rate, secs)| (rate * 1e3).min(shows * BUSY_GROUP) * secs)
+            .iter()
+            .sum::<f64>()
+        + growing * arrival_secs
+        + waiting_micros(buyers) * (sale_secs + buyers / reloads / 2.0);
     Estimate {
         nodes,
         node_memory_gigabytes: round_up(HEADROOM * (NODE_BYTES + state_bytes) / 1e9),
         node_disk_gigabytes: round_up(HEADROOM * (LOG_BYTES + DISK_PER_MEMORY * state_bytes) / 1e9),
         gateways: working + 1,
         gateway_memory_gigabytes: round_up(
-            HEADROOM * (GATEWAY_BYTES + args.connections as f64 * CONNECTION_BYTES) / 1e9,
+            HEADROOM * (gateway_bytes + args.connections as f64 * CONNECTION_BYTES) / 1e9,
         ),
         megabits_per_second: megabits,
         joins_per_second: round_up(joins),
         statuses_per_second: round_up(statuses),
-        streams: (working * args.connections * 4 / 5).min(args.buyers),
+        pages_per_second: round_up((2.0 * joins).max(reloads)),
+        streams: streams_of(working),
+        processor_seconds: round_up(micros / 1e6),
+        node_peak_megabytes: round_up((NODE_BYTES + state_bytes) / 1e6),
+        gateway_peak_megabytes: round_up(gateway_bytes / 1e6),
         minutes_min: round_up(HEADROOM * buyers / shows / GROUP_COMMANDS_MAX / 60.0),
     }
 }
@@ -122,8 +174,12 @@ pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
     println!("network   {} Mbit/s, between buyers, gateways and nodes together", it.megabits_per_second);
     println!();
     println!(
-        "This is twice the capacity needed for {} joins and {} status requests per second.",
-        it.joins_per_second, it.statuses_per_second
+        "This is twice the capacity needed for {} joins, {} pages and {} status requests per second.",
+        it.joins_per_second, it.pages_per_second, it.statuses_per_second
+    );
+    println!(
+        "Expect {} processor seconds in all, and up to {} MB in a node and {} MB in a gateway.",
+        it.processor_seconds, it.node_peak_megabytes, it.gateway_peak_megabytes
     );
     if it.streams < args.buyers {
         println!(
@@ -145,9 +201,12 @@ mod tests {
             seats: 100_000,
             shows,
             minutes: 10,
+            sale_minutes: 30,
+            streams: None,
             cores,
             megabits: 1_000,
             connections: 20_000,
+            cdn: false,
             json: false,
         })
     }

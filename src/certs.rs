@@ -133,7 +133,7 @@ impl CertificateAuthority {
         let (certificate, key) = (directory.join(format!("{file}.pem")), directory.join(format!("{file}.key")));
         let is_there = certificate.exists();
         if is_there && !validity.renew {
-            println!("{} is there already", certificate.display());
+            println!("{} is there already: pass --renew to issue it again", certificate.display());
             return Ok(());
         }
         let soon = OffsetDateTime::now_utc() + Duration::days(validity.days.into()) / 3;

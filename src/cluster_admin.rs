@@ -5,6 +5,8 @@ use crate::cli::{Nodes, WaitArgs};
 use crate::security;
 use anyhow::{Context, bail, ensure};
 use serde_json::{Value, json};
+use std::collections::HashSet;
+use std::mem::{Discriminant, discriminant};
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -15,6 +17,7 @@ use vestibule_raft::seams::SystemIds;
 
 /// How often the cluster is read while a command waits.
 pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(300);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
 
 pub(crate) fn admin(nodes: &Nodes) -> anyhow::Result<Admin> {
     Ok(Admin::new(security::cluster(nodes)?, Arc::new(SystemIds)))
@@ -25,21 +28,37 @@ pub(crate) fn utc(at: Timestamp) -> String {
     at.map_or_else(|| "?".to_owned(), |at| at.to_string())
 }
 
+/// Reports a change in a few lines, although every group may be part of it.
+#[derive(Default)]
+struct Progress {
+    kinds: HashSet<Discriminant<HealthIssue>>,
+    last_count: Option<(usize, Instant)>,
+}
+
+impl Progress {
+    /// Prints the first difference of each kind, and from time to time their number.
+    fn report(&mut self, differences: &[HealthIssue]) {
+        differences.iter().filter(|it| self.kinds.insert(discriminant(it))).for_each(|it| eprintln!("{it}"));
+        let count = differences.len();
+        if count > 1 && self.last_count.is_none_or(|(last, at)| last != count && at.elapsed() >= PROGRESS_INTERVAL) {
+            eprintln!("{count} changes are pending");
+            self.last_count = Some((count, Instant::now()));
+        }
+    }
+}
+
 /// Waits until the actual placement is the desired one, and `is_done` returns true.
 async fn wait_for_placement(admin: &Admin, until: WaitArgs, is_done: impl Fn(&Overview) -> bool) -> anyhow::Result<()> {
     let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
-    let mut printed: Vec<HealthIssue> = Vec::new();
+    let mut progress = Progress::default();
     loop {
         let overview = admin.overview().await;
         let differences = overview.differences();
         if !overview.placements.is_empty() && differences.is_empty() && is_done(&overview) {
             return Ok(());
         }
-        if !until.json && differences != printed {
-            for difference in differences.iter().filter(|difference| !printed.contains(difference)) {
-                eprintln!("{difference}");
-            }
-            printed.clone_from(&differences);
+        if !until.json {
+            progress.report(&differences);
         }
         if Instant::now() >= deadline {
             let differences: Vec<String> = differences.iter().map(ToString::to_string).collect();

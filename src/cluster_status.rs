@@ -2,6 +2,7 @@
 
 use crate::cli::Nodes;
 use crate::cluster_admin::{POLL_INTERVAL, admin, utc};
+use anyhow::Context;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::IsTerminal;
@@ -23,6 +24,7 @@ const ELECTION_GRACE: Duration = Duration::from_secs(1);
 
 /// Email that has waited for longer than this is a problem.
 const EMAIL_DELAY_MAX_SECONDS: u64 = 60;
+const ARCHIVE_LAG_MAX_SECONDS: u64 = 15;
 
 /// Everything that `status` shows.
 struct Status {
@@ -50,7 +52,10 @@ impl Status {
                 futures::join!(admin.node_names(), admin.last_backup(), admin.restore_status());
             let pauses =
                 restore.into_iter().flat_map(|it| [("refunds", it.are_refunds_paused), ("email", it.is_email_paused)]);
-            let paused = pauses.filter_map(|(what, is_paused)| is_paused.then_some(what)).collect();
+            let mut paused: Vec<_> = pauses.filter_map(|(what, is_paused)| is_paused.then_some(what)).collect();
+            if restore.is_some() && admin.paused_sales(ELECTION_GRACE).await.is_ok_and(|it| !it.is_empty()) {
+                paused.push("sales");
+            }
             (names.unwrap_or_default(), last_backup.unwrap_or_default(), paused)
         };
         let (processes, email, (mut names, last_backup, paused)) =
@@ -65,13 +70,20 @@ impl Status {
         let lacks_leader = |(group, led): &(&GroupId, &Option<_>)| {
             led.is_none() && self.overview.unseen_leader(**group, &self.health).is_none()
         };
+        let blocked = self.overview.blocked_by_disks(&self.health).len();
         let stalled = led.values().flatten().filter(|led| led.status.is_late).count();
         match led.iter().filter(lacks_leader).count() {
             _ if led.is_empty() => "nothing is known of the groups".to_owned(),
+            0 if blocked > 0 => format!("{blocked} of {} groups cannot commit, because a disk hangs", led.len()),
             0 if stalled > 0 => format!("the leaders of {stalled} of {} groups reach no quorum in time", led.len()),
             0 => "every group still has a leader".to_owned(),
             count => format!("{count} of {} groups have no leader: requests that need one fail", led.len()),
         }
+    }
+
+    /// A node that the shipper cannot reach reports an old watermark, so the least lag counts.
+    fn archive_lag_seconds(&self) -> Option<u64> {
+        self.health.nodes.values().filter_map(|it| Some(it.archive_lag_ms? / 1_000)).min()
     }
 
     /// The last line of the table.
@@ -86,6 +98,7 @@ impl Status {
     fn troubled_groups(&self) -> BTreeSet<GroupId> {
         let leaderless = self.overview.led().into_iter().filter_map(|(group, led)| led.is_none().then_some(group));
         let mut troubled: BTreeSet<GroupId> = leaderless.chain(self.overview.under_replicated()).collect();
+        troubled.extend(self.overview.blocked_by_disks(&self.health));
         for fault in &self.faults {
             match fault {
                 HealthIssue::Changing(group)
@@ -134,6 +147,9 @@ impl Status {
         issues.retain(|issue| {
             let HealthIssue::Behind { node, groups } = issue else { return true };
             let leads = |group| led.get(group).copied().flatten().is_some_and(|it| it.leader.node == *node);
+            if self.health.is_disk_hung(*node) {
+                return false;
+            }
             let is_stalled = groups.iter().all(leads);
             problems.extend(is_stalled.then(|| {
                 format!("node {node} reaches no quorum in time in {} of the groups that it leads", groups.len())
@@ -150,7 +166,9 @@ impl Status {
     /// Whether relays have served this cluster, and none does now. An older release does not say what it is.
     fn is_relay_stopped(&self) -> bool {
         let is_known = self.processes.0.len() == self.overview.answers().count();
-        self.email.is_configured && is_known && self.processes.clients().iter().all(|it| it.role == "gateway")
+        self.email.is_configured
+            && is_known
+            && self.processes.clients().iter().all(|it| matches!(&*it.role, "gateway" | "backup"))
     }
 
     /// What an upgrade is waiting for.
@@ -176,6 +194,10 @@ impl Status {
         let mut notices: Vec<String> =
             overview.filling().iter().chain(&overview.ending()).map(ToString::to_string).collect();
         notices.extend(self.health.notices());
+        let lag = self.archive_lag_seconds().filter(|lag| *lag > ARCHIVE_LAG_MAX_SECONDS);
+        notices.extend(
+            lag.map(|lag| format!("continuous backup is {lag} s behind: check `ctl backup --follow` and its store")),
+        );
         notices.extend(self.is_relay_stopped().then(|| "no relay is running, so no email is sent".to_owned()));
         notices.extend(
             self.paused
@@ -241,20 +263,47 @@ pub(crate) async fn ok_to_stop(nodes: Nodes, stopping: &[String], wait: u32, jso
         anyhow::ensure!(known.contains_key(&id), "there is no node {id}");
         ids.push(id);
     }
-    let mut earlier = admin.quick_overview().await;
-    let obstacles = loop {
-        tokio::time::sleep(POLL_INTERVAL).await;
-        let overview = admin.quick_overview().await;
-        let obstacles = overview.obstacles_to_stopping(&ids, &earlier);
-        if obstacles.is_empty() || Instant::now() >= deadline {
-            break obstacles;
+    report_obstacles(&wait_until_safe(&admin, &ids, deadline).await, &stopping.join(" and "), json)
+}
+
+/// Checks each node of a rolling restart. If the first is down, the rollout replaces it before it stops any other.
+pub(crate) async fn ok_to_roll_out(nodes: Nodes, order: &[String], wait: u32, json: bool) -> anyhow::Result<ExitCode> {
+    let admin = admin(&nodes)?;
+    let (records, names) = futures::try_join!(admin.nodes(), admin.node_names())
+        .context("the cluster cannot be read, so it may have no quorum")?;
+    let ids = records.values().rev().filter(|it| it.state != NodeState::Removed).map(|it| it.node.0);
+    let id_of = |text: &String| ids.clone().find(|id| names.get(id) == Some(text) || text.parse() == Ok(*id));
+    let members: Vec<(u64, &String)> = order.iter().filter_map(|text| Some((id_of(text)?, text))).collect();
+    let (first, overview) = (members.first().context("none of these nodes is a member")?, admin.quick_overview().await);
+    let down: Vec<_> = members.iter().filter(|(id, _)| !overview.is_there(*id)).collect();
+    for (id, name) in if down == [first] { &members[..1] } else { &members[..] } {
+        let deadline = Instant::now() + Duration::from_secs(wait.into()).max(ELECTION_GRACE);
+        let obstacles = wait_until_safe(&admin, &[*id], deadline).await;
+        if !obstacles.is_empty() {
+            let reasons: Vec<_> = down.iter().map(|(_, name)| format!("{name} is down")).chain(obstacles).collect();
+            return report_obstacles(&reasons, name, json);
         }
-        earlier = overview;
-    };
+    }
+    report_obstacles(&[], "these nodes one at a time", json)
+}
+
+/// Returns the obstacles that remain at the deadline.
+async fn wait_until_safe(admin: &Admin, ids: &[u64], deadline: Instant) -> Vec<String> {
+    let mut earlier = admin.quick_overview().await;
+    loop {
+        tokio::time::sleep(POLL_INTERVAL).await;
+        let obstacles = admin.obstacles_to_stopping(ids, &mut earlier).await;
+        if obstacles.is_empty() || Instant::now() >= deadline {
+            return obstacles;
+        }
+    }
+}
+
+fn report_obstacles(obstacles: &[String], stopping: &str, json: bool) -> anyhow::Result<ExitCode> {
     if json {
         println!("{}", json!({ "ok": obstacles.is_empty(), "obstacles": obstacles }));
     } else {
-        println!("It is {}safe to stop {}.", if obstacles.is_empty() { "" } else { "not " }, stopping.join(" and "));
+        println!("It is {}safe to stop {stopping}.", if obstacles.is_empty() { "" } else { "not " });
         obstacles.iter().take(LISTED_MAX).for_each(|obstacle| println!("! {obstacle}"));
     }
     Ok(if obstacles.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
@@ -330,6 +379,7 @@ fn status_json(whole: &Status) -> Value {
         "filling": overview.filling().iter().map(ToString::to_string).collect::<Vec<_>>(),
         "outdated": whole.outdated(),
         "lastBackupAt": last_backup.map(|at| at.0),
+        "archiveLagSeconds": whole.archive_lag_seconds(),
         "paused": paused,
         "problems": whole.problems(),
         "underReplicated": overview.under_replicated().iter().map(|group| group.0).collect::<Vec<_>>(),
@@ -385,6 +435,8 @@ fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
         let is_slow = health.nodes.get(&status.node).is_some_and(|it| it.sync_ms >= it.election_timeout_ms / 2);
         let disk = if status.disk_full {
             "full!"
+        } else if health.is_disk_hung(status.node) {
+            "hung!"
         } else if is_slow && std::io::stdout().is_terminal() {
             "slow"
         } else {
@@ -478,6 +530,9 @@ fn print_table(whole: &Status, all: bool) {
     print_certificates(overview);
     if let Some(at) = whole.last_backup {
         println!("\nlast backup: {}", utc(at));
+    }
+    if let Some(lag) = whole.archive_lag_seconds() {
+        println!("continuous backup: {lag} s behind");
     }
     print_moves(overview);
     let (problems, notices) = (whole.problems(), whole.notices());

@@ -5,12 +5,16 @@ use crate::sale::put_on_sale;
 use crate::{backup, certs, draw, gateway, metrics, restore, security, verify};
 use crate::{cluster_admin, cluster_status};
 use std::process::ExitCode;
-use std::time::Duration;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
 use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
-use vestibule_cluster::Cluster;
+use vestibule_cluster::{Cluster, GrpcCluster};
 use vestibule_gateway::{Gateway, GatewayConfig, GatewayError};
+use vestibule_raft::seams::{Clock, SystemClock};
 
 const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(15 * 60);
+const RETRY_TIME: Duration = Duration::from_secs(30);
+const TEMPORARY_CODES: [&str; 4] = ["unavailable", "outcome_unknown", "overloaded", "no_leader"];
 /// The default gateway URL.
 const LOCAL_GATEWAY: &str = "http://127.0.0.1:8080";
 
@@ -19,12 +23,43 @@ async fn with_gateway<T>(
     nodes: &Nodes,
     action: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>,
 ) -> anyhow::Result<T> {
-    let (cluster, config) = (security::cluster(nodes)?, GatewayConfig::default());
-    let gateway = gateway::connect_with(cluster.clone(), config, nodes, &AdminArgs::default())?;
+    with_gateway_of(&security::cluster(nodes)?, nodes, action).await
+}
+
+async fn with_gateway_of<T>(
+    cluster: &Arc<GrpcCluster>,
+    nodes: &Nodes,
+    action: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>,
+) -> anyhow::Result<T> {
+    let gateway = gateway::connect_with(cluster.clone(), GatewayConfig::default(), nodes, &AdminArgs::default())?;
     action(gateway).await.map_err(|error| match cluster.isolation() {
         Some(isolation) => anyhow::anyhow!("{isolation}"),
         None => error.into(),
     })
+}
+
+/// Like [`with_gateway`] for an action that is safe to repeat, while the cluster is slow or elects a leader.
+pub(crate) async fn with_retries<T>(
+    cluster: &Arc<GrpcCluster>,
+    nodes: &Nodes,
+    action: impl AsyncFn(Gateway) -> Result<T, GatewayError>,
+) -> anyhow::Result<T> {
+    let deadline = Instant::now() + RETRY_TIME;
+    loop {
+        let mut is_temporary = false;
+        let attempt = async |gateway| {
+            action(gateway).await.inspect_err(|error| is_temporary = TEMPORARY_CODES.contains(&&*error.code))
+        };
+        let result = with_gateway_of(cluster, nodes, attempt).await;
+        // A refused connection or certificate is reported at once.
+        if !is_temporary
+            || Instant::now() >= deadline
+            || cluster.cluster_name(&[]).await.is_err_and(|it| it.code() != tonic::Code::DeadlineExceeded)
+        {
+            return result;
+        }
+        tokio::time::sleep(cluster_admin::POLL_INTERVAL).await;
+    }
 }
 
 /// Runs `action`, which creates the organisation `name` if needed, and warns if it did: the name may be a typo.
@@ -45,7 +80,18 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
     match command {
         CtlCommand::Status { nodes, wait, all, json } => cluster_status::status(nodes, wait, all, json).await,
         CtlCommand::Init { nodes, until } => cluster_admin::init(nodes, until).await,
-        CtlCommand::OkToStop { nodes, stopping, wait, json } => {
+        CtlCommand::OkToStop { hook, .. }
+        | CtlCommand::RetainNodes { hook, .. }
+        | CtlCommand::Rebalance { hook, .. }
+            if hook.skip_hook =>
+        {
+            eprintln!("This release does not need the command, so nothing was done.");
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::OkToStop { nodes, stopping, rollout: true, wait, json, .. } => {
+            cluster_status::ok_to_roll_out(nodes, &stopping, wait, json).await
+        }
+        CtlCommand::OkToStop { nodes, stopping, wait, json, .. } => {
             cluster_status::ok_to_stop(nodes, &stopping, wait, json).await
         }
         CtlCommand::FinalizeUpgrade { nodes, until } => cluster_admin::finalize_upgrade(nodes, until).await,
@@ -59,8 +105,8 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::Transfer { nodes, group, to, json } => cluster_admin::transfer(nodes, group, &to, json).await,
         CtlCommand::Groups { nodes, count, until } => cluster_admin::groups(nodes, count, until).await,
-        CtlCommand::RetainNodes { nodes, names, until } => cluster_admin::retain_nodes(nodes, &names, until).await,
-        CtlCommand::Rebalance { nodes, wait_for, until } => cluster_admin::rebalance(nodes, &wait_for, until).await,
+        CtlCommand::RetainNodes { nodes, names, until, .. } => cluster_admin::retain_nodes(nodes, &names, until).await,
+        CtlCommand::Rebalance { nodes, wait_for, until, .. } => cluster_admin::rebalance(nodes, &wait_for, until).await,
         CtlCommand::Organisations(OrganisationsCommand::Create { nodes, name, admin, language, json }) => {
             let create = async |gateway: Gateway| {
                 let is_new = gateway.find_organisation(&name).await?.is_none();
@@ -79,7 +125,8 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::Token { nodes, organisation, admin } => {
-            let token = with_gateway(&nodes, async |gateway| match admin {
+            let cluster = security::cluster(&nodes)?;
+            let token = with_retries(&cluster, &nodes, async |gateway| match admin {
                 true => gateway.admin_token().await,
                 false => {
                     Ok(warn_if_created(&gateway, &organisation, gateway.organizer_token(&organisation)).await?.token)
@@ -89,7 +136,8 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::SignIn { nodes, organisation, admin, public_url } => {
-            let link = with_gateway(&nodes, async |gateway| {
+            let cluster = security::cluster(&nodes)?;
+            let link = with_retries(&cluster, &nodes, async |gateway| {
                 let gateway = gateway.with_public_url(public_url.as_deref().unwrap_or(LOCAL_GATEWAY))?;
                 match admin {
                     true => gateway.admin_sign_in_link(SIGN_IN_LINK_TTL).await,
@@ -116,14 +164,23 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::Erasures(args) => {
             let text = args.text()?;
-            let lines = with_gateway(&args.nodes, async |gateway| match &text {
+            let cluster = security::cluster(&args.nodes)?;
+            let lines = with_retries(&cluster, &args.nodes, async |gateway| match &text {
                 Some(text) => Ok(vec![format!("{} erasures replayed", gateway.repeat_erasures(text).await?)]),
                 None => gateway.erasures().await,
             });
             lines.await?.iter().for_each(|line| println!("{line}"));
             Ok(ExitCode::SUCCESS)
         }
-        CtlCommand::VerifyBackup { file, source, json } => backup::verify(&file, &source, json).await,
+        CtlCommand::Replay(args) => backup::replay(&args).await,
+        CtlCommand::RecordBackup { nodes } => {
+            cluster_admin::admin(&nodes)?.record_backup(SystemClock.now()).await?;
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::VerifyBackup { file, source, replay: true, archive, json } => {
+            backup::verify_log(&file, archive.as_deref(), &source, json).await
+        }
+        CtlCommand::VerifyBackup { file, source, json, .. } => backup::verify(&file, &source, json).await,
         CtlCommand::Restore(args) => restore::restore(args).await,
         CtlCommand::Reconcile(args) => {
             let accounts = args.load_accounts()?;
@@ -131,7 +188,15 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
             args.report(with_gateway(&args.nodes, compare).await?)
         }
         CtlCommand::Resume(args) => {
-            println!("{}", with_gateway(&args.nodes, async |gateway| args.run(&gateway).await).await?);
+            println!(
+                "{}",
+                with_retries(&security::cluster(&args.nodes)?, &args.nodes, async |gateway| args.run(&gateway).await)
+                    .await?
+            );
+            match args.resume_sales().await? {
+                0 => println!("sales: running"),
+                paused => println!("paused sales: {paused}"),
+            }
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::Recover(args) => crate::recover::run(&args).await,

@@ -75,7 +75,8 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     };
     // No rate limit by address, since a load test may run on this machine.
     let gateway = gateway::connect_with(connect_as("gateway")?, config, &nodes_at, &AdminArgs::default())?;
-    let gateway = gateway.with_sandbox(accounts)?.with_node_control(nodes.control());
+    let gateway =
+        gateway.with_sandbox(accounts)?.with_node_control(nodes.control()).with_cors_origins(&args.cors_origins)?;
     let gateway = if has_name {
         gateway.with_public_url(&url)?
     } else {

@@ -2,6 +2,7 @@
 //! account for transfers.
 
 use crate::demo_pricing::add_pricing;
+use crate::demo_runs::{create_festival, create_run};
 use crate::sale::DAY;
 use anyhow::Context;
 use std::time::{Duration, SystemTime};
@@ -24,7 +25,21 @@ struct ShowDetails {
     address: &'static str,
 }
 
-const SHOW_DETAILS: [ShowDetails; 4] = [
+const SHOW_DETAILS: [ShowDetails; 6] = [
+    ShowDetails {
+        title: "Winter Tales",
+        poster: posters::draw_stage,
+        picture_text: "An empty chair stands in a spotlight between red curtains.",
+        numbers: [120, 20, 30, 0],
+        address: "Theatergasse 1",
+    },
+    ShowDetails {
+        title: "Three Days Out",
+        poster: || posters::draw(Motif::Sunrise),
+        picture_text: "A yellow sun rises over dark red hills.",
+        numbers: [54 * 60, 0, 0, 0],
+        address: "Uferweg 9",
+    },
     ShowDetails {
         title: "First Light",
         poster: || posters::draw(Motif::Sunrise),
@@ -65,16 +80,22 @@ pub(crate) async fn add_details(client: &Client, token: &Token) -> anyhow::Resul
     seller.account_holder = Some("Demo House".to_owned());
     // The IBAN that examples use.
     seller.iban = Some("DE89370400440532013000".to_owned());
+    seller.consent_text = Some("Email me about future events. I can unsubscribe at any time.".to_owned());
     client.change_seller(token, &seller, &client.new_key()).await?;
     let mut tax = TaxTerms::new("Demo House GmbH", "Theatergasse 1\n1060 Vienna", "DH", "13");
     tax.tax_id = "ATU12345678".to_owned();
     client.set_tax_terms(token, &tax, &client.new_key()).await?;
-    for event in client.search_events(&EventSearch::default()).await?.items {
+    let events = client.search_events(&EventSearch::default()).await?.items;
+    for event in &events {
         if SHOW_DETAILS.iter().any(|details| details.title == event.text.title) {
             describe_show(client, token, &event.event_id, &event.text.title).await?;
             enable_transfers(client, token, &event.event_id).await?;
             add_pricing(client, token, &event.event_id).await?;
         }
+    }
+    if events.iter().any(|event| event.text.title == "The Long Night") {
+        create_run(client, token).await?;
+        create_festival(client, token).await?;
     }
     Ok(())
 }

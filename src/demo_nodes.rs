@@ -42,8 +42,16 @@ impl Supervisor {
     ) -> anyhow::Result<Self> {
         let mut slots = BTreeMap::new();
         for (id, listener) in listeners {
+            let mut config = NodeConfig::new(id, CLUSTER, peers.clone(), groups);
+            // Unoptimised nodes on a busy machine cannot answer heartbeats in time, and elect no leader.
+            if cfg!(debug_assertions) && peers.len() > 1 {
+                let timing = &mut config.timing;
+                for interval in [&mut timing.heartbeat, &mut timing.election_min, &mut timing.election_max] {
+                    *interval *= 4;
+                }
+            }
             let mut slot = Slot {
-                config: NodeConfig::new(id, CLUSTER, peers.clone(), groups),
+                config,
                 directory: node_directory(root, id),
                 socket: listener.into_std()?,
                 running: None,

@@ -16,13 +16,19 @@ const TYPES: [(&str, &str, i64, TicketAudience); 3] = [
 
 /// Adds the types and the code to every date of an event.
 pub(crate) async fn add_pricing(client: &Client, token: &Token, event: &EventId) -> anyhow::Result<()> {
+    let is_for_adults = client.about(event).await?.age_min >= Some(18);
     for listed in client.event_details(event).await?.showtimes {
-        add_to_showtime(client, token, &listed.showtime_id).await?;
+        add_to_showtime(client, token, &listed.showtime_id, is_for_adults).await?;
     }
     Ok(())
 }
 
-async fn add_to_showtime(client: &Client, token: &Token, showtime: &ShowtimeId) -> anyhow::Result<()> {
+async fn add_to_showtime(
+    client: &Client,
+    token: &Token,
+    showtime: &ShowtimeId,
+    is_for_adults: bool,
+) -> anyhow::Result<()> {
     let prices = client.showtime_details(showtime).await?.prices;
     let types = TYPES.map(|(name, condition, percent, audience)| {
         let whole_euros = |full: &Money| Money { amount: full.amount * percent / 10_000 * 100, ..full.clone() };
@@ -31,6 +37,7 @@ async fn add_to_showtime(client: &Client, token: &Token, showtime: &ShowtimeId) 
         (settings.condition, settings.audience) = (condition.to_owned(), audience);
         settings
     });
+    let types: Vec<_> = types.into_iter().filter(|it| !is_for_adults || it.name != "Child").collect();
     client.set_ticket_types(token, showtime, 0, &types, &client.new_key()).await?;
     let mut code = PromoCodeSettings::new(PROMO_CODE);
     code.percent_off = Some(10);

@@ -7,7 +7,6 @@ use vestibule_engine::plan;
 
 /// Enough time to join the draw and see it open.
 const DRAW_OPENS_IN: Duration = Duration::from_secs(180);
-const ARENA_SEATS: usize = 6_000;
 const STANDING_PLACES: u32 = 400;
 
 /// Puts both shows on sale.
@@ -20,7 +19,7 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
         category: "festival",
         performers: &["Night Trams", "Low Tide", "The Second Encore"],
         venue: Venue {
-            plan: rename(&plan::arena(ARENA_SEATS)?, "Harbour Arena")?,
+            plan: crate::demo_arena::plan(),
             areas: &[],
             city: "Hamburg",
             country: "DE",
@@ -59,7 +58,7 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
 }
 
 /// Replaces the name in a seating plan, which is also the venue's name.
-fn rename(plan: &str, name: &str) -> serde_json::Result<String> {
+pub(crate) fn rename(plan: &str, name: &str) -> serde_json::Result<String> {
     let mut plan: serde_json::Map<String, serde_json::Value> = serde_json::from_str(plan)?;
     plan.insert("name".to_owned(), name.into());
     serde_json::to_string(&plan)

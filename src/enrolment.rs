@@ -34,6 +34,8 @@ pub(crate) async fn identify(
             let (connector, ids, incarnation) = (security.connector(), Arc::new(SystemIds), empty.incarnation());
             let applicant =
                 Applicant { config: config.clone(), name: name.to_owned(), incarnation, grace, connector, ids };
+            // The operator can run `ctl init` only after `systemctl start` has returned.
+            crate::systemd::notify_ready();
             let enrolment = applicant.enrol(incoming(listener)?).await;
             empty.enrol(&config.cluster, name, &enrolment)?;
             tracing::info!(

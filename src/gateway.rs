@@ -83,7 +83,10 @@ async fn announce_shutdown(gateway: &Gateway, delay_seconds: u16) {
 }
 
 fn metrics_router(gateway: Gateway) -> Router {
-    Router::new().route("/metrics", get(move || std::future::ready(metrics::open_metrics(gateway.metrics()))))
+    Router::new().route(
+        "/metrics",
+        get(move |uri: axum::http::Uri| std::future::ready(metrics::open_metrics(&uri, gateway.metrics()))),
+    )
 }
 
 pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
@@ -113,6 +116,7 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
             metrics_server.spawn(metrics::serve_router(listen(address)?, metrics_router(gateway.clone())));
         }
         tracing::info!(event = "gateway_started", http = %args.http, "the gateway is up");
+        crate::systemd::notify_ready();
         let draining = gateway.clone();
         let delayed = async {
             match stop.await {

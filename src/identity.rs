@@ -77,10 +77,13 @@ fn read_erasures(path: &Path) -> anyhow::Result<String> {
 /// `stored` beside the backup.
 pub(crate) fn store_pending_erasures(from: Option<&Path>, stored: Option<String>, data: &Path) -> anyhow::Result<()> {
     let given = from.map(read_erasures).transpose()?;
-    if given.is_none() {
-        let since = if stored.is_some() { "the newest backup in this directory" } else { "this backup" };
+    if given.is_none() && stored.is_some() {
         eprintln!(
-            "warning: this restore brings back any personal data that was erased after {since}. \
+            "note: the erasures stored beside the backup are repeated. For later ones, run `ctl erasures --repeat`."
+        );
+    } else if given.is_none() {
+        eprintln!(
+            "warning: this restore brings back any personal data that was erased after this backup. \
              Pass --erasures, or run `ctl erasures --repeat` later."
         );
     }

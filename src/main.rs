@@ -9,6 +9,7 @@
 //! - [`plan`], [`draw`] and [`capacity`] are offline tools for seating plans, draw verification and capacity planning.
 //! - [`security`] configures mTLS, and [`cert_reload`] reloads certificates.
 //! - [`metrics`] serves metrics and health checks, and [`traces`] exports traces.
+//! - [`setup`] configures a single host, [`systemd`] talks to its service manager, and [`logging`] starts the log.
 //! - [`network`] applies the proxy and CA variables.
 //! - [`open_files`] raises the file descriptor limit.
 
@@ -27,10 +28,12 @@ mod cluster_status;
 mod config;
 mod ctl;
 mod demo;
+mod demo_arena;
 mod demo_details;
 mod demo_nodes;
 mod demo_pricing;
 mod demo_room;
+mod demo_runs;
 mod demo_shows;
 mod demo_waitlist;
 mod draw;
@@ -39,6 +42,7 @@ mod exit_code;
 mod gateway;
 mod identity;
 mod limits;
+mod logging;
 mod metrics;
 mod network;
 mod node;
@@ -54,18 +58,18 @@ mod replacement;
 mod restore;
 mod sale;
 mod security;
+mod setup;
 mod shutdown;
+mod systemd;
 mod traces;
 mod verify;
 
 use anyhow::Context;
-use cli::{Cli, Command, LogFormat, VERSION};
+use cli::{Cli, Command, VERSION};
 use config::Invocation;
 use futures::future::OptionFuture;
 use rustix::fs::Mode;
-use std::io::IsTerminal;
 use std::process::ExitCode;
-use tracing_subscriber::EnvFilter;
 
 /// mimalloc makes the engine 10% faster than the system allocator: see docs/decisions/0013.
 #[global_allocator]
@@ -76,7 +80,7 @@ fn main() -> ExitCode {
     // Keep data, backups and keys owner-only, even in files that libraries create.
     rustix::process::umask(Mode::RWXG | Mode::RWXO);
     let invocation = Invocation::new(std::env::args_os());
-    let cli = match invocation.parse().and_then(|cli| start_logging(cli.log(), cli.log_format).map(|()| cli)) {
+    let cli = match invocation.parse().and_then(|cli| logging::start(cli.log(), cli.log_format).map(|()| cli)) {
         Ok(cli) => cli,
         Err(error) => {
             print::error(&error, invocation.log_format());
@@ -108,6 +112,7 @@ fn run_to_end(cli: Cli) -> anyhow::Result<ExitCode> {
 async fn run(cli: Cli) -> anyhow::Result<ExitCode> {
     match cli.command.context("no command is given")? {
         Command::CheckConfig(args) => check_config::run(&args, cli.config.as_deref()),
+        Command::Setup(args) => setup::run(args).await,
         Command::Demo(args) => demo::run(args).await,
         Command::Node(args) => node::run(args).await,
         Command::Gateway(args) => gateway::run(args).await,
@@ -129,16 +134,4 @@ async fn run(cli: Cli) -> anyhow::Result<ExitCode> {
         Command::Draw(command) => draw::run(command),
         Command::Ctl(command) => ctl::run(command).await,
     }
-}
-
-fn start_logging(filter: &str, format: LogFormat) -> anyhow::Result<()> {
-    let filter = EnvFilter::try_new(filter)?;
-    // Colours are only for terminals: in a file or pipe they would appear as control codes.
-    let has_colours = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|set| set.is_empty());
-    let logs = tracing_subscriber::fmt().with_env_filter(filter).with_ansi(has_colours).with_writer(std::io::stderr);
-    match format {
-        LogFormat::Text => logs.init(),
-        LogFormat::Json => logs.json().init(),
-    }
-    Ok(())
 }

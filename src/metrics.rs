@@ -1,5 +1,6 @@
 //! HTTP for monitoring a process: `GET /metrics`, `/health/live`, `/health/ready` and a node's `/health/caught-up`.
 
+mod classic;
 pub(crate) mod process;
 
 use crate::exit_code::invalid_config;
@@ -66,13 +67,20 @@ pub(crate) async fn serve_router(listener: TcpListener, router: Router) {
     }
 }
 
-async fn get_metrics(State(metrics): State<MetricsHandle>) -> Response {
+async fn get_metrics(uri: Uri, State(metrics): State<MetricsHandle>) -> Response {
     metrics
         .get()
-        .map_or_else(|| not_ready(STARTING_REASON), |metrics| open_metrics(process::render() + &metrics.render()))
+        .map_or_else(|| not_ready(STARTING_REASON), |metrics| open_metrics(&uri, process::render() + &metrics.render()))
 }
 
-pub(crate) fn open_metrics(text: String) -> Response {
+pub(crate) fn open_metrics(uri: &Uri, text: String) -> Response {
+    if uri.query() == Some("format=prometheus") {
+        return (
+            [(header::CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8")],
+            classic::from_open_metrics(&text),
+        )
+            .into_response();
+    }
     ([(header::CONTENT_TYPE, "application/openmetrics-text; version=1.0.0; charset=utf-8")], text).into_response()
 }
 

@@ -40,7 +40,7 @@ fn check(config: &NodeConfig, options: &NodeOptions, security: &Security) -> any
 /// Starts a node on `listener` over the data in `directory`.
 pub(crate) async fn start(
     config: NodeConfig,
-    options: NodeOptions,
+    mut options: NodeOptions,
     clock: Arc<dyn Clock>,
     directory: &Path,
     listener: TcpListener,
@@ -51,6 +51,7 @@ pub(crate) async fn start(
     // Checked before the directory is marked as this node's.
     check(&config, &options, security)?;
     let data = DataDir::open(directory, &config.cluster, id, &SystemIds)?;
+    options.restore_id = crate::restore::read_id(directory)?;
     let store = match data.checkpoint_store() {
         Ok(store) => store,
         Err(error) if error.is_damage() => quarantine_checkpoints(&data, id, &error)?,
@@ -249,6 +250,14 @@ pub(crate) fn prepare(args: &NodeArgs) -> anyhow::Result<(Security, NodeConfig, 
 }
 
 pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
+    if args.print_paths {
+        let tls = &args.security;
+        [&Some(args.data), &tls.tls_key, &tls.tls_cert, &tls.tls_ca]
+            .into_iter()
+            .flatten()
+            .for_each(|it| println!("{}", it.display()));
+        return Ok(ExitCode::SUCCESS);
+    }
     let (security, mut config, mut options) = prepare(&args)?;
     crate::open_files::raise_for_node();
     let listener = listen(args.listen).await?;
@@ -287,6 +296,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
         records = recovery.records,
         "the node has opened its data and is connecting to peers"
     );
+    crate::systemd::notify_ready();
     let failure = tokio::select! {
         () = asked_to_stop => None,
         reason = running.node.failed() => Some(reason),

@@ -18,14 +18,16 @@ pub(crate) fn load_accounts(file: &PaymentsFile) -> anyhow::Result<Accounts> {
 
 /// The sandbox gives seats away for free, so it is opt-in if the gateway is reachable from other machines or has real
 /// accounts.
-fn has_sandbox(args: &GatewayArgs) -> bool {
-    args.sandbox_payments || is_private(args.http, &args.public_url) && args.accounts.payments.is_none()
+pub(crate) fn has_sandbox(args: &GatewayArgs) -> bool {
+    args.sandbox_payments
+        || !args.no_sandbox_payments && is_private(args.http, &args.public_url) && args.accounts.payments.is_none()
 }
 
 /// Sets the gateway's payment accounts, and adds the sandbox if it is enabled.
 pub(crate) fn configure(gateway: Gateway, accounts: Accounts, args: &GatewayArgs) -> anyhow::Result<Gateway> {
     if has_sandbox(args) {
-        return Ok(gateway.with_sandbox(accounts)?);
+        let gateway = gateway.with_sandbox(accounts)?;
+        return Ok(if args.sandbox_payments { gateway } else { gateway.with_sandbox_exposure_warning() });
     }
     if args.accounts.payments.is_none() {
         tracing::warn!(
@@ -54,6 +56,7 @@ mod tests {
         };
         for here in ["", "--http 127.0.0.2:80", "--http [::1]:80", "--public-url http://localhost:8080"] {
             assert!(sells(here), "{here}");
+            assert!(!sells(&format!("{here} --no-sandbox-payments")), "{here}");
         }
         for beyond in
             ["--http 0.0.0.0:8080", "--http [::]:8080", "--public-url https://tickets.example", "--payments a.toml"]

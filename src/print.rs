@@ -18,6 +18,7 @@ macro_rules! print {
 }
 
 use crate::cli::LogFormat;
+use crate::systemd::LogOutput;
 use std::fmt::Arguments;
 use std::io::{self, ErrorKind, Write};
 
@@ -41,17 +42,18 @@ pub(crate) fn error(error: &anyhow::Error, format: LogFormat) {
         Some(usage) => summarise(usage),
         None => format!("{error:#}"),
     };
-    match format {
-        LogFormat::Text => eprintln!("vestibule: {message}"),
+    let line = match format {
+        LogFormat::Text => format!("vestibule: {message}\n"),
         LogFormat::Json => {
             let (timestamp, fields) = (
                 format!("{:.6}", jiff::Timestamp::now()),
                 serde_json::json!({ "event": "fatal_error", "message": message }),
             );
             let line = serde_json::json!({ "timestamp": timestamp, "level": "ERROR", "fields": fields, "target": "vestibule" });
-            eprintln!("{line}");
+            format!("{line}\n")
         }
-    }
+    };
+    let _ = LogOutput::detect().at(tracing::Level::ERROR).write_all(line.as_bytes());
 }
 
 /// The first paragraph of a usage error, as one line.

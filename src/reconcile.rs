@@ -87,13 +87,23 @@ fn item_json(item: &ReconciledItem) -> Value {
 }
 
 impl ResumeArgs {
-    /// Resumes the named activities, and returns a description of what is still paused.
+    /// Resumes sales if they are named, and returns how many are still paused.
+    pub(crate) async fn resume_sales(&self) -> anyhow::Result<usize> {
+        let admin = crate::cluster_admin::admin(&self.nodes)?;
+        if self.what.iter().any(|it| matches!(it, Resumable::Sales)) {
+            admin.resume_sales().await?;
+        }
+        Ok(admin.paused_sales(std::time::Duration::from_secs(10)).await.context("cannot count the paused sales")?.len())
+    }
+
+    /// Resumes the other named activities, and returns a description of what is still paused.
     pub(crate) async fn run(&self, gateway: &Gateway) -> Result<String, GatewayError> {
         let Some(mut restore) = gateway.restore_status().await? else {
             return Ok("This cluster was not restored from a backup, so nothing is paused.".to_owned());
         };
         for what in &self.what {
             match what {
+                Resumable::Sales => {}
                 Resumable::Refunds => gateway.resume(PausedActivity::Refunds).await?,
                 Resumable::Email => gateway.resume(PausedActivity::Email).await?,
                 Resumable::Scanners => gateway.confirm_keys(SuspendedKeys::Scanners).await?,

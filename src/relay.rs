@@ -101,6 +101,7 @@ pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
             metrics_server.spawn(metrics::serve_router(listener, router(Arc::clone(&running))));
         }
         tracing::info!(event = "relay_started", sinks = running.relay.sinks().join(", "), "the relay is up");
+        crate::systemd::notify_ready();
         running.run(stop.map(drop)).await;
         metrics_server.shutdown().await;
         Ok(())
@@ -110,9 +111,9 @@ pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
 }
 
 fn router(running: Arc<RunningRelay>) -> Router {
-    let get_metrics = async |State(running): State<Arc<RunningRelay>>| {
+    let get_metrics = async |uri: axum::http::Uri, State(running): State<Arc<RunningRelay>>| {
         let text = running.relay.metrics().await;
-        metrics::open_metrics(metrics::process::render() + &text)
+        metrics::open_metrics(&uri, metrics::process::render() + &text)
     };
     let ready = async |State(running): State<Arc<RunningRelay>>| {
         metrics::readiness(

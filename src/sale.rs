@@ -104,7 +104,12 @@ fn start_time(days: u64) -> anyhow::Result<SystemTime> {
 /// Creates a venue, an event and a showtime. The queue opens immediately, unless the sale has an opening time.
 pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>) -> anyhow::Result<OnSale> {
     let venue = &show.venue;
-    let map = plan::import(venue.plan.as_bytes())?;
+    let extra = |area: &NewArea| plan::ExtraArea {
+        name: area.name.clone(),
+        capacity: area.capacity,
+        category: area.category.clone(),
+    };
+    let map = plan::import_with_areas(venue.plan.as_bytes(), &venue.areas.iter().map(extra).collect::<Vec<_>>())?;
     let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&venue.plan)?;
     let name = map.name.as_str();
     let new = NewVenue { name, city: venue.city, country: venue.country, plan: &raw, areas: venue.areas };

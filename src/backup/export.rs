@@ -37,6 +37,22 @@ pub(super) async fn head(cluster: &GrpcCluster) -> anyhow::Result<BackupHead> {
     Ok(BackupHead { cluster: name, begun_at: SystemClock.now(), groups: group_count(cluster).await? })
 }
 
+/// The metadata group's history id. It is 0 only if a cluster stays at level 1: a new or restored one gets an id within seconds.
+pub(super) async fn history(cluster: &GrpcCluster) -> anyhow::Result<u64> {
+    let (deadline, mut history) = (Instant::now() + TIMEOUT, None);
+    while history.is_none_or(|it| it == 0) && Instant::now() < deadline {
+        let seeds = cluster.seeds();
+        let answers = futures::future::join_all(
+            seeds.iter().map(|seed| cluster.status(seed, cluster.scale_timeout(4 * RETRY_DELAY))),
+        )
+        .await;
+        let groups = answers.into_iter().flatten().flat_map(|status| status.groups);
+        history = groups.filter(|it| it.group == GroupId::DIRECTORY.0).map(|it| it.history).max();
+        tokio::time::sleep(RETRY_DELAY / 10).await;
+    }
+    history.context("no node reports its status")
+}
+
 /// Writes a backup to an empty file. A pipe would not do, because an interrupted group is written again.
 pub(super) async fn write(cluster: &GrpcCluster, head: &BackupHead, file: &File) -> anyhow::Result<()> {
     let mut writer = BackupWriter::new(file.try_clone()?, head)?;

@@ -2,6 +2,7 @@
 
 use super::catalogue;
 use super::files::{self, read_from_start};
+use super::log_directory::LogDirectory;
 use super::store::{Location, Store, copy_to_scratch};
 use crate::cli::{SourceArgs, StorageArgs};
 use anyhow::{Context, bail, ensure};
@@ -22,8 +23,11 @@ pub(crate) struct Input {
     /// Where the backup came from, unless that was standard input.
     store: Option<Store>,
     storage: StorageArgs,
-    identities: Vec<Identity>,
+    pub(super) keys: Keys,
 }
+
+/// The private keys from `--identity`.
+pub(super) struct Keys(Vec<Identity>);
 
 impl Input {
     pub(crate) async fn open(path: &Path, source: &SourceArgs) -> anyhow::Result<Self> {
@@ -38,11 +42,15 @@ impl Input {
             Location::File(store, name) => (store.open(&name, &storage).await?, Some(store)),
             // All nodes must be restored from the same backup, and a newer one could appear between them.
             Location::Directory(store) => match catalogue::newest_backup(&store).await? {
+                Some(_) if !LogDirectory::list(&store).await?.is_empty() => bail!(
+                    "{} has a continuous backup: turn it into one file with `vestibule ctl replay`",
+                    path.display()
+                ),
                 Some(newest) => bail!("name one backup instead of a directory; the newest is {}", newest.display()),
                 None => bail!("{} has no backup", path.display()),
             },
         };
-        Ok(Self { path: path.to_owned(), file, store, storage, identities })
+        Ok(Self { path: path.to_owned(), file, store, storage, keys: Keys(identities) })
     }
 
     /// Reads the whole backup, and checks everything in it.
@@ -50,17 +58,32 @@ impl Input {
         files::verify(self.reader()?, &self.path)
     }
 
-    /// Reads the backup from its start. Earlier readers must not be used afterwards.
-    pub(crate) fn reader(&self) -> anyhow::Result<Box<dyn Read>> {
-        self.decrypt(&self.file).with_context(|| format!("cannot read {}", self.path.display()))
+    /// Says up to when the data is complete, and warns if a log with later orders lies beside the backup.
+    pub(crate) async fn report_completeness(&self, verified: &Verified) {
+        eprintln!("note: the data is complete up to {}.", catalogue::time_of(&verified.head));
+        let is_scheduled = self.path.file_name().and_then(|name| catalogue::Entry::parse(name.to_str()?)).is_some();
+        if let Some(store) = self.store.as_ref().filter(|_| is_scheduled)
+            && LogDirectory::list(store)
+                .await
+                .is_ok_and(|logs| logs.iter().any(|log| log.history == verified.history()))
+        {
+            eprintln!(
+                "warning: the log beside this backup has the later orders. To keep them, restore the result of `vestibule ctl replay` instead."
+            );
+        }
     }
 
-    /// The erasures that this and later backups of the cluster stored in the same directory. `None` if there is no such
-    /// list, as for a backup with a name of the operator's choice.
+    /// Reads the backup from its start. Earlier readers must not be used afterwards.
+    pub(crate) fn reader(&self) -> anyhow::Result<Box<dyn Read>> {
+        self.keys.decrypt(&self.file).with_context(|| format!("cannot read {}", self.path.display()))
+    }
+
+    /// The erasures that this and later backups of the cluster stored in the same directory, or that a replay stored beside it.
+    /// `None` if there is no such list, as for a backup with a name of the operator's choice.
     pub(crate) async fn erasures(&self, head: &BackupHead) -> anyhow::Result<Option<String>> {
         let Some(store) = &self.store else { return Ok(None) };
-        let entries = match catalogue::list(store).await {
-            Ok(entries) => entries,
+        let names = match store.list().await {
+            Ok(names) => names,
             // The operator may have permission to read only this one file.
             Err(error) => {
                 eprintln!("warning: cannot look for later erasures: {error:#}");
@@ -69,11 +92,14 @@ impl Input {
         };
         // Every list is read, because a cluster drops a tombstone after 400 days.
         let mut all = None::<BTreeSet<String>>;
-        for entry in entries.iter().filter(|entry| entry.has_erasures_for(head)) {
-            let name = PathBuf::from(entry.name());
+        let of_replay = files::with_suffix(&self.path, "erasures");
+        let is_list = |name: &&String| {
+            of_replay.ends_with(name) || catalogue::Entry::parse(name).is_some_and(|it| it.has_erasures_for(head))
+        };
+        for name in names.iter().filter(is_list).map(PathBuf::from) {
             let file = store.open(&name, &self.storage).await?;
             let read = || {
-                let text = io::read_to_string(self.decrypt(&file)?.take(ERASURES_LEN_MAX + 1))?;
+                let text = io::read_to_string(self.keys.decrypt(&file)?.take(ERASURES_LEN_MAX + 1))?;
                 ensure!(text.len() as u64 <= ERASURES_LEN_MAX, "it is longer than {ERASURES_LEN_MAX} bytes");
                 Ok(text)
             };
@@ -83,13 +109,15 @@ impl Input {
         }
         Ok(all.map(String::from_iter))
     }
+}
 
-    fn decrypt(&self, file: &File) -> anyhow::Result<Box<dyn Read>> {
+impl Keys {
+    pub(super) fn decrypt(&self, file: &File) -> anyhow::Result<Box<dyn Read>> {
         let mut content = read_from_start(file)?;
         if !content.fill_buf()?.starts_with(vestibule_age::MAGIC.as_bytes()) {
             return Ok(Box::new(content));
         }
-        ensure!(!self.identities.is_empty(), "it is encrypted: pass the private key with --identity");
-        Ok(Box::new(vestibule_age::decrypt(content, &self.identities)?))
+        ensure!(!self.0.is_empty(), "it is encrypted: pass the private key with --identity");
+        Ok(Box::new(vestibule_age::decrypt(content, &self.0)?))
     }
 }

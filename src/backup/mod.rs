@@ -1,22 +1,28 @@
-//! `vestibule ctl backup` and `verify-backup`.
+//! `vestibule ctl backup`, `verify-backup` and `replay`.
 //!
 //! `export` copies a cluster's state to a local file, which is verified before it is encrypted and stored. `store` is
 //! a local directory or an S3 prefix, and `catalogue` names the backups in it and decides which have expired. `input`
-//! opens a stored backup.
+//! opens a stored backup. For continuous backup, `follow` writes a `log_directory`, and `replay` reads it.
 
 mod catalogue;
 mod export;
 mod files;
+mod follow;
 mod input;
+mod log_directory;
+mod replay;
 mod store;
 
-pub(crate) use files::{create_private_file, sync_parent, with_suffix, write_atomically};
+pub(crate) use files::{create_private_file, sync_parent, write_atomically};
 pub(crate) use input::Input;
+pub(crate) use replay::{replay, verify_log};
 
-use crate::cli::{AdminArgs, BackupArgs, SourceArgs};
-use crate::{gateway, security};
-use anyhow::{Context, bail, ensure};
+use crate::cli::{BackupArgs, SourceArgs};
+use crate::exit_code::invalid_config;
+use crate::{ctl, security};
+use anyhow::{Context, anyhow, bail, ensure};
 use catalogue::{Entry, Kind, Retention};
+use log_directory::LogDirectory;
 use std::io::{self, BufRead, IsTerminal, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -25,66 +31,94 @@ use store::{Location, Store};
 use vestibule_age::Recipient;
 use vestibule_cluster::GrpcCluster;
 use vestibule_cluster::admin::Admin;
-use vestibule_gateway::GatewayConfig;
 use vestibule_raft::data::backup::{BackupHead, Verified};
 use vestibule_raft::seams::SystemIds;
 
 /// A backup whose options have been checked.
-pub(crate) struct Job<'a> {
-    args: &'a BackupArgs,
+pub(crate) struct Job {
+    args: BackupArgs,
     cluster: Arc<GrpcCluster>,
     location: Location,
     recipients: Vec<Recipient>,
 }
 
-impl<'a> Job<'a> {
+impl Job {
     /// Checks the options, and connects to nothing yet.
-    pub(crate) fn new(args: &'a BackupArgs) -> anyhow::Result<Self> {
+    pub(crate) fn new(args: &BackupArgs) -> anyhow::Result<Self> {
         let location = Location::parse(&args.out, &args.storage.s3)?;
         ensure!(
-            matches!(location, Location::Directory(_)) || args.keep.is_none() && args.keep_days.is_none(),
+            matches!(location, Location::Directory(_))
+                || args.is_retention_inherited
+                || args.keep.is_none() && args.keep_days.is_none(),
             "--keep and --keep-days need a directory: end --out with a slash"
         );
-        // Clap would print an invalid value, which may be the private key.
-        let recipients = args.encrypt_to.iter().map(|key| key.trim().parse()).collect::<Result<_, _>>();
-        let recipients = recipients.context("invalid value for --encrypt-to")?;
-        Ok(Self { args, cluster: security::cluster(&args.nodes)?, location, recipients })
+        let (recipients, cluster) = (parse_recipients(&args.encrypt_to)?, security::cluster(&args.nodes)?);
+        if args.follow && !matches!(location, Location::Directory(_)) {
+            return Err(invalid_config(anyhow!("--follow needs a directory: end --out with a slash")));
+        }
+        if args.follow && !args.unencrypted && recipients.is_empty() {
+            return Err(invalid_config(anyhow!(
+                "the log contains signing keys and personal data: pass --encrypt-to, or --unencrypted"
+            )));
+        }
+        Ok(Self { args: args.clone(), cluster, location, recipients })
     }
 
-    /// Takes the backup. Older backups are deleted only after it is verified and stored.
     pub(crate) async fn run(self) -> anyhow::Result<ExitCode> {
-        match &self.location {
-            Location::Stream => ensure!(!io::stdout().is_terminal(), "standard output is a terminal: redirect it"),
-            Location::File(store, name) => store.require_absent(name).await?,
-            Location::Directory(store) => store.create()?,
+        if let (Location::Directory(store), true) = (&self.location, self.args.follow) {
+            let store = store.clone();
+            return follow::run(self, store).await;
         }
-        let head = export::head(&self.cluster).await?;
+        self.take().await.map(|()| ExitCode::SUCCESS)
+    }
+
+    /// Takes one full backup. It is recorded, and older ones are deleted, only after it is verified and stored.
+    async fn take(&self) -> anyhow::Result<()> {
         match &self.location {
             Location::Stream => {
-                let (verified, mut content) = self.export_to_scratch(&head).await?;
+                ensure!(!io::stdout().is_terminal(), "standard output is a terminal: redirect it");
+                let (verified, mut content) = self.export_to_scratch(&export::head(&self.cluster).await?).await?;
                 let mut stdout = io::stdout().lock();
                 io::copy(&mut content, &mut stdout).and_then(|_| stdout.flush()).context("cannot write the backup")?;
                 eprint!("{}", report(Path::new("-"), &verified, self.args.json));
-                self.record(&head).await;
+                if !self.args.json {
+                    eprintln!(
+                        "note: once the backup is stored, tell the monitoring with `vestibule ctl record-backup`"
+                    );
+                }
             }
             Location::File(store, name) => {
-                self.store(&head, store, name).await?;
+                let (store, head) = (store.require_absent(name).await?, export::head(&self.cluster).await?);
+                self.store(&head, &store, name).await?;
                 self.record(&head).await;
             }
             Location::Directory(store) => {
-                let entry = |kind| Entry::new(&head, kind, !self.recipients.is_empty());
-                self.store(&head, store, entry(Kind::Backup).name().as_ref()).await?;
+                store.create()?;
+                let (head, history) = (export::head(&self.cluster).await?, export::history(&self.cluster).await?);
+                let entry = |kind| Entry::new(&head, history, kind, !self.recipients.is_empty());
+                let verified = self.store(&head, store, entry(Kind::Backup).name().as_ref()).await?;
+                ensure!(
+                    [0, verified.history()].contains(&history),
+                    "another cluster took over the nodes' addresses during the backup"
+                );
                 let erasures =
                     self.erasures().await.context("the backup is stored, but the erasures cannot be read")?;
                 store.put(entry(Kind::Erasures).name().as_ref(), self.encrypt(erasures.as_bytes())?).await?;
                 self.record(&head).await;
-                self.prune(&head, store).await.context("the backup is stored, but old ones cannot be deleted")?;
+                match self.prune(&head, history, store).await {
+                    Err(error) if self.args.follow => tracing::warn!(
+                        event = "backup_retention_failed",
+                        error = format!("{error:#}"),
+                        "expired backups or log files cannot be deleted"
+                    ),
+                    pruned => pruned.context("the backup is stored, but old ones cannot be deleted")?,
+                }
             }
         }
-        Ok(ExitCode::SUCCESS)
+        Ok(())
     }
 
-    async fn store(&self, head: &BackupHead, store: &Store, name: &Path) -> anyhow::Result<()> {
+    async fn store(&self, head: &BackupHead, store: &Store, name: &Path) -> anyhow::Result<Verified> {
         let verified = if matches!(store, Store::Local(_)) && self.recipients.is_empty() {
             // This needs no scratch space, and verifies the stored file itself.
             let write = async |draft: &Path| export::write(&self.cluster, head, &create_private_file(draft)?).await;
@@ -94,8 +128,12 @@ impl<'a> Job<'a> {
             store.put(name, content).await?;
             verified
         };
-        print!("{}", report(&store.path(name), &verified, self.args.json));
-        Ok(())
+        if self.args.follow && !self.args.json {
+            tracing::info!(event = "backup_stored", file = %store.path(name).display(), "stored a full backup");
+        } else {
+            print!("{}", report(&store.path(name), &verified, self.args.json));
+        }
+        Ok(verified)
     }
 
     /// Exports and verifies the cluster's state, and returns the bytes to store.
@@ -107,17 +145,14 @@ impl<'a> Job<'a> {
     }
 
     fn encrypt<'r>(&self, content: impl BufRead + 'r) -> anyhow::Result<Box<dyn Read + 'r>> {
-        if self.recipients.is_empty() {
-            return Ok(Box::new(content));
-        }
-        Ok(Box::new(vestibule_age::encrypt(content, &self.recipients)?))
+        encrypt(content, &self.recipients)
     }
 
     /// The tombstones of the cluster's erasures, one on each line.
     async fn erasures(&self) -> anyhow::Result<String> {
-        let (cluster, config) = (Arc::clone(&self.cluster), GatewayConfig::default());
-        let gateway = gateway::connect_with(cluster, config, &self.args.nodes, &AdminArgs::default())?;
-        Ok(gateway.erasures().await?.into_iter().map(|line| line + "\n").collect())
+        let lines =
+            ctl::with_retries(&self.cluster, &self.args.nodes, async |gateway| gateway.erasures().await).await?;
+        Ok(lines.into_iter().map(|line| line + "\n").collect())
     }
 
     /// Updates the metric. A failure is only a warning, because the backup is good, and the metric errs towards alerting.
@@ -128,23 +163,38 @@ impl<'a> Job<'a> {
         }
     }
 
-    async fn prune(&self, head: &BackupHead, store: &Store) -> anyhow::Result<()> {
+    async fn prune(&self, head: &BackupHead, history: u64, store: &Store) -> anyhow::Result<()> {
         let (count, days) = (self.args.keep, self.args.keep_days);
         // Without retention, the credentials need no permission to list.
-        if count.is_none() && days.is_none() {
-            return Ok(());
-        }
-        for entry in (Retention { count, days }).expired(&catalogue::list(store).await?, head) {
+        let entries = if count.is_none() && days.is_none() { Vec::new() } else { catalogue::list(store).await? };
+        for entry in (Retention { count, days }).expired(&entries, head, history) {
             let name = PathBuf::from(entry.name());
             store.delete(&name).await?;
             tracing::info!(
                 event = "backup_file_deleted",
                 file = %store.path(&name).display(),
-                "deleted an expired backup file"
-            );
+                "deleted an expired backup file" );
+        }
+        if self.args.follow && self.args.keep_log_days > 0 {
+            // The log is of use only from a full backup on.
+            let (backups, age) =
+                (catalogue::backups_of(store, history).await?, u64::from(self.args.keep_log_days) * 86_400_000);
+            let times = || backups.iter().map(|it| catalogue::from_time(it.time));
+            if let Some(oldest) = times().rfind(|at| at.0 + age <= head.begun_at.0).or(times().next()) {
+                LogDirectory::new(store, &head.cluster, history).prune_before(oldest).await?;
+            }
         }
         Ok(())
     }
+}
+
+/// Clap would print an invalid value, which may be the private key.
+fn parse_recipients(keys: &[String]) -> anyhow::Result<Vec<Recipient>> {
+    keys.iter().map(|key| key.trim().parse()).collect::<Result<_, _>>().context("invalid value for --encrypt-to")
+}
+
+fn encrypt<'r>(content: impl BufRead + 'r, recipients: &[Recipient]) -> anyhow::Result<Box<dyn Read + 'r>> {
+    Ok(if recipients.is_empty() { Box::new(content) } else { Box::new(vestibule_age::encrypt(content, recipients)?) })
 }
 
 /// Reads a whole backup, and prints what is in it, or where it is damaged. For a directory, it reads the newest backup.
@@ -179,6 +229,10 @@ fn report(file: &Path, verified: &Verified, json: bool) -> String {
     }
     let mut text = format!("{file}: cluster {:?}, {} groups and the metadata group\n", head.cluster, head.groups);
     text += &format!("taken at {}\n", catalogue::time_of(head).strftime("%F %T UTC"));
+    // Scripts may parse the table. On a terminal, it would push the result out of sight.
+    if io::stdout().is_terminal() {
+        return text;
+    }
     text += &format!("{:>6} {:>6} {:>12} {:>10} {:>12}  state\n", "group", "term", "index", "rows", "events");
     for group in &verified.groups {
         let (term, index) = group.head.last.map_or((0, 0), |last| (last.term, last.index));

@@ -1,6 +1,6 @@
 //! Where backups are kept: a local directory, or a prefix in an S3 bucket.
 
-use super::files::{create_private_file, publish, scratch_file};
+use super::files::{create_private_file, publish, scratch_file, sync_parent};
 use crate::cli::{S3Args, StorageArgs};
 use anyhow::{Context, bail, ensure};
 use std::fs::File;
@@ -42,23 +42,46 @@ impl Location {
     }
 }
 
+/// Manifests often set a variable to the empty string instead of leaving it out.
+fn given(value: &Option<String>) -> Option<String> {
+    value.clone().filter(|value| !value.is_empty())
+}
+
+fn variable(name: &str) -> Option<String> {
+    given(&std::env::var(name).ok())
+}
+
 impl S3Args {
+    /// The flag comes first, then the variable for S3, and then the one for all of Amazon's services.
+    pub(super) fn endpoint(&self) -> Option<String> {
+        let general = variable("AWS_ENDPOINT_URL");
+        given(&self.s3_endpoint)
+            .filter(|it| Some(it) != general.as_ref())
+            .or_else(|| variable("AWS_ENDPOINT_URL_S3"))
+            .or(general)
+    }
+
     fn settings(&self) -> anyhow::Result<Settings> {
-        // Manifests often set a variable to the empty string instead of leaving it out.
-        let given = |value: &Option<String>| value.clone().filter(|value| !value.is_empty());
-        let (Some(id), Some(secret)) = (given(&self.s3_access_key_id), given(&self.s3_secret_access_key)) else {
-            bail!("S3 needs an access key: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
-        };
         let mut settings = Settings::default();
-        (settings.access_key_id, settings.secret_access_key) = (id, secret);
-        (settings.endpoint, settings.session_token) = (given(&self.s3_endpoint), given(&self.s3_session_token));
-        (settings.region, settings.allows_http) = (self.s3_region.clone(), self.s3_allow_http);
+        match given(&self.s3_access_key_id).zip(given(&self.s3_secret_access_key)) {
+            _ if self.s3_use_role => settings.uses_role = true,
+            Some(key) => (settings.access_key_id, settings.secret_access_key) = key,
+            None => {
+                bail!("S3 needs an access key: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or pass --s3-use-role")
+            }
+        }
+        (settings.endpoint, settings.session_token) = (self.endpoint(), given(&self.s3_session_token));
+        settings.region =
+            Some(self.s3_region.clone()).filter(|region| !region.is_empty()).unwrap_or("us-east-1".to_owned());
+        (settings.allows_http, settings.omits_checksums) = (self.s3_allow_http, self.s3_no_checksums);
+        settings.is_virtual_hosted = self.s3_addressing.as_ref().map(|style| style == "virtual");
         let read = |path: &PathBuf| std::fs::read(path).with_context(|| format!("cannot read {}", path.display()));
         settings.ca = self.s3_ca.as_ref().map(read).transpose()?;
         Ok(settings)
     }
 }
 
+#[derive(Clone)]
 pub(super) enum Store {
     /// A directory. The empty path is the working directory.
     Local(PathBuf),
@@ -75,30 +98,55 @@ impl Store {
         }
     }
 
+    /// A subdirectory, which may not exist.
+    pub(super) fn child(&self, name: &str) -> Self {
+        match self {
+            Self::Local(directory) => Self::Local(directory.join(name)),
+            Self::S3 { bucket, prefix, url } => {
+                Self::S3 { bucket: bucket.clone(), prefix: format!("{prefix}{name}/"), url: format!("{url}{name}/") }
+            }
+        }
+    }
+
+    pub(super) fn remove_if_empty(&self) {
+        if let Self::Local(directory) = self {
+            let _ = std::fs::remove_dir(directory);
+        }
+    }
+
     /// Creates the directory if it is local and missing. Its parent must exist, so an unmounted volume is noticed.
     pub(super) fn create(&self) -> anyhow::Result<()> {
         match self {
             Self::Local(directory) if !directory.is_dir() => {
-                std::fs::create_dir(directory).with_context(|| format!("cannot create {}", directory.display()))
+                std::fs::create_dir(directory).with_context(|| format!("cannot create {}", directory.display()))?;
+                sync_parent(directory)
             }
             _ => Ok(()),
         }
     }
 
-    pub(super) async fn require_absent(&self, name: &Path) -> anyhow::Result<()> {
+    /// Returns the store to write the file to. If the key may not look for the file, the server checks during the upload.
+    pub(super) async fn require_absent(&self, name: &Path) -> anyhow::Result<Self> {
         let path = self.path(name);
         let exists = match self {
             Self::Local(_) => {
                 ensure!(!path.is_dir(), "{} is a directory: end --out with a slash", path.display());
                 path.exists()
             }
-            Self::S3 { bucket, prefix, .. } => {
+            Self::S3 { bucket, prefix, url } => {
                 let exists = bucket.contains(&key(prefix, name)).await;
+                if matches!(exists, Err(vestibule_s3::Error::Server { status: 403, .. })) {
+                    return Ok(Self::S3 {
+                        bucket: Box::new(bucket.without_overwriting()),
+                        prefix: prefix.clone(),
+                        url: url.clone(),
+                    });
+                }
                 exists.with_context(|| format!("cannot check whether {} exists", path.display()))?
             }
         };
         ensure!(!exists, "{} exists already", path.display());
-        Ok(())
+        Ok(self.clone())
     }
 
     /// Stores a file, which appears only once it is complete.
@@ -135,17 +183,20 @@ impl Store {
         opened.await.with_context(|| format!("cannot read {}", path.display()))
     }
 
-    /// The names of the files, without those in subdirectories.
+    /// The names of the files and subdirectories, sorted.
     pub(super) async fn list(&self) -> anyhow::Result<Vec<String>> {
         let listed = async {
             match self {
                 Self::Local(directory) => std::fs::read_dir(Path::new(".").join(directory))?
                     .map(|entry| anyhow::Ok(entry?.file_name().to_string_lossy().into_owned()))
                     .collect(),
-                Self::S3 { bucket, prefix, .. } => anyhow::Ok(bucket.list(prefix).await?),
+                Self::S3 { bucket, prefix, .. } => anyhow::Ok(bucket.list_with_directories(prefix).await?),
             }
         };
-        listed.await.with_context(|| format!("cannot list {}", self.path(Path::new("")).display()))
+        let mut names: Vec<String> =
+            listed.await.with_context(|| format!("cannot list {}", self.path(Path::new("")).display()))?;
+        names.sort();
+        Ok(names)
     }
 
     pub(super) async fn delete(&self, name: &Path) -> anyhow::Result<()> {

@@ -1,10 +1,10 @@
-//! Options of `vestibule ctl backup`, `verify-backup` and `recover`.
+//! Options of `vestibule ctl backup`, `verify-backup`, `replay` and `recover`.
 
 use super::connection::Nodes;
 use clap::Args;
 use std::path::PathBuf;
 
-#[derive(Debug, Args)]
+#[derive(Debug, Clone, Args)]
 pub(crate) struct BackupArgs {
     #[command(flatten)]
     pub(crate) nodes: Nodes,
@@ -22,8 +22,50 @@ pub(crate) struct BackupArgs {
     /// Keep the cluster's backups of this many days in the directory. Others are deleted unless `--keep` keeps them.
     #[arg(long, env = "VESTIBULE_BACKUP_KEEP_DAYS", value_name = "DAYS", value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) keep_days: Option<u16>,
+    /// Whether only the configuration file sets the retention, and for another destination.
+    #[arg(skip)]
+    pub(crate) is_retention_inherited: bool,
+    /// Keep running: store the log in the directory every second, and take full backups. `replay` reads the result.
+    #[arg(long, env = "VESTIBULE_BACKUP_FOLLOW")]
+    pub(crate) follow: bool,
+    /// Allow `--follow` without `--encrypt-to`. The log contains signing keys, password hashes and erased addresses.
+    #[arg(long, env = "VESTIBULE_BACKUP_UNENCRYPTED")]
+    pub(crate) unencrypted: bool,
+    /// With `--follow`, the time between full backups, which bounds the duration of a replay.
+    #[arg(long, env = "VESTIBULE_BACKUP_FULL_EVERY_MINUTES", value_name = "MINUTES", default_value_t = 60, value_parser = clap::value_parser!(u32).range(1..=10_080))]
+    pub(crate) full_every_minutes: u32,
+    /// With `--follow`, keep the log of this many days, as far as full backups are kept for it. 0 deletes no log.
+    #[arg(long, env = "VESTIBULE_BACKUP_KEEP_LOG_DAYS", value_name = "DAYS", default_value_t = 7)]
+    pub(crate) keep_log_days: u16,
     #[command(flatten)]
     pub(crate) storage: StorageArgs,
+    /// Print one line of JSON.
+    #[arg(long)]
+    pub(crate) json: bool,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ReplayArgs {
+    /// The directory that `backup --follow` writes to: `DIRECTORY/` or `s3://BUCKET/PREFIX/`.
+    #[arg(long)]
+    pub(crate) from: PathBuf,
+    /// The backup to write, for `restore`: a new file or `s3://BUCKET/KEY`. The later erasures go to `OUT.erasures`.
+    #[arg(long)]
+    pub(crate) out: PathBuf,
+    /// Leave out everything after this time, such as `2027-01-31T18:00:00Z` [default: the end of the log].
+    #[arg(long, value_name = "TIME")]
+    pub(crate) until: Option<jiff::Timestamp>,
+    /// Accept that the log of some groups ends earlier.
+    #[arg(long)]
+    pub(crate) allow_incomplete: bool,
+    /// The cluster to replay, if the directory has the logs of several.
+    #[arg(long, value_name = "NAME")]
+    pub(crate) archive: Option<String>,
+    /// Encrypt the result for this public key (`age1…`). Repeatable.
+    #[arg(long, env = "VESTIBULE_BACKUP_ENCRYPT_TO", value_name = "KEY", value_delimiter = ',')]
+    pub(crate) encrypt_to: Vec<String>,
+    #[command(flatten)]
+    pub(crate) source: SourceArgs,
     /// Print one line of JSON.
     #[arg(long)]
     pub(crate) json: bool,
@@ -51,12 +93,22 @@ pub(crate) struct StorageArgs {
 /// How to reach S3-compatible object storage.
 #[derive(Clone, Args)]
 pub(crate) struct S3Args {
-    /// URL of an S3-compatible server; by default Amazon S3.
+    /// URL of an S3-compatible server; by default `AWS_ENDPOINT_URL_S3`, or else Amazon S3.
     #[arg(long, env = "AWS_ENDPOINT_URL", value_name = "URL")]
     pub(crate) s3_endpoint: Option<String>,
-    /// Region of the bucket.
-    #[arg(long, env = "AWS_REGION", value_name = "REGION", default_value = "us-east-1")]
+    /// Region of the bucket. `AWS_DEFAULT_REGION` changes the default.
+    #[arg(long, env = "AWS_REGION", value_name = "REGION")]
+    #[arg(default_value_t = std::env::var("AWS_DEFAULT_REGION").unwrap_or("us-east-1".to_owned()))]
     pub(crate) s3_region: String,
+    /// Use a role instead of an access key: that of the pod, the container or the instance.
+    #[arg(long, env = "VESTIBULE_S3_USE_ROLE")]
+    pub(crate) s3_use_role: bool,
+    /// Whether the bucket is part of the path or of the host name [default: `virtual` for Amazon S3, or else `path`].
+    #[arg(long, env = "VESTIBULE_S3_ADDRESSING", value_name = "STYLE", value_parser = ["path", "virtual"])]
+    pub(crate) s3_addressing: Option<String>,
+    /// Leave out the checksum header, which Object Lock requires and some servers refuse.
+    #[arg(long, env = "VESTIBULE_S3_NO_CHECKSUMS")]
+    pub(crate) s3_no_checksums: bool,
     /// Id of the S3 access key.
     #[arg(long, env = "AWS_ACCESS_KEY_ID", value_name = "ID")]
     pub(crate) s3_access_key_id: Option<String>,

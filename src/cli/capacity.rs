@@ -16,6 +16,9 @@ pub(crate) struct CapacityArgs {
     /// Minutes within which all buyers join.
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=43_200))]
     pub(crate) minutes: u64,
+    /// Minutes from the opening until the seats are sold.
+    #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u64).range(1..=43_200))]
+    pub(crate) sale_minutes: u64,
     /// Cores of each machine.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u64).range(1..=1_024))]
     pub(crate) cores: u64,
@@ -25,6 +28,12 @@ pub(crate) struct CapacityArgs {
     /// Connection limit of each gateway (its `--connections`).
     #[arg(long, default_value_t = 20_000, value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     pub(crate) connections: u64,
+    /// Stream limit of each gateway (its `--streams`) [default: four fifths of the connections].
+    #[arg(long, value_parser = clap::value_parser!(u64).range(0..=10_000_000))]
+    pub(crate) streams: Option<u64>,
+    /// A CDN or a caching proxy answers the polls of the queue's status.
+    #[arg(long)]
+    pub(crate) cdn: bool,
     /// Print JSON.
     #[arg(long)]
     pub(crate) json: bool,

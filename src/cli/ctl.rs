@@ -40,6 +40,11 @@ pub(crate) enum CtlCommand {
         /// Node names or ids.
         #[arg(required = true, value_name = "NODE")]
         stopping: Vec<String>,
+        #[command(flatten)]
+        hook: HookArgs,
+        /// The nodes restart one at a time in this order, each once the previous one is ready. Nodes that are no members are ignored.
+        #[arg(long)]
+        rollout: bool,
         /// Wait up to this many seconds until it is safe.
         #[arg(long, value_name = "SECONDS", default_value_t = 0)]
         wait: u32,
@@ -105,6 +110,8 @@ pub(crate) enum CtlCommand {
         #[arg(required = true, value_name = "NAME", value_delimiter = ',', value_parser = node_name)]
         names: Vec<String>,
         #[command(flatten)]
+        hook: HookArgs,
+        #[command(flatten)]
         until: WaitArgs,
     },
     /// Transfers the leadership of a group to one of its voters.
@@ -137,6 +144,8 @@ pub(crate) enum CtlCommand {
         /// First wait until the nodes with these names have joined and are reachable: `name,name,…`.
         #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = node_name)]
         wait_for: Vec<String>,
+        #[command(flatten)]
+        hook: HookArgs,
         #[command(flatten)]
         until: WaitArgs,
     },
@@ -192,10 +201,23 @@ pub(crate) enum CtlCommand {
         file: PathBuf,
         #[command(flatten)]
         source: SourceArgs,
+        /// Also replay the directory's log from one full backup to the next and to its end, and compare the results.
+        #[arg(long)]
+        replay: bool,
+        /// With `--replay`, the cluster to check, if the directory has the logs of several.
+        #[arg(long, value_name = "NAME")]
+        archive: Option<String>,
         /// Print one line of JSON.
         #[arg(long)]
         json: bool,
     },
+    /// Records for monitoring that a backup from `backup --out -` has been stored.
+    RecordBackup {
+        #[command(flatten)]
+        nodes: Nodes,
+    },
+    /// Writes a backup of a point in time, from the log that `backup --follow` has stored.
+    Replay(super::ReplayArgs),
     /// Prepares the data directory of one node of a new cluster from a backup.
     Restore(RestoreArgs),
     /// Lists what the payment providers took and refunded since a restored backup, and what to do about each. Moves no
@@ -257,6 +279,14 @@ pub(crate) enum CtlCommand {
         #[arg(long)]
         json: bool,
     },
+}
+
+/// For commands that the Helm chart runs as hooks. Its image has no shell in which to test a condition.
+#[derive(Debug, Clone, Copy, Args)]
+pub(crate) struct HookArgs {
+    /// Succeed without doing anything. The Helm chart sets this when a release does not need the command.
+    #[arg(long, env = "VESTIBULE_SKIP_HOOK")]
+    pub(crate) skip_hook: bool,
 }
 
 /// Whether to wait for a change, and how to print the result.

@@ -43,6 +43,9 @@ pub(crate) struct DemoArgs {
     /// Whether `--hold-seconds` was given.
     #[arg(skip)]
     pub(crate) has_hold_seconds: bool,
+    /// Origins allowed to call the API from scripts (CORS), such as `http://localhost:5173`.
+    #[arg(long, value_name = "ORIGINS", value_delimiter = ',')]
+    pub(crate) cors_origins: Vec<String>,
     /// Print one line of JSON when the showtime is on sale, and nothing else on standard output.
     #[arg(long)]
     pub(crate) json: bool,

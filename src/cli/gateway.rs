@@ -43,6 +43,9 @@ pub(crate) struct GatewayArgs {
     /// organisations can take only free orders.
     #[arg(long, env = "VESTIBULE_SANDBOX_PAYMENTS")]
     pub(crate) sandbox_payments: bool,
+    /// Refuse sandbox payments, which are otherwise on while the gateway has only loopback addresses and no payment account.
+    #[arg(long, env = "VESTIBULE_NO_SANDBOX_PAYMENTS", conflicts_with = "sandbox_payments")]
+    pub(crate) no_sandbox_payments: bool,
     #[command(flatten)]
     pub(crate) public_url: PublicUrl,
     #[command(flatten)]

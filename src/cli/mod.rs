@@ -17,9 +17,10 @@ mod rehearse;
 mod relay;
 mod restore;
 mod sale;
+mod setup;
 mod traces;
 
-pub(crate) use backup::{BackupArgs, RecoverArgs, S3Args, SourceArgs, StorageArgs};
+pub(crate) use backup::{BackupArgs, RecoverArgs, ReplayArgs, S3Args, SourceArgs, StorageArgs};
 pub(crate) use capacity::CapacityArgs;
 pub(crate) use certs::{CertifiedNode, CertsArgs};
 pub(crate) use check_config::CheckConfigArgs;
@@ -35,6 +36,7 @@ pub(crate) use rehearse::RehearseArgs;
 pub(crate) use relay::{RelayArgs, RelayFile, WebhookHosts};
 pub(crate) use restore::{ReconcileArgs, RestoreArgs, Resumable, ResumeArgs};
 pub(crate) use sale::SaleArgs;
+pub(crate) use setup::{Proxy, SetupArgs};
 pub(crate) use traces::TraceArgs;
 
 use clap::{Parser, Subcommand, ValueEnum};
@@ -89,6 +91,8 @@ impl Cli {
 pub(crate) enum Command {
     /// Runs a cluster, a gateway and a relay in one process, with a showtime on sale.
     Demo(DemoArgs),
+    /// Sets up and starts a single host that has the Debian package. Asks for missing options, and may be run again.
+    Setup(SetupArgs),
     /// Runs one node of a cluster.
     Node(NodeArgs),
     /// Runs a gateway, which serves the HTTP API and pages.

@@ -89,6 +89,9 @@ pub(crate) struct NodeArgs {
     /// Allow `--metrics` on a non-loopback address, without TLS. Anyone who can reach the port can read the metrics.
     #[arg(long, env = "VESTIBULE_INSECURE_METRICS", requires = "metrics")]
     pub(crate) insecure_metrics: bool,
+    /// For the package's unit: only print the paths of the data, the key, the certificate and the CA.
+    #[arg(long, hide = true)]
+    pub(crate) print_paths: bool,
     #[command(flatten)]
     pub(crate) traces: super::TraceArgs,
     #[command(flatten)]

@@ -28,6 +28,9 @@ pub(crate) struct RestoreArgs {
     /// Name of the new cluster. It must differ from that of the cluster in the backup.
     #[arg(long, env = "VESTIBULE_CLUSTER")]
     pub(crate) cluster: String,
+    /// Start with online sales paused, until `ctl resume sales`. Give this to every node's restore, or to none.
+    #[arg(long)]
+    pub(crate) pause_sales: bool,
 }
 
 #[derive(Debug, Args)]
@@ -62,4 +65,6 @@ pub(crate) enum Resumable {
     Scanners,
     /// All API keys, including any that were revoked after the backup.
     ApiKeys,
+    /// The sales that `restore --pause-sales` has paused.
+    Sales,
 }

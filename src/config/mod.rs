@@ -15,7 +15,7 @@ mod tests;
 pub(crate) use file::ConfigFile;
 pub(crate) use settings::read_settings;
 
-use crate::cli::{Cli, LogFormat};
+use crate::cli::{Cli, CtlCommand, LogFormat};
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command, CommandFactory, FromArgMatches, ValueEnum};
 use std::ffi::OsString;
@@ -69,6 +69,12 @@ impl Invocation {
         let mut cli = Cli::from_arg_matches(&matches)?;
         if let (Some(crate::cli::Command::Demo(demo)), Some((_, given))) = (&mut cli.command, matches.subcommand()) {
             demo.has_hold_seconds = given.value_source("hold_seconds") != Some(ValueSource::DefaultValue);
+        }
+        let innermost = std::iter::successors(self.matches.as_ref(), |it| Some(it.subcommand()?.1)).last();
+        if let (Some(crate::cli::Command::Ctl(CtlCommand::Backup(backup))), Some(given)) = (&mut cli.command, innermost)
+        {
+            backup.is_retention_inherited =
+                ["out", "keep", "keep_days"].map(|id| given.contains_id(id)) == [true, false, false];
         }
         if cli.command.is_some() {
             return Ok(cli);

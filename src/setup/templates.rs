@@ -1,0 +1,98 @@
+//! The files that `setup` writes.
+
+use crate::cli::Proxy;
+use anyhow::{Context, ensure};
+use std::net::SocketAddr;
+
+const SAMPLE: &str = include_str!("../../deploy/debian/vestibule.toml");
+
+/// An HTTPS URL without a path. None of its characters needs quoting in a configuration file.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Origin {
+    pub(super) url: String,
+    host: String,
+    port: u16,
+}
+
+impl Origin {
+    pub(super) fn parse(text: &str) -> anyhow::Result<Self> {
+        const EXPECTED: &str =
+            "expected https:// and an ASCII host name without a path, such as https://tickets.example";
+        let text = text.to_ascii_lowercase();
+        let authority = text.trim_end_matches('/').strip_prefix("https://").context(EXPECTED)?;
+        let (host, port) = authority.split_once(':').unwrap_or((authority, "443"));
+        let is_label = |it: &str| !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+        ensure!(host.len() <= 253 && host.split('.').all(is_label), EXPECTED);
+        let port = port.parse().ok().filter(|port| *port > 0).context(EXPECTED)?;
+        ensure!(port != 8080, "the gateway itself uses port 8080, so the proxy needs another");
+        let url = if port == 443 { format!("https://{host}") } else { format!("https://{host}:{port}") };
+        Ok(Self { url, host: host.to_owned(), port })
+    }
+}
+
+/// The package's sample, changed for a proxy on this host.
+pub(super) fn config(url: &str) -> String {
+    SAMPLE
+        .replace("http://127.0.0.1:8080", url)
+        .replace(r#"["none"]"#, r#"["127.0.0.1"]"#)
+        .replace("# no_sandbox_payments", "no_sandbox_payments")
+}
+
+/// Whether this is the package's sample, or the result of an earlier setup.
+pub(super) fn is_unedited(text: &str) -> bool {
+    let url = text.lines().find_map(|line| line.strip_prefix("public_url = \"")?.strip_suffix('"'));
+    text == SAMPLE || url.is_some_and(|url| text == config(url))
+}
+
+pub(super) struct ProxyFile {
+    pub(super) path: &'static str,
+    pub(super) text: String,
+    pub(super) instructions: &'static str,
+}
+
+pub(super) fn proxy(proxy: Proxy, origin: &Origin, gateway: SocketAddr) -> ProxyFile {
+    let (path, text, instructions) = match proxy {
+        Proxy::Caddy => (
+            "/etc/vestibule/Caddyfile",
+            include_str!("Caddyfile"),
+            "If Caddy serves no other site, install it with:\n\n  cp /etc/vestibule/Caddyfile /etc/caddy/Caddyfile\n  \
+             systemctl reload caddy",
+        ),
+        Proxy::Nginx => (
+            "/etc/vestibule/nginx-site.conf",
+            include_str!("nginx-site.conf"),
+            "Get the certificate that it names, for example with certbot, and install it with:\n\n  \
+             cp /etc/vestibule/nginx-site.conf /etc/nginx/sites-enabled/vestibule\n  systemctl reload nginx",
+        ),
+    };
+    let text = text.replace("URL", &origin.url).replace("HOST", &origin.host).replace("PORT", &origin.port.to_string());
+    ProxyFile { path, text: text.replace("GATEWAY", &gateway.to_string()), instructions }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_plain_https_origins_are_accepted() {
+        let url = |text| Origin::parse(text).ok().map(|it| it.url);
+        assert_eq!(url("HTTPS://Tickets.example:443/").as_deref(), Some("https://tickets.example"));
+        assert_eq!(url("https://localhost:8443").as_deref(), Some("https://localhost:8443"));
+        for text in
+            ["http://a.example", "a.example", "https://", "https://a/b", "https://a\"", "https://a:0", "https://a {"]
+        {
+            assert_eq!(url(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn configuration_refuses_the_sandbox_and_edits_are_recognised() {
+        let text = config("https://a.example");
+        for line in
+            [r#"public_url = "https://a.example""#, r#"trusted_proxies = ["127.0.0.1"]"#, "no_sandbox_payments = true"]
+        {
+            assert!(text.lines().any(|it| it == line), "{line}");
+        }
+        assert!(is_unedited(SAMPLE) && is_unedited(&text) && !is_unedited(&(text + "# mine\n")));
+    }
+}
