@@ -2,7 +2,7 @@
 
 use crate::dice::Dice;
 use crate::options::Options;
-use crate::options::lasting::LastingFault;
+use crate::options::lasting::{Disaster, LastingFault};
 use crate::sentence::{Meaning, Sentence, Span, Who};
 use std::collections::BTreeSet;
 use std::fmt;
@@ -65,6 +65,8 @@ pub(crate) struct Plan {
     pub(crate) has_back_office: bool,
     /// The fault with which the run ends in the [liveness mode](crate::liveness).
     pub(crate) liveness: Option<LastingFault>,
+    /// The test of continuous backup with which the run ends, unless it has a lasting fault.
+    pub(crate) disaster: Option<Disaster>,
 }
 
 impl Plan {
@@ -81,6 +83,7 @@ impl Plan {
             has_staff: true,
             has_back_office: seed.is_some_and(|seed| seed % 5 == 4),
             liveness: seed.and_then(LastingFault::of_seed),
+            disaster: seed.and_then(Disaster::of_seed),
             options,
             steps: Vec::new(),
             lull,

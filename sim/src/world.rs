@@ -221,10 +221,16 @@ impl World {
         }
         if let Some(fault) = self.plan.liveness {
             self.begin("liveness", "a new cluster must sell although its fault never heals");
-            liveness::run(fault, &self.options, &mut self.plant, &self.trace)
+            liveness::run(liveness::Mode::Lasting(fault), &self.options, &mut self.plant, &self.trace)
                 .map_err(Failure::Panic)?
                 .map_err(|what| Violation { checker: "liveness", what })?;
             self.summary.operations.insert(format!("liveness/{}", fault.name()), 1);
+        } else if let Some(kind) = self.plan.disaster {
+            self.begin("disaster", "a new cluster sells with continuous backup until all its machines are destroyed");
+            liveness::run(liveness::Mode::Disaster(kind), &self.options, &mut self.plant, &self.trace)
+                .map_err(Failure::Panic)?
+                .map_err(|what| Violation { checker: "disaster", what })?;
+            self.summary.operations.insert(format!("disaster/{}", kind.name()), 1);
         }
         self.summary.elapsed = self.plant.elapsed();
         self.summary.faults = self.plant.tally.counts();

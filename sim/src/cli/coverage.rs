@@ -2,7 +2,7 @@
 
 use super::operations::operations;
 use crate::faults::{EDGE_EVERY, KINDS};
-use crate::options::lasting::LASTING_FAULTS;
+use crate::options::lasting::{DISASTERS, LASTING_FAULTS};
 use crate::power::EDGES;
 use std::collections::BTreeMap;
 
@@ -129,7 +129,11 @@ impl Coverage {
     /// The coverage that a sweep of this many seeds requires, but has not reached.
     pub(super) fn missing(&self, seeds: u64) -> Vec<String> {
         let crash_points: Vec<&str> = EDGES.iter().map(|(_, name)| *name).collect();
-        let lasting: Vec<String> = LASTING_FAULTS.iter().map(|(name, _)| format!("liveness/{name}")).collect();
+        let lasting: Vec<String> = LASTING_FAULTS
+            .iter()
+            .map(|(name, _)| format!("liveness/{name}"))
+            .chain(DISASTERS.iter().map(|(name, _)| format!("disaster/{name}")))
+            .collect();
         let required = [
             (category::SUCCEEDED, lasting.iter().map(String::as_str).collect::<Vec<_>>()),
             (category::FAULTS, KINDS.iter().map(|(_, name, _)| *name).collect()),

@@ -102,7 +102,7 @@ impl Program {
             script.settings.remove("clerks");
         }
         if scenario.is_none() && !self.is_plain() {
-            script.settings.retain(|name, _| !["adapter", "browsers", "liveness"].contains(name));
+            script.settings.retain(|name, _| !["adapter", "browsers", "liveness", "disaster"].contains(name));
         }
         script.settings.extend(scenario.and(given).map(|luck| ("seed", luck.to_string())));
         for (setting, value) in Script::parse(self.settings)?.settings {

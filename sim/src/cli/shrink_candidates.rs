@@ -74,6 +74,7 @@ fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
         ("back-office", "no", plan.has_back_office),
         ("staff", "no", plan.has_staff),
         ("liveness", "no", plan.liveness.is_some()),
+        ("disaster", "no", plan.disaster.is_some()),
         ("adapter", "simulated", plan.adapter.is_some()),
         ("provider", "reliable", is_unset("provider")),
         ("tuning", "usual", is_unset("tuning")),

@@ -44,6 +44,12 @@ pub(super) struct Order {
     token: String,
 }
 
+impl Order {
+    pub(super) fn id(&self) -> Outcome<vestibule_engine::OrderId> {
+        Ok(self.path.trim_start_matches("/orders/").parse()?)
+    }
+}
+
 pub(super) struct Buyers {
     cluster: Rc<Cluster>,
     pub(super) stage: Cell<Stage>,

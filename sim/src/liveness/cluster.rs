@@ -1,12 +1,13 @@
 //! The nodes and gateways of the liveness mode, with the settings of production.
 
+use super::Mode;
 use crate::clock::{SimClock, SimIds};
 use crate::dice::Dice;
 use crate::disk::SimDisk;
 use crate::names::PORT;
 use crate::net::{self, Certificate, SimConnector};
 use crate::options::Options;
-use crate::options::lasting::LastingFault;
+use crate::options::lasting::{Disaster, LastingFault};
 use crate::plant::Plant;
 use crate::power::Power;
 use crate::restore::Outcome;
@@ -21,7 +22,8 @@ use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::GrpcCluster;
-use vestibule_engine::{GroupId, LEVEL_MAX};
+use vestibule_cluster::admin::Admin;
+use vestibule_engine::{GroupId, LEVEL_MAX, Level};
 use vestibule_gateway::{Gateway, GatewayConfig, serve};
 use vestibule_raft::node::inspect::GroupView;
 use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, Timing};
@@ -34,6 +36,9 @@ pub(super) const GROUPS: u32 = 3;
 
 pub(super) struct Cluster {
     seed: u64,
+    mode: Mode,
+    /// The level of the program with which nodes start.
+    pub(super) level: Cell<Level>,
     pub(super) trace: Trace,
     timing: Timing,
     config: GatewayConfig,
@@ -61,7 +66,7 @@ pub(super) fn node_name(node: NodeId) -> String {
 }
 
 impl Cluster {
-    pub(super) fn start(fault: LastingFault, options: &Options, plant: &mut Plant, trace: &Trace) -> Rc<Self> {
+    pub(super) fn start(mode: Mode, options: &Options, plant: &mut Plant, trace: &Trace) -> Rc<Self> {
         let mut dice = Dice::new(options.seed, "liveness machines");
         let count = *dice.pick(&[3, 3, 5]);
         let machine = |id| {
@@ -71,15 +76,17 @@ impl Cluster {
             (id, Machine { disk, store, clock, has_log: Cell::new(false), node: RefCell::default() })
         };
         // These are the settings that `ctl status` recommends.
-        let factor = match fault {
-            LastingFault::TunedDisks => 6,
-            LastingFault::TunedLinks => 3,
+        let factor = match mode {
+            Mode::Lasting(LastingFault::TunedDisks) => 6,
+            Mode::Lasting(LastingFault::TunedLinks) => 3,
             _ => 1,
         };
         let Timing { heartbeat, election_min, election_max } = Timing::default();
         let GatewayConfig { first_token_keys, heavy_work, .. } = options.web.gateway.clone();
         let cluster = Rc::new(Self {
             seed: options.seed,
+            mode,
+            level: Cell::new(LEVEL_MAX - Level::from(mode == Mode::Disaster(Disaster::Healthy))),
             trace: trace.clone(),
             timing: Timing {
                 heartbeat: heartbeat * factor,
@@ -128,6 +135,15 @@ impl Cluster {
         self.machines.keys().map(|&id| (id, format!("{}:{PORT}", node_name(id)))).collect()
     }
 
+    fn connect(&self) -> Arc<GrpcCluster> {
+        GrpcCluster::new(self.addresses().into_values().collect(), Arc::new(SimConnector::new(self.trace.clone())))
+    }
+
+    pub(super) fn client(&self) -> (Arc<GrpcCluster>, Admin) {
+        let client = self.connect();
+        (client.clone(), Admin::new(client, Arc::new(SimIds::new(self.dice()))))
+    }
+
     async fn run_node(self: Rc<Self>, id: NodeId) -> Outcome<()> {
         let Machine { disk, store, clock, has_log, node } = &self.machines[&id];
         let mut config = NodeConfig { timing: self.timing, ..NodeConfig::new(id, "live", self.addresses(), GROUPS) };
@@ -148,14 +164,18 @@ impl Cluster {
         // A rebalancing freeze would hide a controller that gives leadership back.
         let mut options = NodeOptions::default();
         options.calm = Duration::ZERO;
+        if matches!(self.mode, Mode::Disaster(_)) {
+            // Logs are purged every few seconds, and an upgrade does not wait long for old clients.
+            (config.snapshot_entries, options.version.level, options.version.client_memory) =
+                (20, self.level.get(), Duration::from_secs(1));
+        }
         let started = Rc::new(Node::start_with(options, config, seams, incoming).await?);
         node.replace(Some(started.clone()));
         Err(format!("node {id} has failed: {}", started.failed().await).into())
     }
 
     async fn run_gateway(self: Rc<Self>, index: usize) -> Outcome<()> {
-        let nodes =
-            GrpcCluster::new(self.addresses().into_values().collect(), Arc::new(SimConnector::new(self.trace.clone())));
+        let nodes = self.connect();
         let (clock, ids) = (Arc::new(self.gateway_clocks[index].clone()), Arc::new(SimIds::new(self.dice())));
         let gateway = Gateway::new(self.config.clone(), nodes, clock, ids);
         let sign_in = async {
@@ -175,9 +195,9 @@ impl Cluster {
         self.machines.values().filter_map(|machine| machine.node.borrow().clone())
     }
 
-    fn is_formed(&self) -> bool {
+    pub(super) fn is_formed(&self) -> bool {
         let is_raised =
-            |group| self.nodes().filter_map(|node| node.state(group)).any(|it| it.progress().level == LEVEL_MAX);
+            |group| self.nodes().filter_map(|node| node.state(group)).any(|it| it.progress().level == self.level.get());
         (0..=GROUPS).map(GroupId).all(is_raised)
     }
 
@@ -197,6 +217,17 @@ impl Cluster {
 
     pub(super) fn terms(&self) -> Vec<u64> {
         (0..=GROUPS).filter_map(|group| Some(self.view(GroupId(group))?.term)).collect()
+    }
+
+    /// The last applied index and the digest of each replica.
+    pub(super) fn digests(&self, group: GroupId) -> Vec<(u64, [u8; 32])> {
+        let digests = self.nodes().filter_map(|node| Some(node.state(group)?.digest()));
+        digests.map(|(last, digest)| (last.map_or(0, |it| it.index), digest)).collect()
+    }
+
+    /// The newest watermark that any node reports to its operator, in milliseconds.
+    pub(super) fn archive_watermark(&self) -> u64 {
+        self.nodes().filter_map(|node| Some(node.archive_watermark()?.0)).max().unwrap_or(0)
     }
 
     /// The latest log time of any replica.

@@ -10,7 +10,7 @@ use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 
-const DAY_MS: u64 = 86_400_000;
+pub(super) const DAY_MS: u64 = 86_400_000;
 /// These lie on both sides of the timeouts of heartbeats, leases, queries, probes and commands.
 const DELAYS_MS: &[u64] = &[150, 250, 400, 700, 1_200, 3_000];
 
@@ -155,18 +155,18 @@ impl Run<'_> {
         self.plant.block_connections(client, server);
     }
 
-    fn cut(&mut self, from: &str, to: &str) {
+    pub(super) fn cut(&mut self, from: &str, to: &str) {
         self.note(format!("no packet gets from {from} to {to}"));
         self.plant.begin(Effect::Cut { from: from.to_owned(), to: to.to_owned() });
     }
 
-    fn slow_disk(&self, node: NodeId, sync_ms: u64) {
+    pub(super) fn slow_disk(&self, node: NodeId, sync_ms: u64) {
         self.note(format!("a sync of {} takes {sync_ms} ms", node_name(node)));
         self.cluster.machines[&node].disk.set_sync_delay(Duration::from_millis(sync_ms));
         self.cluster.machines[&node].store.set_flush_delay(Duration::from_millis(sync_ms));
     }
 
-    fn kill(&mut self, node: NodeId) {
+    pub(super) fn kill(&mut self, node: NodeId) {
         self.cluster.machines[&node].node.take();
         self.plant.kill_host(&node_name(node));
         self.cluster.machines[&node].store.settle();

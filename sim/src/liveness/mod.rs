@@ -2,20 +2,26 @@
 //!
 //! The bounds hold for the default settings, which the sale's cluster does not have, so this mode has its own
 //! `cluster`. `faults` breaks it, and `buyers` buy in every group over HTTP and never retry. In half of the runs, all
-//! groups are quiescent when the fault begins.
+//! groups are quiescent when the fault begins. Each run ends with `stopping`. The `disaster` mode tests
+//! continuous backup on the same cluster.
 
+mod archive;
 mod buyers;
 mod cluster;
+mod disaster;
 mod faults;
+mod stopping;
 
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::options::Options;
-use crate::options::lasting::LastingFault;
+use crate::options::lasting::{Disaster, LastingFault};
 use crate::plant::Plant;
+use crate::restore::Outcome;
 use crate::trace::Trace;
 use buyers::{Buyers, Stage};
 use cluster::{Cluster, GROUPS};
 use faults::Expectation;
+use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
 use vestibule_engine::GroupId;
@@ -28,6 +34,13 @@ const WARM_UP: Duration = Duration::from_secs(3);
 const WATCH: Duration = Duration::from_secs(12);
 /// Every purchase that begins in this last part of the run must succeed.
 const STEADY: Duration = Duration::from_secs(6);
+
+/// What a run on this cluster checks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Mode {
+    Lasting(LastingFault),
+    Disaster(Disaster),
+}
 
 /// Why the mode has failed.
 enum Failure {
@@ -43,17 +56,22 @@ struct Run<'a> {
 
 /// Replaces the sale's cluster, and runs the mode. The outer error is a panic, and the inner one a violation.
 pub(crate) fn run(
-    fault: LastingFault,
+    mode: Mode,
     options: &Options,
     plant: &mut Plant,
     trace: &Trace,
 ) -> Result<Result<(), String>, String> {
     plant.kill_all();
-    let cluster = Cluster::start(fault, options, plant, trace);
+    let cluster = Cluster::start(mode, options, plant, trace);
     let buyers = Buyers::start(cluster.clone(), plant);
-    match (Run { plant, cluster, buyers }).check(fault) {
+    let mut run = Run { plant, cluster, buyers };
+    let (name, result) = match mode {
+        Mode::Lasting(fault) => (fault.name(), run.check(fault).and_then(|()| run.check_ok_to_stop())),
+        Mode::Disaster(kind) => (kind.name(), run.check_disaster(kind)),
+    };
+    match result {
         Ok(()) => Ok(Ok(())),
-        Err(Failure::Violation(what)) => Ok(Err(format!("{}: {what}", fault.name()))),
+        Err(Failure::Violation(what)) => Ok(Err(format!("{name}: {what}"))),
         Err(Failure::Panic(what)) => Err(what),
     }
 }
@@ -116,12 +134,30 @@ impl Run<'_> {
         Ok(())
     }
 
+    /// Runs a task on a new host, which no fault affects.
+    fn operate<T: 'static>(
+        &mut self,
+        host: &str,
+        task: impl AsyncFnOnce(Rc<Cluster>) -> Outcome<T> + Clone + 'static,
+    ) -> Result<T, Failure> {
+        let result = Rc::new(RefCell::new(None));
+        let shared = result.clone();
+        self.cluster.add_host(self.plant, host, move |cluster| {
+            let (task, result) = (task.clone(), shared.clone());
+            async move { task(cluster).await.map(|value| drop(result.replace(Some(value)))) }
+        });
+        self.wait_until(host, |_| result.borrow().is_some())?;
+        Ok(result.take().expect("the task has finished"))
+    }
+
     fn wait_until_idle(&mut self) -> Result<(), Failure> {
+        self.wait_until(&format!("{:?}", self.buyers.stage.get()), |run| run.buyers.stage.get() == Stage::Idle)
+    }
+
+    fn wait_until(&mut self, what: &str, is_done: impl Fn(&Self) -> bool) -> Result<(), Failure> {
         let deadline = self.plant.elapsed() + STAGE_MAX;
-        while self.buyers.stage.get() != Stage::Idle {
-            require(self.plant.elapsed() < deadline, || {
-                format!("{:?} took over {STAGE_MAX:?}", self.buyers.stage.get())
-            })?;
+        while !is_done(self) {
+            require(self.plant.elapsed() < deadline, || format!("{what} took over {STAGE_MAX:?}"))?;
             self.wait(Duration::from_millis(20))?;
         }
         Ok(())

@@ -61,3 +61,29 @@ impl LastingFault {
         LASTING_FAULTS.iter().find(|(_, fault)| *fault == self).map_or("?", |(name, _)| name)
     }
 }
+
+/// What happens to continuous backup before all machines are destroyed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Disaster {
+    /// The shipper and its store work, while the cluster is upgraded and grows.
+    Healthy,
+    /// Uploads fail, and the shipper restarts.
+    FaultyStore,
+    /// Entries are purged while the shipper is away.
+    LostEntries,
+}
+
+/// Every disaster, with its name in scenarios.
+pub(crate) const DISASTERS: &[(&str, Disaster)] =
+    &[("healthy", Disaster::Healthy), ("faulty-store", Disaster::FaultyStore), ("lost-entries", Disaster::LostEntries)];
+
+impl Disaster {
+    /// Every fourth seed ends in a disaster.
+    pub(crate) fn of_seed(seed: u64) -> Option<Self> {
+        (seed % 4 == 2).then(|| DISASTERS[(seed / 4 % DISASTERS.len() as u64) as usize].1)
+    }
+
+    pub(crate) fn name(self) -> &'static str {
+        DISASTERS.iter().find(|(_, kind)| *kind == self).map_or("?", |(name, _)| name)
+    }
+}

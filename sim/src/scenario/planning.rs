@@ -31,7 +31,7 @@ impl Script {
         let mut plan = plain();
         for setting in SETTINGS {
             // Even with `like`, a scenario has these only if it asks for them.
-            let unset = ["faults", "clerks", "adapter", "browsers", "liveness"]
+            let unset = ["faults", "clerks", "adapter", "browsers", "liveness", "disaster"]
                 .contains(&setting.name)
                 .then_some(setting.plain);
             if let Some(value) = self.settings.get(setting.name).map(String::as_str).or(unset) {

@@ -1,7 +1,7 @@
 //! Parses and formats scenario files.
 
 use super::settings::{ADAPTERS, FORMER_NAMES, SETTINGS};
-use crate::options::lasting::LastingFault;
+use crate::options::lasting::{Disaster, LastingFault};
 use crate::plan::{Step, When, adapter_of_seed, browsers_of_seed, clerks_of_seed};
 use crate::sentence::{Meaning, Sentence, Span, Who, read_span};
 use std::collections::BTreeMap;
@@ -36,6 +36,7 @@ impl Script {
             .with("faults", "random")
             .with("clerks", clerks_of_seed(seed))
             .with("liveness", LastingFault::of_seed(seed).map_or("no", LastingFault::name))
+            .with("disaster", Disaster::of_seed(seed).map_or("no", Disaster::name))
     }
 
     /// Overrides one setting.

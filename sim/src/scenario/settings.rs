@@ -1,6 +1,6 @@
 //! Scenario settings and their defaults.
 
-use crate::options::lasting::LASTING_FAULTS;
+use crate::options::lasting::{DISASTERS, LASTING_FAULTS};
 use crate::options::market::{Market, Opening};
 use crate::options::mix::Mix;
 use crate::options::web::{PageOptions, ProviderOptions};
@@ -89,6 +89,16 @@ pub(crate) const SETTINGS: &[Setting] = &[
             let faults: Vec<_> =
                 LASTING_FAULTS.iter().map(|&(name, fault)| (name, Some(fault))).chain([("no", None)]).collect();
             plan.liveness = choice(value, &faults)?;
+        }
+    ),
+    setting!(
+        "disaster",
+        "no",
+        "instead of `liveness`, a test of continuous backup: `healthy`, `faulty-store` or `lost-entries`",
+        |plan, value| {
+            let kinds: Vec<_> =
+                DISASTERS.iter().map(|&(name, kind)| (name, Some(kind))).chain([("no", None)]).collect();
+            plan.disaster = choice(value, &kinds)?;
         }
     ),
     setting!("gateways", "1", "1 to 4", |plan, value| plan.options.gateways = number(value, 1..=4)? as usize),
