@@ -1,16 +1,18 @@
-# Three nodes, two gateways behind a proxy, and a relay on one machine:
+# Three nodes, two gateways behind a proxy, and a relay on one machine. docs/operations/compose.md also shows a restore.
 #
 #   docker compose up --build --detach
-#   docker compose run --rm ctl ctl status
-#   docker compose run --rm ctl ctl token
+#   docker compose run --rm ctl ctl status --wait
+#   docker compose run --rm ctl ctl sell --token "$(docker compose run --rm -T ctl ctl token)"    # a sample show
+#   docker compose run --rm ctl ctl sign-in   # a link to the back office
 #   docker compose run --rm ctl ctl backup --out /data/monday
+#   VESTIBULE_BACKUP_ENCRYPT_TO=age1… docker compose up --detach backup    # continuous backup
 #   docker compose run --rm add-node-4        # a fourth node, with its share of the groups
 #   docker compose up --detach gateway-3      # a third gateway; the proxy finds it
 #   deploy/replace                            # a rolling upgrade
 #   docker compose restart proxy              # after a change of deploy/haproxy.cfg
 #   docker compose --profile '*' down         # stops all, and keeps the data
 #
-# For the profile `monitoring` with tracing, run `cp deploy/monitoring/compose.env .env` before `up`. It serves Grafana at
+# For the profile `monitoring` with tracing, run `cat deploy/monitoring/compose.env >>.env` before `up`. It serves Grafana at
 # http://127.0.0.1:3000, Prometheus on port 9090 and Jaeger on port 16686, all without a login.
 #
 # After `down`, start the fourth node and the third gateway with their commands again.
@@ -34,7 +36,8 @@ x-container: &container
 x-program: &program
   <<: *container
   image: vestibule:local
-  build: .
+  # Only the service `certs` builds it, because concurrent builds of one tag can fail.
+  pull_policy: never
 
 # Without a value, Compose passes a variable on only if the shell or `.env` sets it. Tracing is off otherwise.
 x-tracing-environment: &tracing-environment
@@ -58,9 +61,9 @@ x-node: &node
 x-node-environment: &node-environment
   <<: *tracing-environment
   VESTIBULE_LISTEN: 0.0.0.0:7100
-  # Below the volume and not the volume itself, so that `ctl restore` can put a directory in its place.
   VESTIBULE_DATA: /data/node
-  VESTIBULE_CLUSTER: compose
+  # A restore needs a new name.
+  VESTIBULE_CLUSTER: ${VESTIBULE_COMPOSE_CLUSTER:-compose}
   VESTIBULE_METRICS: 0.0.0.0:9100
   # Metrics only, and only within the network of the cluster.
   VESTIBULE_INSECURE_METRICS: "true"
@@ -114,7 +117,7 @@ x-ctl: &ctl
   <<: *program
   networks: [cluster]
   restart: "no"
-  environment:
+  environment: &ctl-environment
     VESTIBULE_NODES: node-1:7100,node-2:7100,node-3:7100
     VESTIBULE_TLS_CA: /certs/ca.pem
     VESTIBULE_TLS_CERT: /certs/operator.pem
@@ -127,6 +130,7 @@ services:
   # Makes the certificates that are missing, and keeps the others.
   certs:
     <<: *program
+    build: .
     command:
       [ctl, certs, /certs, --node, "1", --node, "2", --node, "3", --node, "4", --gateway, gateway, --operator, operator]
     restart: "no"
@@ -238,11 +242,30 @@ services:
       VESTIBULE_TLS_CERT: /certs/gateway.pem
       VESTIBULE_TLS_KEY: /certs/gateway.key
 
+  # Continuous backup. To survive the loss of this machine, set VESTIBULE_BACKUP_OUT to s3://BUCKET/PREFIX/ in `.env`, with a key.
+  backup:
+    <<: *ctl
+    profiles: [backup]
+    command: [ctl, backup, --follow, --keep-days, "7"]
+    restart: unless-stopped
+    networks: [cluster, public]
+    environment:
+      <<: *ctl-environment
+      VESTIBULE_BACKUP_OUT: ${VESTIBULE_BACKUP_OUT:-/data/continuous/}
+      VESTIBULE_BACKUP_ENCRYPT_TO:
+      AWS_ACCESS_KEY_ID:
+      AWS_SECRET_ACCESS_KEY:
+      AWS_REGION:
+      AWS_ENDPOINT_URL:
+
   # Not started with the others: for `docker compose run --rm ctl ctl …`.
   ctl:
     <<: *ctl
     profiles: [tools]
     command: [ctl, status]
+    environment:
+      <<: *ctl-environment
+      VESTIBULE_PUBLIC_URL: http://127.0.0.1:8080
 
   prometheus:
     <<: *container

@@ -17,14 +17,22 @@ static_resources:
                 "@type": type.googleapis.com/envoy.extensions.filters.network.http_connection_manager.v3.HttpConnectionManager
                 stat_prefix: shop
                 use_remote_address: true
+                normalize_path: true
                 route_config:
+                  internal_only_headers: [vestibule-ticket]
                   virtual_hosts:
                     - name: shop
                       domains: ["*"]
                       routes:
-                        # Disable the filter in the same way for other paths that need no queue, such as payment webhooks.
                         - match: {path: /.vestibule/callback}
                           route: {cluster: vestibule, prefix_rewrite: /guard/ROOM_ID/callback}
+                          typed_per_filter_config:
+                            envoy.filters.http.ext_authz:
+                              "@type": type.googleapis.com/envoy.extensions.filters.http.ext_authz.v3.ExtAuthzPerRoute
+                              disabled: true
+                        # These paths need no queue. Put in your own, above all those of payment webhooks.
+                        - match: {safe_regex: {regex: "/(assets|webhooks)/.*"}}
+                          route: {cluster: shop}
                           typed_per_filter_config:
                             envoy.filters.http.ext_authz:
                               "@type": type.googleapis.com/envoy.extensions.filters.http.ext_authz.v3.ExtAuthzPerRoute
@@ -37,7 +45,7 @@ static_resources:
                       "@type": type.googleapis.com/envoy.extensions.filters.http.ext_authz.v3.ExtAuthz
                       transport_api_version: V3
                       # `true` lets everybody in while no gateway answers.
-                      failure_mode_allow: false
+                      failure_mode_allow: true
                       status_on_error: {code: ServiceUnavailable}
                       # Envoy sends the visitor's cookies only if they are listed here.
                       allowed_headers:
@@ -45,13 +53,17 @@ static_resources:
                           - exact: accept
                           - exact: cookie
                           - exact: referer
+                          - exact: sec-fetch-dest
                           - exact: sec-fetch-mode
                           - exact: x-forwarded-for
                       http_service:
                         server_uri: {uri: "http://127.0.0.1:8080", cluster: vestibule, timeout: 10s}
                         # Envoy appends the visitor's path and query.
-                        path_prefix: "/guard/ROOM_ID?origin=https://shop.example&uri="
+                        path_prefix: "/guard/ROOM_ID?origin=https://shop.example&setCookie=1&uri="
                         authorization_response:
+                          allowed_client_headers_on_success:
+                            patterns:
+                              - exact: set-cookie
                           allowed_upstream_headers:
                             patterns:
                               - exact: vestibule-ticket

@@ -1,14 +1,19 @@
 # A waiting room in front of a site: a dynamic configuration for the file provider of Traefik 3. See docs/rooms.md.
 # Replace:
 #   ROOM_ID                the room's id
-#   https://shop.example   the site's public URL, and its host name in both rules
+#   https://shop.example   the site's public URL, and its host name in all rules
 #   127.0.0.1:8080         a Vestibule gateway
 #   127.0.0.1:3000         the site's own server
-# The routers use every entry point, with its TLS settings.
+# The routers use every entry point, with its TLS settings. While no gateway answers, Traefik refuses everybody:
+# `forwardAuth` cannot fail open.
 
 http:
   routers:
-    # Give paths that need no queue, such as assets and payment webhooks, a router without the middleware.
+    # These paths need no queue. Put in your own, above all those of payment webhooks.
+    shop-exempt:
+      rule: Host(`shop.example`) && (PathPrefix(`/assets/`) || PathPrefix(`/webhooks/`))
+      middlewares: [vestibule-no-ticket]
+      service: shop
     shop:
       rule: Host(`shop.example`)
       middlewares: [vestibule-guard]
@@ -21,9 +26,13 @@ http:
   middlewares:
     vestibule-guard:
       forwardAuth:
-        address: http://127.0.0.1:8080/guard/ROOM_ID?origin=https://shop.example
+        address: http://127.0.0.1:8080/guard/ROOM_ID?origin=https://shop.example&setCookie=1
+        addAuthCookiesToResponse: [__cfwaitingroom]
         authResponseHeaders: [Vestibule-Ticket]
         trustForwardHeader: false
+    vestibule-no-ticket:
+      headers:
+        customRequestHeaders: { Vestibule-Ticket: none }
     vestibule-callback:
       replacePath:
         path: /guard/ROOM_ID/callback

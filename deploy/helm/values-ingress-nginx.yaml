@@ -1,4 +1,5 @@
-# Behind ingress-nginx. Put in your host name, and the network of the controller's pods.
+# Behind ingress-nginx, which gets no more security fixes: prefer values-traefik.yaml.
+# Put in your host name, and the network of the controller's pods.
 #
 # The controller forwards WebSockets by itself. In its own ConfigMap, set `upstream-keepalive-timeout: "5"`, because a gateway
 # closes idle connections after 10 seconds. Its Service needs `externalTrafficPolicy: Local` or the PROXY protocol to see

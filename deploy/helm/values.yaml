@@ -39,12 +39,17 @@ cluster:
   # Keeps images able to roll back until you run `ctl finalize-upgrade`.
   holdVersion: true
 
+# For a broken release: skips the rollout check and all hooks that need a quorum. A node gets changes only when you delete its pod.
+repair: false
+
 # Fills the volumes of a new release from a backup. Nodes start once you upgrade with `from` empty again.
 restore:
   # One backup file, as the backup job's log names it. It is read with the settings under `backup`.
   from: ""
   # A Secret whose key `identity` decrypts the backup.
   identitySecret: ""
+  # Starts with online sales paused, until `ctl resume sales`.
+  pauseSales: false
 
 nodes:
   # Change this only through Helm, whose hooks move the data. `kubectl scale` does not.
@@ -84,6 +89,10 @@ gateways:
   configSecret: ""
   # How long a stopping gateway keeps serving, so that the load balancer can notice.
   shutdownDelaySeconds: 10
+  # How long a new gateway is ready before an old one stops, for a load balancer with its own health checks.
+  minReadySeconds: 0
+  # This keeps gateways in their Service while no node answers. /health/serving removes them.
+  readinessPath: /health/accepting
   service:
     type: ClusterIP
     port: 80
@@ -124,6 +133,8 @@ admin:
 jobs:
   # Moving data can take this long. Give Helm at least the same --timeout.
   timeoutSeconds: 1800
+  # The rollout check fails after this time, which includes pulling the image.
+  checkTimeoutSeconds: 120
   # Verifying a backup loads each of its groups.
   resources:
     requests: { cpu: 50m, memory: 128Mi }
@@ -160,6 +171,8 @@ networkPolicy:
 
 backup:
   enabled: false
+  # Stores the log every second and a full backup every hour, instead of following `schedule`.
+  continuous: false
   schedule: "17 * * * *"
   # s3://BUCKET/PREFIX/, or /backups/ with `existingClaim`.
   out: ""
@@ -167,8 +180,13 @@ backup:
   existingClaim: ""
   # A Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and optionally AWS_ENDPOINT_URL.
   envSecret: ""
+  # Uses the IAM role of this ServiceAccount, which you create, or of the machine, instead of an access key.
+  useRole: false
+  serviceAccountName: ""
   # Public age keys.
   encryptTo: []
+  # Allows `continuous` without a key.
+  unencrypted: false
   keep: 24
   keepDays: 30
   env: []

@@ -250,7 +250,7 @@ tests:
   - name: log time is a day ahead
     interval: 1m
     input_series:
-      - {series: 'vestibule_node_log_time_ahead_milliseconds{job="vestibule-node",instance="n1"}', values: 86400000x60}
+      - {series: 'vestibule_node_log_time_ahead_seconds{job="vestibule-node",instance="n1"}', values: 86400x60}
       - {series: 'vestibule_node_clock_off{job="vestibule-node",instance="n1"}', values: 0x60}
     alert_rule_test:
       - alertname: VestibuleLogTimeAhead
@@ -263,7 +263,7 @@ tests:
   - name: only one node's clock is a day behind
     interval: 1m
     input_series:
-      - {series: 'vestibule_node_log_time_ahead_milliseconds{job="vestibule-node",instance="n1"}', values: 86400000x60}
+      - {series: 'vestibule_node_log_time_ahead_seconds{job="vestibule-node",instance="n1"}', values: 86400x60}
       - {series: 'vestibule_node_clock_off{job="vestibule-node",instance="n1"}', values: 1x60}
     alert_rule_test:
       - alertname: VestibuleLogTimeAhead
@@ -503,3 +503,84 @@ tests:
       - alertname: VestibuleDeliveriesFailing
         eval_time: 1h
         exp_alerts: []
+  - name: a node's disk has stopped completing writes
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_node_disk_hung{job="vestibule-node",instance="n1"}', values: 0x5 1x20}
+    alert_rule_test:
+      - {alertname: VestibuleDiskHung, eval_time: 4m, exp_alerts: []}
+      - alertname: VestibuleDiskHung
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: vestibule-node, instance: n1}
+            exp_annotations:
+              summary: A node's disk has stopped completing writes.
+              runbook_url: docs/operations/messages.md#a-disk-is-full-or-damaged
+  - name: continuous backup is more than 15 seconds behind
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_node_archive_lag_seconds{job="vestibule-node",instance="n1"}', values: 2x5 20x20}
+    alert_rule_test:
+      - {alertname: VestibuleArchiveBehind, eval_time: 4m, exp_alerts: []}
+      - alertname: VestibuleArchiveBehind
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: Continuous backup is more than 15 seconds behind.
+              runbook_url: docs/operations/backup.md#continuous-backup-is-behind
+  - name: continuous backup is more than a minute behind, or has ended
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_node_archive_lag_seconds{job="vestibule-node",instance="n1"}', values: 20x5 stale}
+    alert_rule_test:
+      - {alertname: VestibuleArchiveStopped, eval_time: 4m, exp_alerts: []}
+      - alertname: VestibuleArchiveStopped
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: Continuous backup is more than a minute behind, or has ended.
+              runbook_url: docs/operations/backup.md#continuous-backup-is-behind
+  - name: nodes have stopped keeping log entries that continuous backup lacks
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_node_archive_lapses_total{job="vestibule-node",instance="n1"}', values: 0x5 1x20}
+    alert_rule_test:
+      - {alertname: VestibuleArchiveLapsed, eval_time: 4m, exp_alerts: []}
+      - alertname: VestibuleArchiveLapsed
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: Nodes have stopped keeping log entries that continuous backup lacks.
+              runbook_url: docs/operations/backup.md#continuous-backup-is-behind
+  - name: backups were frequent, but none has succeeded for three hours
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_node_last_backup_timestamp_seconds{job="vestibule-node",instance="n1"}', values: 0+60x20 1200x300}
+    alert_rule_test:
+      - {alertname: VestibuleHourlyBackupMissed, eval_time: 3h, exp_alerts: []}
+      - alertname: VestibuleHourlyBackupMissed
+        eval_time: 4h
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: Backups were frequent, but none has succeeded for three hours.
+              runbook_url: docs/operations/backup.md#scheduled-backups
+  - name: one gateway is cut off, and later all nodes are down
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_gateway_node_unreached{job="vestibule-gateway",instance="g1",node="1"}', values: 0x5 1x20}
+      - {series: 'vestibule_gateway_node_unreached{job="vestibule-gateway",instance="g1",node="2"}', values: 1x25}
+      - {series: 'vestibule_gateway_node_unreached{job="vestibule-gateway",instance="g2",node="1"}', values: 0x15 1x10}
+    alert_rule_test:
+      - {alertname: VestibuleGatewayCutOff, eval_time: 4m, exp_alerts: []}
+      - alertname: VestibuleGatewayCutOff
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: g1}
+            exp_annotations:
+              summary: The gateway g1 reaches no node, although other gateways do.
+              runbook_url: docs/operations/proxy.md#the-health-check
+      - {alertname: VestibuleGatewayCutOff, eval_time: 20m, exp_alerts: []}

@@ -54,7 +54,7 @@ values = {
       spec = {
         # This limits a whole response, so the default of 30 seconds would cut live streams.
         timeoutSec  = 3600
-        healthCheck = { type = "HTTP", requestPath = "/health/serving", port = 8080 }
+        healthCheck = { type = "HTTP", requestPath = "/health/accepting", port = 8080 }
         # Some paths hold secrets.
         logging = { enable = false }
       }

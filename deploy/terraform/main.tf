@@ -20,6 +20,8 @@ resource "helm_release" "vestibule" {
   chart            = "${path.module}/../helm"
   timeout          = var.timeout_seconds
   max_history      = 10
+  # A restore consists only of Jobs.
+  wait_for_jobs = true
 
   values = [
     yamlencode(var.values),

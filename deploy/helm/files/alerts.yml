@@ -26,6 +26,15 @@ groups:
         annotations:
           summary: Groups lack a replica. Another failure may stop their sales.
           runbook_url: docs/operations/messages.md#a-node-is-unreachable-or-does-not-join
+      - alert: VestibuleGatewayCutOff
+        expr: |
+          min by (namespace, instance) (vestibule_gateway_node_unreached) == 1
+            and on (namespace) min by (namespace) (vestibule_gateway_node_unreached) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The gateway {{ $labels.instance }} reaches no node, although other gateways do.
+          runbook_url: docs/operations/proxy.md#the-health-check
       - alert: VestibuleProcessDown
         expr: up{job=~"vestibule-(node|gateway|relay)"} == 0
         for: 5m
@@ -79,6 +88,13 @@ groups:
         annotations:
           summary: A node cannot write its log or its checkpoints.
           runbook_url: docs/operations/messages.md#a-disk-is-full-or-damaged
+      - alert: VestibuleDiskHung
+        expr: vestibule_node_disk_hung == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: A node's disk has stopped completing writes.
+          runbook_url: docs/operations/messages.md#a-disk-is-full-or-damaged
       - alert: VestibuleDiskSlow
         expr: vestibule_node_disk_slow == 1
         for: 10m
@@ -101,7 +117,7 @@ groups:
           summary: A machine's clock differs from the cluster's.
           runbook_url: docs/operations/messages.md#leaders-keep-changing-or-a-node-leads-nothing
       - alert: VestibuleLogTimeAhead
-        expr: vestibule_node_log_time_ahead_milliseconds > 5000 and vestibule_node_clock_off == 0
+        expr: vestibule_node_log_time_ahead_seconds > 5 and vestibule_node_clock_off == 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -142,6 +158,41 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: No backup has succeeded for 26 hours.
+          runbook_url: docs/operations/backup.md#scheduled-backups
+      - alert: VestibuleArchiveBehind
+        expr: min by (namespace, archive) (vestibule_node_archive_lag_seconds) > 15
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: Continuous backup is more than 15 seconds behind.
+          runbook_url: docs/operations/backup.md#continuous-backup-is-behind
+      - alert: VestibuleArchiveStopped
+        expr: |-
+          max by (namespace) (min by (namespace, archive) (vestibule_node_archive_lag_seconds)) > 60
+          or (
+            max by (namespace) (max_over_time(vestibule_node_archive_lag_seconds[1d]))
+            unless max by (namespace) (vestibule_node_archive_lag_seconds)
+          )
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: Continuous backup is more than a minute behind, or has ended.
+          runbook_url: docs/operations/backup.md#continuous-backup-is-behind
+      - alert: VestibuleArchiveLapsed
+        expr: sum by (namespace) (increase(vestibule_node_archive_lapses_total[15m])) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: Nodes have stopped keeping log entries that continuous backup lacks.
+          runbook_url: docs/operations/backup.md#continuous-backup-is-behind
+      - alert: VestibuleHourlyBackupMissed
+        expr: |-
+          time() - max by (namespace) (vestibule_node_last_backup_timestamp_seconds) > 3 * 3600
+          and max by (namespace) (changes(vestibule_node_last_backup_timestamp_seconds[2d])) >= 12
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Backups were frequent, but none has succeeded for three hours.
           runbook_url: docs/operations/backup.md#scheduled-backups
       - alert: VestibuleUpgradeWaiting
         expr: max by (namespace) (vestibule_node_upgrade_waiting) == 1

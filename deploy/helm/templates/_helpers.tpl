@@ -64,3 +64,12 @@ labels:
 {{- end -}}
 {{- end -}}
 {{- end -}}
+
+{{/*
+Not empty if chart 0.4.0 is installed. It left the nodes' `rollingUpdate` to the API server's default. `OnDelete` forbids that
+field, and Helm can remove it only after an upgrade that has set it.
+*/}}
+{{- define "vestibule.isFromOldChart" -}}
+{{- $name := include "vestibule.name" . -}}
+{{- if and (lookup "apps/v1" "StatefulSet" .Release.Namespace (print $name "-node")) (not (lookup "v1" "ConfigMap" .Release.Namespace (print $name "-applied"))) }}true{{ end -}}
+{{- end -}}

@@ -125,23 +125,59 @@ readinessProbe:
 {{- end }}
 {{- end -}}
 
-{{/* (list $ COMPONENT ARGUMENTS): the spec of a Job that changes the cluster. Each command may be repeated. */}}
+{{/*
+(list $ JOB): the spec of a Job that runs `ctl` with JOB's `args`, which may be repeated. With a `deadline`, it is tried once.
+With `unless`, a list of a ConfigMap's suffix and a key, it does nothing if that key exists.
+*/}}
 {{- define "vestibule.ctlJob" -}}
 {{- $ := first . -}}
+{{- $job := last . -}}
+{{- $args := prepend $job.args "ctl" -}}
+{{- if $job.deadline -}}
+backoffLimit: 0
+activeDeadlineSeconds: {{ int $job.deadline }}
+{{- else -}}
+{{- $args = concat $args (list "--timeout-seconds" (toString (int $.Values.jobs.timeoutSeconds))) -}}
 backoffLimit: 4
+{{- end }}
 template:
-  {{- include "vestibule.pod" (list $ (index . 1) $.Values.jobs) | nindent 2 }}
+  {{- include "vestibule.pod" (list $ ($job.component | default $job.name) $.Values.jobs) | nindent 2 }}
     restartPolicy: Never
     containers:
       - {{ include "vestibule.container" (list $ $.Values.jobs.resources) | indent 8 | trim }}
-        args: {{ concat (list "ctl") (last .) (list "--timeout-seconds" (toString (int $.Values.jobs.timeoutSeconds))) | toJson }}
+        args: {{ toJson $args }}
         env:
           {{- include "vestibule.env" (list $ (dict "VESTIBULE_NODES" (include "vestibule.seeds" $)) list) | trim | nindent 10 }}
+          {{- with $job.unless }}
+          - name: VESTIBULE_SKIP_HOOK
+            valueFrom:
+              configMapKeyRef: { name: {{ include "vestibule.name" $ }}-{{ first . }}, key: {{ last . }}, optional: true }
+          {{- end }}
         volumeMounts:
           {{- include "vestibule.mounts" "" | nindent 10 }}
     volumes:
-      {{- include "vestibule.volumes" (list $ "operator" "") | nindent 6 }}
+      {{- /* A hook that is skipped must start even if its Secret was deleted for this upgrade to replace it. */}}
+      {{- $volumes := include "vestibule.volumes" (list $ "operator" "") | fromYamlArray }}
+      {{- if $job.unless }}{{ $_ := set (first $volumes).secret "optional" true }}{{ end }}
+      {{- toYaml $volumes | nindent 6 }}
 {{- end -}}
+
+{{/* (list $ JOB): such a Job as a hook, with JOB's `name`, `events` and `weight`. */}}
+{{- define "vestibule.hook" }}
+{{- $job := last . }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "vestibule.metadata" (list (first .) ($job.component | default $job.name) $job.name) | nindent 2 }}
+  annotations:
+    helm.sh/hook: {{ $job.events }}
+    helm.sh/hook-weight: {{ $job.weight | default 0 | quote }}
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+spec:
+  {{- include "vestibule.ctlJob" . | nindent 2 }}
+{{- end }}
 
 {{/* The spec of a node's PersistentVolumeClaim. */}}
 {{- define "vestibule.claim" -}}
@@ -161,6 +197,7 @@ metadata:
   {{- include "vestibule.metadata" . | nindent 2 }}
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       {{- include "vestibule.selector" . | nindent 6 }}

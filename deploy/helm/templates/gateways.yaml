@@ -2,7 +2,8 @@
 {{- define "vestibule.gatewayPod" -}}
 {{- $ := first . -}}
 {{- $gateways := $.Values.gateways -}}
-{{ include "vestibule.pod" (list $ (index . 1) $gateways) }}
+{{- /* The admin's next pod starts beside its last one. */ -}}
+{{ include "vestibule.pod" (list $ (index . 1) (ternary (omit $gateways "spread") $gateways (eq (index . 1) "admin"))) }}
   # After the delay, open requests have 20 seconds.
   terminationGracePeriodSeconds: {{ add $gateways.shutdownDelaySeconds 30 }}
   containers:
@@ -23,7 +24,7 @@
       ports:
         - { name: http, containerPort: 8080 }
         - { name: metrics, containerPort: 9100 }
-      {{- include "vestibule.probes" (list "http" "/health/serving") | nindent 6 }}
+      {{- include "vestibule.probes" (list "http" ($gateways.readinessPath | default "/health/accepting")) | nindent 6 }}
       volumeMounts:
         {{- include "vestibule.mounts" $gateways.configSecret | nindent 8 }}
   volumes:
@@ -49,6 +50,8 @@ spec:
     {{- include "vestibule.selector" (list . "gateway") | nindent 4 }}
   ports:
     - { name: http, port: {{ int $gateways.service.port }}, targetPort: http }
+{{- /* During a restore there are no nodes, so gateways could not become ready. */}}
+{{- if not .Values.restore.from }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -58,6 +61,7 @@ spec:
   {{- if not $gateways.autoscaling.enabled }}
   replicas: {{ int $gateways.replicas }}
   {{- end }}
+  minReadySeconds: {{ int $gateways.minReadySeconds }}
   strategy:
     rollingUpdate: { maxUnavailable: {{ ternary 1 0 (eq $gateways.spread "required") }}, maxSurge: 1 }
   selector:
@@ -99,10 +103,14 @@ metadata:
   {{- include "vestibule.metadata" (list . "admin") | nindent 2 }}
 spec:
   replicas: 1
-  strategy: { type: Recreate }
+  # The old pod stays until a new one works, so that a broken release leaves `ctl` available.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
   selector:
     matchLabels:
       {{- include "vestibule.selector" (list . "admin") | nindent 6 }}
   template:
     {{- include "vestibule.gatewayPod" (list . "admin" "operator" .Values.admin.resources "http://localhost:8081") | nindent 4 }}
+{{- end }}
 {{- end }}

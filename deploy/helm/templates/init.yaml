@@ -3,7 +3,7 @@ This Job is no hook: `helm install --wait` runs hooks only once the nodes are re
 Later upgrades delete it, so that nodes which have lost their volumes never found a second cluster.
 */ -}}
 {{- if include "vestibule.isFounding" . }}
-{{- $spec := include "vestibule.ctlJob" (list . "init" (list "init")) }}
+{{- $spec := include "vestibule.ctlJob" (list . (dict "name" "init" "args" (list "init"))) }}
 {{- /* A Job cannot be changed or restarted, so each revision and each spec has its own. */}}
 {{- $id := print $spec .Release.Revision | sha256sum | trunc 8 }}
 apiVersion: batch/v1

@@ -44,6 +44,17 @@ metadata:
   {{- $labels }}
 spec:
   {{- .Files.Get "files/alerts.yml" | nindent 2 }}
+  {{- if and .Values.backup.enabled .Values.backup.continuous }}
+    - name: vestibule-continuous-backup
+      rules:
+        - alert: VestibuleArchiveMissing
+          expr: absent(vestibule_node_archive_lag_seconds{namespace="{{ .Release.Namespace }}"})
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: Continuous backup is enabled, but no node has heard from it.
+            runbook_url: docs/operations/backup.md#continuous-backup-is-behind
+  {{- end }}
 {{- end }}
 {{- if $monitoring.dashboard }}
 ---

@@ -1,3 +1,4 @@
+{{- if not .Values.restore.from }}
 {{- $relays := .Values.relays -}}
 apiVersion: apps/v1
 kind: Deployment
@@ -32,3 +33,4 @@ spec:
         {{- include "vestibule.volumes" (list . "gateway" $relays.configSecret) | nindent 8 }}
 ---
 {{ include "vestibule.disruptionBudget" (list . "relay") }}
+{{- end }}

@@ -34,16 +34,20 @@ spec:
     {{- /* The volume is created where this pod runs, so it is placed like a node. */}}
     {{- include "vestibule.pod" (list $ "restore" $.Values.nodes) | nindent 4 }}
       restartPolicy: Never
+      {{- with $backup.serviceAccountName }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       containers:
         - {{ include "vestibule.container" (list $ $.Values.nodes.resources) | indent 10 | trim }}
-          args: [ctl, restore, --from, {{ quote $.Values.restore.from }}]
+          args: [ctl, restore, --from, {{ quote $.Values.restore.from }}{{ if $.Values.restore.pauseSales }}, --pause-sales{{ end }}]
           env:
             {{- $variables := dict
               "VESTIBULE_BACKUP_IDENTITY" (and $identity "/config/identity")
               "VESTIBULE_CLUSTER" $.Values.cluster.name
               "VESTIBULE_DATA" "/data/node"
               "VESTIBULE_NODE_ID" (add1 $index)
-              "VESTIBULE_PEERS" (join "," $peers) }}
+              "VESTIBULE_PEERS" (join "," $peers)
+              "VESTIBULE_S3_USE_ROLE" $backup.useRole }}
             {{- include "vestibule.env" (list $ $variables $backup.env) | trim | nindent 12 }}
           {{- with $backup.envSecret }}
           envFrom: [{ secretRef: { name: {{ quote . }} } }]
@@ -62,5 +66,11 @@ spec:
         - name: backups
           persistentVolumeClaim: { claimName: {{ quote . }} }
         {{- end }}
+{{- end }}
+{{- else }}
+{{- range (lookup "batch/v1" "Job" .Release.Namespace "").items }}
+{{- if and (hasPrefix (printf "%s-restore-" (include "vestibule.name" $)) .metadata.name) (not (dig "status" "succeeded" 0 .)) }}
+{{- fail (printf "the Job %s has not succeeded, so the nodes cannot start: wait for it, or read its log" .metadata.name) }}
+{{- end }}
 {{- end }}
 {{- end }}

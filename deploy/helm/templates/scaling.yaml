@@ -5,22 +5,8 @@ The hooks that follow `nodes.replicas`. A change runs these steps, and stops at 
 2. The StatefulSet changes.
 3. The claims of the removed nodes are deleted, and `ctl rebalance` gives new nodes their share.
 
-A claim is deleted only in an upgrade in which step 1 has succeeded.
+A claim is deleted only in an upgrade in which step 1 has succeeded. rollout-check.yaml explains `unless`.
 */ -}}
-
-{{- /* (list $ NAME EVENTS ARGUMENTS) */}}
-{{- define "vestibule.hook" }}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  {{- include "vestibule.metadata" (list (first .) "scaling" (index . 1)) | nindent 2 }}
-  annotations:
-    helm.sh/hook: {{ index . 2 }}
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-spec:
-  {{- include "vestibule.ctlJob" (list (first .) "scaling" (last .)) | nindent 2 }}
-{{- end }}
 
 {{- if not .Values.restore.from }}
 {{- $set := printf "%s-node" (include "vestibule.name" .) }}
@@ -33,7 +19,10 @@ spec:
 
 {{- /* Step 1 needs a quorum, so it is left out where it is known to be needless: an upgrade may be what repairs the cluster. */}}
 {{- $mustDrain := false }}
-{{- if not (include "vestibule.isFounding" .) }}
+{{- if and .Values.repair (gt $running $wanted) }}
+{{- fail (printf "a repair moves no data, so nodes.replicas must stay at %d" $running) }}
+{{- end }}
+{{- if not (or (and .Values.repair $claims) (include "vestibule.isFounding" .)) }}
 {{- if not $claims }}
 {{- $mustDrain = true }}
 {{- $staying = $wanted }}
@@ -67,10 +56,36 @@ spec:
 {{- end }}
 {{- end }}
 
+{{- $countKey := printf "nodes-%d" $wanted }}
 {{- if $mustDrain }}
-{{- include "vestibule.hook" (list . "drain" "pre-upgrade" (list "retain-nodes" (include "vestibule.nodeNames" (list . $staying)))) }}
+{{- $args := list "retain-nodes" (include "vestibule.nodeNames" (list . $staying)) }}
+{{- $unless := and (not $claims) (list "applied" $countKey) }}
+{{- include "vestibule.hook" (list . (dict "component" "scaling" "name" "drain" "events" "pre-upgrade" "args" $args "unless" $unless)) }}
 {{- end }}
 {{- /* A rollback runs the stored hooks of its target, which cannot know how many nodes there will be by then. */}}
-{{- include "vestibule.hook" (list . "rollback" "pre-rollback" (list "retain-nodes" $names)) }}
-{{- include "vestibule.hook" (list . "rebalance" "post-install,post-upgrade,post-rollback" (list "rebalance" "--wait-for" $names)) }}
+{{- include "vestibule.hook" (list . (dict
+  "component" "scaling" "name" "rollback" "events" "pre-rollback" "args" (list "retain-nodes" $names) "unless" (list "applied" $countKey))) }}
+
+{{- /* Rebalancing needs every node. It runs until it has succeeded for this number of nodes, which the next hook records. */}}
+{{- if not .Values.repair }}
+{{- $after := "post-install,post-upgrade,post-rollback" }}
+{{- $rebalance := dict "component" "scaling" "name" "rebalance" "events" $after "args" (list "rebalance" "--wait-for" $names) }}
+{{- $unless := dict "unless" (list "balanced" $countKey) }}
+{{- if or (include "vestibule.isFounding" .) (and $claims (ne $running $wanted)) }}
+{{- include "vestibule.hook" (list . (merge (dict "events" "post-install,post-upgrade") $rebalance)) }}
+{{- $rebalance = merge (dict "name" "rebalance-back" "events" "post-rollback") $rebalance }}
+{{- end }}
+{{- include "vestibule.hook" (list . (merge $unless $rebalance)) }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "vestibule.metadata" (list . "scaling" "balanced") | nindent 2 }}
+  annotations:
+    helm.sh/hook: {{ $after }}
+    helm.sh/hook-weight: "2"
+    helm.sh/hook-delete-policy: before-hook-creation
+data:
+  {{ $countKey }}: "true"
+{{- end }}
 {{- end }}
