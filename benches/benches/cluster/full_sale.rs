@@ -34,9 +34,16 @@ const ARRIVALS: f64 = 8_000.0;
 const STEPS: [&str; 8] = ["join", "status", "place", "claim", "seats", "hold", "order", "pay"];
 
 /// A purchase, as reported to the buyer.
-struct Bought {
+pub(crate) struct Bought {
     seats: Vec<String>,
     amount: i64,
+}
+
+impl Bought {
+    pub(crate) fn of(order: &Value) -> Self {
+        let seats = order["seats"].as_array().into_iter().flatten().map(|seat| seat["id"].to_string()).collect();
+        Self { seats, amount: order["total"]["amount"].as_i64().expect("an order has a total") }
+    }
 }
 
 /// Runs the benchmark and prints the results.
@@ -100,9 +107,7 @@ impl Buyer {
         let order = self.step("order", "POST", "/api/v1/orders".to_owned(), &order.to_string()).await;
         let payments = format!("/api/v1/orders/{}/payments", order.text("orderId"));
         self.step("pay", "POST", payments, r#"{"method":{"type":"card","token":"tok_ok"}}"#).await;
-        let order = order.json();
-        let seats = order["seats"].as_array().into_iter().flatten().map(|seat| seat["id"].to_string()).collect();
-        Bought { seats, amount: order["total"]["amount"].as_i64().expect("an order has a total") }
+        Bought::of(&order.json())
     }
 
     /// Waits for the think time, then sends a request that must succeed.
@@ -120,17 +125,17 @@ impl Buyer {
 }
 
 /// A deterministic pseudo-random fraction below 1.
-fn share(seed: u64) -> f64 {
+pub(crate) fn share(seed: u64) -> f64 {
     let mixed = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15);
     (mixed ^ mixed >> 32).wrapping_mul(0xd6e8_feb8_6659_fd93) as f64 / 2_f64.powi(64)
 }
 
-fn check_sales_report(report: &Value, bought: &[Bought], joined: usize) {
+pub(crate) fn check_sales_report(report: &Value, bought: &[Bought], joined: usize) {
     let seats: BTreeSet<&String> = bought.iter().flat_map(|bought| &bought.seats).collect();
     let amount: i64 = bought.iter().map(|bought| bought.amount).sum();
     let all =
         |name: &str| report["categories"].as_array().into_iter().flatten().filter_map(|it| it[name].as_u64()).sum();
-    assert_eq!(seats.len(), 2 * bought.len(), "a seat was sold twice");
+    assert_eq!(seats.len(), bought.iter().map(|it| it.seats.len()).sum::<usize>(), "a seat was sold twice");
     assert_eq!((all("sold"), all("held")), (seats.len() as u64, 0), "{report}");
     assert_eq!(report["orders"]["completed"], bought.len(), "{report}");
     assert_eq!(

@@ -40,8 +40,12 @@ pub(crate) struct Answer {
 }
 
 impl Answer {
+    pub(crate) fn bytes(&self) -> &[u8] {
+        &self.bytes[self.body.clone()]
+    }
+
     pub(crate) fn body(&self) -> &str {
-        std::str::from_utf8(&self.bytes[self.body.clone()]).unwrap_or("(no text)")
+        std::str::from_utf8(self.bytes()).unwrap_or("(no text)")
     }
 
     pub(crate) fn json(&self) -> Value {

@@ -1,6 +1,8 @@
 //! Cluster benchmarks: three node processes on the build disk, driven by the gateway's cluster client. `cargo bench -p
 //! vestibule-benches --bench cluster -- --help` lists them. Without a name, all short benchmarks run.
 
+mod archive;
+mod arrivals;
 mod buyers;
 mod check_in;
 mod crowd;
@@ -60,8 +62,12 @@ enum Benchmark {
     Searches(searches::Sizes),
     /// Comparison with etcd, PostgreSQL, Redis and a bare axum server.
     Peers(peers::Sizes),
+    /// The cost of continuous backup for the holds of `peers`.
+    Archive(archive::Sizes),
     /// CPU profile of a hold.
     Profile(profile::Sizes),
+    /// Browsers arrive, wait and learn their places in a draw.
+    Arrivals(arrivals::Sizes),
     /// The first seconds of an on-sale.
     Opening(opening::Sizes),
     /// Password sign-ins, alone and during a sale opening.
@@ -115,7 +121,9 @@ async fn main() {
             Benchmark::Streams(sizes) => streams::run(&sizes).await,
             Benchmark::Searches(sizes) => searches::run(&sizes).await,
             Benchmark::Peers(sizes) => peers::run(&sizes).await,
+            Benchmark::Archive(sizes) => archive::run(&sizes).await,
             Benchmark::Profile(sizes) => profile::run(&sizes).await,
+            Benchmark::Arrivals(sizes) => arrivals::run(&sizes).await,
             Benchmark::Opening(sizes) => opening::run(&sizes).await,
             Benchmark::SignIns(sizes) => sign_ins::run(&sizes).await,
             Benchmark::Night(sizes) => full_sale::run(&sizes).await,

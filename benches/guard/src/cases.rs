@@ -16,11 +16,12 @@ pub(crate) struct Case {
 }
 
 /// The cases, in the order in which [`run_cases`] runs them.
-pub(crate) const CASES: [Case; 4] = [HOLD, JOIN, STATUS, PAGE];
+pub(crate) const CASES: [Case; 5] = [HOLD, JOIN, STATUS, PAGE, FORM];
 const HOLD: Case = Case { name: "hold", counted: BUYERS - UNCOUNTED };
 const JOIN: Case = Case { name: "join", counted: BUYERS - UNCOUNTED };
 /// Status requests are so cheap that occasional allocator work would distort a small sample.
 const STATUS: Case = Case { name: "status", counted: 2_000 };
+const FORM: Case = Case { name: "form", counted: BUYERS - UNCOUNTED };
 const PAGE: Case = Case { name: "page", counted: BUYERS - UNCOUNTED };
 
 /// The first requests of a case are not counted: they fill caches and load templates.
@@ -44,7 +45,8 @@ pub(crate) fn run_cases() -> Result<()> {
         join(&sale, &showtime, &buyers).await?;
         sale.let_caches_expire().await;
         status(&sale, &showtime).await?;
-        page(&sale, &showtime, &buyers).await
+        page(&sale, &showtime, &buyers).await?;
+        form(&sale, &showtime).await
     })
 }
 
@@ -112,6 +114,24 @@ async fn page(sale: &Sale, showtime: &str, buyers: &[Buyer]) -> Result<()> {
         answer.require(answer.text(StatusCode::OK)?.contains(&facts), "the waiting page with the buyer's place")?;
     }
     Ok(())
+}
+
+/// A new visitor submits the join form, and gets a guest's cookie.
+async fn form(sale: &Sale, showtime: &str) -> Result<()> {
+    let request = |visitor: usize| {
+        let request = Request::post(format!("/showtimes/{showtime}/join"))
+            .header("accept", "text/html,application/xhtml+xml,*/*;q=0.8")
+            .header("accept-language", "en-GB,en;q=0.9")
+            .header("origin", "https://tickets.example")
+            .header("content-type", "application/x-www-form-urlencoded");
+        Ok(request.body(format!("key={visitor:032x}&enter=1").into())?)
+    };
+    for answer in count(sale, FORM, (0..BUYERS).map(request).collect::<Result<_>>()?).await? {
+        answer.text(StatusCode::SEE_OTHER)?;
+    }
+    sale.let_caches_expire().await;
+    let status = sale.send(Request::get(format!("/api/v1/showtimes/{showtime}/queue")).body(Body::empty())?).await?;
+    status.require(status.json(StatusCode::OK)?["joined"] == 2 * BUYERS + 1, "a status that counts the new visitors")
 }
 
 /// Sends the requests sequentially, with a marker before and after the measured ones. Returns all responses.

@@ -1,4 +1,4 @@
-//! Performance regression check: counts the instructions of a hold, a queue join, a status poll and a page, and
+//! Performance regression check: counts the instructions of a hold, a queue join, a status poll, a page and the join form, and
 //! compares them with `baseline.txt`. Unlike timings, instruction counts do not change on a busy machine.
 //!
 //! ```text

@@ -10,6 +10,10 @@ use std::time::{Duration, Instant};
 pub(crate) struct Server(Child);
 
 impl Server {
+    pub(crate) fn id(&self) -> u32 {
+        self.0.id()
+    }
+
     /// Starts the server and waits until it listens on `address`.
     pub(crate) async fn start(command: &mut Command, address: SocketAddr) -> Self {
         let mut server = Self(command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("the server starts"));
