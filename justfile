@@ -7,11 +7,11 @@ default:
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
 ci $VESTIBULE_SERVERS="required":
-    {{just_executable()}} fmt-check clippy check-shipped check-fuzz types unused features proto-check deny package test providers integration browser brokers graphql deploy long sim kiosk loom
+    {{just_executable()}} fmt-check clippy check-shipped check-fuzz types site unused features proto-check deny package test providers integration browser brokers graphql deploy long sim kiosk loom
     {{just_executable()}} guard --strict
 
 # What does not fit into CI, in independent parts. All of them run even if one fails. `just nightly engine` runs one.
-nightly *parts="tests engine upgrades chaos availability chart openapi":
+nightly *parts="tests engine upgrades chaos availability chart kubelet systemd openapi":
     #!/usr/bin/env bash
     export VESTIBULE_SERVERS=required
     failed=()
@@ -40,6 +40,14 @@ nightly-availability: (deploy "--pattern" "nightly_availability.py")
 nightly-chart: (deploy "--pattern" "nightly_chart_lifecycle.py")
 
 [private]
+nightly-kubelet: && (deploy "--pattern" "nightly_kubelet.py")
+    .ci/lab-tools kubelet
+
+[private]
+nightly-systemd: && (deploy "--pattern" "nightly_systemd.py")
+    .ci/lab-tools systemd
+
+[private]
 nightly-openapi:
     VESTIBULE_SCHEMATHESIS=full {{just_executable()}} openapi-fuzz
 
@@ -54,7 +62,7 @@ fmt-check:
 # Checks the types of the pages' scripts and of the Python tools. Needs `tsc` and `mypy`.
 types:
     tsc --noEmit --project web
-    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py sim/seeds/*.py docs/pictures/*.py
+    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py sim/seeds/*.py docs/*.py docs/pictures/*.py
     mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports benches/*.py
     mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports --no-site-packages tests/fakes/*.py
 
@@ -119,6 +127,10 @@ integration:
 browser:
     cargo build --locked --bins
     cargo test --locked --no-fail-fast --test browser
+
+# Builds the manual as a website in target/site/book, and checks its links. Needs mdBook.
+site:
+    python3 docs/build_site.py {{target}}/site
 
 # Regenerates the screenshots in docs/pictures. Needs Chromium and chromedriver.
 screenshots:
@@ -208,7 +220,7 @@ deb:
 advisories:
     cargo deny --locked check advisories
 
-# Counts the instructions of four requests, and compares them with the baseline. `just guard --write` renews that.
+# Counts the instructions of five requests, and compares them with the baseline. `just guard --write` renews that.
 guard *options: optimised
     {{target}}/checks/vestibule-guard {{options}}
 
@@ -222,9 +234,20 @@ profile *options:
 bench-peers *options:
     {{cluster_bench}} peers {{options}}
 
+# The holds of `bench-peers` with continuous backup, against those without.
+bench-archive *options:
+    {{cluster_bench}} archive {{options}}
+
 # 100,000 people join a queue in ten seconds; then the highest rate that this machine carries.
 bench-opening *options:
     {{cluster_bench}} opening {{options}}
+
+# What each request of an arriving browser costs, and a draw of 100,000.
+bench-arrivals *options:
+    {{cluster_bench}} arrivals {{options}}
+
+# A million browsers wait while 20,000 seats sell out and the leader is killed. The chart is target/arrivals.svg.
+bench-million: (bench-arrivals "--rounds 0 --people 1000000 --minutes 15 --sell-out --cdn")
 
 # Sign-ins a second for a core, and what a flood of them costs the queue.
 bench-sign-ins *options:

@@ -13,7 +13,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        recipe: [nightly-tests, nightly-engine, nightly-upgrades, nightly-chaos, nightly-availability, nightly-chart, nightly-openapi, mutants, advisories]
+        # The part `kubelet` needs cgroups v1, which GitHub's runners lack.
+        recipe: [nightly-tests, nightly-engine, nightly-upgrades, nightly-chaos, nightly-availability, nightly-chart, nightly-systemd, nightly-openapi, mutants, advisories]
     uses: ./.github/workflows/suite.yml
     with:
       recipes: ${{ matrix.recipe }}

@@ -32,6 +32,7 @@ fn checkout_survives_going_offline_and_the_next_buyer_is_alerted() {
     // The dialog that offers more time interrupts typing, which then resumes in the same field.
     ann.fill_in("#name", "Ann By");
     ann.run("document.getElementById('more-time').showModal()");
+    axe::check(&ann, "the dialog that offers more time");
     ann.click("[formmethod=dialog]");
     ann.run_async("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
     ann.send_keys("rne".chars());
@@ -58,7 +59,7 @@ fn checkout_survives_going_offline_and_the_next_buyer_is_alerted() {
     ann.back();
     assert!(ann.wait_for(".notice.done").contains("You have 6 tickets"));
 
-    assert!(bob.wait_for("[data-turn='called']").contains("It’s your turn: "));
+    assert!(bob.wait_for("[data-turn='called']").contains("It’s your turn. "));
     assert!(bob.run("return document.title").as_str().is_some_and(|title| title.starts_with("It’s your turn")));
     axe::check(&bob, "home with a call");
     bob.click("[data-turn='called'] button");

@@ -18,6 +18,7 @@ mod simulator;
 #[path = "../support/mod.rs"]
 mod support;
 mod tickets;
+mod waiting;
 
 use driver::{Driver, ENTER, SPACE, TAB, Window};
 use serde_json::json;

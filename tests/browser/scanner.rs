@@ -25,12 +25,13 @@ fn film(svg_path: &str, video: &Path) {
     std::fs::write(video, [header.into_bytes(), frame.repeat(2)].concat()).expect("the file can be written");
 }
 
-/// Waits for a verdict with this result, and returns its text. A valid verdict is visible only briefly, so this reads
-/// the element even if it is hidden again.
+/// Waits for a verdict. Returns its text, and the page as it is at that moment.
 #[track_caller]
-fn verdict(window: &Window<'_>, result: &str) -> String {
-    let script = format!("return document.querySelector('#verdict[data-result={result}]')?.textContent");
-    eventually(&format!("the verdict is {result}"), || window.run(&script).as_str().map(str::to_owned))
+fn read_verdict(window: &Window<'_>, result: &str) -> [String; 2] {
+    let script = format!(
+        "return [document.querySelector('#verdict[data-result={result}]')?.textContent, document.body.outerHTML]"
+    );
+    eventually(&format!("the verdict is {result}"), || serde_json::from_value(window.run(&script)).ok())
 }
 
 #[test]
@@ -41,6 +42,13 @@ fn camera_scans_tickets_online_and_offline() {
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let scanner = format!("{}/door/{showtime}", cluster.urls()[0]);
     let arrivals = format!("{}/organiser/showtimes/{showtime}/door", cluster.urls()[0]);
+
+    let pages = std::cell::RefCell::new(Vec::new());
+    let verdict = |window: &Window<'_>, result: &str| {
+        let [text, page] = read_verdict(window, result);
+        pages.borrow_mut().push(page);
+        text
+    };
 
     let laptop = driver.window(DESKTOP.0, DESKTOP.1);
     laptop.open(&sale_url(&cluster, &showtime));
@@ -116,4 +124,17 @@ fn camera_scans_tickets_online_and_offline() {
     let conflict = laptop.wait_for("[data-live=conflicts] li");
     assert!(["Duplicate entry", "North", "South"].iter().all(|it| conflict.contains(it)), "{conflict}");
     laptop.screenshot("check-in-desktop");
+
+    // The scanner clears its verdicts, so axe checks copies of them. The last one has the search results.
+    laptop.open(&format!("{}/tickets/find", cluster.urls()[0]));
+    for page in pages.take() {
+        laptop.run(&format!(
+            "document.body = new DOMParser().parseFromString({}, 'text/html').body",
+            serde_json::json!(page)
+        ));
+        axe::check(&laptop, "a verdict");
+    }
+    laptop.run("document.querySelector('#search-form').closest('dialog').showModal()");
+    axe::check(&laptop, "the search over a verdict");
+    axe::check(&phone, "conflicts");
 }

@@ -184,6 +184,10 @@ class Kubelet:
         for source in pod.container.get("envFrom", []):
             env |= self._secret(source["secretRef"]["name"])
         for it in pod.container["env"]:
+            if source := it.get("valueFrom", {}).get("configMapKeyRef"):
+                data = self.namespace.list("configmaps").get(source["name"], {}).get("data", {})
+                env |= {it["name"]: data[source["key"]]} if source["key"] in data else {}
+                continue
             env[it["name"]] = expand(it["value"]) if "value" in it else fields[it["valueFrom"]["fieldRef"]["fieldPath"]]
         pod.args = [localise(expand(word)) for word in pod.container["args"]]
         pod.env = {name: localise(value) for name, value in env.items()} | {"TMPDIR": mounts["/tmp"]}

@@ -156,7 +156,7 @@ class Availability(unittest.TestCase):
         lab.ctl("backup", "--out", "backup")
         move_log_time(DAY)
         metrics = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{ip('n1')}:9100/metrics").read().decode()
-        self.assertGreater(int(re.search(r"\nvestibule_node_log_time_ahead_milliseconds (\d+)", metrics)[1]), 900 * DAY)
+        self.assertGreater(int(re.search(r"\nvestibule_node_log_time_ahead_seconds (\d+)", metrics)[1]), 0.9 * DAY)
         lab.kill(*NODES)
         lab.cluster, peers = "second", ",".join(f"{node[1]}={ip(node)}:7100" for node in NODES)
         for node in NODES:

@@ -1,5 +1,6 @@
 """Shared helpers of the deployment tests: programs, ports, processes and deadlines."""
 
+import lzma
 import os
 import shutil
 import signal
@@ -63,13 +64,23 @@ def run(*command, env=None, cwd=None, stdin=None, timeout=120, check=True):
     return done
 
 
-def wait_for(what, condition, timeout=60):
+def released(commit, parent):
+    """Returns a new directory with a release's `deploy`, `docs` and program."""
+    directory, shared = parent / commit, Path(os.environ.get("VESTIBULE_SHARED", ROOT.parent / "shared"))
+    run("git", "archive", "--output", f"{directory}.tar", commit, "deploy", "docs", cwd=os.environ.get("VESTIBULE_CHECKOUT", ROOT))
+    shutil.unpack_archive(f"{directory}.tar", directory)
+    (directory / "vestibule").write_bytes(lzma.decompress((shared / "data/released" / commit / "vestibule.xz").read_bytes()))
+    (directory / "vestibule").chmod(0o755)
+    return directory
+
+
+def wait_for(what, condition, timeout=60, interval=0.1):
     """Returns the first true result of `condition`, or fails after `timeout` seconds."""
     deadline = time.monotonic() + timeout
     while not (result := condition()):
         if time.monotonic() > deadline:
             raise AssertionError(f"timed out after {timeout} s waiting for {what}")
-        time.sleep(0.1)
+        time.sleep(interval)
     return result
 
 

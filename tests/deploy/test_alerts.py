@@ -54,11 +54,12 @@ class PrometheusTest(ProcessTest):
         self.start_prometheus()
         self.check_sale_is_counted_once()
         self.check_waiting_buyers_and_open_payment()
-        self.check_queries()
-
         self.wait_for_alerts("BackupOverdue")
-        self.ctl("backup", "--out", self.directory / "first.backup")
+        shipper = self.start("shipper", vestibule(), "ctl", "backup", "--follow", "--unencrypted", "--out", "backups/", env=self.operator)
         self.wait_for_alerts()
+        self.check_queries()
+        for address in sum(self.targets.values(), []):
+            run(tool("promtool"), "check", "metrics", stdin=http_get(f"http://{address}/metrics?format=prometheus")[1])
 
         # A node that wakes from a pause must not blame the others.
         self.nodes[0].popen.send_signal(signal.SIGSTOP)
@@ -71,9 +72,10 @@ class PrometheusTest(ProcessTest):
         self.wait_for_alerts("ProcessDown", "NoRelay")
         self.nodes[1].kill()
         self.nodes[2].kill()
-        self.wait_for_alerts("ProcessDown", "NoRelay", "QuorumLost")
+        self.wait_for_alerts("ProcessDown", "NoRelay", "QuorumLost", "ArchiveBehind")
+        self.assertIn("no majority", shipper.output())
         self.wait_for_equal(lambda: self.value('count(ALERTS{alertname="VestibuleProcessDown"})'), 3)
-        self.wait_for_sums({"groups_without_quorum": 3, "peer_up": 0})
+        self.wait_for_sums({"groups_without_quorum": 3, "peer_up": 0, "group_buyers_waiting": 2})
 
     def start_cluster(self):
         addresses = [f"127.0.0.1:{free_port()}" for _ in range(3)]
@@ -153,10 +155,10 @@ class PrometheusTest(ProcessTest):
         wait_for("the payment to age", lambda: 0 < self.value("sum(vestibule_node_oldest_open_payment_seconds)") < 60)
 
     def check_queries(self):
-        """Every query is valid, and every metric that it names has samples."""
+        """Every query gives numbers, and every metric that it names has samples."""
         queries = dashboard_queries() + [rule["expr"] for rule in rules()]
         for query in queries:
-            self.query(query)
+            wait_for(f"a number from {query}", lambda: all(it["value"][1] != "NaN" for it in self.query(query)), timeout=10)
         names = set(re.findall(r"\b(?:vestibule|process)_\w+", " ".join(queries)))
         self.assertGreater(len(names), 40)
         self.assertEqual({name for name in names if not self.query(name)}, set())

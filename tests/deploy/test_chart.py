@@ -9,7 +9,7 @@ from pathlib import Path
 
 import yaml
 from control_plane import CHART, ControlPlane
-from support import ROOT, ProcessTest, run, tool
+from support import ROOT, ProcessTest, released, run, tool
 
 # These stand in for the operators' own definitions, and accept any content.
 CUSTOM_KINDS = {
@@ -57,7 +57,7 @@ def variables(template):
 
 
 def hooks(manifests):
-    return {it["metadata"].get("annotations", {}).get("helm.sh/hook") for it in manifests} - {None}
+    return {event for it in manifests for event in it["metadata"].get("annotations", {}).get("helm.sh/hook", "").split(",")} - {""}
 
 
 def of_kind(kind, manifests):
@@ -96,6 +96,16 @@ class ChartRendering(unittest.TestCase):
         manifests = render(values=EVERYTHING) + render("--set", "restore.from=s3://b/a.backup,restore.identitySecret=key")
         self.assertEqual({name for pod in pod_templates(manifests) for name in variables(pod)} - known, set())
 
+    def test_continuous_backup_replaces_the_schedule(self):
+        options = "backup.continuous=true,backup.unencrypted=true,backup.useRole=true,backup.serviceAccountName=writer"
+        manifests = render("--set", options, values=EVERYTHING)
+        (pod,) = [it for it in pod_templates(manifests) if "--follow" in it["spec"]["containers"][0]["args"]]
+        self.assertEqual((pod["spec"]["restartPolicy"], pod["spec"]["serviceAccountName"]), ("Always", "writer"))
+        self.assertLessEqual({"VESTIBULE_S3_USE_ROLE", "VESTIBULE_BACKUP_UNENCRYPTED"}, set(variables(pod)))
+        self.assertEqual(list(of_kind("CronJob", manifests)), [])
+        (rules,) = of_kind("PrometheusRule", manifests)
+        self.assertEqual(rules["spec"]["groups"][-1]["rules"][0]["alert"], "VestibuleArchiveMissing")
+
     def test_network_policy_lets_every_pod_reach_the_nodes(self):
         manifests = render("--set", "cluster.init=false", values=EVERYTHING) + render()
         policy = next(it for it in of_kind("NetworkPolicy", manifests) if it["metadata"]["name"] == "vestibule-node")
@@ -110,6 +120,25 @@ class ChartRendering(unittest.TestCase):
         self.assertEqual(hooks(later) - hooks(first), {"pre-upgrade"})
         commands = [[pod["spec"]["containers"][0]["args"][:2] for pod in pod_templates(it)] for it in (first, later)]
         self.assertEqual([["ctl", "init"] in it for it in commands], [True, False])
+
+    def test_rollout_is_checked_only_if_the_nodes_pods_change(self):
+        def is_skipped(settings, previous="repair=false"):
+            before, after = ({it["metadata"]["name"]: it for it in render("--set", it)} for it in (previous, settings))
+            source = after["vestibule-rollout-check"]["spec"]["template"]["spec"]["containers"][0]["env"][-1]["valueFrom"]
+            return source["configMapKeyRef"]["key"] in before[source["configMapKeyRef"]["name"]]["data"]
+
+        for settings in ["gateways.autoscaling.minReplicas=3", "nodes.replicas=5"]:
+            self.assertTrue(is_skipped(settings), settings)
+        for settings in ["image.tag=next", "nodes.resources.limits.memory=3Gi", "nodes.podAnnotations.a=b", "log.format=text"]:
+            self.assertFalse(is_skipped(settings), settings)
+        self.assertFalse(is_skipped("repair=false", previous="repair=true"))
+
+    def test_repair_and_restore_wait_for_nothing_that_needs_a_quorum(self):
+        for job in of_kind("Job", render("--set", "cluster.init=false,repair=true")):
+            source = job["spec"]["template"]["spec"]["containers"][0]["env"][-1]["valueFrom"]["configMapKeyRef"]
+            self.assertEqual((source["name"], source["key"]), ("vestibule-applied", "nodes-3"), "it runs only for scaling")
+        restore = render("--set", "restore.from=s3://b/a.backup", values=EVERYTHING)
+        self.assertEqual((hooks(restore), of_kind("Deployment", restore)), (set(), []))
 
     def test_monitors_produce_the_jobs_that_the_rules_select(self):
         manifests = render(values=EVERYTHING)
@@ -136,14 +165,26 @@ class ChartInstallation(ProcessTest):
         for name, values in {
             "defaults": "{}",
             "demo": (CHART / "values-demo.yaml").read_text(),
+            "traefik": (CHART / "values-traefik.yaml").read_text(),
             "nginx": (CHART / "values-ingress-nginx.yaml").read_text(),
             "everything": json.dumps(EVERYTHING),
+            "continuous": json.dumps({"backup": EVERYTHING["backup"] | {"continuous": True, "unencrypted": True}}),
             "restore": json.dumps({"restore": {"from": "s3://bucket/a.backup"}, "tls": {"mode": "existing"}}),
             **self.plan_module(),
         }.items():
             with self.subTest(name):
                 self.install(name, values)
         self.check_upgrade_of_a_cluster_that_was_never_founded()
+        self.check_repair_and_rollback_of_the_released_chart()
+
+    def check_repair_and_rollback_of_the_released_chart(self):
+        namespace = self.plane.create_namespace("released")
+        namespace.helm("install", "shop", released("e017737", self.directory) / "deploy/helm", "--no-hooks")
+        repair = ("upgrade", "shop", CHART, "--no-hooks", "--reuse-values", "--set", "repair=true")
+        self.assertIn("once more", namespace.helm(*repair).stdout)
+        namespace.helm(*repair)
+        self.assertEqual(namespace.list("statefulsets")["shop-vestibule-node"]["spec"]["updateStrategy"], {"type": "OnDelete"})
+        namespace.helm("rollback", "shop", 1, "--no-hooks")
 
     def define_custom_kinds(self):
         schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}

@@ -208,7 +208,8 @@ class Email(ProcessTest):
             content_id, calendar = parts["image/png"]["Content-ID"].strip("<>"), parts["text/calendar"]
             ids.add(content_id)
             self.assertIn(f'src="cid:{content_id}"', parts["text/html"].get_content())
-            self.assertEqual(calendar.get_params()[1:], [("charset", "utf-8"), ("method", "PUBLISH")])
-            self.assertRegex(calendar.get_content(), r"(?s)METHOD:PUBLISH.*DTEND:20990101T210000Z.*Großes Haus")
+            self.assertEqual(calendar.get_params()[1:], [("charset", "utf-8")])
+            self.assertNotIn("METHOD:", calendar.get_content())
+            self.assertRegex(calendar.get_content(), r"(?s)DTEND:20990101T210000Z.*Großes Haus")
             self.assertIsNone(message["List-Unsubscribe"])
         self.assertEqual(len(ids), 2)

@@ -7,6 +7,7 @@ run: `service_command` applies a unit's user, directories and credentials, and r
 import json
 import re
 import shlex
+import socket
 import tempfile
 from collections import defaultdict
 from functools import cache
@@ -17,7 +18,7 @@ from support import ROOT, ProcessTest, run, tool, vestibule, wait_for
 UNITS = "/usr/lib/systemd/system"
 CONFIG = "/etc/vestibule/vestibule.toml"
 DAEMONS = ["node", "gateway", "relay"]
-SERVICES = [*DAEMONS, "backup"]
+SERVICES = [*DAEMONS, "backup", "continuous-backup"]
 URL = "http://127.0.0.1:8080"
 
 PRIVATE_MACHINE = """
@@ -72,7 +73,7 @@ class PackageTest(ProcessTest):
     def settings(self, service):
         """Returns the values of each key in the installed unit and its drop-in."""
         settings = defaultdict(list)
-        text = self.shell(f"cat {UNITS}/vestibule-{service}.service {UNITS}/vestibule-.service.d/*.conf")
+        text = self.shell(f"cat {UNITS}/vestibule-{service}.service {UNITS}/vestibule-.service.d/*.conf $(ls {UNITS}/vestibule-{service}.service.d/* || true)")
         for key, value in re.findall(r"^(\w+)=(.*)$", text, re.MULTILINE):
             settings[key].append(value)
         return settings
@@ -80,7 +81,7 @@ class PackageTest(ProcessTest):
     def service_command(self, service):
         """Returns a command that runs the unit's `ExecStart`. System calls outside its filter go to /run/SERVICE/refused."""
         settings = self.settings(service)
-        (user,), (group,), (command,) = settings["User"], settings["Group"], settings["ExecStart"]
+        (*_, user), (group,), (command,) = settings["User"], settings["Group"], settings["ExecStart"]
         owner = f"-o {user} -g {group}"
         self.shell(f"install -d {owner} /run/{service}")
         for credential in settings["LoadCredential"]:
@@ -100,6 +101,7 @@ class PackageTest(ProcessTest):
         return [
             *(*self.enter, "unshare", "--mount", "sh", "-ec", script, "sh"),
             *("setpriv", "--reuid", user, "--regid", group, "--clear-groups", "--no-new-privs", "--reset-env"),
+            *("env", "NOTIFY_SOCKET=/run/notify"),
             *(tool("strace"), "-D", "-f", "--seccomp-bpf", "-qq", "-o", f"/run/{service}/refused", "-e", "signal=none"),
             *("-e", "trace=!" + ",".join(f"?{call}" for call in sorted(allowed))),
             *shlex.split(command.replace("${CREDENTIALS_DIRECTORY}", f"/run/{service}")),
@@ -121,13 +123,22 @@ class PackageTest(ProcessTest):
             self.assertIn(str(code), self.settings(service)["RestartPreventExitStatus"][0].split(), service)
 
     def test_units_sell_tickets_with_the_sample_configuration(self):
-        # These are the manual's commands, with `systemctl` replaced by the units' commands.
-        page = (ROOT / "docs/operations/install.md").read_text()
-        (steps,) = re.findall(r"```sh\n(.*?)```", page, re.DOTALL)
-        before, enable, after = re.split(r"^(systemctl enable --now .*)$", steps, flags=re.MULTILINE)
-        self.shell(f"{before}\n{enable.replace(' --now', '')}")
-        daemons = [self.start(service, *self.service_command(service)) for service in DAEMONS]
-        (showtime,) = set(re.findall(r"showtime_\w+", self.shell(f"export VESTIBULE_CONFIG={CONFIG}\n{after}")))
+        # nightly_systemd.py runs `setup`, and the script that gives the node its key.
+        self.shell("""cd /etc/vestibule/certs; vestibule ctl certs . --node node-1 --gateway --operator
+            chmod 644 *.pem; chown vestibule gateway.key; chown vestibule-node node-1.key""")
+        daemons = []
+        with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
+            systemd.bind(f"/proc/{self.enter[2]}/root/run/notify")
+            systemd.settimeout(60)
+            self.shell("chmod 666 /run/notify")
+            for service in DAEMONS:
+                daemons.append(self.start(service, *self.service_command(service)))
+                self.assertEqual(systemd.recv(64), b"READY=1", "a service starts without `ctl init`")
+        said = self.shell(f"""export VESTIBULE_CONFIG={CONFIG}; vestibule ctl init
+            until vestibule ctl health {URL}/health/ready; do sleep 1; done
+            vestibule ctl sell --url {URL} --token "$(vestibule ctl token)"
+            vestibule ctl backup --out /run/monday.backup""")
+        (showtime,) = set(re.findall(r"showtime_\w+", said))
 
         everybody_buys = "--abandon 0% --decline 0% --gone 0% --leave 0%"
         report = json.loads(self.shell(f"vestibule rush --url {URL} --showtime {showtime} --buyers 3 {everybody_buys} --json"))
@@ -141,13 +152,24 @@ class PackageTest(ProcessTest):
 
         run(*self.service_command("backup"))
         self.shell("vestibule ctl verify-backup /var/lib/vestibule-backups/")
+        self.shell(f"echo 'unencrypted = true' >>{CONFIG}")
+        daemons.append(shipper := self.start("shipper", *self.service_command("continuous-backup")))
+        wait_for("the shipper's first backup", lambda: "backup_stored" in shipper.output())
+        self.shell("vestibule ctl replay --from /var/lib/vestibule-backups/ --out /var/lib/vestibule-backups/latest")
         as_service = "setpriv --reuid vestibule --regid vestibule --clear-groups"
         readable = self.shell(f"{as_service} find /etc/vestibule -name '*.key' -readable")
-        self.assertEqual({Path(key).name for key in readable.split()}, {"gateway.key", "node-1.key"})
+        self.assertEqual({Path(key).name for key in readable.split()}, {"gateway.key"})
 
-        self.assertEqual([daemon.stop() for daemon in reversed(daemons)], [0, 0, 0])
+        self.assertEqual([daemon.stop() for daemon in reversed(daemons)], [0, 0, 0, 0])
         for service in SERVICES:
             self.assertEqual(self.shell(f"cat /run/{service}/refused"), "", service)
+
+    def test_installed_manual_has_no_dead_links(self):
+        manual = self.directory / "unpacked/usr/share/doc/vestibule"
+        run("dpkg", "--extract", self.package, self.directory / "unpacked")
+        links = [page.parent / it for page in manual.rglob("*.md") for it in re.findall(r"\]\(([^)#: ]+)[)#]", page.read_text())]
+        self.assertGreater(len(links), 100)
+        self.assertEqual([it for it in links if not it.exists()], [])
 
     def test_upgrade_and_removal_keep_the_configuration_and_purge_keeps_the_data(self):
         link = "/etc/systemd/system/multi-user.target.wants/vestibule-node.service"

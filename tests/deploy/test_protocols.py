@@ -1,15 +1,18 @@
-"""grpcurl and a stock GraphQL client each buy a ticket through the demo's queue."""
+"""grpcurl and a stock GraphQL client each buy a ticket through the demo's queue, and the contracts pass their checkers."""
 
 import asyncio
 import json
+import os
 import uuid
+from collections import Counter
+from pathlib import Path
 
 from gql import Client, GraphQLRequest
 from gql.transport.aiohttp import AIOHTTPTransport
 from gql.transport.aiohttp_websockets import AIOHTTPWebsocketsTransport
 from gql.transport.exceptions import TransportQueryError
 from graphql import build_schema
-from support import ROOT, ProcessTest, free_port, run, tool, vestibule, wait_for
+from support import ROOT, ProcessTest, free_port, http_get, run, tool, vestibule, wait_for
 
 SERVICE = "vestibule.api.v1.Ticketing"
 
@@ -17,11 +20,40 @@ SERVICE = "vestibule.api.v1.Ticketing"
 class Protocols(ProcessTest):
     def setUp(self):
         self.address = f"127.0.0.1:{free_port()}"
-        flags = ["--ephemeral", "--json", "--nodes", "1", "--groups", "1", "--http", self.address]
+        flags = ["--ephemeral", "--json", "--nodes", "1", "--groups", "1", "--http", self.address, "--cors-origins", "http://shop.example"]
         demo = self.start("demo", vestibule(), "demo", *flags, env={"TMPDIR": self.directory})
         ready = lambda: [line for line in demo.output().splitlines() if "organizerToken" in line and line.endswith("}")]
         sale = json.loads(wait_for("the demo", ready)[0])
         self.showtime, self.organiser = sale["showtimeId"], sale["organizerToken"]
+
+    def test_contracts_pass_the_standard_checkers(self):
+        url = f"http://{self.address}"
+        (self.directory / "openapi.json").write_text(http_get(f"{url}/api/v1/openapi.json", timeout=60)[1])
+        offline = {"REDOCLY_TELEMETRY": "off", "REDOCLY_SUPPRESS_UPDATE_NOTICE": "true"}
+        run(tool("redocly"), "lint", "--format", "summary", "openapi.json", cwd=self.directory, env=offline)
+
+        # .ci/tools installs all npm packages into one folder.
+        modules = {"NODE_PATH": Path(tool("tsc")).resolve().parents[2]}
+        results = json.loads(run(tool("node"), ROOT / "tests/deploy/graphql_audit.js", f"{url}/graphql", env=modules).stdout)
+        failed = [it["name"] for it in results if it["status"] != "ok" and not it["name"].startswith("MAY")]
+        # An expected failure: version 0.4.0 accepts any content type, and this check does not ask for the new media type.
+        self.assertEqual(failed, ["SHOULD respond with 4xx status code if content-type is not supplied on POST requests"])
+
+        query = json.dumps({"query": "{ __typename(" + " ".join(f"a{it}: 1" for it in range(500)) + ") " + "x " * 500 + "}"})
+        curl = (tool("curl"), "--silent", "--noproxy", "*")
+        self.assertEqual(len(json.loads(run(*curl, "--fail", "--json", query, f"{url}/graphql").stdout)["errors"]), 20)
+        preflight = ["-iXOPTIONS", "-HOrigin: http://shop.example", "-HAccess-Control-Request-Method: GET"]
+        self.assertIn("traceparent", run(*curl, *preflight, f"{url}/api/v1/events").stdout)
+
+        def violations(root):
+            done = run(tool("buf"), "lint", "--error-format", "json", cwd=root / "proto/proto", check=False)
+            self.assertEqual(done.returncode, 100, done.stderr)
+            return Counter((it["path"], it["message"]) for it in map(json.loads, done.stdout.splitlines()))
+
+        # Released names cannot change, so they are the only exceptions.
+        checkout = os.environ.get("VESTIBULE_CHECKOUT", ROOT)
+        run("sh", "-c", 'git -C "$0" archive e017737 proto/proto | tar --extract', checkout, cwd=self.directory)
+        self.assertEqual(violations(ROOT) - violations(self.directory), Counter())
 
     def grpcurl(self, method, request, token=None):
         headers = ["-H", f"idempotency-key: {uuid.uuid4()}"]
@@ -34,7 +66,8 @@ class Protocols(ProcessTest):
     def test_grpcurl_buys_a_ticket_through_the_queue(self):
         describe = run(tool("grpcurl"), "-plaintext", self.address, "describe", f"{SERVICE}.JoinQueue").stdout
         self.assertIn("// Joins the queue", describe)
-        self.assertIn('"SERVING"', run(*self.grpcurl("grpc.health.v1.Health/Check", {})).stdout)
+        for service in ("", "serving"):
+            self.assertIn('"SERVING"', run(*self.grpcurl("grpc.health.v1.Health/Check", {"service": service})).stdout)
         show = {"showtimeId": self.showtime}
         queue = self.start("queue", *self.grpcurl(f"{SERVICE}/WatchQueue", show))
         seats = self.start("seats", *self.grpcurl(f"{SERVICE}/WatchSeats", show))

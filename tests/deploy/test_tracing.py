@@ -1,12 +1,16 @@
 """A node, a gateway and a relay send their spans to a real Jaeger."""
 
+import gzip
 import json
 import re
+import threading
 import urllib.parse
 import urllib.request
 import uuid
+from http.server import BaseHTTPRequestHandler, HTTPServer
 
 from aiosmtpd.controller import Controller
+from opentelemetry.proto.collector.trace.v1 import trace_service_pb2 as otlp
 from otlp_to_zipkin import Bridge
 from support import ProcessTest, free_port, http_get, run, tool, vestibule, wait_for
 
@@ -154,3 +158,38 @@ class Tracing(ProcessTest):
         wait_for("the warning", lambda: "spans were dropped" in self.gateway.output())
         self.assertEqual(self.gateway.stop(), 0)
         self.assertEqual(self.gateway.output().count("spans were dropped"), 1)
+
+    def test_standard_variables_export_over_http_and_rejections_are_logged(self):
+        received = []
+
+        class Collector(BaseHTTPRequestHandler):
+            def do_POST(self):
+                body = gzip.decompress(self.rfile.read(int(self.headers["Content-Length"])))
+                received.append((self.path, self.headers["team"], otlp.ExportTraceServiceRequest.FromString(body)))
+                self.send_response_only(200)
+                self.end_headers()
+                rejection = {"rejected_spans": 1, "error_message": "over quota"}
+                self.wfile.write(otlp.ExportTraceServiceResponse(partial_success=rejection).SerializeToString())
+
+        collector = self.enterContext(HTTPServer(("127.0.0.1", 0), Collector))
+        threading.Thread(target=collector.serve_forever, daemon=True).start()
+        self.addCleanup(collector.shutdown)
+        env = {
+            "OTEL_EXPORTER_OTLP_ENDPOINT": f"http://127.0.0.1:{collector.server_port}/otlp",
+            "OTEL_EXPORTER_OTLP_COMPRESSION": "gzip",
+            "OTEL_EXPORTER_OTLP_HEADERS": "team=tickets",
+            "OTEL_RESOURCE_ATTRIBUTES": "service.name=shop",
+            "OTEL_TRACES_SAMPLER": "parentbased_always_on",
+        }
+        node, http = (f"127.0.0.1:{free_port()}" for _ in range(2))
+        self.start("node", vestibule(), "node", "--id", 1, "--peers", f"1={node}", "--listen", node, "--data", "data")
+        gateway = self.start("gateway", vestibule(), "gateway", "--http", http, "--nodes", node, "--trust-traceparent", env=env)
+        wait_for("the gateway", lambda: http_get(f"http://{http}/health/ready")[0] == 200)
+        http_get(f"http://{http}/api/v1/events")
+        wait_for("the warning", lambda: "over quota" in gateway.output())
+        path, team, request = received[0]
+        resource = {it.key: it.value.string_value for it in request.resource_spans[0].resource.attributes}
+        self.assertEqual((path, team, resource["service.name"]), ("/otlp/v1/traces", "tickets", "shop"))
+        self.assertEqual(resource["service.instance.id"], f"{resource['host.name']}-{gateway.popen.pid}")
+        http_get(f"http://{http}/api/v1/events", {"traceparent": f"00-{CALLER_TRACE}-00f067aa0ba902b7-01", "tracestate": "a=b"})
+        wait_for("the caller's state", lambda: 'trace_state: "a=b"' in str(received))

@@ -9,6 +9,7 @@ from support import ROOT, run, tool
 
 WORKFLOWS = sorted((ROOT / ".github/workflows").glob("*.yml"))
 SCRIPTS = [".ci/run", ".ci/kind", ".ci/released", "deploy/licenses", "deploy/debian/build"]
+SCRIPTS += [".ci/lab-tools", "deploy/debian/prepare-node", "deploy/debian/install-manual", *(ROOT / "tests/deploy").glob("*.sh")]
 
 
 class WorkflowTest(unittest.TestCase):
@@ -32,7 +33,7 @@ class WorkflowTest(unittest.TestCase):
         parts = re.findall(r"^nightly-(\w+):", justfile, re.MULTILINE)
         self.assertIn(f'nightly *parts="{" ".join(parts)}":', justfile)
         strategy = yaml.safe_load((ROOT / ".github/workflows/nightly.yml").read_text())["jobs"]["suite"]["strategy"]
-        self.assertEqual(strategy["matrix"]["recipe"], [f"nightly-{part}" for part in parts] + ["mutants", "advisories"])
+        self.assertEqual(strategy["matrix"]["recipe"], [f"nightly-{part}" for part in parts if part != "kubelet"] + ["mutants", "advisories"])
         self.assertFalse(strategy["fail-fast"])
 
     def test_workflows_use_the_compiler_of_the_instruction_baseline(self):

@@ -32,7 +32,7 @@ async fn excessive_documents_are_refused_before_any_call() {
         (format!("{{ {} }}", "events { nextCursor } ".repeat(20)), "too complex"),
         (format!("{{ ...F }} fragment F on Query {{ {seats} }}"), "too complex"),
         (format!("{{ ... {{ {seats} }} }}"), "too complex"),
-        (format!("{{ seats(showtimeId: 's') {{ {} }} }}", "sold ".repeat(7)), "too complex"),
+        (format!("{{ seats(showtimeId: 's') {{ {} }} }}", "sold ".repeat(7)), "costs more than 2000"),
         (format!("{{ __schema {{ types {{ {introspection} }} }} }}"), "introspection lists"),
         ("{ events(limit: 101) { nextCursor } }".to_owned(), "100"),
         ("{ nothing }".to_owned(), "Unknown field"),

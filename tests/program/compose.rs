@@ -84,9 +84,9 @@ fn all_options_and_variables_exist_in_the_binary() {
             assert!(help.split_whitespace().any(|word| word == flag), "{name}: {flag} is unknown");
         }
         for (variable, value) in environment(service) {
-            // `VESTIBULE_URL` is for `ctl sell`, which users may run in this service.
-            let is_known =
-                help.contains(&format!("[env: {variable}]")) || (command[0] == "ctl" && variable == "VESTIBULE_URL");
+            // The URLs are for `ctl sell` and `ctl sign-in`, which users may run in this service.
+            let is_known = help.contains(&format!("[env: {variable}]"))
+                || (command[0] == "ctl" && ["VESTIBULE_URL", "VESTIBULE_PUBLIC_URL"].contains(&&*variable));
             assert!(is_known, "{name}: {variable} is unknown");
             // A variable without a value is passed on from the shell, if it is set there.
             assert!(value.is_string() || value.is_null(), "{name}: {variable} is not text");
@@ -108,6 +108,9 @@ fn service_commands_parse_and_require_certificates() {
         let command: Vec<&str> = command.iter().map(String::as_str).collect();
         let variables = environment(service);
         let variables = variables.iter().filter_map(|(variable, value)| Some((variable, value.as_str()?)));
+        // Compose replaces `${NAME:-default}`.
+        let variables = variables
+            .map(|(name, value)| (name, value.split_once(":-").map_or(value, |it| it.1.trim_end_matches('}'))));
         let output = vestibule(&command).envs(variables).output().expect("the binary runs");
         let says = String::from_utf8_lossy(&output.stderr).into_owned();
         assert_eq!(output.status.code(), Some(1), "{name}: {says}");
@@ -170,9 +173,12 @@ fn services_are_configured_consistently() {
             assert_eq!(probe.last(), Some(&format!("http://127.0.0.1:{port}/health/ready")));
         }
         if service["restart"] != "no" {
-            // The path of the binary in the image.
-            assert_eq!(probe[..2], ["CMD", "/usr/local/bin/vestibule"], "{name}");
-            help(&probe[2..]);
+            // Continuous backup has no port to probe. The nodes report its lag.
+            if name != "backup" {
+                // The path of the binary in the image.
+                assert_eq!(probe[..2], ["CMD", "/usr/local/bin/vestibule"], "{name}");
+                help(&probe[2..]);
+            }
             for wanted in ["restart", "stop_grace_period", "cap_drop"] {
                 assert!(!service[wanted].is_null(), "{name} has no {wanted}");
             }
@@ -276,8 +282,11 @@ fn containers_are_replaced_one_by_one_only_while_healthy() {
 }
 
 #[test]
-fn a_fourth_node_and_a_third_gateway_are_replaced_if_they_run() {
-    let (asked, is_done) = replace("nothing", &["gateway-3", "node-4"]);
+fn optional_services_are_replaced_if_they_run() {
+    let (asked, is_done) = replace("nothing", &["gateway-3", "node-4", "backup"]);
     let asked = asked.join(" ");
-    assert!(is_done && asked.contains("node-3 --wait node-4 --wait gateway-1 gateway-2 gateway-3 proxy"), "{asked}");
+    assert!(
+        is_done && asked.contains("node-3 --wait node-4 --wait gateway-1 gateway-2 gateway-3 proxy relay backup"),
+        "{asked}"
+    );
 }

@@ -42,6 +42,12 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     let reported: Vec<&str> = log.lines().filter(|line| line.contains(r#""limit_mib":2}"#)).collect();
     assert!(reported.len() == 1 && reported[0].contains("memory_critical"), "{reported:?}");
 
+    eventually("the node withholds its first readiness", || {
+        let answer = http_request(cluster.metrics_address(3), "GET /health/caught-up HTTP/1.1", "");
+        assert!(answer.starts_with("HTTP/1.1 503"), "{answer}");
+        answer.contains("of 2 MiB of memory").then_some(())
+    });
+
     // An organiser gets an immediate refusal with the reason.
     let refused = eventually("a new sale is refused", || {
         let args = ["ctl", "sell", "--url", &cluster.urls()[0], "--token", &token];

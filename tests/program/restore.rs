@@ -110,10 +110,10 @@ fn long_gateway_and_relay_recover_from_a_restore_and_nothing_is_paid_twice() {
     let said = ctl(&cluster, &["reconcile", "--payments", &settings]);
     assert!(said.ends_with("4 listed, 1 to act on.\n"), "{said}");
     let said = ctl(&cluster, &["resume"]);
-    assert!(said.ends_with("refunds: paused\nemail: paused\nsuspended API keys: 1\n"), "{said}");
+    assert!(said.ends_with("refunds: paused\nemail: paused\nsuspended API keys: 1\nsales: running\n"), "{said}");
 
     let said = ctl(&cluster, &["resume", "refunds", "api-keys"]);
-    assert!(said.ends_with("refunds: running\nemail: paused\nsuspended API keys: 0\n"), "{said}");
+    assert!(said.ends_with("refunds: running\nemail: paused\nsuspended API keys: 0\nsales: running\n"), "{said}");
     wait_for_state(&cluster, &ann, &order, "refunded");
     assert_eq!(stripe.refund_count(), 1);
     assert!(answer_to(&key).is_some_and(|it| it.starts_with("HTTP/1.1 200")));

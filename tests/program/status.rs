@@ -92,6 +92,7 @@ fn gateway_serves_on_while_its_health_check_fails() {
     gateway.signal("HUP");
     gateway.signal("TERM");
     eventually("the health check fails", || has_status("/health/serving", "503"));
+    assert!(has_status("/health/accepting", "503").is_some());
     eventually("requests are still served", || has_status("/api/v1/events", "200"));
     gateway.signal("TERM");
     assert!(gateway.wait().success());

@@ -1,4 +1,5 @@
-//! An in-memory S3 server with the bucket `books`. It checks each body against its signed hash.
+//! An in-memory S3 server with the bucket `books`. It checks each body against its signed hash. It injects the faults that
+//! the real server of `tests/deploy/test_s3.py` does not have.
 
 use crate::support::hex;
 use aws_lc_rs::digest::{SHA256, digest};
@@ -50,9 +51,9 @@ async fn handle(
     let storage = &mut *storage.lock().expect("no request has panicked");
     if let Some(at) = storage.faults.iter().position(|(failing, _)| *failing == method) {
         let status = StatusCode::from_u16(storage.faults.remove(at).1).expect("a status");
-        return (status, "<Error><Code>Injected</Code><Message>a fault</Message></Error>").into_response();
+        return (status, "<Error><Code>RequestTimeout</Code><Message>a fault</Message></Error>").into_response();
     }
-    let key = uri.path().strip_prefix("/books/").expect("the bucket's path").to_owned();
+    let key = uri.path().strip_prefix("/books").expect("the bucket's path").trim_start_matches('/').to_owned();
     match (method, query.contains_key("uploadId")) {
         (Method::GET, _) if key.is_empty() => list(storage, &query).into_response(),
         (Method::GET | Method::HEAD, _) => match (storage.objects.get(&key), headers.get("range")) {
@@ -61,12 +62,18 @@ async fn handle(
             (Some(object), Some(range)) => {
                 let range = range.to_str().expect("ASCII").trim_start_matches("bytes=");
                 let ends: Vec<usize> = range.split('-').map(|end| end.parse().expect("a number")).collect();
-                (StatusCode::PARTIAL_CONTENT, object[ends[0]..=ends[1]].to_vec()).into_response()
+                let (first, last) = (ends[0], ends[1].min(object.len() - 1));
+                (
+                    StatusCode::PARTIAL_CONTENT,
+                    [("content-range", format!("bytes {first}-{last}/{}", object.len()))],
+                    object[first..=last].to_vec(),
+                )
+                    .into_response()
             }
         },
         (Method::PUT, false) => {
             storage.objects.insert(key, body.into());
-            StatusCode::OK.into_response()
+            [("etag", "\"tag\"")].into_response()
         }
         (Method::DELETE, false) => {
             storage.objects.remove(&key);
@@ -81,7 +88,7 @@ async fn handle(
         (Method::POST, true) => {
             assert_eq!(String::from_utf8_lossy(&body).matches("<Part>").count(), storage.parts.len());
             storage.objects.insert(key, Vec::from_iter(std::mem::take(&mut storage.parts).into_values()).concat());
-            "<Result/>".into_response()
+            "<Result><ETag>tag</ETag></Result>".into_response()
         }
         (Method::DELETE, true) => {
             storage.parts.clear();
@@ -94,7 +101,9 @@ async fn handle(
 fn list(storage: &Storage, query: &BTreeMap<String, String>) -> String {
     let is_listed = |key: &&String| key.starts_with(&query["prefix"]) && Some(*key) > query.get("continuation-token");
     let page: Vec<&String> = storage.objects.keys().filter(is_listed).take(PAGE_LEN).collect();
-    let keys = page.iter().map(|key| format!("<Contents><Key>{key}</Key></Contents>"));
+    let keys = page.iter().map(|key| {
+        format!("<Contents><Key>{key}</Key><Size>1</Size><LastModified>2027-01-01T00:00:00Z</LastModified></Contents>")
+    });
     let next = page.get(PAGE_LEN - 1).map(|last| format!("<NextContinuationToken>{last}</NextContinuationToken>"));
     let content: String = keys.chain(next).collect();
     format!(r#"<ListBucketResult xmlns="http://s3.amazonaws.com/doc/2006-03-01/">{content}</ListBucketResult>"#)

@@ -86,6 +86,9 @@ fn backup_goes_to_a_pipe_or_a_directory() {
     let verified =
         stdout(vestibule(&["ctl", "verify-backup", "-"]).stdin(File::open(&piped).expect("the file exists")));
     assert!(String::from_utf8_lossy(&verified).contains("\ntaken at 20"));
+    assert_eq!(last_backup_seconds(&cluster), 0, "the pipe's reader may have failed");
+    stdout(&mut cluster.ctl(&["record-backup"]));
+    assert_ne!(last_backup_seconds(&cluster), 0);
 
     let backup = || report(&mut cluster.ctl(&["backup", "--out", &directory, "--keep", "1"]));
     backup();
@@ -94,6 +97,12 @@ fn backup_goes_to_a_pipe_or_a_directory() {
     let mut left: Vec<String> = files(directory.as_ref()).iter().map(|file| file.display().to_string()).collect();
     left.sort();
     assert_eq!(left, [format!("{directory}monday.backup"), newest.clone(), newest.replace(".backup", ".erasures")]);
+
+    let reinstalled = Cluster::start(1, 0);
+    reinstalled.token();
+    stdout(&mut reinstalled.ctl(&["backup", "--out", &directory, "--keep", "1"]));
+    assert!(fs::exists(&newest).expect("an answer"), "a cluster of the same name deletes only its own backups");
+    let newest = backup()["file"].as_str().expect("a path").to_owned();
 
     let data = root.path().join("data").display().to_string();
     let node = ["--id", "1", "--peers", "1=127.0.0.1:1", "--cluster", "second", "--data", &data];
@@ -109,7 +118,7 @@ async fn large_object_survives_temporary_faults_and_a_failed_upload_leaves_nothi
     let bucket = Bucket::new("books", settings).expect("the settings are valid");
     let content = b"0123456789a".repeat(PART_LEN / 10);
 
-    s3.storage().faults = vec![(Method::POST, 200), (Method::PUT, 503), (Method::GET, 500)];
+    s3.storage().faults = vec![(Method::POST, 200), (Method::PUT, 503), (Method::PUT, 400), (Method::GET, 500)];
     bucket.put("large", &content[..]).await.expect("the upload is retried");
     let mut copy = Vec::new();
     bucket.get("large", &mut copy).await.expect("the download is retried");

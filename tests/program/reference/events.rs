@@ -162,6 +162,10 @@ fn example(kind: &str) -> (Event, &'static str) {
             "Staff replaced `voidedPassIds` with `passIds`. `amount` was paid, or is refunded if it is negative.",
         ),
         (Event::PricesChanged { prices: vec![total] }, "The prices for new holds changed."),
+        (
+            Event::ShowtimeRestored { complete_until: vestibule_engine::Timestamp(0) },
+            "The cluster was restored from a backup. Changes after `completeUntil` may be lost, so read the orders again.",
+        ),
     ];
     examples.into_iter().find(|(event, _)| event.kind() == kind).unwrap_or_else(|| panic!("add an example of {kind}"))
 }

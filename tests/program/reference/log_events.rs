@@ -84,26 +84,35 @@ fn page_is_current() {
     page.text(
         "Every log line of Vestibule at level info or above has an `event` field. Match on that field, because \
          messages may be reworded. With `--log-format json`, it is `fields.event`, and the error that ends a process \
-         has the event `fatal_error`. [Troubleshooting](../operations/messages.md) says what to do about each \
-         warning and error.",
+         has the event `fatal_error`. [Troubleshooting](../operations/messages.md) starts from symptoms instead.",
     );
-    let calls = log_calls();
+    let (calls, remedies) = (log_calls(), remedies());
     for (level, heading) in [("error", "## Errors"), ("warn", "## Warnings"), ("info", "## Information")] {
-        let row = |call: &LogCall| [format!("`{}`", call.event), call.message.clone(), code_list(&call.fields)];
+        let row = |call: &LogCall| {
+            let remedy = remedies.get(&*call.event).copied().unwrap_or_default();
+            [format!("`{}`", call.event), call.message.clone(), code_list(&call.fields), remedy.to_owned()]
+        };
         page.text(heading);
-        page.table(["Event", "Message", "Fields"], calls.values().filter(|call| call.level == level).map(row));
+        page.table(
+            ["Event", "Message", "Fields", "Remedy"],
+            calls.values().filter(|call| call.level == level).map(row),
+        );
     }
     page.check("log-events.md");
 }
 
+/// What to do about each event. A line of the file has events, a colon and their remedy.
+fn remedies() -> BTreeMap<&'static str, &'static str> {
+    let lines = include_str!("remedies.txt").lines().map(|line| line.split_once(": ").expect("a line has a colon"));
+    lines.flat_map(|(events, remedy)| events.split(' ').map(move |event| (event, remedy))).collect()
+}
+
 #[test]
-fn every_warning_and_error_is_in_the_runbook() {
-    let runbook = include_str!("../../../docs/operations/messages.md");
-    let messages = log_calls().into_values().filter(|call| call.level != "info").map(|call| call.message);
-    // The runbook may omit the end of a message.
-    let missing: Vec<String> =
-        messages.filter(|it| !runbook.contains(it.split([':', ';', ',']).next().unwrap_or_default())).collect();
-    assert!(missing.is_empty(), "docs/operations/messages.md does not say what to do about {missing:#?}");
+fn every_warning_and_error_has_a_remedy() {
+    let calls = log_calls();
+    let logged = BTreeSet::from_iter(calls.values().filter(|call| call.level != "info").map(|call| &*call.event));
+    let different = &logged ^ &remedies().into_keys().collect();
+    assert!(different.is_empty(), "missing or obsolete in remedies.txt: {different:?}");
 }
 
 #[test]
