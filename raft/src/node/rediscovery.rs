@@ -28,7 +28,8 @@ pub(super) async fn find_moved_peers(
         }
         let calls: Vec<_> = seeds.iter().map(|seed| cluster.describe(seed, INTERVAL)).collect();
         for found in futures::future::join_all(calls).await.into_iter().flatten() {
-            if let Ok(incarnation) = u128::from_str_radix(&found.incarnation, 16)
+            if found.cluster == config.cluster
+                && let Ok(incarnation) = u128::from_str_radix(&found.incarnation, 16)
                 && peers.roster().record_move(found.node, incarnation, &found.address)
             {
                 tracing::info!(

@@ -188,10 +188,14 @@ impl Roster {
         }
     }
 
-    /// Uses a registered peer's new address until the directory has another one for it. Returns whether the address is new.
+    /// Uses a peer's new address until the directory has another one for it. Returns whether the address is new.
+    ///
+    /// A founder's incarnation is unknown if this node stopped before it learnt that the registration was committed.
     pub(crate) fn record_move(&self, node: NodeId, incarnation: u128, address: &str) -> bool {
         let mut nodes = self.write();
-        let known = nodes.get_mut(&node).filter(|it| it.incarnation == Some(incarnation) && it.address != address);
+        let known = nodes
+            .get_mut(&node)
+            .filter(|it| it.incarnation.is_none_or(|known| known == incarnation) && it.address != address);
         let Some(known) = known.filter(|_| node != self.own_id) else { return false };
         known.former_address.get_or_insert(std::mem::replace(&mut known.address, address.to_owned()));
         true
@@ -253,6 +257,15 @@ mod tests {
 
     fn record(node: u64, incarnation: u128, state: NodeState) -> NodeRecord {
         NodeRecord { node: NodeNumber(node), address: format!("host-{node}:1"), incarnation, state, version: 1 }
+    }
+
+    #[test]
+    fn moved_founder_is_found_before_its_registration_is_applied() {
+        let roster = Roster::new(1, 10, &BTreeMap::from([(2, "host-2:1".to_owned())]));
+        assert!(roster.record_move(2, 20, "moved:1"));
+        roster.update(&[record(2, 20, NodeState::Active)]);
+        assert!(!roster.record_move(2, 21, "other:1"), "other data cannot take a registered node's place");
+        assert_eq!(roster.address(2).as_deref(), Some("moved:1"));
     }
 
     #[test]
