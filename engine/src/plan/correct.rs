@@ -103,8 +103,14 @@ impl SeatMap {
 fn free_position(rows: &[&SeatRow], own: &[&Seat], number: &str, taken: &[Point]) -> Option<Point> {
     let steps = rows.iter().flat_map(|it| it.seats.windows(2)).map(|pair| minus(point(&pair[1]), point(&pair[0])));
     let usual = steps.filter(|it| length(*it) > 0).min_by_key(|it| length(*it)).unwrap_or([PITCH_DEFAULT, 0]);
+    // Where odd and even numbers lie on opposite sides, neighbours differ by two.
+    let mut numbers = Vec::from_iter(own.iter().filter_map(|it| Some((point(it), it.number.parse::<i64>().ok()?))));
+    numbers.sort_unstable();
+    let has_sides = numbers.windows(2).filter(|pair| pair[0].1.abs_diff(pair[1].1) == 2).count() * 2 >= numbers.len();
     let apart = |it: &&&Seat| {
-        it.number.parse::<i64>().ok().zip(number.parse().ok()).map_or(u64::MAX, |(it, new)| it.abs_diff(new))
+        let distance =
+            it.number.parse::<i64>().ok().zip(number.parse().ok()).map_or(u64::MAX, |(it, new)| it.abs_diff(new));
+        (has_sides && distance % 2 == 1, distance)
     };
     let (from, step) = match own.iter().rev().min_by_key(apart).map(|it| point(it)) {
         Some(from) => {
@@ -122,4 +128,26 @@ fn free_position(rows: &[&SeatRow], own: &[&Seat], number: &str, taken: &[Point]
     let is_free = |at: &Point| taken.iter().all(|&other| length(minus(*at, other)) * 2 > length(usual));
     let mut candidates = std::iter::successors(Some(plus(from, step)), |&at| Some(plus(at, step))).take(200);
     Some(candidates.find(is_free).unwrap_or(plus(from, step)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn added_seat_follows_the_numbering_of_its_row() {
+        for (numbers, expected) in [([1, 2, 3, 4], 4_000), ([3, 1, 2, 4], -1_000)] {
+            let seat = |(number, at): (u8, i32)| Seat {
+                number: number.to_string(),
+                guid: String::new(),
+                x: at * 1_000,
+                y: 0,
+                category: CategoryId(0),
+                flags: 0,
+            };
+            let row = SeatRow { name: "A".into(), seats: numbers.into_iter().zip(0..).map(seat).collect() };
+            let taken = Vec::from_iter(row.seats.iter().map(point));
+            assert_eq!(free_position(&[&row], &Vec::from_iter(&row.seats), "5", &taken), Some([expected, 0]));
+        }
+    }
 }

@@ -82,6 +82,10 @@ impl Shard {
             ShardQuery::ReturnQuote(args) => ShardAnswer::Amount(self.quote_return(args)),
             ShardQuery::GivenAwayBySale(args) => ShardAnswer::Amount(self.given_away_by_sale(args)),
             ShardQuery::GivenAwayByExchange(args) => ShardAnswer::Amount(self.given_away_by_exchange(args)),
+            ShardQuery::RefundQuote(args) => ShardAnswer::Amount(self.quote_refund(args)),
+            &ShardQuery::BusyQueues(len_min, since) => {
+                ShardAnswer::Showtimes(self.showtimes.busy_queues(len_min, since))
+            }
             ShardQuery::PausedByRestore => ShardAnswer::Showtimes(self.paused_by_restore()),
             &ShardQuery::ProviderUse(since, before) => ShardAnswer::ProviderUse(self.provider_use(since, before)),
             &ShardQuery::CancellationTasks(id, from) => {

@@ -154,6 +154,21 @@ impl Showtimes {
         before.into_iter().chain(after).map(|&(opening, _)| opening).min_by_key(|opening| opening.0.abs_diff(at.0))
     }
 
+    /// A compressed showtime is idle, so none is decompressed.
+    pub(crate) fn busy_queues(&self, len_min: u64, since: Timestamp) -> Vec<ShowtimeId> {
+        let is_busy = |it: &Showtime| {
+            let head = &it.queue.head;
+            head.state == QueueState::Open
+                && head.joined.saturating_sub(head.cursor) >= len_min
+                && it.updated_at >= since
+        };
+        self.map
+            .iter()
+            .filter(|(id, it)| !id.is_rehearsal() && it.as_active().is_some_and(is_busy))
+            .map(|it| *it.0)
+            .collect()
+    }
+
     /// The showtimes of an organisation, in order.
     pub(crate) fn of_organisation(&self, organisation: OrganisationId) -> impl Iterator<Item = ShowtimeId> {
         let all = (organisation, ShowtimeId(0))..=(organisation, ShowtimeId(u64::MAX));

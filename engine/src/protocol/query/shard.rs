@@ -322,6 +322,11 @@ pub enum ShardQuery {
     CheckInCounts(ShowtimeId, u64),
     /// The sales that a restore has paused: [`ShardAnswer::Showtimes`].
     PausedByRestore,
+    /// What staff would refund for particular passes: [`ShardAnswer::Amount`].
+    RefundQuote(crate::RefundPasses),
+    /// The real showtimes whose open queue has at least this many uncalled buyers, and has changed since this time:
+    /// [`ShardAnswer::Showtimes`].
+    BusyQueues(u64, Timestamp),
 }
 
 /// The answer of a shard. Missing entities are `None`.

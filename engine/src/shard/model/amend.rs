@@ -84,7 +84,7 @@ impl Model {
         self.require_not_cancelled(args.showtime)?;
         let prices: Vec<Money> = (0..before.len()).map(|at| args.prices[at].unwrap_or(before[at])).collect();
         if prices != before {
-            if show.earlier_prices.len() == 100 {
+            if show.earlier_prices.len() + super::options::count_price_changes(&show.options.phases) == 100 {
                 return Err(Refusal::AtCapacity { what: "changes of prices".into() });
             }
             let last_hold = self.holds_made;

@@ -85,7 +85,7 @@ impl Model {
             return Err(Refusal::TooManySeats { max: 100 });
         }
         let mut seats = self.unavailable_seats(id, &added.seats, None);
-        seats.retain(|&seat| self.seat_state(id, seat) != SeatState::Blocked);
+        seats.retain(|&seat| self.seat_state(id, seat) != SeatState::Blocked || self.is_removed(id, seat));
         if !seats.is_empty() {
             return Err(Refusal::SeatsUnavailable { seats });
         }
@@ -132,6 +132,7 @@ impl Model {
         let placed = PlaceOrder { hold: args.hold, user: args.customer, email };
         let hold = self.check_order(&placed)?;
         let mut quote = self.quote(args.hold, &args.selection, true)?;
+        self.check_quotas(hold.showtime, &quote, &[])?;
         if quote.total != args.expected_total {
             return Err(PricingRefusal::AmountChanged(quote.total).into());
         }
@@ -348,6 +349,7 @@ impl Model {
         {
             return Err(CounterRefusal::SeatRefundedBefore.into());
         }
+        self.check_quotas(order.showtime, &new, &old)?;
         let total = (new.total.amount - old.iter().map(|it| it.discount.amount).sum::<i64>()).max(0);
         if self.level >= 5 {
             self.reprice(order, &old, &others, &mut new);

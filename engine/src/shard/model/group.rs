@@ -166,7 +166,7 @@ impl Model {
             for show in self.shows.values_mut() {
                 if is_raised {
                     show.skips_leavers = true;
-                    show.layout = Layout::new(&show.created.seat_map, true);
+                    show.layout = Layout::new(&show.seat_map, true);
                 }
                 if show.counted_since.is_some() {
                     show.restart_measurement(self.now);

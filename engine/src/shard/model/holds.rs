@@ -102,7 +102,7 @@ pub(super) fn selected_places(show: &ModelShowtime, choice: &SeatChoice) -> Resu
             places.seats = distinct(seats)?.into();
         }
         SeatChoice::Area { area, quantity } => {
-            if usize::from(area.0) >= show.created.seat_map.areas.len() {
+            if usize::from(area.0) >= show.seat_map.areas.len() {
                 return Err(Refusal::NoSuchArea(*area));
             }
             places.areas = vec![(*area, *quantity)];
@@ -197,7 +197,7 @@ impl Model {
 
     pub(super) fn area_size(&self, id: ShowtimeId, area: AreaId) -> AreaSize {
         let show = &self.shows[&id];
-        let planned = AreaSize { capacity: show.created.seat_map.areas[usize::from(area.0)].capacity, kept_back: 0 };
+        let planned = AreaSize { capacity: show.seat_map.areas[usize::from(area.0)].capacity, kept_back: 0 };
         show.area_changes.iter().rfind(|(of, _)| *of == area).map_or(planned, |(_, size)| *size)
     }
 
@@ -206,7 +206,7 @@ impl Model {
         if let Some(capacity @ 1_000_001..) = capacity {
             return Err(bounds("capacity", format!("{capacity} is more than 1000000")));
         }
-        if usize::from(area.0) >= self.show(showtime)?.created.seat_map.areas.len() {
+        if usize::from(area.0) >= self.show(showtime)?.seat_map.areas.len() {
             return Err(Refusal::NoSuchArea(area));
         }
         let (before, counts) = (self.area_size(showtime, area), self.area(showtime, area));
@@ -275,7 +275,7 @@ impl Model {
     /// Places of an area that are free and not reserved for the waitlist.
     pub(super) fn free_places(&self, id: ShowtimeId, area: AreaId) -> u32 {
         let promised = self.waitlist_categories(id);
-        let category = self.shows[&id].created.seat_map.areas[usize::from(area.0)].category.0;
+        let category = self.shows[&id].seat_map.areas[usize::from(area.0)].category.0;
         let is_promised = promised.contains(&None) || promised.contains(&Some(category));
         if is_promised { 0 } else { self.area(id, area).available() }
     }
@@ -593,9 +593,11 @@ impl Model {
             check_len("channel", channel, 1, 100)?;
         }
         self.check_seats(args.showtime, &seats)?;
-        let is_taken =
-            |seat: &SeatId| matches!(self.seat_state(args.showtime, *seat), SeatState::Held | SeatState::Sold);
-        let taken: Vec<SeatId> = seats.iter().copied().filter(is_taken).collect();
+        seats.retain(|&seat| !self.is_removed(args.showtime, seat));
+        if seats.is_empty() {
+            return Ok(seats);
+        }
+        let taken: Vec<SeatId> = seats.iter().copied().filter(|&seat| self.is_taken(args.showtime, seat)).collect();
         if taken.len() == seats.len() || all && !taken.is_empty() {
             return Err(Refusal::SeatsUnavailable { seats: taken });
         }
@@ -611,6 +613,7 @@ impl Model {
     pub(super) fn unblock(&mut self, args: &UnblockSeats) -> Result<Outcome, Refusal> {
         let mut seats = distinct(&args.seats)?;
         self.check_seats(args.showtime, &seats)?;
+        seats.retain(|&seat| !self.is_removed(args.showtime, seat));
         let all = seats.clone();
         let mut blocks = self.shows[&args.showtime].blocks.clone();
         blocks.iter_mut().for_each(|block| block.seats.retain(|seat| all.contains(seat)));

@@ -13,7 +13,7 @@ const BATCH_LEN_MAX: usize = 256;
 #[derive(Debug, Clone, Default)]
 pub(super) struct ModelIdentity {
     register: AccountStore,
-    gates: BTreeMap<ShowtimeId, GateView>,
+    pub(super) gates: BTreeMap<ShowtimeId, GateView>,
     /// The user who used each code, mailbox or login. `None` for an unused code.
     claims: BTreeMap<(ShowtimeId, u128), Option<UserId>>,
     /// The version of the eligibility rules that each user has met.

@@ -4,12 +4,11 @@ use super::notifications::{check_email, check_language};
 use super::{Model, bounds};
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
-use std::mem::{Discriminant, discriminant};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ModelJobs {
     /// Every kind of change that a job has completed.
-    done: Vec<(ShowtimeId, Discriminant<ShowtimeChange>, u64)>,
+    done: Vec<(ShowtimeId, u8, u64)>,
     fences: Vec<FenceBookings>,
     pub(super) replaced: BTreeSet<ShowtimeId>,
     pub(super) inherited_uses: BTreeMap<(ShowtimeId, String), u32>,
@@ -52,12 +51,20 @@ impl Model {
         self.seated_show(id)?;
         let mut refused = Vec::new();
         for (change, index) in changes.iter().zip(0..) {
-            if self.jobs.done.iter().any(|it| (it.0, it.1) == (id, discriminant(change)) && it.2 >= job) {
+            if self.jobs.done.iter().any(|it| (it.0, it.1) == (id, change.kind()) && it.2 >= job) {
                 continue;
             }
             let result = match *change {
                 ShowtimeChange::SaleEnd(at) if self.shows[&id].state == QueueState::Closed => {
                     Some(self.move_closed_end(id, at))
+                }
+                ShowtimeChange::LimitedTicketTypes(version, ref types) => {
+                    Some(self.set_limited_types(id, version, types))
+                }
+                ShowtimeChange::Phases(ref name, ref phases) => Some(self.set_phases(id, name, phases)),
+                ShowtimeChange::EntryWindows(ref windows) => Some(self.set_entry_windows(id, windows)),
+                ShowtimeChange::SeatMap(venue, version, ref map) => {
+                    Some(self.correct_seat_map(id, venue, version, map))
                 }
                 _ => change.to_command(id).map(|command| self.execute(&command)),
             };
@@ -73,8 +80,8 @@ impl Model {
                 _ => {}
             }
         }
-        for kind in changes.iter().map(discriminant) {
-            if refused.iter().all(|(index, _)| discriminant(&changes[*index as usize]) != kind) {
+        for kind in changes.iter().map(ShowtimeChange::kind).filter(|_| job != ApplyChanges::NO_JOB) {
+            if refused.iter().all(|(index, _)| changes[*index as usize].kind() != kind) {
                 self.jobs.done.push((id, kind, job));
             }
         }

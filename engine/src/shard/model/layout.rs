@@ -50,7 +50,7 @@ impl Layout {
         let mut standing: Vec<(u32, SeatAttributes)> = Vec::new();
         let mut row = 0;
         for (listed, section) in map.sections.iter().zip(0..) {
-            let rows: Vec<RowOfSeats<'_>> = map.rows().filter(|row| row.section.name == listed.name).collect();
+            let rows: Vec<RowOfSeats<'_>> = map.rows().filter(|row| std::ptr::eq(row.section, listed)).collect();
             for placed in if seats_by_place { by_position(listed) } else { as_listed(listed) } {
                 let listed = &rows[placed.row];
                 for (number, has_aisle) in placed.seats {

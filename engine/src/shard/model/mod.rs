@@ -3,7 +3,8 @@
 //!
 //! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
 //! [`sale`], [`queue`], [`holds`], [`money`], [`refunds`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
-//! [`passes`], [`visits`], [`jobs`], [`pricing`], [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and
+//! [`passes`], [`visits`], [`jobs`], [`pricing`], [`options`], [`corrections`],
+//! [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and
 //! [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -12,6 +13,7 @@
 mod accounting;
 mod amend;
 mod buyer_limits;
+mod corrections;
 mod counter;
 mod group;
 mod holds;
@@ -20,6 +22,7 @@ mod jobs;
 mod layout;
 mod money;
 mod notifications;
+mod options;
 mod passes;
 mod presence;
 mod pricing;
@@ -163,6 +166,7 @@ pub struct Model {
 /// A timer. Timers in the same millisecond fire in variant order, then by ascending id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum ModelTimer {
+    Phase(ShowtimeId),
     Prequeue(ShowtimeId),
     Lots(ShowtimeId),
     Opening(ShowtimeId),
@@ -330,6 +334,7 @@ impl Model {
     fn timers(&self) -> Vec<(Timestamp, ModelTimer)> {
         let mut dues = Vec::new();
         for (&id, show) in &self.shows {
+            dues.extend(show.options.phases.first().map(|it| (it.starts_at, ModelTimer::Phase(id))));
             if show.state == QueueState::Scheduled {
                 dues.extend(show.sale.prequeue_at.map(|at| (at, ModelTimer::Prequeue(id))));
             }
@@ -382,6 +387,7 @@ impl Model {
         self.offers_left = self.bounds.offers_per_step;
         while let Some((_, due)) = self.timers().into_iter().filter(|due| due.0 <= self.now).min() {
             match due {
+                ModelTimer::Phase(id) => self.begin_phase(id),
                 ModelTimer::Prequeue(id) => self.start_prequeue(id),
                 ModelTimer::Lots(id) => self.draw_positions(id),
                 ModelTimer::Opening(id) => self.open_on_time(id),

@@ -174,6 +174,14 @@ impl Model {
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
+        if !hold
+            .places
+            .line_ids()
+            .into_iter()
+            .all(|line| self.is_valid_in(hold.showtime, line, |it| self.now < it.until))
+        {
+            return Err(super::bounds("holdId", "the last entry day of one of its places has ended"));
+        }
         if !args.user.is_counter_customer() {
             self.check_email_limit(hold.showtime, &args.email, &hold.places)?;
         }
@@ -405,7 +413,8 @@ impl Model {
         let is_allowed = has_room && self.check_email_limit(showtime, &order.email, &order.places).is_ok();
         let is_allowed = is_allowed || order.user.is_counter_customer();
         let has_code = !self.has_used_up_code(&order);
-        let rebooks = is_lost && is_free && has_code && is_allowed && !is_canceled && !is_closed;
+        let fits_quotas = self.fits_quotas(&order);
+        let rebooks = is_lost && is_free && fits_quotas && has_code && is_allowed && !is_canceled && !is_closed;
         let completes = is_right && (order.state == OrderState::PendingPayment || rebooks);
         if is_nothing && !completes {
             return Ok(Outcome::Ordered { order: Box::new(order) });
@@ -454,6 +463,7 @@ impl Model {
                 _ if is_canceled => "the order was cancelled",
                 _ if is_closed => "the sale has closed",
                 _ if !is_free => "the seats were gone",
+                _ if !fits_quotas => "the ticket type has sold out",
                 _ if !has_code => "the promo code has been used up",
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",

@@ -122,10 +122,10 @@ impl Model {
             Some((area, _)) => {
                 let there = all.iter().filter(|it| !is_void(it) && it.as_standing().is_some_and(|it| it.0 == area));
                 let mut refunded = there.take(kept.1.get(&area).copied().unwrap_or(0) as usize);
-                (show.created.seat_map.areas[usize::from(area.0)].category, refunded.any(|it| *it == line_id))
+                (show.seat_map.areas[usize::from(area.0)].category, refunded.any(|it| *it == line_id))
             }
             None => {
-                let rows = show.created.seat_map.sections.iter().flat_map(|it| &it.rows);
+                let rows = show.seat_map.sections.iter().flat_map(|it| &it.rows);
                 (rows.flat_map(|it| &it.seats).nth(line_id.0 as usize)?.category, kept.0.contains(&SeatId(line_id.0)))
             }
         };
@@ -156,7 +156,7 @@ impl Model {
             is_used: self.is_used(id, line_id),
             inside: visits
                 .iter()
-                .find(|it| it.generation == generation && it.exit.is_none())
+                .find(|it| it.generation == generation && it.is_inside(self.now))
                 .map(|it| it.entry.clone()),
             return_refusal: None,
         };

@@ -31,9 +31,8 @@ impl Model {
             let with_tickets: Vec<u64> = held.iter().filter_map(|hold| hold.ticket).map(|ticket| ticket.0).collect();
 
             let show = &self.shows[&id];
-            let areas: u32 = (0..show.created.seat_map.areas.len())
-                .map(|area| self.area_size(id, AreaId(area as u16)).on_sale())
-                .sum();
+            let areas: u32 =
+                (0..show.seat_map.areas.len()).map(|area| self.area_size(id, AreaId(area as u16)).on_sale()).sum();
             let is_free = |seat: &&SeatId| !held.iter().any(|hold| hold.places.seats.contains(seat));
             let blocked = |is_wanted: fn(&Option<String>) -> bool| {
                 let blocks = show.blocks.iter().filter(|block| is_wanted(&block.channel));

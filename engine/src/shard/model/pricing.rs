@@ -11,7 +11,7 @@ const PRICE_LIMIT: i64 = 1_000_000_000_000;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ModelPricing {
     /// Every version of each showtime's types.
-    types: BTreeMap<ShowtimeId, Vec<Vec<TicketType>>>,
+    pub(super) types: BTreeMap<ShowtimeId, Vec<Vec<TicketType>>>,
     pub(super) codes: BTreeMap<(ShowtimeId, String), PromoCode>,
     /// The code of each order that was placed with one.
     pub(super) order_codes: BTreeMap<OrderId, String>,
@@ -214,7 +214,9 @@ impl Model {
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
-        Ok(self.quote(request.hold, &request.selection, request.user.is_counter_customer())?)
+        let quote = self.quote(request.hold, &request.selection, request.user.is_counter_customer())?;
+        self.check_quotas(hold.showtime, &quote, &[])?;
+        Ok(quote)
     }
 
     fn find_code(&self, id: ShowtimeId, typed: &str) -> Result<PromoCode, PricingRefusal> {
@@ -248,10 +250,7 @@ impl Model {
         let (effect, show, mut lines) = (promo.as_ref().map(|it| it.effect), &self.shows[&id], Vec::new());
         for line_id in line_ids {
             let ticket_type = chosen.types.iter().find(|it| it.0 == line_id).map_or(TicketTypeId(0), |it| it.1);
-            let category = match line_id.as_standing() {
-                Some((area, _)) => show.created.seat_map.areas[usize::from(area.0)].category,
-                None => CategoryId(show.layout.seat_attributes[line_id.0 as usize].category),
-            };
+            let category = show.category_of(line_id);
             let mut price =
                 Some(self.hold_prices[&hold][usize::from(category.0)].amount).filter(|_| ticket_type.0 == 0);
             if let Some(it) = self.ticket_type(id, ticket_type).filter(|it| !it.is_retired) {
@@ -307,8 +306,9 @@ impl Model {
         args.name.iter().try_for_each(|name| check_buyer(self.level, name))?;
         args.reference.iter().try_for_each(|it| check_line(self.level, "externalReference", it, 200))?;
         check_selection(&args.selection)?;
-        self.check_order(&args.order)?;
+        let hold = self.check_order(&args.order)?;
         let quote = self.quote(args.order.hold, &args.selection, false)?;
+        self.check_quotas(hold.showtime, &quote, &[])?;
         if quote.total != args.expected_total {
             return Err(PricingRefusal::AmountChanged(quote.total).into());
         }

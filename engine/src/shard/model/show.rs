@@ -72,6 +72,11 @@ pub(super) struct ModelBlock {
 #[derive(Debug, Clone)]
 pub(crate) struct ModelShowtime {
     pub(super) created: CreateShowtime,
+    /// The seat map with its corrections.
+    pub(crate) seat_map: std::sync::Arc<SeatMap>,
+    /// Removed seats that an order still has.
+    pub(super) pending_removals: Vec<SeatId>,
+    pub(super) options: super::options::ModelOptions,
     /// The prices for new holds. `earlier_prices` has the prices before each change.
     pub(crate) prices: Vec<Money>,
     pub(super) earlier_prices: Vec<EarlierPrices>,
@@ -157,6 +162,9 @@ impl ModelShowtime {
             cancellation: None,
             notifications: super::notifications::ModelNotifications::default(),
             layout: Layout::new(&created.seat_map, level >= 2),
+            seat_map: created.seat_map.clone(),
+            pending_removals: Vec::new(),
+            options: Default::default(),
             sale: created.sale.clone(),
             state: QueueState::Scheduled,
             message: None,
@@ -248,11 +256,18 @@ impl ModelShowtime {
 
     /// The price of these places.
     pub(super) fn price(&self, places: &Places, prices: &[Money]) -> Money {
-        let map = &self.created.seat_map;
+        let map = &self.seat_map;
         let seats = places.seats.iter().map(|seat| (self.layout.seat_attributes[seat.0 as usize].category, 1));
         let areas = places.areas.iter().map(|&(area, count)| (map.areas[usize::from(area.0)].category.0, count));
         let sum = seats.chain(areas).map(|(category, count)| prices[usize::from(category)].amount * i64::from(count));
         Money { amount: sum.sum(), currency: self.created.prices[0].currency }
+    }
+
+    pub(super) fn category_of(&self, line_id: LineId) -> CategoryId {
+        match line_id.as_standing() {
+            Some((area, _)) => self.seat_map.areas[usize::from(area.0)].category,
+            None => CategoryId(self.layout.seat_attributes[line_id.0 as usize].category),
+        }
     }
 
     pub(super) fn block_of(&self, seat: SeatId) -> Option<&ModelBlock> {
@@ -267,11 +282,11 @@ impl ModelShowtime {
     }
 
     pub(super) fn category_named(&self, name: &str) -> Option<u16> {
-        self.created.seat_map.categories.iter().position(|category| category.name == name).map(|at| at as u16)
+        self.seat_map.categories.iter().position(|category| category.name == name).map(|at| at as u16)
     }
 
     pub(super) fn section_named(&self, name: &str) -> Option<usize> {
-        self.created.seat_map.sections.iter().position(|section| section.name == name)
+        self.seat_map.sections.iter().position(|section| section.name == name)
     }
 
     /// The category and the section of a request.

@@ -131,13 +131,13 @@ impl Model {
                     let amount = Money { amount: back, currency: show.created.prices[0].currency };
                     sales.returned.push(ReturnedOnDay { day, channel: channel.clone(), amount });
                 }
-                for category in 0..show.created.seat_map.categories.len() as u16 {
+                for category in 0..show.seat_map.categories.len() as u16 {
                     let places = orders().filter(|order| order.channel == channel).map(|order| &order.places);
                     let count = |places: &Places| {
                         let is_it = |seat: &&SeatId| show.layout.seat_attributes[seat.0 as usize].category == category;
                         let areas = places.areas.iter();
-                        let areas = areas
-                            .filter(|(area, _)| show.created.seat_map.areas[area.0 as usize].category.0 == category);
+                        let areas =
+                            areas.filter(|(area, _)| show.seat_map.areas[area.0 as usize].category.0 == category);
                         places.seats.iter().filter(is_it).count() as u64
                             + areas.map(|area| u64::from(area.1)).sum::<u64>()
                     };
@@ -158,13 +158,15 @@ impl Model {
 
     /// The blocks, in order of their first seats.
     pub(crate) fn block_views(&self, id: ShowtimeId) -> Vec<BlockView> {
-        let blocks = self.shows[&id].blocks.iter().filter(|block| !block.seats.is_empty());
+        let blocks = self.shows[&id].blocks.iter();
         let mut blocks: Vec<_> = blocks
             .map(|block| {
                 let mut seats = block.seats.clone();
+                seats.retain(|&seat| !self.is_removed(id, seat));
                 seats.sort();
                 BlockView { reason: block.reason.clone(), channel: block.channel.clone(), seats }
             })
+            .filter(|block| !block.seats.is_empty())
             .collect();
         blocks.sort_by_key(|block| block.seats[0]);
         blocks
@@ -204,7 +206,7 @@ impl Model {
     pub(crate) fn seats_view(&self, id: ShowtimeId) -> SeatsView {
         let show = &self.shows[&id];
         let seats = (0..show.layout.seat_attributes.len() as u32).map(SeatId);
-        let areas = (0..show.created.seat_map.areas.len() as u16).map(AreaId);
+        let areas = (0..show.seat_map.areas.len() as u16).map(AreaId);
         SeatsView {
             sequence: self.last_sequence(),
             states: seats.map(|seat| self.seat_state(id, seat) as u8).collect(),
@@ -238,7 +240,7 @@ impl Model {
 
     fn category_counts(&self, id: ShowtimeId) -> Vec<CategoryCounts> {
         let show = &self.shows[&id];
-        let map = &show.created.seat_map;
+        let map = &show.seat_map;
         let view = self.seats_view(id);
         let count = |category: u16, state: SeatState| {
             let seats = show.layout.seat_attributes.iter().zip(&view.states);
@@ -262,7 +264,8 @@ impl Model {
             available: count(number, SeatState::Available),
             held: count(number, SeatState::Held),
             sold: count(number, SeatState::Sold),
-            blocked: count(number, SeatState::Blocked),
+            blocked: count(number, SeatState::Blocked)
+                .saturating_sub(map.seats().filter(|it| it.category.0 == number && it.is_removed()).count() as u32),
         });
         counts.collect()
     }

@@ -11,17 +11,32 @@ pub(super) struct Passage {
     at: CheckIn,
     verdict: ScanVerdict,
     undone_by: Option<u64>,
+    ends_at: Option<Timestamp>,
 }
 
 pub(super) struct Visit {
     pub(super) entry: CheckIn,
     pub(super) generation: u16,
     /// The nonce of the check-out.
-    pub(super) exit: Option<u64>,
+    exit: Option<u64>,
+    /// The end of its entry window.
+    ends_at: Option<Timestamp>,
+    /// Whether the pass has entered again after that end.
+    is_superseded: bool,
     is_offline: bool,
     pub(super) is_conflict: bool,
     /// The visit with the same code that makes it a conflict.
     other: Option<CheckIn>,
+}
+
+impl Visit {
+    fn is_open(&self) -> bool {
+        self.exit.is_none() && !self.is_superseded
+    }
+
+    pub(super) fn is_inside(&self, at: Timestamp) -> bool {
+        self.is_open() && self.ends_at.is_none_or(|end| at < end)
+    }
 }
 
 fn answer(verdict: ScanVerdict, earlier: Option<CheckIn>) -> ScanResult {
@@ -38,7 +53,7 @@ impl Model {
         let passage = |action, at| {
             let generation = Some(self.generation(order, line_id));
             let scan = Scan { order, spot: line_id, generation, action, nonce: 0, offline_at: None };
-            Passage { scan, at, verdict: ScanVerdict::Valid, undone_by: None }
+            Passage { scan, at, verdict: ScanVerdict::Valid, undone_by: None, ends_at: None }
         };
         let long_ago = CheckIn { door: String::new(), at: Timestamp(0), nonce: u64::MAX };
         let finished = [ScanAction::In, ScanAction::Out].map(|action| passage(action, long_ago.clone()));
@@ -49,18 +64,30 @@ impl Model {
 
     pub(super) fn visits(&self, order: OrderId, line_id: LineId) -> Vec<Visit> {
         let mut visits = Vec::<Visit>::new();
-        for Passage { scan, at, verdict, .. } in
+        for Passage { scan, at, verdict, ends_at, .. } in
             self.passages(order, line_id).into_iter().filter(|it| it.undone_by.is_none())
         {
             let (generation, is_offline) =
                 (scan.generation.expect("a stored scan has a generation"), scan.offline_at.is_some());
-            let open = visits.iter_mut().find(|it| it.generation == generation && it.exit.is_none());
+            for it in visits.iter_mut().filter(|_| scan.action == ScanAction::In) {
+                it.is_superseded |= it.ends_at.is_some_and(|end| end <= at.at);
+            }
+            let open = visits.iter_mut().find(|it| it.generation == generation && it.is_open());
             if scan.action == ScanAction::Out {
                 open.into_iter().for_each(|it| it.exit = Some(at.nonce));
                 continue;
             }
             let is_conflict = ![ScanVerdict::Valid, ScanVerdict::AlreadyUsed].contains(&verdict);
-            let mut new = Visit { entry: at.clone(), generation, exit: None, is_offline, is_conflict, other: None };
+            let mut new = Visit {
+                entry: at.clone(),
+                generation,
+                exit: None,
+                ends_at,
+                is_superseded: false,
+                is_offline,
+                is_conflict,
+                other: None,
+            };
             match open.filter(|_| !is_conflict) {
                 Some(open) if is_offline => (new.is_conflict, new.other) = (true, Some(open.entry.clone())),
                 Some(open) if open.is_offline && !open.is_conflict => (open.is_conflict, open.other) = (true, Some(at)),
@@ -105,6 +132,8 @@ impl Model {
         invalid: Option<ScanVerdict>,
     ) -> ScanResult {
         let Scan { order, spot: line_id, action, nonce, .. } = scan;
+        let is_on_time = self.is_valid_in(id, line_id, |it| it.from <= at.at && at.at < it.until);
+        let invalid = invalid.or((action == ScanAction::In && !is_on_time).then_some(ScanVerdict::WrongTime));
         let mut generation = scan.generation.unwrap_or(line.generation);
         generation -= u16::from(generation == line.generation && invalid == Some(ScanVerdict::Replaced));
         let invalid = invalid.map(|it| answer(it, line.inside.clone().filter(|_| it == ScanVerdict::Replaced)));
@@ -114,8 +143,8 @@ impl Model {
         let mut result = answer(ScanVerdict::Valid, None);
         if let ScanAction::Undo(meant) = action {
             let is_meant = |it: &&Visit| match meant {
-                Some(meant) => it.entry.nonce == meant && (it.exit.is_none() || it.is_conflict || is_offline),
-                None => it.generation == generation && it.exit.is_none() && it.entry.at <= at.at,
+                Some(meant) => it.entry.nonce == meant && (it.is_open() || it.is_conflict || is_offline),
+                None => it.generation == generation && it.is_inside(at.at) && it.entry.at <= at.at,
             };
             let Some(visit) = visits.iter().find(is_meant) else { return not_inside };
             all.iter_mut()
@@ -136,7 +165,10 @@ impl Model {
             let index = all.iter().rposition(is_earlier).map_or(0, |index| index + 1);
             let (scan, verdict) =
                 (Scan { generation: Some(generation), ..scan }, invalid.as_ref().unwrap_or(&result).verdict);
-            all.insert(index, Passage { scan, at: at.clone(), verdict, undone_by: None });
+            all.insert(
+                index,
+                Passage { scan, at: at.clone(), verdict, undone_by: None, ends_at: self.end_of_visit(id, at.at) },
+            );
             self.passes.passages.insert((order, line_id), all.clone());
             if action == ScanAction::In {
                 result = invalid.or(used(self.other_visit(scan))).unwrap_or(result);
@@ -170,7 +202,7 @@ impl Model {
     pub(super) fn block_occupied(&mut self, order: OrderId, places: &Places) {
         let (showtime, mut seats) =
             (self.orders[self.order_index(order).expect("the order exists")].showtime, places.seats.to_vec());
-        seats.retain(|&seat| self.visits(order, LineId::seat(seat)).iter().any(|it| it.exit.is_none()));
+        seats.retain(|&seat| self.visits(order, LineId::seat(seat)).iter().any(|it| it.is_open()));
         seats.retain(|&seat| self.seat_state(showtime, seat) == SeatState::Available);
         if self.level >= 5 && !seats.is_empty() && self.require_not_cancelled(showtime).is_ok() {
             self.block(&BlockSeats { showtime, seats, reason: OCCUPIED_BLOCK_REASON.into(), channel: None }, true)

@@ -63,7 +63,7 @@ impl Model {
         if let Some(seats) = self.best(id, &wanted, None) {
             return Some(Places { seats: seats.into(), areas: Vec::new() });
         }
-        let areas = &self.shows[&id].created.seat_map.areas;
+        let areas = &self.shows[&id].seat_map.areas;
         let fits = |area: &AreaId| {
             let of = areas[usize::from(area.0)].category.0;
             category.is_none_or(|category| category == of) && self.area(id, *area).available() >= quantity
@@ -90,6 +90,7 @@ impl Model {
 
     /// Repeatedly offers free seats to the first entry that they satisfy, up to the limit per step.
     pub(super) fn offer(&mut self) {
+        self.block_removed_seats();
         loop {
             let first = self.entries.iter().find_map(|entry| {
                 let is_due = self.shows[&entry.showtime].offers_due.is_some();

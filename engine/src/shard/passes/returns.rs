@@ -86,7 +86,7 @@ impl Shard {
         Ok(outcome)
     }
 
-    pub(crate) fn refund_passes(&mut self, args: &RefundPasses, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(crate) fn quote_refund(&self, args: &RefundPasses) -> Result<Money, Refusal> {
         check_user_text(self.state.rules(), "reason", &args.reason, 0, 200)?;
         let line_ids = distinct_line_ids(&args.spots)?;
         let order = self.order(args.order)?;
@@ -99,6 +99,12 @@ impl Shard {
                 return Err(PassRefusal::NotValid.into());
             }
         }
+        Ok(self.refund_of_places(order, line_ids.iter().copied().collect(), Some(&line_ids))?.amount)
+    }
+
+    pub(crate) fn refund_passes(&mut self, args: &RefundPasses, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.quote_refund(args)?;
+        let line_ids = distinct_line_ids(&args.spots)?;
 
         let (outcome, amount) = self.refund_lines(args.order, &line_ids, &args.reason, events)?;
         self.report_withdrawal(args.order, amount, events);

@@ -31,6 +31,59 @@ fn changes(showtime: ShowtimeId, job: u64, words: &[&str]) -> ShardCommand {
     ShardCommand::ApplyChanges(ApplyChanges::new(showtime, job, words.iter().copied().map(change).collect()))
 }
 
+/// Random quotas, phases, entry windows or corrections of the seat map. A few are invalid.
+fn random_option(dice: &mut SeededRng, model: &Model, id: ShowtimeId) -> Option<ShowtimeChange> {
+    let mut map = SeatMap::clone(&model.shows.get(&id)?.seat_map);
+    let (categories, mut at) = (map.categories.len() as u64, model.now);
+    let category = |dice: &mut SeededRng| {
+        CategoryId(if dice.one_in(30) { categories } else { dice.below(categories.max(1)) } as u16)
+    };
+    let mut later = |dice: &mut SeededRng| {
+        at = at + Millis::from_secs(dice.pick(&[0, 1, 5, 20, 60, 60, 300, 3_000]));
+        at
+    };
+    Some(match dice.below(4) {
+        0 => {
+            let pricing = model.pricing_options(id);
+            let mut limits = || TypeLimits {
+                quota: (!dice.one_in(4)).then(|| dice.below(4) as u32),
+                until: dice.one_in(4).then(|| later(dice)),
+            };
+            let types = pricing.types.into_iter().map(|it| (it, limits())).collect();
+            ShowtimeChange::LimitedTicketTypes(pricing.version + u64::from(dice.one_in(10)), types)
+        }
+        1 => {
+            let phases = (0..dice.below(3)).map(|_| SalePhase {
+                name: "General sale".into(),
+                starts_at: later(dice),
+                gate: dice.one_in(2).then(Gate::default),
+                prices: [(category(dice), dice.below(9_000) as i64)].into(),
+                seats_per_buyer_max: dice.one_in(2).then(|| dice.below(12) as u32),
+                rate_per_minute: dice.one_in(2).then_some(600),
+            });
+            ShowtimeChange::Phases("Presale".into(), phases.collect())
+        }
+        2 => {
+            let windows = (0..dice.below(4)).map(|_| EntryWindow {
+                from: later(dice),
+                until: later(dice),
+                categories: [category(dice)].into(),
+            });
+            ShowtimeChange::EntryWindows(windows.collect())
+        }
+        _ => {
+            let (section, category) = (map.sections.first()?.name.clone(), category(dice));
+            let seats = [(); 2].map(|()| SeatId(dice.below(map.seat_count() as u64) as u32)).into();
+            match dice.below(3) {
+                0 => map.change_seats(&seats, |it| it.flags ^= SEAT_REMOVED),
+                1 => map.change_seats(&seats, |it| it.category = category),
+                _ => _ = map.add_seat([&section, "A", dice.pick(&["98", "99"])], category, 0),
+            }
+            ShowtimeChange::SeatMap(VenueId(1), 2, map.into())
+        }
+    })
+}
+
 fn apply_changes() -> Entry {
     const WORDS: [&str; 8] =
         ["hours=2", "hours=9999", "message=Hello", "block=B1", "used=0", "used=2", "reset", "replace"];
@@ -48,6 +101,12 @@ fn apply_changes() -> Entry {
         weight: 8,
         may_have_effect: |_, _| true,
         generate: |dice, model, of| {
+            if model.level >= 5
+                && dice.one_in(2)
+                && let Some(change) = random_option(dice, model, of.showtime)
+            {
+                return ShardCommand::ApplyChanges(ApplyChanges::new(of.showtime, ApplyChanges::NO_JOB, vec![change]));
+            }
             // Nodes refuse the command below level 5, whose scans a reset relies on. Nothing is sold after a replacement.
             let known = if model.level < 5 { 4 } else { 7 + usize::from(dice.one_in(8)) };
             let len = if dice.one_in(40) { 20_001 } else { 3 };

@@ -172,3 +172,14 @@ fn long_machine_and_model_agree_on_the_box_office() {
     let missing: Vec<_> = wanted.into_iter().filter(|it| !tally.details.contains(*it)).collect();
     assert!(missing.is_empty() || command_count(COMMANDS) < COMMANDS, "these never occurred: {missing:?}");
 }
+
+#[test]
+fn machine_and_model_agree_on_quotas_phases_and_corrections() {
+    let mut tally = Coverage::default();
+    for seed in (0..).filter(|seed| (2..198).contains(&(seed % 200))).take(command_count(12_000) as usize / 200) {
+        run(CommandGenerator { favours_options: true, ..generator(seed) }, seed, 200, &mut tally);
+    }
+    for event in ["VenueUpdated", "PricesChanged", "PassScanned"] {
+        assert!(tally.details.contains(event), "{event} never happened");
+    }
+}

@@ -445,6 +445,7 @@ struct CommandGenerator {
     favours_identity: bool,
     /// The commands of the box office are generated only if this is set.
     favours_box_office: bool,
+    favours_options: bool,
 }
 
 impl CommandGenerator {
@@ -507,6 +508,7 @@ impl CommandGenerator {
             favours_relays,
             favours_identity: false,
             favours_box_office: false,
+            favours_options: false,
         }
     }
 
@@ -533,6 +535,9 @@ impl CommandGenerator {
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
         let command = match self.favours_relays.filter(|_| dice.one_in(3)) {
             Some(is_of_relays) => commands::random_of_topic(dice, model, is_of_relays),
+            None if self.favours_options && dice.one_in(4) => {
+                commands::random_of_mix(dice, model, &[("ApplyChanges", 2), ("RecordScans", 1)])
+            }
             None if self.favours_identity && dice.one_in(4) => commands::identity::random(dice, model),
             None if self.favours_box_office && !dice.one_in(4) => {
                 commands::random_of_mix(dice, model, &[box_office::OWN, box_office::RELATED].concat())

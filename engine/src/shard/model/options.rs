@@ -1,0 +1,168 @@
+//! Model of sale phases, the limits of ticket types, and entry windows. Quotas are recounted from the orders.
+
+use super::shop_data::check_line;
+use super::{Model, bounds, check_len};
+use crate::*;
+use std::collections::BTreeSet;
+
+/// The options of one showtime.
+#[derive(Debug, Clone, Default)]
+pub(super) struct ModelOptions {
+    pub(super) phases: Vec<SalePhase>,
+    limits: Vec<(TicketTypeId, TypeLimits)>,
+    windows: Vec<EntryWindow>,
+}
+
+pub(super) fn count_price_changes(phases: &[SalePhase]) -> usize {
+    phases.iter().filter(|it| !it.prices.is_empty()).count()
+}
+
+fn patch(&SalePhase { seats_per_buyer_max, rate_per_minute, .. }: &SalePhase) -> SalePatch {
+    let seats_per_hold_max = seats_per_buyer_max.map(|it| it.clamp(1, SEATS_PER_HOLD_MAX));
+    SalePatch { seats_per_buyer_max, seats_per_hold_max, rate_per_minute, ..SalePatch::default() }
+}
+
+impl Model {
+    pub(super) fn set_phases(&mut self, id: ShowtimeId, name: &str, phases: &[SalePhase]) -> Result<Outcome, Refusal> {
+        let show = &self.shows[&id];
+        if phases.len() > 10 {
+            return Err(bounds("upcoming", "there are more than 10 phases"));
+        }
+        if !name.is_empty() {
+            check_line(self.level, "currentName", name, 60)?;
+        }
+        if phases.windows(2).any(|pair| pair[0].starts_at >= pair[1].starts_at) {
+            return Err(bounds("startsAt", "each phase must begin after the one before"));
+        }
+        for phase in phases {
+            check_line(self.level, "name", &phase.name, 60)?;
+            patch(phase).validate()?;
+            if let Some(SaleAudience::Provider(name)) = phase.gate.as_ref().map(|it| &it.admits) {
+                check_len("provider", name, 1, 40)?;
+            }
+            if phase.prices.keys().any(|it| usize::from(it.0) >= show.prices.len()) {
+                return Err(bounds("prices", "the seat map has no such category"));
+            }
+            for &amount in phase.prices.values() {
+                crate::protocol::validation::check_each_price(&[Money { amount, ..show.prices[0] }])?;
+            }
+        }
+        self.require_not_cancelled(id)?;
+        if show.earlier_prices.len() + count_price_changes(phases) > 100 {
+            return Err(Refusal::AtCapacity { what: "changes of prices".into() });
+        }
+        self.show_mut(id).options.phases = phases.to_vec();
+        self.emit_for(id, Event::PricingChanged);
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn begin_phase(&mut self, showtime: ShowtimeId) {
+        let phase = self.show_mut(showtime).options.phases.remove(0);
+        let mut prices = self.shows[&showtime].prices.clone();
+        phase.prices.iter().for_each(|(category, &amount)| prices[usize::from(category.0)].amount = amount);
+        if self.require_not_cancelled(showtime).is_ok() {
+            let prices = prices.into_iter().map(Some).collect();
+            self.execute(&ShardCommand::SetPrices(SetPrices { showtime, prices })).expect("the prices were validated");
+        }
+        self.update_sale(&UpdateSale { showtime, patch: patch(&phase) }).expect("the limits were validated");
+        if let Some(gate) = phase.gate {
+            self.people.gates.entry(showtime).or_default().gate = gate;
+        }
+        self.emit_for(showtime, Event::PricingChanged);
+    }
+
+    pub(super) fn set_limited_types(
+        &mut self,
+        showtime: ShowtimeId,
+        version: u64,
+        all: &[(TicketType, TypeLimits)],
+    ) -> Result<Outcome, Refusal> {
+        let (types, limits): (Vec<_>, Vec<_>) = all.iter().cloned().unzip();
+        let limits =
+            Vec::from_iter((1..=u8::MAX).map(TicketTypeId).zip(limits).filter(|it| it.1 != TypeLimits::default()));
+        let (before, has_new_limits) = (self.pricing_options(showtime), limits != self.shows[&showtime].options.limits);
+        if has_new_limits && version != before.version {
+            return Err(Refusal::VersionMismatch { expected: version, actual: before.version });
+        }
+        self.execute(&ShardCommand::SetTicketTypes(SetTicketTypes { showtime, version, types: types.clone() }))?;
+        if has_new_limits {
+            if types == before.types {
+                self.pricing.types.entry(showtime).or_default().push(types);
+            }
+            self.show_mut(showtime).options.limits = limits;
+            self.emit_for(showtime, Event::PricingChanged);
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn count_tickets(&self, order: &OrderView, ticket_type: TicketTypeId) -> u32 {
+        self.lines(order).iter().filter(|it| it.ticket_type == ticket_type && it.state != LineState::Void).count()
+            as u32
+    }
+
+    fn tickets_left(&self, id: ShowtimeId, (ticket_type, limits): (TicketTypeId, TypeLimits), at: Timestamp) -> u32 {
+        if limits.until.is_some_and(|until| until <= at) {
+            return 0;
+        }
+        let live = self
+            .orders
+            .iter()
+            .filter(|it| it.showtime == id && matches!(it.state, OrderState::PendingPayment | OrderState::Completed));
+        limits.quota.unwrap_or(u32::MAX).saturating_sub(live.map(|it| self.count_tickets(it, ticket_type)).sum())
+    }
+
+    /// `returned` are the lines that an exchange gives back.
+    pub(super) fn check_quotas(
+        &self,
+        id: ShowtimeId,
+        quote: &Quote,
+        returned: &[OrderLine],
+    ) -> Result<(), PricingRefusal> {
+        for &limit @ (ticket_type, _) in &self.shows[&id].options.limits {
+            let returned = returned.iter().filter(|it| it.ticket_type == ticket_type).count() as u32;
+            let max = self.tickets_left(id, limit, self.now).saturating_add(returned);
+            if quote.lines.iter().filter(|it| it.ticket_type == ticket_type).count() as u32 > max {
+                return Err(if max == 0 {
+                    PricingRefusal::TypeNotAvailable(ticket_type)
+                } else {
+                    PricingRefusal::TypeLimit { ticket_type, max }
+                });
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a late payment may revive the order.
+    pub(super) fn fits_quotas(&self, order: &OrderView) -> bool {
+        let mut quotas = self.shows[&order.showtime].options.limits.iter().filter(|it| it.1.quota.is_some());
+        quotas.all(|&it| self.count_tickets(order, it.0) <= self.tickets_left(order.showtime, it, order.placed_at))
+    }
+
+    pub(super) fn set_entry_windows(&mut self, id: ShowtimeId, all: &[EntryWindow]) -> Result<Outcome, Refusal> {
+        if all.len() > 31 {
+            return Err(bounds("items", "there are more than 31 windows"));
+        }
+        if all.iter().any(|it| it.from >= it.until) || all.windows(2).any(|pair| pair[0].until > pair[1].from) {
+            return Err(bounds("until", "each window must end after it begins, and before the next begins"));
+        }
+        let known = BTreeSet::from_iter((0..self.shows[&id].prices.len() as u16).map(CategoryId));
+        if all.iter().any(|it| it.categories.is_empty() || !it.categories.is_subset(&known)) {
+            return Err(bounds("categories", "expected at least one category of the seat map"));
+        }
+        self.show_mut(id).options.windows = all.to_vec();
+        self.emit_for(id, Event::PricingChanged);
+        Ok(Outcome::Done)
+    }
+
+    /// Whether a place is valid at any time, or in a window that fits.
+    pub(super) fn is_valid_in(&self, id: ShowtimeId, line_id: LineId, fits: impl Fn(&EntryWindow) -> bool) -> bool {
+        let show = &self.shows[&id];
+        let own =
+            Vec::from_iter(show.options.windows.iter().filter(|it| it.categories.contains(&show.category_of(line_id))));
+        own.is_empty() || own.into_iter().any(fits)
+    }
+
+    pub(super) fn end_of_visit(&self, id: ShowtimeId, entry: Timestamp) -> Option<Timestamp> {
+        self.shows[&id].options.windows.iter().map(|it| it.until).filter(|until| *until > entry).min()
+    }
+}
