@@ -104,6 +104,19 @@ pub(super) fn accepted_command(reported: &CommandResult) -> Option<&ShardCommand
     }
 }
 
+/// The changes that a command has made to a showtime.
+pub(super) fn applied_changes(
+    reported: &CommandResult,
+) -> Vec<(vestibule_engine::ShowtimeId, &vestibule_engine::ShowtimeChange)> {
+    let (Some(ShardCommand::ApplyChanges(request)), Ok(vestibule_engine::Outcome::ChangesApplied { refused })) =
+        (accepted_command(reported), &reported.reply.result)
+    else {
+        return Vec::new();
+    };
+    let applied = request.changes.iter().zip(0..).filter(|(_, index)| refused.iter().all(|it| it.0 != *index));
+    applied.map(|(change, _)| (request.showtime, change)).collect()
+}
+
 /// The request of a command that joins a waitlist.
 pub(super) fn joined_waitlist(command: &ShardCommand) -> Option<&JoinWaitlist> {
     match command {

@@ -149,6 +149,13 @@ impl Inventory {
 
     /// Records the changes that a command makes before its events.
     pub(super) fn begin(&mut self, group: GroupId, reported: &CommandResult) {
+        for (showtime, change) in super::applied_changes(reported) {
+            if let (vestibule_engine::ShowtimeChange::SeatMap(_, _, map), Some(venue)) =
+                (change, self.venues.get_mut(&showtime))
+            {
+                venue.seats.resize(map.seat_count(), Seat::Free);
+            }
+        }
         let Ask::Shard(command) = &reported.ask else { return };
         match &**command {
             ShardCommand::CreateShowtime(request)

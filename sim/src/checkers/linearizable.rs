@@ -450,6 +450,13 @@ impl Linearizable {
                         put(hold.showtime, &mut hold.seats.iter().copied(), free);
                     }
                 }
+                (ShardCommand::ApplyChanges(request), _) if is_done => {
+                    for change in &request.changes {
+                        let vestibule_engine::ShowtimeChange::SeatMap(_, _, map) = change else { continue };
+                        let mut removed = map.seats().zip(0..).filter(|it| it.0.is_removed()).map(|it| SeatId(it.1));
+                        put(request.showtime, &mut removed, certain(Effect::Block));
+                    }
+                }
                 (ShardCommand::UnblockSeats(request), _) if is_done => {
                     let seats: BTreeSet<SeatId> = request.seats.iter().copied().collect();
                     put(request.showtime, &mut seats.into_iter(), certain(Effect::Unblock));

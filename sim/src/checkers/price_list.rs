@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use vestibule_engine::{
     CounterPayment, Event, HoldId, LineId, Money, OrderOption, Places, PromoCode, PromoEffect, ShardCommand,
-    ShowtimeId, TicketAudience, TicketSelection, TicketType, TicketTypeId,
+    ShowtimeChange, ShowtimeId, TicketAudience, TicketSelection, TicketType, TicketTypeId,
 };
 
 /// The price of one place, in minor units.
@@ -107,6 +107,17 @@ impl PriceList {
                 types: Vec::new(),
                 codes: BTreeMap::new(),
             });
+        }
+        for (showtime, change) in super::applied_changes(reported) {
+            match (change, self.offers.get_mut(&showtime)) {
+                (ShowtimeChange::LimitedTicketTypes(_, types), Some(offer)) => {
+                    offer.types = types.iter().map(|it| it.0.clone()).collect()
+                }
+                (ShowtimeChange::SeatMap(_, _, map), Some(offer)) => {
+                    offer.seats = map.seats().map(|it| usize::from(it.category.0)).collect()
+                }
+                _ => {}
+            }
         }
         match accepted_command(reported) {
             Some(ShardCommand::SetTicketTypes(request)) => {

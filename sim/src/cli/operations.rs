@@ -36,7 +36,6 @@ const BY_OTHERS: &[&str] = &[
     "AmendOrder",
     "BeginJob",
     "FinishJob",
-    "ApplyChanges",
     "BookStatementLine",
     "FenceBookings",
     // Sent by nodes as time passes.

@@ -1,4 +1,4 @@
-//! Cancellation workload: a small sale is repriced between orders, then cancelled and fully refunded.
+//! Cancellation workload: a small sale is repriced between orders, has a presale, and is then cancelled and fully refunded.
 
 use super::Client;
 use super::closing::{due, order};
@@ -37,6 +37,7 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, prices: &[Money],
             request(ShardCommand::RenewLink(RenewLink { order: order.order })).await;
         }
     }
+    orders.extend(super::presale::run(client, showtime, dice).await.unwrap_or_default());
     let cancel = ShardCommand::CancelShowtime(CancelShowtime { showtime, reason: "a storm".to_owned() });
     // A group at an older level refuses the cancellation.
     if matches!(client.shard(showtime.group(), cancel).await, Some(Ok(_))) {

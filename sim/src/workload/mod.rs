@@ -17,6 +17,7 @@ mod crowd;
 mod emails;
 mod organiser;
 mod passes;
+mod presale;
 mod pricing;
 mod retention;
 mod setup;

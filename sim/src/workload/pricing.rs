@@ -7,9 +7,10 @@ use crate::dice::Dice;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    BillingAddress, HoldAnswer, HoldView, LineId, Money, OrderId, PlaceOrder, PlacePricedOrder, PromoCode, PromoEffect,
-    PutPromoCode, QuoteRequest, SetBillingAddress, SetTaxTerms, SetTicketTypes, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, TaxRate, TaxTerms, TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp,
+    ApplyChanges, BillingAddress, HoldAnswer, HoldView, LineId, Money, OrderId, PlaceOrder, PlacePricedOrder,
+    PromoCode, PromoEffect, PutPromoCode, QuoteRequest, SetBillingAddress, SetTaxTerms, SetTicketTypes, ShardAnswer,
+    ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId, TaxRate, TaxTerms, TicketAudience, TicketSelection,
+    TicketType, TicketTypeId, Timestamp, TypeLimits,
 };
 
 const CONCESSION: TicketTypeId = TicketTypeId(1);
@@ -42,6 +43,7 @@ pub(crate) async fn manage_prices(client: Client, shop: Shop, dice: Dice) {
         match treasurer.dice.within(0..=9) {
             0..=1 => treasurer.set_types(showtime).await,
             2 => treasurer.set_tax_terms(showtime).await,
+            3 => treasurer.limit_concessions(showtime).await,
             _ => treasurer.change_code(showtime).await,
         };
     }
@@ -100,6 +102,17 @@ impl Treasurer {
         let types = vec![concession, child, member, plain("Press", TicketAudience::Counter, 0, 0)];
         let request = SetTicketTypes { showtime, version: options.version, types };
         self.send(showtime, ShardCommand::SetTicketTypes(request)).await
+    }
+
+    /// Sets a small quota, which expiries, late payments, exchanges and refunds must keep, or lifts it.
+    async fn limit_concessions(&mut self, showtime: ShowtimeId) -> Option<()> {
+        let answer = self.client.read(showtime.group(), ShardQuery::PricingOptions(showtime), false).await;
+        let Some(ShardAnswer::PricingOptions(Some(options))) = answer else { return None };
+        let mut types = Vec::from_iter(options.types.into_iter().map(|it| (it, TypeLimits::default())));
+        types.first_mut()?.1.quota = self.dice.percent(80).then(|| self.dice.within(1..=6) as u32);
+        let changes = vec![ShowtimeChange::LimitedTicketTypes(options.version, types)];
+        self.send(showtime, ShardCommand::ApplyChanges(ApplyChanges::new(showtime, ApplyChanges::NO_JOB, changes)))
+            .await
     }
 
     async fn set_tax_terms(&mut self, showtime: ShowtimeId) -> Option<()> {

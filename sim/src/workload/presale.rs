@@ -1,0 +1,107 @@
+//! Presale workload, in a small sale. The plan is corrected, and buyers compete for an early-bird tier while the next
+//! phase begins and an entry window ends. The reference model checks every reply.
+
+use super::Client;
+use crate::dice::Dice;
+use futures::future::join_all;
+use tokio::time::sleep;
+use vestibule_engine::{
+    ApplyChanges, CategoryId, EntryWindow, HoldSeats, LineId, Millis, Money, OrderId, Outcome, PaymentId,
+    PaymentOutcome, PlaceOrder, PlacePricedOrder, RecordPayment, SEAT_REMOVED, SalePhase, SeatChoice, SeatId, SeatMap,
+    ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId, TicketAudience, TicketSelection, TicketType,
+    TicketTypeId, Timestamp, TypeLimits, UserId, VenueId,
+};
+
+/// The start of a range of user ids that no other client uses.
+const FIRST_BUYER: u128 = 910_000;
+const TIER_PRICE: i64 = 1_111;
+const REMOVED: SeatId = SeatId(3);
+const MOVED: SeatId = SeatId(4);
+
+/// Returns the orders that were placed, or `None` if the group did not confirm the changes, as below level 5.
+pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) -> Option<Vec<OrderId>> {
+    let group = showtime.group();
+    let ShardAnswer::Showtime(Some(view)) = client.read(group, ShardQuery::Showtime(showtime), true).await? else {
+        return None;
+    };
+    let ShardAnswer::SeatMap(Some(map)) = client.read(group, ShardQuery::SeatMap(showtime), true).await? else {
+        return None;
+    };
+    let mut map = SeatMap::clone(&map);
+    let (section, last) = (map.sections[0].name.clone(), CategoryId(map.categories.len() as u16 - 1));
+    map.change_seats(&[REMOVED].into(), |it| it.flags |= SEAT_REMOVED);
+    map.change_seats(&[MOVED].into(), |it| it.category = last);
+    let added = map.add_seat([&section, "1", "999"], CategoryId(0), 0)?;
+
+    let mut changes = schedule(view.updated_at, map.categories.len(), dice);
+    changes.push(ShowtimeChange::SeatMap(VenueId(1), 2, map.into()));
+    client
+        .shard(group, ShardCommand::ApplyChanges(ApplyChanges::new(showtime, ApplyChanges::NO_JOB, changes)))
+        .await?
+        .ok()?;
+    let buyers = [REMOVED, MOVED, SeatId(5), SeatId(6), added].map(|seat| {
+        let (delay, payment) = (dice.millis(0..=400), dice.number());
+        async move {
+            sleep(delay).await;
+            buy(client, showtime, seat, payment).await
+        }
+    });
+    Some(join_all(buyers).await.into_iter().flatten().collect())
+}
+
+/// A tier, a phase and an entry window, whose times fall among the purchases.
+fn schedule(now: Timestamp, categories: usize, dice: &mut Dice) -> Vec<ShowtimeChange> {
+    let mut soon = || now + Millis(dice.within(1..=900));
+    let tier = TicketType {
+        name: "Early bird".to_owned(),
+        condition: String::new(),
+        prices: vec![Some(TIER_PRICE); categories],
+        per_order_max: None,
+        audience: TicketAudience::Anybody,
+        tax_rate: None,
+        is_retired: false,
+    };
+    let (mut limits, mut phase) = (TypeLimits::default(), SalePhase::default());
+    (limits.quota, limits.until) = (Some(2), Some(soon() + Millis(300)));
+    (phase.name, phase.starts_at, phase.prices) = ("General sale".to_owned(), soon(), [(CategoryId(0), 7_777)].into());
+    let mut window = EntryWindow::default();
+    (window.from, window.until, window.categories) = (now, soon() + Millis(500), [CategoryId(0)].into());
+    vec![
+        ShowtimeChange::LimitedTicketTypes(0, vec![(tier, limits)]),
+        ShowtimeChange::Phases("Presale".to_owned(), vec![phase]),
+        ShowtimeChange::EntryWindows(vec![window]),
+    ]
+}
+
+/// Buys a seat from the tier, or at the full price if the tier has ended.
+async fn buy(client: &Client, showtime: ShowtimeId, seat: SeatId, payment: u64) -> Option<OrderId> {
+    let send = |command| client.shard(showtime.group(), command);
+    let (user, choice) = (UserId(FIRST_BUYER + u128::from(seat.0)), SeatChoice::Named(vec![seat]));
+    let Ok(Outcome::Held { hold }) =
+        send(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice })).await?
+    else {
+        return None;
+    };
+    let plain = PlaceOrder { hold: hold.hold, user, email: "ann@example.org".to_owned() };
+    let selection = TicketSelection { types: vec![(LineId::seat(seat), TicketTypeId(1))], promo_code: None };
+    let priced = PlacePricedOrder {
+        order: plain.clone(),
+        name: None,
+        reference: None,
+        selection,
+        expected_total: Money { amount: TIER_PRICE, ..hold.total },
+    };
+    let placed = match send(ShardCommand::PlacePricedOrder(Box::new(priced))).await? {
+        Err(_) => send(ShardCommand::PlaceOrder(plain)).await?,
+        placed => placed,
+    };
+    let Ok(Outcome::Ordered { order }) = placed else { return None };
+    send(ShardCommand::RecordPayment(RecordPayment {
+        order: order.order,
+        payment: PaymentId(payment),
+        outcome: PaymentOutcome::Succeeded,
+        amount: order.total,
+    }))
+    .await;
+    Some(order.order)
+}
