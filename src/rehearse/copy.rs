@@ -23,11 +23,15 @@ const LEASE: Millis = Millis::from_secs(30);
 const OPENING_DISTANCE_MIN: Millis = Millis::from_secs(30 * 60);
 /// The first level with rehearsals. Gateways and relays of lower levels would take a copy for a real showtime.
 const LEVEL_MIN: Level = 4;
+/// A rehearsal also needs `--force` while this many people wait in a real queue that is open.
+const BUSY_QUEUE_LEN: u64 = 100;
+/// The first level whose nodes list such queues.
+const BUSY_QUEUES_LEVEL: Level = 5;
 const PURGE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The copy of a showtime.
 pub(super) struct Rehearsal {
-    cluster: Arc<dyn Cluster>,
+    pub(super) cluster: Arc<dyn Cluster>,
     pub(super) id: ShowtimeId,
     pub(super) copy: PutRehearsal,
     /// The commands that copy the remaining settings.
@@ -54,7 +58,7 @@ impl Rehearsal {
         };
         let overview = admin.overview().await;
         check_groups(&overview)?;
-        if let Some(danger) = danger_to_real_sales(&overview, now, args.force) {
+        if let Some(danger) = danger_to_real_sales(&*cluster, &overview, now, args.force).await {
             bail!("{danger}");
         }
         let (group, neighbours) = choose_group(&*cluster, admin, original.group(), args.force).await?;
@@ -166,9 +170,19 @@ fn check_groups(overview: &Overview) -> anyhow::Result<()> {
 }
 
 /// Why a rehearsal must not start or continue at this time.
-pub(super) fn danger_to_real_sales(overview: &Overview, now: Timestamp, force: bool) -> Option<String> {
+pub(super) async fn danger_to_real_sales(
+    cluster: &dyn Cluster,
+    overview: &Overview,
+    now: Timestamp,
+    force: bool,
+) -> Option<String> {
     if let Some(report) = overview.answers().find(|report| is_short_of_memory(report)) {
         return Some(format!("node {} is short of memory, and a rehearsal needs more", report.node));
+    }
+    if !force && let Some(id) = find_busy_queue(cluster, overview, now).await {
+        return Some(format!(
+            "at least {BUSY_QUEUE_LEN} people wait for {id}, and a rehearsal could slow them down: wait, or use --force"
+        ));
     }
     let openings = overview.answers().flat_map(|report| &report.groups).filter_map(|group| group.opening);
     let opening = Timestamp(openings.filter(|at| !force && at.abs_diff(now.0) < OPENING_DISTANCE_MIN.0).max()?);
@@ -177,6 +191,23 @@ pub(super) fn danger_to_real_sales(overview: &Overview, now: Timestamp, force: b
         utc(opening),
         utc(opening + OPENING_DISTANCE_MIN)
     ))
+}
+
+/// Finds a sale that was opened by hand, or that is still busy long after its opening.
+async fn find_busy_queue(cluster: &dyn Cluster, overview: &Overview, now: Timestamp) -> Option<ShowtimeId> {
+    let query = ShardQuery::BusyQueues(BUSY_QUEUE_LEN, Timestamp(now.0.saturating_sub(OPENING_DISTANCE_MIN.0)));
+    let mut groups = overview.led();
+    groups.retain(|group, led| {
+        *group != GroupId::DIRECTORY && led.is_some_and(|it| it.status.level >= BUSY_QUEUES_LEVEL)
+    });
+    let reads = Vec::from_iter(
+        groups.into_keys().map(|group| cluster.query::<Shard>(group, &query, Consistency::AppliedMin(0), TIMEOUT)),
+    );
+    // A group that does not answer is asked again while the rehearsal runs.
+    futures::future::join_all(reads).await.into_iter().find_map(|answer| match answer {
+        Ok((ShardAnswer::Showtimes(ids), _)) => ids.first().copied(),
+        _ => None,
+    })
 }
 
 /// The emptiest group that is not the original's, is not reserved and has no other rehearsal, with its number of

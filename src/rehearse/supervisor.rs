@@ -92,7 +92,9 @@ impl<'a> Supervisor<'a> {
     async fn watch_cluster(&self) -> String {
         loop {
             let overview = self.admin.quick_overview().await;
-            if let Some(danger) = danger_to_real_sales(&overview, SystemClock.now(), self.args.force) {
+            if let Some(danger) =
+                danger_to_real_sales(&*self.rehearsal.cluster, &overview, SystemClock.now(), self.args.force).await
+            {
                 return format!("It endangered real sales: {danger}.");
             }
             sleep(RENEW_INTERVAL).await;

@@ -36,11 +36,11 @@ fn stored_rehearsals(cluster: &Cluster) -> Vec<ShowtimeId> {
     })
 }
 
-fn wait_for_level_4(cluster: &Cluster) {
-    eventually("every group is at level 4", || {
+fn wait_for_level_5(cluster: &Cluster) {
+    eventually("every group is at level 5", || {
         let nodes = cluster.status();
         let mut groups = nodes.iter().flat_map(|node| node["groups"].as_array()).flatten().peekable();
-        (groups.peek().is_some() && groups.all(|group| group["level"].as_u64() >= Some(4))).then_some(())
+        (groups.peek().is_some() && groups.all(|group| group["level"].as_u64() >= Some(5))).then_some(())
     });
 }
 
@@ -60,7 +60,7 @@ fn long_rehearsal_of_2000_buyers_holds_and_leaves_no_trace() {
     let cluster = Cluster::start_with_gateway_args(3, 2, args);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "60"]);
-    wait_for_level_4(&cluster);
+    wait_for_level_5(&cluster);
     let mail_server = TcpListener::bind("127.0.0.1:0").expect("a port");
     let _relay = Relay::start(&cluster, &mail_table(mail_server.local_addr().expect("an address").port()));
     let paths = ["/events", &format!("/showtimes/{showtime}/report"), "/ledger", "/orders"];
@@ -93,7 +93,7 @@ fn long_rehearsal_of_2000_buyers_holds_and_leaves_no_trace() {
 fn long_killed_rehearsal_is_purged_by_the_cluster() {
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &[]);
-    wait_for_level_4(&cluster);
+    wait_for_level_5(&cluster);
     let folder = tempfile::tempdir().expect("a temporary directory");
     let args = rehearse(&cluster, &showtime, &folder.path().join("report.html"), "--buyers 3000 --ramp-seconds 600");
     let mut command = Process::start("rehearse", &args);
@@ -112,7 +112,7 @@ fn rehearsal_is_refused_near_a_real_opening_unless_forced_and_can_be_interrupted
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--method", "draw"]);
-    wait_for_level_4(&cluster);
+    wait_for_level_5(&cluster);
     let folder = tempfile::tempdir().expect("a temporary directory");
     let report = folder.path().join("report.html");
     let unknown = ShowtimeId::new(GroupId(1), 99).to_string();
@@ -144,7 +144,7 @@ fn rehearsal_is_refused_near_a_real_opening_unless_forced_and_can_be_interrupted
 fn rehearsal_is_aborted_when_a_gateway_stops_serving_the_real_showtime() {
     let mut cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &[]);
-    wait_for_level_4(&cluster);
+    wait_for_level_5(&cluster);
     let folder = tempfile::tempdir().expect("a temporary directory");
     let args = rehearse(&cluster, &showtime, &folder.path().join("report.html"), "--buyers 3000 --ramp-seconds 600");
     let command = Process::start("rehearse", &args);
@@ -154,4 +154,25 @@ fn rehearsal_is_aborted_when_a_gateway_stops_serving_the_real_showtime() {
     let (status, summary) = command.finish();
     assert!(!status.success() && summary.contains("stopped serving the real showtime"), "{summary}");
     assert!(stored_rehearsals(&cluster).is_empty());
+}
+
+#[test]
+fn rehearsal_is_refused_beside_a_busy_sale_that_was_opened_by_hand() {
+    let cluster = Cluster::start(1, 1);
+    let token = cluster.token();
+    let showtime = cluster.sell(&token, &["--method", "fifo"]);
+    wait_for_level_5(&cluster);
+    cluster.call(&token, "PATCH", &format!("/showtimes/{showtime}/sale"), &json!({"admission": {"ratePerMinute": 1}}));
+    for _ in 0..110 {
+        let guest = cluster.call(&token, "POST", "/auth/guest", &json!({}));
+        cluster.call(
+            guest["accessToken"].as_str().expect("a token"),
+            "POST",
+            &format!("/showtimes/{showtime}/queue/entries"),
+            &json!({}),
+        );
+    }
+    let folder = tempfile::tempdir().expect("a temporary directory");
+    let error = refusal(&rehearse(&cluster, &showtime, &folder.path().join("report.html"), ""));
+    assert!(error.contains(&format!("people wait for {showtime}")), "{error}");
 }
