@@ -118,7 +118,7 @@ pub(crate) async fn describe_show(client: &Client, token: &Token, id: &EventId, 
     Ok(())
 }
 
-async fn enable_transfers(client: &Client, token: &Token, event: &EventId) -> anyhow::Result<()> {
+pub(crate) async fn enable_transfers(client: &Client, token: &Token, event: &EventId) -> anyhow::Result<()> {
     // In the last day before `until`, buyers are not offered a transfer.
     let tomorrow = SystemTime::now() + Duration::from_secs(DAY);
     for showtime in client.event_details(event).await?.showtimes {

@@ -1,6 +1,6 @@
 //! The demo's run with a presale, and its festival with entry days and early-bird tiers.
 
-use crate::demo_details::describe_show;
+use crate::demo_details::{describe_show, enable_transfers};
 use crate::sale::{DAY, Show, Venue, create_show};
 use serde_json::json;
 use std::time::{Duration, SystemTime};
@@ -25,6 +25,7 @@ async fn create(
     let show = Show { title, description, category, performers: &[], venue, in_days: 60, top_price: 80, sale };
     let made = create_show(client, token, &show).await?;
     describe_show(client, token, &made.event_id, title).await?;
+    enable_transfers(client, token, &made.event_id).await?;
     Ok(ShowtimeId(made.showtime_id))
 }
 
