@@ -75,9 +75,13 @@ impl Local {
         self.with_zone(self.clock(texts), texts)
     }
 
-    /// An end on the same day needs no date.
+    /// An end within 24 hours needs no date.
     pub(crate) fn period(&self, until: &Self, texts: &Texts) -> String {
-        let end = if self.day(texts) == until.day(texts) { until.clock(texts) } else { until.date(texts) };
+        let end = if self.at.datetime().duration_until(until.at.datetime()).as_hours() < 24 {
+            until.clock(texts)
+        } else {
+            until.date(texts)
+        };
         format!("{} – {end}", self.date(texts))
     }
 

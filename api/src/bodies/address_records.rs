@@ -161,6 +161,8 @@ impl ErasureBody {
 #[serde(rename_all = "camelCase")]
 pub struct PersonExportBody {
     email: String,
+    /// For human readers: each order's number, event and date.
+    summary: Vec<String>,
     #[schema(value_type = Vec<super::orders::OrderBody>)]
     orders: Vec<super::shop_orders::ShopOrderBody>,
     billing_addresses: Vec<BillingAddressBody>,
@@ -171,12 +173,13 @@ pub struct PersonExportBody {
 impl PersonExportBody {
     pub fn new(
         email: String,
+        summary: Vec<String>,
         orders: Vec<super::shop_orders::ShopOrderBody>,
         billing_addresses: Vec<BillingAddressBody>,
         marketing_consents: Vec<ConsentBody>,
         records: AddressRecordsBody,
     ) -> Self {
-        Self { email, orders, billing_addresses, marketing_consents, records }
+        Self { email, orders, summary, billing_addresses, marketing_consents, records }
     }
 }
 

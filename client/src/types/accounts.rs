@@ -212,6 +212,8 @@ pub struct ReceivedTransfer {
 pub struct PersonExport {
     /// The address.
     pub email: String,
+    /// For human readers: each order's number, event and date.
+    pub summary: Vec<String>,
     /// Its orders.
     pub orders: Vec<super::Order>,
     /// The addresses of their invoices.

@@ -17,7 +17,7 @@ use vestibule_web::views::PassPage;
 
 /// `GET …/return`
 pub(super) async fn show_form(mut holder: HolderVisit, query: Query) -> Result<Response, Problem> {
-    holder.visit.details.ticket.passes.chosen = query.text("pass").map(str::to_owned);
+    holder.visit.details.ticket.passes.chosen = query.text("pass").map(str::to_owned).into_iter().collect();
     render_form(holder, None, StatusCode::OK).await
 }
 
@@ -28,6 +28,7 @@ pub(super) async fn submit(mut holder: HolderVisit, form: Form) -> Result<Respon
         let status = holder.explain(Problem::new(Code::NothingChosen, "no tickets were selected"))?;
         return render_form(holder, None, status).await;
     };
+    holder.visit.details.ticket.passes.chosen = form.all("pass");
     let problem = match with_retry(|| app.passes.quote_return(&holder.access, &line_ids)).await {
         Ok(quote) if confirmed != Some(quote.amount.amount) => {
             holder.visit.details.ticket.passes.refusal = confirmed.map(|_| "amount_changed");

@@ -1,6 +1,7 @@
 //! The API handler that finds the personal data of an email address apart from its orders.
 
 use super::orders::shop_order_bodies;
+use crate::common::time_zones;
 use crate::http::extract::{Body, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::json;
@@ -15,6 +16,7 @@ use vestibule_api::bodies::address_records::AddressRecordsBody;
 use vestibule_api::bodies::address_records::{ConsentBody, PersonExportBody};
 use vestibule_api::bodies::receipts::BillingAddressBody;
 use vestibule_api::bodies::waitlist::WaitlistEntryBody;
+use vestibule_notifications::links::order_number;
 
 /// `GET /address-records?email=`
 pub(super) async fn find(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
@@ -35,8 +37,15 @@ pub(crate) async fn export_person(app: &AppState, caller: Caller, email: &str) -
     let orders = app.back_office.list_orders_of(caller, email).await?;
     let ids: Vec<_> = orders.iter().map(|it| it.order.order).collect();
     let addresses = app.receipts.list_billing_addresses(ids.clone()).await?.into_iter();
+    let mut summary = Vec::new();
+    for it in &orders {
+        let event = app.ctx.cached_event(it.showtime.info.event).await?;
+        let day = time_zones::day(it.showtime.starts_at(), &time_zones::named(event.zone(it.showtime.info.venue)));
+        summary.push(format!("{}: {}, {day}", order_number(it.order.order), event.event.details.title));
+    }
     let body = PersonExportBody::new(
         email.trim().to_owned(),
+        summary,
         shop_order_bodies(app, &orders).await?,
         addresses.map(|(order, it)| BillingAddressBody::new(order, it)).collect(),
         app.ctx.order_accounts(ids).await?.into_values().filter_map(ConsentBody::of).collect(),

@@ -220,3 +220,27 @@ async fn check_lists(events: i64, dates: i64) {
         assert_eq!(seen, Vec::from_iter(wanted.rev()), "{first}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn end_is_edited_as_a_local_time() {
+    let it = open().await;
+    let (mut staff, page) =
+        (signed_in(&it.world, "Theatre Royal").await, format!("/organiser/showtimes/{}/about", it.sales[0]));
+    for (end, status) in [("2026-12-26T23:00", 200), ("2026-12-23T23:00", 422)] {
+        staff.open(&page).await;
+        let body = staff.fill(&format!("{page}/show#show"), &[("title", "Hamlet"), ("ends", end)]);
+        assert_eq!(staff.send("POST", &format!("{page}/show"), body).await.status, status);
+        assert!(staff.open(&page).await.html.contains(r#"value="2026-12-26T23:00""#));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn receipt_number_finds_its_order() {
+    let it = open().await;
+    it.ok("POST /tax", json!({"seller": "Theatre Royal Ltd", "address": "Cork", "prefix": "TR", "rate": "19"})).await;
+    let (order, _) = it.sell(seat(1)).await;
+    it.sell(seat(2)).await;
+    let number = text(&it.get(&format!("/orders/{order}/receipts")).await["receipts"][0]["number"]).to_lowercase();
+    assert_eq!(lines(&it.get(&format!("/orders?q={number}")).await["items"], &["/orderId"]), [order]);
+    assert_eq!(it.get(&format!("/orders?q={number}9")).await["items"], json!([]));
+}

@@ -7,7 +7,7 @@ use crate::support::eur;
 use crate::support::performance::{Performance, seat};
 use crate::support::shop::{lines, text};
 use http::StatusCode;
-use serde_json::json;
+use serde_json::{Value, json};
 
 #[tokio::test(start_paused = true)]
 async fn presale_becomes_the_general_sale() {
@@ -119,4 +119,54 @@ async fn day_ticket_is_not_sold_after_its_day() {
     let order = json!({"holdId": held.json()["holdId"], "email": "ann@example.org"});
     it.world.post("/orders").token(&token).key("late").json(order).send().await.expect_problem(422, "out_of_bounds");
     it.sell(json!({"seats": ["Circle-A-1"]})).await;
+}
+
+/// Buys through the API, and returns the buyer's token and the order's id.
+async fn buy(it: &Performance, places: Value, tickets: Value, total: i64) -> (String, String) {
+    let (guest, held) = hold(&it.world, &it.sales[0], places).await;
+    let order = json!({"holdId": held.json()["holdId"], "email": "ann@example.org", "tickets": tickets, "expectedTotal": eur(total)});
+    let order = text(&it.world.ok(&guest, "POST /orders", order).await["orderId"]);
+    it.world
+        .ok(&guest, &format!("POST /orders/{order}/payments"), json!({"method": {"type": "card", "token": "tok_ok"}}))
+        .await;
+    (guest, order)
+}
+
+#[tokio::test(start_paused = true)]
+async fn staff_choose_the_tier_of_a_refunded_standing_ticket() {
+    let it = open().await;
+    let tier = |name, price| json!({"name": name, "prices": {"Stalls": eur(price), "Circle": eur(price)}, "quota": 1});
+    it.ok("POST ~/ticket-types", json!({"version": 0, "items": [tier("First", 1_000), tier("Second", 2_000)]})).await;
+    let area = &crate::support::venue()["areas"][0]["name"];
+    let tickets = [1, 2].map(|id| json!({"area": area, "quantity": 1, "ticketType": id}));
+    let (_, order) = buy(&it, json!({"area": area, "quantity": 2}), json!(tickets), 3_000).await;
+    let (mut staff, path) = (signed_in(&it.world, "Theatre Royal").await, format!("/organiser/orders/{order}"));
+    let html = staff.open(&path).await.html.clone();
+    let first = html.split(r#"name="line" value=""#).nth(1).unwrap().split('"').next().unwrap();
+    let form = format!("{path}/refund");
+    assert!(staff.submit(&form, &[("line", first)]).await.contains("€10"));
+    staff.submit(&form, &[("sure", "1")]).await;
+    assert_eq!(lines(&it.get("~/ticket-types").await["items"], &["/remaining"]), ["1", "0"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn wheelchair_space_is_returned_only_with_its_companion() {
+    let it = open().await;
+    it.ok(&crate::plan_corrections::route(&it), json!({"seats": ["Stalls-A-1"], "accessibility": ["wheelchair"]}))
+        .await;
+    it.ok(
+        "POST ~/ticket-types",
+        json!({"version": 0, "items": [{"name": "Companion", "audience": "companion", "prices": {"Stalls": eur(0)}}]}),
+    )
+    .await;
+    it.ok("PATCH ~/returns", json!({"until": "2026-12-20T00:00:00Z"})).await;
+    let places = json!({"seats": ["Stalls-A-1", "Stalls-A-2"], "accessible": true});
+    let (guest, order) = buy(&it, places, json!([{"seat": "Stalls-A-2", "ticketType": 1}]), 5_000).await;
+    let passes = lines(&it.get(&format!("/orders/{order}/passes")).await["items"], &["/passId"]);
+    let route = format!("POST /orders/{order}/returns");
+    it.world
+        .api(&guest, &route, json!({"passIds": [passes[0]]}))
+        .await
+        .expect_problem(422, "wheelchair_space_required");
+    it.world.ok(&guest, &route, json!({"passIds": passes})).await;
 }

@@ -103,6 +103,8 @@ document.addEventListener("click", (event) => {
     for (const name of ["aria-invalid", "aria-describedby"]) field.removeAttribute(name);
     button.closest(".error")?.remove();
     field.focus();
+  } else if (button.dataset.tick) {
+    for (const box of button.closest("fieldset")?.querySelectorAll("input") ?? []) box.checked = button.dataset.tick === "all";
   } else if (button.dataset.copy) {
     copy(button);
   }
@@ -145,6 +147,15 @@ const here = new URL(location.href);
 if (here.searchParams.has("pay") && !one("form[action$='/order']")) {
   here.searchParams.delete("pay");
   history.replaceState(null, "", here);
+}
+
+// A deadline needs no time zone for a buyer who is in that zone.
+for (const deadline of all("[data-zoned]")) {
+  const format = new Intl.DateTimeFormat(document.documentElement.lang === "de" ? "de" : "en-GB", { timeZoneName: "short" });
+  const at = deadline.dataset.zoned ?? "";
+  const zone = format.formatToParts(new Date(at)).find((part) => part.type === "timeZoneName")?.value;
+  const texts = document.createTreeWalker(deadline, NodeFilter.SHOW_TEXT);
+  for (let node; (node = texts.nextNode()); ) node.nodeValue = node.nodeValue?.replace(` ${zone}`, "") ?? "";
 }
 
 startTimers();

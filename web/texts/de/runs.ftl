@@ -6,7 +6,7 @@ org-dates = { $count ->
 }
 org-totals-of = Summen für { $count } davon
 plan-ends = Ende (optional)
-plan-ends-hint = Wählen Sie eine Zeit bis 31 Tage nach dem Beginn. Weitere Termine dauern genauso lange. Ohne Ende nehmen wir sechs Stunden an.
+form-ends-hint = Wählen Sie eine Zeit bis 31 Tage nach dem Beginn. Weitere Termine dauern genauso lange. Ohne Ende nehmen wir sechs Stunden an.
 plan-repeat = Wöchentlich wiederholen
 plan-repeat-on = Die Uhrzeiten oben wiederholen am
 plan-last-day = Letzter Tag
@@ -178,3 +178,5 @@ fix-sure = Saalplan korrigieren
 fix-conflict = Nichts wurde geändert, weil diese Plätze verkauft oder im Warenkorb sind. Lassen Sie sie weg, oder tauschen Sie die Tickets zuerst um.
 days-ended = Nicht mehr erhältlich, weil der Einlass beendet ist: { $bands }.
 days-add = Tag hinzufügen
+dates-all = Alle auswählen
+dates-none = Keinen auswählen

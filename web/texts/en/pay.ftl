@@ -1,6 +1,6 @@
 ## The checkout
 
-seats-kept-for = Seats held for
+seats-kept-for = Tickets held for
 pay-head = Checkout
 pay-who = Your details
 pay-name = Name
@@ -39,14 +39,14 @@ pay-unanswered = This is taking longer than usual. Please don’t pay again.
 pay-trying = Keep this page open: we’ll keep trying, and you won’t be charged twice.
 pay-given-up = We still can’t connect. Once you’re back online, try again or check “My tickets”. You won’t be charged twice.
 returns-none = Tickets are non-refundable unless the event is cancelled or the organiser offers returns.
-back-to-seats = Change seats
+back-to-seats = Change selection
 pay-what = Order summary
 all-fees = Includes all fees
 
 ## Seats that are no longer held, and tickets that were bought
 
 seats-not-kept = Your reservation has expired
-loss-time = Your seats were released because time ran out.
+loss-time = Your tickets were released because time ran out.
 loss-removed = These seats are no longer in your basket. You may have removed them in another tab.
 loss-cookies = We can’t find your basket.
 loss-next = You haven’t been charged. You can choose seats again.
@@ -72,7 +72,7 @@ bought-see = { $count ->
 order-to_pay-title = Complete your payment
 order-to_pay-head = Complete your payment
 order-cancel = Cancel this order
-order-cancel-lost = Your seats will go back on sale.
+order-cancel-lost = Your tickets will go back on sale.
 order-cancel-button = Cancel order
 order-email-change = Change email
 order-email-hint = Links in earlier emails about this order will stop working.
@@ -81,7 +81,7 @@ order-email-saved = We’ve changed your email for this order.
 order-email-refused = To change the email for this order, please contact the organiser.
 order-email-limit = This order would take that email address over the ticket limit.
 unpaid-order = Your { $amount } order is awaiting payment.
-unpaid-for = Seats held for { $time }.
+unpaid-for = Tickets held for { $time }.
 unpaid-until = Due by { $when }.
 unpaid-view = View order
 
@@ -96,11 +96,11 @@ notice-address_limit = { $max ->
     [one] The limit is { $max } ticket per email address, and this one already has { $taken }.
    *[other] The limit is { $max } tickets per email address, and this one already has { $taken }.
 }
-notice-address_limit-next = The limit covers all orders with this email. You haven’t been charged, and we’re still holding your seats.
+notice-address_limit-next = The limit covers all orders with this email. You haven’t been charged, and we’re still holding your tickets.
 notice-hold_changed = Your seats have changed in another tab.
 notice-hold_changed-next = You haven’t been charged. Please check them before you pay.
 notice-card_declined = Your bank declined the card.
-notice-card_declined-next = You haven’t been charged, and we’re still holding your seats. Please try another card.
+notice-card_declined-next = You haven’t been charged, and we’re still holding your tickets. Please try another card.
 notice-payment_in_progress = A payment for this order is already in progress.
 notice-payment_in_progress-next = You won’t be charged twice. The result will appear here shortly.
 

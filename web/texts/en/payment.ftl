@@ -36,9 +36,9 @@ order-back-pending = Your refund is being processed.
 order-back-failed = The refund didn’t go through, so we’ll try again. If your card or bank account has changed, please contact the organiser.
 order-back-by_hand = The organiser will send this refund manually to the account you paid from, which can take a few days longer. If you paid at the box office, please collect it there.
 notice-payment_unfinished = You haven’t finished paying.
-notice-payment_unfinished-next = You haven’t been charged, and we’re still holding your seats. Try again or choose another payment method.
+notice-payment_unfinished-next = You haven’t been charged, and we’re still holding your tickets. Try again or choose another payment method.
 notice-provider_down = We can’t reach our payment provider.
-notice-provider_down-next = You haven’t been charged, and we’re still holding your seats. Please try again in a moment.
+notice-provider_down-next = You haven’t been charged, and we’re still holding your tickets. Please try again in a moment.
 notice-provider_refuses = We couldn’t process this payment.
 notice-provider_refuses-next = You haven’t been charged. Please choose another payment method or contact the organiser.
 

@@ -6,7 +6,7 @@ org-dates = { $count ->
 }
 org-totals-of = totals of { $count } of them
 plan-ends = End (optional)
-plan-ends-hint = Choose a time within 31 days after the start. Other dates last as long. Without an end, we assume six hours.
+form-ends-hint = Choose a time within 31 days after the start. Other dates last as long. Without an end, we assume six hours.
 plan-repeat = Repeat every week
 plan-repeat-on = Repeat the times above on
 plan-last-day = Last day
@@ -178,3 +178,5 @@ fix-sure = Correct the plan
 fix-conflict = Nothing has changed, because these seats are sold or in a basket. Leave them out, or exchange those tickets first.
 days-ended = No longer on sale, because entry has ended: { $bands }.
 days-add = Add a day
+dates-all = Select all
+dates-none = Select none

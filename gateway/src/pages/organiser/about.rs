@@ -2,9 +2,11 @@
 
 use super::change::field_of;
 use super::edited_fields::{RejectedForm, edited_value, form_state};
+use super::planner::local_time::VenueTimeZone;
 use super::profile_form::parse_profile_form;
 use super::{settings, venues};
 use crate::common::error::ServiceError;
+use crate::common::running_time::LENGTH_FIELD;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
@@ -43,7 +45,14 @@ pub(crate) async fn save_show(
     let app = visit.app.clone();
     let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let (form, file) = Form::with_file(request, &app).await?;
-    let (texts, mut wrong) = parse_profile_form(&form, EVENT_PROFILE_FIELDS, &["title"]);
+    let (mut texts, mut wrong) = parse_profile_form(&form, EVENT_PROFILE_FIELDS, &["title"]);
+    if let Some(end) = edited_value(&form, "ends") {
+        let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+        match VenueTimeZone::of(event.zone(showtime.info.venue)).running_minutes(showtime.starts_at(), &end) {
+            None if !end.is_empty() => _ = wrong.insert("ends".to_owned(), "time"),
+            minutes => _ = texts.insert(LENGTH_FIELD.to_owned(), minutes.map(|it| it.to_string()).unwrap_or_default()),
+        }
+    }
     let mut saved = Ok(());
     if wrong.is_empty() {
         let stored = with_retry(|| store_show(&app, caller, showtime.info.event, &form, &texts, &file)).await;
@@ -151,11 +160,13 @@ async fn render_page(
     visit.path = format!("/organiser/showtimes/{id}/about");
     visit.add_picture(&cached_event);
     let (event, details) = (ProfileOf::Event(showtime.info.event), &cached_event.event.details);
+    let zone = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
     let mut saved: BTreeMap<String, String> = [
         ("title", details.title.clone()),
         ("description", details.description.clone()),
         ("category", details.category.clone()),
         ("performers", details.performers.join("\n")),
+        ("ends", cached_event.length().map(|it| zone.format(showtime.starts_at() + it)).unwrap_or_default()),
         ("venueId", showtime.info.venue.to_string()),
     ]
     .map(|(name, text)| (name.to_owned(), text))

@@ -163,6 +163,11 @@ fn parse_refund_parts(form: &Form) -> Vec<RefundSelection> {
     if form.text("part") == "whole" {
         return vec![RefundSelection::Whole];
     }
+    if form.has("line") {
+        let line_ids: Result<_, _> =
+            form.all("line").iter().map(|it| it.parse().map(vestibule_engine::LineId)).collect();
+        return line_ids.map(RefundSelection::Lines).into_iter().collect();
+    }
     let seats = Some(form.all("seat")).filter(|seats| !seats.is_empty());
     let (areas, places) = (form.all("area"), form.all("places"));
     if areas.len() != places.len() {

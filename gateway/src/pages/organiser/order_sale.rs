@@ -43,9 +43,19 @@ pub(super) fn sale_view(
     view.promo_code.clone_from(&lines.promo_code);
     view.ticket_types = count_ticket_types(&lines.lines);
     view.place_types = place_types(lines, layout);
+    view.single_tickets = single_tickets(lines, layout);
     view.exchanged = format_places(&void_places(lines, true), layout);
     view.is_payable_at_counter = counter_payout_max(&found.view, found.repayment).is_some();
     view
+}
+
+/// The valid tickets, if a quantity cannot say which to refund because those of one standing area differ in their type.
+fn single_tickets(all: &OrderLines, layout: &Layout) -> Vec<(u32, HoldItem, String)> {
+    if place_types(all, layout).values().all(|types| types.len() < 2) {
+        return Vec::new();
+    }
+    let valid = all.lines.iter().filter(|it| it.state.is_valid());
+    valid.filter_map(|it| Some((it.spot.0, line_item(layout, it.spot, it.price)?, it.type_name.clone()))).collect()
 }
 
 /// The ticket types of each seat and standing area. Empty if every ticket has the full price.

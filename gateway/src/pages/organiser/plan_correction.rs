@@ -86,9 +86,13 @@ pub(crate) async fn save(
             app.inventory.correct_plan(caller, it).await?;
             return visit.redirect(&format!("/organiser/settings/venues/{id}?done=fix"), None, None);
         }
-        Ok(it) => run
-            .fields
-            .extend([("count".to_owned(), it.seats.to_string()), ("dates".to_owned(), it.dates.len().to_string())]),
+        Ok(it) => {
+            run.fields
+                .extend([("count".to_owned(), it.seats.to_string()), ("dates".to_owned(), it.dates.len().to_string())]);
+            for event in it.events {
+                run.corrected_events.insert(app.ctx.cached_event(event).await?.event.details.title.clone());
+            }
+        }
         Err(problem) if matches!(field_of(&problem), "seats" | "numbers") => {
             let field = if form.text("fix") == "add" { "fix-numbers" } else { "fix-seats" };
             errors.insert(field.to_owned(), field);

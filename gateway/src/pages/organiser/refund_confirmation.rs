@@ -54,7 +54,11 @@ fn total(rows: &[RefundRow]) -> Option<Money> {
 /// The row for one order's refund.
 pub(super) async fn refund_row(app: &AppState, caller: Caller, plan: RefundPreview) -> (RefundRow, Warnings) {
     let all = app.passes.get_lines_for_staff(caller, plan.loaded.order.order).await.ok().flatten();
-    let lines: Vec<&OrderLine> = all.iter().flat_map(|it| &it.lines).filter(|it| it.state.is_valid()).collect();
+    let lines: Vec<&OrderLine> = all
+        .iter()
+        .flat_map(|it| &it.lines)
+        .filter(|it| it.state.is_valid() && (plan.line_ids.is_empty() || plan.line_ids.contains(&it.spot)))
+        .collect();
     // An area gives up such tickets last.
     let count = |is_meant: fn(&OrderLine) -> bool| {
         let seats = lines

@@ -16,7 +16,8 @@ use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     BoughtView, CorrectEmail, CorrectionOption, GroupId, OrderFilter, OrderId, OrderKey, OrderNote, OrderState,
-    OrderView, OrganisationId, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
+    OrderView, OrganisationId, ReceiptFilter, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
+    TicketId, Timestamp,
 };
 use vestibule_notifications::links::parse_order_number;
 use vestibule_payments::bank::reference;
@@ -42,7 +43,7 @@ const LINK_CODE_LEN_MIN: usize = 16;
 pub(crate) struct OrderSearch {
     pub(crate) showtime: Option<ShowtimeId>,
     /// Part of a name or email address, a seat, a user id, an external reference, or an order's id, number, payment
-    /// reference or ticket link code.
+    /// reference, receipt number or ticket link code.
     pub(crate) text: String,
     pub(crate) key: OrderKey,
     pub(crate) state: Option<OrderState>,
@@ -82,7 +83,11 @@ impl BackOfficeService {
             Ok(user) if search.key.user.is_none() => ("", OrderKey { user: Some(user), ..search.key.clone() }),
             _ => (text, search.key.clone()),
         };
-        if let Some(id) = self.identify_order(text).await.filter(|_| key == OrderKey::default()) {
+        let identified = match self.find_receipt(organisation, &groups, text).await? {
+            None => self.identify_order(text).await,
+            found => found,
+        };
+        if let Some(id) = identified.filter(|_| key == OrderKey::default()) {
             let found = self.search_orders_by_id(caller, id, search).await?;
             // If the text looks like an order id but no such order is found, it may be part of an address.
             if !found.orders.is_empty() {
@@ -118,6 +123,29 @@ impl BackOfficeService {
         let orders = stream::iter(orders).map(|bought| self.ctx.with_showtime(Box::new(bought.order), bought.name));
         let orders = orders.buffered(CONCURRENCY);
         Ok(OrderSearchResults { orders: orders.try_collect().await?, next })
+    }
+
+    /// The order of a receipt or credit note. A number such as `TR-3-17-00042` names its group and showtime.
+    async fn find_receipt(
+        &self,
+        organisation: OrganisationId,
+        groups: &[GroupId],
+        text: &str,
+    ) -> Result<Option<OrderId>, ServiceError> {
+        let [_, group, counter, _] = Vec::from_iter(text.splitn(4, '-'))[..] else { return Ok(None) };
+        let group = group.parse().ok().map(GroupId).filter(|it| groups.contains(it));
+        let Some((group, counter)) = group.zip(counter.parse::<u32>().ok()) else { return Ok(None) };
+        let showtime = Some(ShowtimeId::new(group, counter.into()));
+        let mut filter =
+            ReceiptFilter { organisation, showtime, until: Timestamp(u64::MAX), ..ReceiptFilter::default() };
+        loop {
+            let page = self.ctx.cluster.receipts(group, filter).await?;
+            let found = page.receipts.iter().find(|it| it.number.eq_ignore_ascii_case(text));
+            if found.is_some() || page.next.is_none() {
+                return Ok(found.map(|it| it.order));
+            }
+            filter.before = page.next;
+        }
     }
 
     /// The order that a text identifies by its id, number, payment reference or ticket link code.

@@ -46,6 +46,7 @@ pub(crate) struct CheckedCorrection {
     update: UpdateVenue,
     pub(crate) seats: usize,
     pub(crate) dates: Vec<ShowtimeId>,
+    pub(crate) events: BTreeSet<vestibule_engine::EventId>,
     /// The dates on which some of the seats are held or sold, with those seats.
     pub(crate) conflicts: Vec<(Arc<Showtime>, Vec<SeatId>)>,
 }
@@ -109,6 +110,7 @@ impl InventoryService {
             pairs.filter(|((old, new), _)| (old.category, old.is_removed()) != (new.category, new.is_removed()));
         let changed: Vec<SeatId> = changed.map(|it| SeatId(it.1)).collect();
 
+        let mut events = BTreeSet::new();
         let (mut dates, mut conflicts, now) = (Vec::new(), Vec::new(), self.ctx.clock.now());
         for record in settled_showtimes(&self.sales, current.organisation, venue).await?.into_iter().rev() {
             let is_recent = record.starts_at + Millis::from_secs(u64::from(LENGTH_MINUTES_MAX) * 60) > now;
@@ -131,14 +133,17 @@ impl InventoryService {
             if !taken.is_empty() {
                 conflicts.push((self.ctx.cache.showtime(id).await?, taken));
             }
-            dates.extend((record.state == ShowtimeState::Active).then_some(id));
+            if record.state == ShowtimeState::Active {
+                dates.push(id);
+                events.insert(record.event);
+            }
         }
         if dates.len() > DATES_MAX {
             return Err(out_of_bounds("venueId", format!("the venue has more than {DATES_MAX} current performances")));
         }
         let (by, expected_version) = (organiser.user, Some(current.version));
         let update = UpdateVenue { by, venue, expected_version, name: None, city: None, country: None, map: Some(map) };
-        Ok(CheckedCorrection { update, seats: seats.len(), dates, conflicts })
+        Ok(CheckedCorrection { update, seats: seats.len(), dates, events, conflicts })
     }
 
     /// Refuses a correction that has conflicts.

@@ -3,7 +3,7 @@
 use super::service::PaymentService;
 use crate::cache::Layout;
 use crate::common::audit_notes;
-use crate::common::error::ServiceError;
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
@@ -11,7 +11,8 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::seat_request::{SeatRequest, seat_ids};
 use crate::tokens::Caller;
 use vestibule_engine::{
-    Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, Refusal, SeatChoice, ShardCommand,
+    LineId, Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, RefundPasses, Refusal, SeatChoice,
+    ShardCommand, ShardQuery,
 };
 
 /// The part of an order to refund, with seats and areas identified by name.
@@ -25,11 +26,25 @@ pub(crate) enum RefundSelection {
     Area { area: String, quantity: u32 },
     /// An amount that is not tied to any seat.
     Amount(Money),
+    /// Particular tickets, which become void. Standing places of one area can differ in price.
+    Lines(Vec<LineId>),
+}
+
+/// A selection in the engine's terms.
+enum Refund {
+    Part(RefundPart),
+    Passes(RefundPasses),
 }
 
 impl RefundSelection {
-    fn into_order_part(self, layout: &Layout) -> Result<OrderPart, ServiceError> {
-        Ok(match self {
+    fn resolve(
+        self,
+        order: OrderId,
+        layout: &Layout,
+        keeps_places: bool,
+        reason: String,
+    ) -> Result<Refund, ServiceError> {
+        let part = match self {
             Self::Whole => OrderPart::Whole,
             Self::Seats(labels) => OrderPart::Seats(seat_ids(&labels, layout)?),
             Self::Area { area, quantity } => match (SeatRequest::Area { area, quantity }).into_choice(layout)? {
@@ -37,7 +52,12 @@ impl RefundSelection {
                 other => return Err(ServiceError::internal(format!("expected an area choice, got {other:?}"))),
             },
             Self::Amount(amount) => OrderPart::Amount(amount),
-        })
+            Self::Lines(_) if keeps_places => {
+                return Err(out_of_bounds("keep", "these tickets cannot stay valid: refund an amount instead"));
+            }
+            Self::Lines(spots) => return Ok(Refund::Passes(RefundPasses { order, spots, reason })),
+        };
+        Ok(Refund::Part(RefundPart { order, part, keeps_places, reason }))
     }
 }
 
@@ -46,6 +66,8 @@ pub(crate) struct RefundPreview {
     pub(crate) loaded: OrderWithShowtime,
     /// The seats and standing places to be refunded.
     pub(crate) places: Places,
+    /// The tickets, if particular ones were chosen.
+    pub(crate) line_ids: Vec<LineId>,
     pub(crate) amount: Money,
 }
 
@@ -66,22 +88,32 @@ impl PaymentService {
     ) -> Result<RefundPreview, ServiceError> {
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let layout = &loaded.showtime.layout;
-        let (mut places, mut sum) = (Places::default(), 0_i64);
+        let (mut places, mut line_ids, mut sum) = (Places::default(), Vec::new(), 0_i64);
         for part in parts {
-            let part = part.clone().into_order_part(layout)?;
-            match &part {
+            let request = match part.clone().resolve(id, layout, keeps_places, reason.to_owned())? {
+                Refund::Part(request) => request,
+                Refund::Passes(request) => {
+                    places = request.spots.iter().copied().collect();
+                    line_ids.clone_from(&request.spots);
+                    let quoted = self.ctx.cluster.quoted_amount(id.group(), ShardQuery::RefundQuote(request)).await?;
+                    let amount = quoted
+                        .ok_or_else(|| out_of_bounds("line", "this refund is possible once all nodes are upgraded"))?;
+                    sum = sum.saturating_add(amount.amount);
+                    continue;
+                }
+            };
+            match &request.part {
                 OrderPart::Whole => places = loaded.order.places.clone(),
                 OrderPart::Seats(seats) => places.seats = seats.clone().into(),
                 OrderPart::Area { area, quantity } => places.areas.push((*area, *quantity)),
                 OrderPart::Amount(_) => {}
             }
-            let request = RefundPart { order: id, part, keeps_places, reason: reason.to_owned() };
             let amount =
                 self.ctx.cluster.refund_of(request).await?.map_err(|refusal| refund_error(refusal, layout, false))?;
             sum = sum.saturating_add(amount.amount);
         }
         let left = refundable_amount(&loaded.order);
-        Ok(RefundPreview { places, amount: Money { amount: sum.min(left.amount), ..left }, loaded })
+        Ok(RefundPreview { places, line_ids, amount: Money { amount: sum.min(left.amount), ..left }, loaded })
     }
 
     /// Refunds all or part of an order. The refunded seats go back on sale unless `keeps_places` is set.
@@ -98,14 +130,15 @@ impl PaymentService {
         check_line("reason", &reason)?;
         let OrderWithShowtime { showtime, name, order: before } = self.ctx.get_organisation_order(caller, id).await?.0;
         // Prefers the older command, which works while the cluster is being upgraded.
-        let command = match part.into_order_part(&showtime.layout)? {
-            OrderPart::Whole if !keeps_places => {
+        let command = match part.resolve(id, &showtime.layout, keeps_places, reason)? {
+            Refund::Part(RefundPart { part: OrderPart::Whole, reason, .. }) if !keeps_places => {
                 ShardCommand::RefundOrder(RefundOrder { order: id, seats: None, reason })
             }
-            OrderPart::Seats(seats) if !keeps_places => {
+            Refund::Part(RefundPart { part: OrderPart::Seats(seats), reason, .. }) if !keeps_places => {
                 ShardCommand::RefundOrder(RefundOrder { order: id, seats: Some(seats), reason })
             }
-            part => ShardCommand::RefundPart(RefundPart { order: id, part, keeps_places, reason }),
+            Refund::Part(request) => ShardCommand::RefundPart(request),
+            Refund::Passes(request) => ShardCommand::RefundPasses(request),
         };
         let applied =
             self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;

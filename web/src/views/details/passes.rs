@@ -44,8 +44,8 @@ pub struct PassDetails {
     pub received: Vec<ReceivedCard>,
     /// The name of the person who sent a received ticket.
     pub sender: Option<String>,
-    /// The ticket that is preselected for a return.
-    pub chosen: Option<String>,
+    /// The tickets that are preselected for a return.
+    pub chosen: Vec<String>,
 }
 
 /// A received ticket in a list.

@@ -105,6 +105,10 @@ pub struct RunDetails {
     pub consent: Option<(Moment, String)>,
     /// The dates on which seats of a plan correction are taken, each with its title and those seats.
     pub conflicts: Vec<(String, Moment, String)>,
+    /// The end of each date of a draft, if it has a running time.
+    pub planned_ends: Vec<Moment>,
+    /// The titles of the events that a plan correction changes.
+    pub corrected_events: std::collections::BTreeSet<String>,
     /// The price bands of a venue.
     pub bands: Vec<String>,
     /// The values of fields that a page's released view model lacks.

@@ -53,6 +53,11 @@ pub(super) fn render(
         let channels: BTreeSet<String> = blocks.iter().filter_map(|block| block.channel.clone()).collect();
         let error = refused.as_ref().and_then(known_error);
         visit.path = fields.url(id);
+        let (options, mut types) = (with_retry(|| showtime.options()).await?, types_on_sale(&pricing.types));
+        // An exchange may keep a type that has sold out.
+        types.retain(|it| {
+            exchange.is_some() || options.tickets_left(vestibule_engine::TicketTypeId(it.0), now) != Some(0)
+        });
         let form = CounterForm {
             show,
             venue: showtime.info.venue.to_string(),
@@ -64,7 +69,7 @@ pub(super) fn render(
             channels: channels.into_iter().collect(),
             // Only the first page's map reads them, and a form's fields include its key.
             blocks: if fields.get("key").is_none() { map_labels(&blocks) } else { Vec::new() },
-            types: types_on_sale(&pricing.types),
+            types,
             has_promo_codes: pricing.has_promo_codes,
             digits: minor_digits(&showtime.info.currency.to_string()),
             fields: fields.0,

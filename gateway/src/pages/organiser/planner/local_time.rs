@@ -1,5 +1,6 @@
 //! Times in form fields: local time of the venue, without a zone.
 
+use crate::common::running_time::LENGTH_MINUTES_MAX;
 use crate::common::time_zones;
 use jiff::civil::DateTime;
 use jiff::tz::{AmbiguousOffset, TimeZone, TimeZoneDatabase};
@@ -36,6 +37,12 @@ impl VenueTimeZone {
     /// Formats a local time as `2027-03-13T19:30`.
     pub(in crate::pages::organiser) fn format(&self, at: Timestamp) -> String {
         self.local(at).map(|at| at.strftime("%Y-%m-%dT%H:%M").to_string()).unwrap_or_default()
+    }
+
+    /// The running time up to a local end. `None` unless that is a valid end for this start.
+    pub(in crate::pages::organiser) fn running_minutes(&self, start: Timestamp, end: &str) -> Option<u32> {
+        let minutes = self.parse(end, "first", &[]).ok()?.0.checked_sub(start.0)? / 60_000;
+        u32::try_from(minutes).ok().filter(|it| (1..=LENGTH_MINUTES_MAX).contains(it))
     }
 
     /// Parses a local time. When daylight saving time ends, some times occur twice, and `which` selects the `first` or

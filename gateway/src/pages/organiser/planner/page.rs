@@ -51,6 +51,11 @@ impl PlannerContext {
         visit.details.organiser.planner.wants_dedicated_group = self.outline.crowd.is_hot();
         visit.details.run.fields.entry("ends".to_owned()).or_insert(show::saved_end(&self).unwrap_or_default());
         let zone = self.outline.effective_time_zone(&self.venues);
+        if let Some(length) =
+            self.outline.length_minutes.map(|it| vestibule_engine::Millis::from_secs(u64::from(it) * 60))
+        {
+            visit.details.run.planned_ends = self.outline.dates.iter().map(|&at| moment(at + length, zone)).collect();
+        }
         // An edit conflict has its own message.
         let (theirs, problem) = match problem {
             Some(problem) if problem.status() == StatusCode::PRECONDITION_FAILED => {

@@ -2,7 +2,6 @@
 
 use super::context::PlannerContext;
 use crate::common::error::ServiceError;
-use crate::common::running_time::LENGTH_MINUTES_MAX;
 use crate::common::validation::{check_line, check_lines, check_name};
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
@@ -59,9 +58,7 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErro
     outline.dates = dates;
     outline.restore_copied_closing();
     if let Some(&first) = outline.dates.first().filter(|_| form.has("ends")) {
-        let end = clock.parse(form.text("ends"), "first", &[]).ok();
-        let minutes = end.and_then(|end| u32::try_from(end.0.checked_sub(first.0)? / 60_000).ok());
-        outline.length_minutes = minutes.filter(|it| (1..=LENGTH_MINUTES_MAX).contains(it));
+        outline.length_minutes = clock.running_minutes(first, form.text("ends"));
         wrong.extend(
             (outline.length_minutes.is_none() && !form.text("ends").is_empty())
                 .then(|| ("ends".to_owned(), PlannerFieldError::Time)),
