@@ -171,7 +171,8 @@ class Disasters(ClusterTest):
         self.kill()
         self.nodes = addresses(3)
         self.start_nodes(1, 2, 3)
-        self.assertIn(self.nodes[3], self.ctl("status", "--wait").stdout)
+        # The table has the registered addresses, and a node can register only once the groups have leaders again.
+        wait_for("the new addresses", lambda: set(self.nodes.values()) <= set(self.ctl("status", "--wait").stdout.split()))
 
     def test_hung_disk_of_an_idle_cluster_is_not_healthy(self):
         volume, image = self.directory / "first/1", self.directory / "disk"
