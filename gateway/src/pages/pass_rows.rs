@@ -53,14 +53,19 @@ pub(super) fn return_row(pass: &OrderPass, layout: &Layout) -> PassRow {
 
 /// The lines that were transferred or scanned, as staff see them.
 pub(super) fn staff_rows(all: &OrderLines, layout: &Layout, zone: Option<&str>) -> Vec<PassRow> {
-    let staff_row = |line: &OrderLine| {
-        let holder = if let PassHolder::Recipient(number) = line.holder { Some(number) } else { None };
-        let latest = line.pending_transfer.or(holder).and_then(|number| all.transfers.get(number as usize));
-        let mut row = row(line.spot.into(), Some(line), latest, layout);
+    let with_door = |line: &OrderLine| {
+        let mut row = staff_row(all, line, layout);
         row.inside = line.inside.as_ref().map(|check_in| (check_in.door.clone(), moment(check_in.at, zone)));
         row
     };
-    all.lines.iter().map(staff_row).filter(|row| row.sent_to.is_some() || row.is_used).collect()
+    all.lines.iter().map(with_door).filter(|row| row.sent_to.is_some() || row.is_used).collect()
+}
+
+/// A line with its latest recipient.
+pub(super) fn staff_row(all: &OrderLines, line: &OrderLine, layout: &Layout) -> PassRow {
+    let holder = if let PassHolder::Recipient(number) = line.holder { Some(number) } else { None };
+    let latest = line.pending_transfer.or(holder).and_then(|number| all.transfers.get(number as usize));
+    row(line.spot.into(), Some(line), latest, layout)
 }
 
 /// Whether the box office can exchange a line: the buyer has it, paid for and unused.

@@ -211,7 +211,8 @@ async fn passed_opening_time_needs_confirmation() {
     world.jump(Duration::from_secs(40 * 60));
     let by_json = world.post(&format!("/showtimes/{draft}/publish")).token(&token);
     assert_eq!(by_json.send().await.expect_problem(409, "opening_passed")["field"], "sale.opensAt");
-    ann.submit(&publish, &[]).await.expect(409, "planner");
+    ann.submit(&publish, &[("presale", "1")]).await.expect(409, "planner");
+    assert!(ann.page.html.contains(r#"name="presale" value="1" checked"#));
     assert!(
         ann.page.contains("The on-sale time has passed") && ann.page.contains("Publish and go on sale now"),
         "{}",

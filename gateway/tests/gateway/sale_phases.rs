@@ -90,6 +90,9 @@ async fn each_entry_day_admits_its_bands_once() {
         ("band-1-1", "1"),
     ];
     assert!(staff.submit(&form, &days).await.contains("saved the entry days"));
+    it.send(&format!("PATCH /events/{}/facts", text(&it.body["eventId"])), json!({"lengthMinutes": 120}))
+        .await
+        .expect_problem(422, "out_of_bounds");
     let (both, second) = (it.sell(seat(1)).await.1, it.sell(json!({"seats": ["Circle-A-1"]})).await.1);
     assert_eq!(it.scan(&both, "a").await, "wrongTime");
     it.world.jump(HOUR * 24 * 34);

@@ -149,15 +149,6 @@ if (here.searchParams.has("pay") && !one("form[action$='/order']")) {
   history.replaceState(null, "", here);
 }
 
-// A deadline needs no time zone for a buyer who is in that zone.
-for (const deadline of all("[data-zoned]")) {
-  const format = new Intl.DateTimeFormat(document.documentElement.lang === "de" ? "de" : "en-GB", { timeZoneName: "short" });
-  const at = deadline.dataset.zoned ?? "";
-  const zone = format.formatToParts(new Date(at)).find((part) => part.type === "timeZoneName")?.value;
-  const texts = document.createTreeWalker(deadline, NodeFilter.SHOW_TEXT);
-  for (let node; (node = texts.nextNode()); ) node.nodeValue = node.nodeValue?.replace(` ${zone}`, "") ?? "";
-}
-
 startTimers();
 
 // Scripts that few pages need are loaded only there.

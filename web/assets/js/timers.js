@@ -74,6 +74,15 @@ export function startTimers(part = document) {
     if (element.dataset.left && !timers.has(element)) timers.set(element, new Timer(element));
   }
   for (const time of all("time[data-local]", part)) addLocalTime(time);
+  for (const deadline of all("[data-zoned]", part)) omitOwnZone(deadline);
+}
+
+/** A deadline needs no time zone for a visitor who is in that zone. @param {HTMLElement} deadline */
+function omitOwnZone(deadline) {
+  const format = new Intl.DateTimeFormat(document.documentElement.lang === "de" ? "de" : "en-GB", { timeZoneName: "short" });
+  const zone = format.formatToParts(Date.parse(deadline.dataset.zoned ?? "") || 0).find((part) => part.type === "timeZoneName")?.value;
+  const texts = document.createTreeWalker(deadline, NodeFilter.SHOW_TEXT);
+  for (let node; (node = texts.nextNode()); ) node.nodeValue = node.nodeValue?.replace(new RegExp(` ${zone}(?![+-])`), "") ?? "";
 }
 
 /**

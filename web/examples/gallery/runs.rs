@@ -52,6 +52,8 @@ fn add_settings(samples: &mut Vec<Sample>) {
     for (kind, done, field, error) in [
         ("phases", "phases", "starts-0", "phase-start"),
         ("days", "days", "days", "days-outside"),
+        ("days", "days", "days", "ends"),
+        ("days", "days", "days", "ends-early"),
         ("days", "", "days", "days-overlap"),
         ("dates", "this-date", "dates", "dates-none"),
         ("dates", "dates", "dates", "dates-left"),

@@ -49,7 +49,7 @@ pub(crate) async fn save_show(
     if let Some(end) = edited_value(&form, "ends") {
         let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
         match VenueTimeZone::of(event.zone(showtime.info.venue)).running_minutes(showtime.starts_at(), &end) {
-            None if !end.is_empty() => _ = wrong.insert("ends".to_owned(), "time"),
+            None if !end.is_empty() => _ = wrong.insert("ends".to_owned(), "ends"),
             minutes => _ = texts.insert(LENGTH_FIELD.to_owned(), minutes.map(|it| it.to_string()).unwrap_or_default()),
         }
     }
@@ -137,6 +137,10 @@ async fn redirect_or_render(
     let problem = match saved {
         Ok(()) if sent.errors.is_empty() => {
             return visit.redirect(&format!("/organiser/showtimes/{id}/about?done=show#show"), None, None);
+        }
+        Err(problem) if field_of(&problem) == LENGTH_FIELD => {
+            sent.errors.insert("ends".to_owned(), "ends-early");
+            None
         }
         Err(problem) if sent.form.has(field_of(&problem)) => {
             sent.errors.insert(field_of(&problem).to_owned(), "text");

@@ -2,13 +2,16 @@
 
 use super::order_transactions::order_id_and_number;
 use crate::cache::Layout;
+use crate::pages::pass_rows::staff_row;
 use crate::pages::view_models::{line_item, moment, money};
 use crate::services::{ClerkNames, OrderPaymentStatus, count_ticket_types, counter_payout_max, format_places};
 use crate::tokens::organiser_user_id;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::cash_up::method_name;
-use vestibule_engine::{CounterEntry, CounterEntryKind, LineState, OrderLines, Places};
-use vestibule_web::views::{CashUpRow, HoldItem, Money, OrderHistoryEntry, OrderHistoryEvent, OrderSaleDetails};
+use vestibule_engine::{CounterEntry, CounterEntryKind, LineState, OrderLines, PassHolder, Places};
+use vestibule_web::views::{
+    CashUpRow, HoldItem, Money, OrderHistoryEntry, OrderHistoryEvent, OrderSaleDetails, PassRow,
+};
 
 /// Gives the user of the organisation's sign-in link, such as the demo's clerk, the organisation's name.
 pub(super) fn name_operator(clerks: &mut ClerkNames, organisation: Option<&str>) {
@@ -49,13 +52,14 @@ pub(super) fn sale_view(
     view
 }
 
-/// The valid tickets, if a quantity cannot say which to refund because those of one standing area differ in their type.
-fn single_tickets(all: &OrderLines, layout: &Layout) -> Vec<(u32, HoldItem, String)> {
-    if place_types(all, layout).values().all(|types| types.len() < 2) {
+/// The valid tickets, if a quantity cannot say which to refund because standing tickets differ in their type or holder.
+fn single_tickets(all: &OrderLines, layout: &Layout) -> Vec<(u32, Money, PassRow)> {
+    let valid = all.lines.iter().filter(|it| it.state.is_valid());
+    let has_sent = valid.clone().any(|it| it.spot.as_standing().is_some() && it.holder != PassHolder::Buyer);
+    if !has_sent && place_types(all, layout).values().all(|types| types.len() < 2) {
         return Vec::new();
     }
-    let valid = all.lines.iter().filter(|it| it.state.is_valid());
-    valid.filter_map(|it| Some((it.spot.0, line_item(layout, it.spot, it.price)?, it.type_name.clone()))).collect()
+    valid.map(|it| (it.spot.0, money(it.price), staff_row(all, it, layout))).collect()
 }
 
 /// The ticket types of each seat and standing area. Empty if every ticket has the full price.

@@ -8,7 +8,7 @@ use crate::cache::{CachedPicture, PictureName};
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::common::running_time::{LENGTH_FIELD, LENGTH_MINUTES_MAX};
+use crate::common::running_time::{self, LENGTH_FIELD, LENGTH_MINUTES_MAX};
 use crate::common::validation::{self, check_line, check_lines, check_name};
 use crate::services::context::jobs::DocumentScope;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -186,7 +186,36 @@ impl CatalogueService {
         key: &IdempotencyKey,
         texts: &Profile,
     ) -> Result<WriteResult<()>, ServiceError> {
-        self.update_profile(event.by, key, ProfileOf::Event(event.id), validate(EVENT_PROFILE_FIELDS, texts)?).await
+        let texts = validate(EVENT_PROFILE_FIELDS, texts)?;
+        if let Some(minutes) = texts.get(LENGTH_FIELD) {
+            self.require_entry_days_within(event.id, minutes).await?;
+        }
+        self.update_profile(event.by, key, ProfileOf::Event(event.id), texts).await
+    }
+
+    /// Refuses a shorter running time that ends before an entry day, whose tickets would stay on sale.
+    async fn require_entry_days_within(&self, id: EventId, minutes: &str) -> Result<(), ServiceError> {
+        let (event, now) = (self.ctx.event_cache.refresh(&self.ctx.cluster, id).await?, self.ctx.clock.now());
+        for record in event.on_offer() {
+            let end = running_time::end_of(record.starts_at, running_time::stated(Some(minutes)));
+            if end.max(now) < event.end_of(record.starts_at)
+                && self
+                    .ctx
+                    .cluster
+                    .pricing_details(record.showtime)
+                    .await?
+                    .options
+                    .windows
+                    .iter()
+                    .any(|it| it.from >= end)
+            {
+                return Err(out_of_bounds(
+                    LENGTH_FIELD,
+                    format!("{} has an entry window after this end", record.showtime),
+                ));
+            }
+        }
+        Ok(())
     }
 
     /// Updates an organisation's contact details, terms, bank account, time zone and currency.

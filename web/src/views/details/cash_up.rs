@@ -74,8 +74,8 @@ pub struct OrderSaleDetails {
     pub ticket_types: Vec<(String, u64)>,
     /// The number of tickets of each type, by seat id or standing area. The full price has an empty name.
     pub place_types: BTreeMap<String, BTreeMap<String, u64>>,
-    /// The line id, place and type of each ticket. Empty if the tickets of each standing area are alike.
-    pub single_tickets: Vec<(u32, crate::views::HoldItem, String)>,
+    /// The line id, price and state of each ticket. Empty if the tickets of each standing area are alike.
+    pub single_tickets: Vec<(u32, Money, crate::views::PassRow)>,
     /// Whether to show only the pro forma invoice, if the order awaits a bank transfer.
     pub shows_pro_forma: bool,
     /// The places that were given up in exchanges.
