@@ -47,6 +47,8 @@ struct Area {
 
 struct Venue {
     seats: Vec<Seat>,
+    /// The seats that a correction has removed. They stay blocked, and count in no capacity.
+    removed: usize,
     areas: Vec<Area>,
     /// If cancelled, the group itself ends orders and releases seats.
     is_cancelled: bool,
@@ -154,6 +156,7 @@ impl Inventory {
                 (change, self.venues.get_mut(&showtime))
             {
                 venue.seats.resize(map.seat_count(), Seat::Free);
+                venue.removed = map.seats().filter(|it| it.is_removed()).count();
             }
         }
         let Ask::Shard(command) = &reported.ask else { return };
@@ -164,7 +167,8 @@ impl Inventory {
                 let seats = vec![Seat::Free; request.seat_map.seat_count()];
                 let areas =
                     request.seat_map.areas.iter().map(|area| Area { capacity: area.capacity, ..Area::default() });
-                self.venues.insert(request.showtime, Venue { seats, areas: areas.collect(), is_cancelled: false });
+                self.venues
+                    .insert(request.showtime, Venue { seats, removed: 0, areas: areas.collect(), is_cancelled: false });
             }
             ShardCommand::RaiseLevel(request) if reported.reply.result.is_ok() => {
                 let level = self.levels.entry(group).or_default();
@@ -465,8 +469,8 @@ impl Checker for Inventory {
                     view.availability.iter().map(of).sum()
                 };
                 let reported = counts(|count| count.available + count.held + count.sold + count.blocked);
-                let capacity =
-                    venue.seats.len() as u32 + venue.areas.iter().map(|area| area.capacity + area.blocked).sum::<u32>();
+                let capacity = (venue.seats.len() - venue.removed) as u32
+                    + venue.areas.iter().map(|area| area.capacity + area.blocked).sum::<u32>();
                 let sold = states.iter().filter(|&&state| state == 2).count() as u32
                     + venue.areas.iter().map(|area| area.sold).sum::<u32>();
                 if reported != capacity || counts(|count| count.sold) != sold {
