@@ -8,7 +8,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::StatusCode;
 use serde_json::{Value, json};
-use vestibule_auth::{proof_of_work, provider, totp};
+use vestibule_auth::{provider, totp};
 use vestibule_cluster::seams::Clock;
 
 const PASSWORD: &str = " purple lamp under water ";
@@ -214,6 +214,18 @@ async fn operator_creates_organisation_and_invites_existing_user() {
     assert_page_contains(&mut other, "/account/work", "You are not in a team").await;
 }
 
+/// Solves a proof of work without the library's timeout, which an unoptimised build can reach on a busy machine.
+fn solve(challenge: &str) -> String {
+    let challenge = serde_json::from_str(challenge).unwrap();
+    let mut options = altcha::SolveChallengeOptions::new(&challenge);
+    options.timeout_ms = 0;
+    let solution = altcha::solve_challenge(options).unwrap().unwrap();
+    base64::Engine::encode(
+        &base64::prelude::BASE64_STANDARD,
+        serde_json::to_vec(&altcha::Payload { challenge, solution }).unwrap(),
+    )
+}
+
 #[tokio::test(start_paused = true)]
 async fn gate_requires_code_and_proof_of_work_or_account() {
     let fixture = RelayFixture::open().await;
@@ -237,8 +249,8 @@ async fn gate_requires_code_and_proof_of_work_or_account() {
         if !is_first {
             send(&mut buyer, &[("invitation", &code)], "Verification failed").await;
         }
-        let challenge: Value = serde_json::from_str(&between(&buyer.page, "data-work=\"", "\"")).unwrap();
-        send(&mut buyer, &[("invitation", &code), ("altcha", &proof_of_work::solve(&challenge).unwrap())], says).await;
+        let solution = solve(&between(&buyer.page, "data-work=\"", "\""));
+        send(&mut buyer, &[("invitation", &code), ("altcha", &solution)], says).await;
         assert_eq!(buyer.page.contains("You’ll need an access code"), !is_first);
     }
 
