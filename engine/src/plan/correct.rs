@@ -26,6 +26,12 @@ fn length([x, y]: Point) -> u64 {
 }
 
 impl SeatMap {
+    /// The index of the section that the one at `index` belongs to. Only an appended section belongs to another.
+    pub fn original_section(&self, index: usize) -> usize {
+        let appended = self.sections.get(index).filter(|it| it.is_appended());
+        appended.and_then(|own| self.sections.iter().position(|it| it.name == own.name)).unwrap_or(index)
+    }
+
     /// The map as if it had been drawn correctly at first. Its seats have other ids, so it serves only for display.
     pub fn as_corrected(&self) -> Self {
         let mut map = Self { sections: Vec::new(), ..self.clone() };

@@ -177,7 +177,9 @@ impl<'a> SeatSearch<'a> {
             })
         };
         let all = numbers.iter().map(|&number| &self.layout.by_distance[number as usize]);
-        all.filter(|stretch| self.section.is_none_or(|section| stretch.section == section)).filter(has_need).collect()
+        all.filter(|stretch| self.section.is_none_or(|section| stretch.original_section == section))
+            .filter(has_need)
+            .collect()
     }
 
     /// Caches the bitset of eligible seats, for steps that scan each stretch many times.
@@ -213,7 +215,10 @@ impl<'a> SeatSearch<'a> {
     }
 
     fn stretches(&self) -> impl Iterator<Item = &Stretch> {
-        self.layout.by_distance.iter().filter(|stretch| self.section.is_none_or(|section| stretch.section == section))
+        self.layout
+            .by_distance
+            .iter()
+            .filter(|stretch| self.section.is_none_or(|section| stretch.original_section == section))
     }
 
     /// A bitmask marking the first seat of each run of `quantity` eligible seats. The stretch must have at most 64
@@ -358,7 +363,7 @@ impl<'a> SeatSearch<'a> {
             for ((&distance, stretch), bit) in distances.iter().zip(stretches).zip(0..) {
                 let is_stale = stale >> bit & 1 == 1;
                 if !is_stale && distance > best.map_or(u64::MAX - 1, |best| best.distance)
-                    || self.section.is_some_and(|section| stretch.section != section)
+                    || self.section.is_some_and(|section| stretch.original_section != section)
                 {
                     continue;
                 }
@@ -403,7 +408,7 @@ impl<'a> SeatSearch<'a> {
     fn find_split(&self, with_need: &[&Stretch]) -> Option<Vec<u32>> {
         let mut rows: Vec<(u16, u32, Vec<&Stretch>)> = Vec::new();
         for stretch in &self.layout.stretches {
-            if self.section.is_some_and(|section| stretch.section != section) {
+            if self.section.is_some_and(|section| stretch.original_section != section) {
                 continue;
             }
             match rows.last_mut() {

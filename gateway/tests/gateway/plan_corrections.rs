@@ -96,3 +96,13 @@ async fn page_confirms_a_removal_and_restores_seats() {
     let page = staff.open(&format!("/showtimes/{}", it.sales[0])).await;
     assert!(page.contains("Stalls-B-5") && page.contains("Stalls-B-2") && !page.contains("Stalls-B-1"));
 }
+
+#[tokio::test(start_paused = true)]
+async fn best_seats_of_a_section_include_added_ones() {
+    let it = open().await;
+    let add = json!({"section": "Stalls", "row": "Z", "numbers": ["1", "2", "3", "4", "5"]});
+    it.ok(&route(&it), json!({"add": add, "category": "Stalls"})).await;
+    let best = json!({"best": {"quantity": 5, "section": "Stalls", "together": true}});
+    let held = hold(&it.world, &it.sales[0], best).await.1.json();
+    assert!(held.to_string().contains("Stalls-Z-5"), "{held}");
+}

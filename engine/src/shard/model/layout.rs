@@ -25,6 +25,7 @@ pub(crate) struct Layout {
     pub(crate) seat_attributes: Vec<SeatAttributes>,
     /// The seats in physical order.
     order: Vec<u32>,
+    section_names: Vec<String>,
 }
 
 /// The accessible seats that the result must include.
@@ -66,7 +67,8 @@ impl Layout {
         }
         let order = standing.iter().map(|(seat, _)| *seat).collect();
         standing.sort_by_key(|(seat, _)| *seat);
-        Self { seat_attributes: standing.into_iter().map(|(_, attributes)| attributes).collect(), order }
+        let section_names = map.sections.iter().map(|it| it.name.clone()).collect();
+        Self { seat_attributes: standing.into_iter().map(|(_, attributes)| attributes).collect(), order, section_names }
     }
 
     fn ids(&self) -> std::ops::Range<u32> {
@@ -148,7 +150,7 @@ impl Layout {
             let attributes = &self.seat_attributes[seat as usize];
             is_open(seat)
                 && category.is_none_or(|category| category == attributes.category)
-                && section.is_none_or(|section| section == attributes.section)
+                && section.is_none_or(|section| self.section_names[section] == self.section_names[attributes.section])
                 && (need != AccessibleNeed::Nothing || attributes.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0)
         };
         let places = |seats: &[u32]| {

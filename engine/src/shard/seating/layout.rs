@@ -20,6 +20,8 @@ pub(crate) struct Stretch {
     pub(crate) rank: u32,
     /// Its section, by index in the map.
     pub(crate) section: u16,
+    /// See [`SeatMap::original_section`].
+    pub(crate) original_section: u16,
     /// The row's index across the whole map, in physical order.
     pub(crate) row: u32,
     /// The category of all its seats, if they share one.
@@ -128,6 +130,7 @@ impl Layout {
         let (mut row_number, mut sum, mut first_seat) = (0, 0, 0);
         for (index, section) in map.sections.iter().enumerate() {
             let section_number = u16::try_from(index).expect("bounded by SeatMap::check");
+            let original_section = map.original_section(index) as u16;
             let mut first_seats = Vec::with_capacity(section.rows.len());
             for row in &section.rows {
                 first_seats.push(first_seat);
@@ -154,7 +157,18 @@ impl Layout {
                     let (section, row) = (section_number, row_number);
                     let category = listed[part[0].0].category.0;
                     let category = seats().all(|seat| seat.category.0 == category).then_some(category);
-                    layout.stretches.push(Stretch { first, len, word, rank, section, row, category, nearest, valley });
+                    layout.stretches.push(Stretch {
+                        first,
+                        len,
+                        word,
+                        rank,
+                        section,
+                        original_section,
+                        row,
+                        category,
+                        nearest,
+                        valley,
+                    });
                 }
                 row_number += 1;
             }

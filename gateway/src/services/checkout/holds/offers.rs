@@ -195,7 +195,8 @@ impl BuyerSeatView {
         self.basket_seats.iter().filter_map(|&seat| {
             let span = self.layout.index.row_of(seat)?;
             let row = self.layout.display_map.sections.get(span.section as usize)?.rows.get(span.row as usize)?;
-            Some((span.section as usize, row.seats.get((seat.0 - span.first.0) as usize)?))
+            let section = self.layout.display_map.original_section(span.section as usize);
+            Some((section, row.seats.get((seat.0 - span.first.0) as usize)?))
         })
     }
 }

@@ -79,7 +79,8 @@ impl SeatSearch {
     pub(super) fn new(map: &SeatMap, is_free: impl Fn(SeatId) -> bool, prevents_orphans: bool) -> Self {
         let (mut seats, mut runs, mut steps) = (Vec::new(), Vec::<Range<usize>>::new(), Vec::new());
         let (mut left, mut right, mut front) = (i32::MAX, i32::MIN, i32::MAX);
-        let rows = map.sections.iter().enumerate().flat_map(|(at, it)| it.rows.iter().map(move |row| (at, row)));
+        let sections = map.sections.iter().enumerate().map(|(at, it)| (map.original_section(at), it));
+        let rows = sections.flat_map(|(at, it)| it.rows.iter().map(move |row| (at, row)));
         let mut ids = (0..).map(SeatId);
         for (section, row) in rows {
             let at = |seat: &vestibule_engine::Seat| Point(seat.x.into(), seat.y.into());
