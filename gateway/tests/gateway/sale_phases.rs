@@ -93,6 +93,11 @@ async fn each_entry_day_admits_its_bands_once() {
     it.send(&format!("PATCH /events/{}/facts", text(&it.body["eventId"])), json!({"lengthMinutes": 120}))
         .await
         .expect_problem(422, "out_of_bounds");
+    let about = form.replace("/days", "/about");
+    staff.open(&about).await;
+    let body = staff.fill(&format!("{about}/show#show"), &[("title", "Renamed"), ("ends", "2026-12-24T22:00")]);
+    assert_eq!(staff.send("POST", &format!("{about}/show"), body).await.status, 422);
+    assert!(!staff.open(&about).await.contains("Renamed"), "a refused form changes nothing");
     let (both, second) = (it.sell(seat(1)).await.1, it.sell(json!({"seats": ["Circle-A-1"]})).await.1);
     assert_eq!(it.scan(&both, "a").await, "wrongTime");
     it.world.jump(HOUR * 24 * 34);

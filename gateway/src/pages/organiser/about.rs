@@ -80,6 +80,9 @@ async fn store_show(
         city: None,
         performers: edited_value(form, "performers").map(names),
     };
+    if let Some(minutes) = texts.get(LENGTH_FIELD) {
+        app.catalogue.require_entry_days_within(event, minutes).await?;
+    }
     app.catalogue.update_event(event, &form.key, None, change).await?;
     if !texts.is_empty() {
         app.catalogue.update_event_profile(event, &form.key.step("facts"), texts).await?;

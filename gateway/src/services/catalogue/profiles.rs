@@ -188,13 +188,17 @@ impl CatalogueService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let texts = validate(EVENT_PROFILE_FIELDS, texts)?;
         if let Some(minutes) = texts.get(LENGTH_FIELD) {
-            self.require_entry_days_within(event.id, minutes).await?;
+            self.require_entry_days_within(event, minutes).await?;
         }
         self.update_profile(event.by, key, ProfileOf::Event(event.id), texts).await
     }
 
     /// Refuses a shorter running time that ends before an entry day, whose tickets would stay on sale.
-    async fn require_entry_days_within(&self, id: EventId, minutes: &str) -> Result<(), ServiceError> {
+    pub(crate) async fn require_entry_days_within(
+        &self,
+        OwnEvent { id, .. }: OwnEvent,
+        minutes: &str,
+    ) -> Result<(), ServiceError> {
         let (event, now) = (self.ctx.event_cache.refresh(&self.ctx.cluster, id).await?, self.ctx.clock.now());
         for record in event.on_offer() {
             let end = running_time::end_of(record.starts_at, running_time::stated(Some(minutes)));
