@@ -181,6 +181,8 @@ async fn lists_start_with_the_next_event() {
 /// The last eleventh of the events is upcoming, and the newest of them plays first.
 async fn check_lists(events: i64, dates: i64) {
     let (it, past) = (open().await, events / 11 * 10);
+    // An audit after every command would take quadratic time.
+    it.world.cluster.audits.store(false, std::sync::atomic::Ordering::SeqCst);
     for event in 0..events {
         let first = if event < past { event * dates } else { 20_000 - event * dates };
         let starts = Vec::from_iter(
@@ -194,6 +196,7 @@ async fn check_lists(events: i64, dates: i64) {
         )
         .await;
     }
+    it.world.cluster.audit();
     it.world.jump(HOUR * 5_000);
     let mut staff = signed_in(&it.world, "Theatre Royal").await;
     for (first, wanted) in [
