@@ -279,6 +279,14 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
             () = asked_to_stop => return Ok(ExitCode::SUCCESS),
         }
     }
+    if args.peers.is_some() && !args.data.join("identity").exists() {
+        tracing::warn!(
+            event = "founding_without_init",
+            node = config.id,
+            data = %args.data.display(),
+            "the data directory is empty, so --peers may found a new cluster"
+        );
+    }
     let (id, listener, mut panics) = (config.id, TcpListener::from_std(listener)?, watch_panics());
     let running = start(config, options, Arc::new(SystemClock), &args.data, listener, &security).await?;
     let asked_to_stop = early_stop.map_or_else(|| shutdown_signal().map(Box::pin), Ok)?;

@@ -45,6 +45,7 @@ fn quorum_loss_is_reported_everywhere() {
     cluster.token();
     cluster.applied_indexes();
     wait_for_log(&cluster, "INFO", json!({ "event": "node_started", "nodes": 3 }));
+    wait_for_log(&cluster, "WARN", json!({ "event": "founding_without_init" }));
     eventually("all processes are ready", || {
         let all = (1..=3).map(|id| cluster.metrics_address(id)).chain([cluster.http_address()]);
         all.map(readiness).all(|ready| ready.is_ok()).then_some(())
