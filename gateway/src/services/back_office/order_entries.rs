@@ -181,8 +181,8 @@ struct Share {
     amount: i64,
 }
 
-/// Distributes the returned seats over an order's refunds, which are given oldest first. Refunds do not record their
-/// seats, so the amounts decide. Money beyond the price of the returned seats goes to the category `other`.
+/// Distributes the returned seats over an order's refunds, which are given oldest first. For refunds without a record
+/// of their seats, the amounts decide. Money beyond the price of the returned seats goes to the category `other`.
 fn split_refunds(
     amounts: &[i64],
     returned: &SeatCounts,
