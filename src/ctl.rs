@@ -83,7 +83,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         CtlCommand::OkToStop { hook, .. }
         | CtlCommand::RetainNodes { hook, .. }
         | CtlCommand::Rebalance { hook, .. }
-            if hook.skip_hook =>
+            if hook.is_skipped() =>
         {
             eprintln!("This release does not need the command, so nothing was done.");
             Ok(ExitCode::SUCCESS)

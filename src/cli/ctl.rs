@@ -282,11 +282,20 @@ pub(crate) enum CtlCommand {
 }
 
 /// For commands that the Helm chart runs as hooks. Its image has no shell in which to test a condition.
-#[derive(Debug, Clone, Copy, Args)]
+#[derive(Debug, Clone, Args)]
 pub(crate) struct HookArgs {
     /// Succeed without doing anything. The Helm chart sets this when a release does not need the command.
     #[arg(long, env = "VESTIBULE_SKIP_HOOK")]
-    pub(crate) skip_hook: bool,
+    skip_hook: bool,
+    /// Run only if this environment variable is set, and otherwise succeed. The Helm chart uses it for a first install.
+    #[arg(long, value_name = "VARIABLE")]
+    skip_hook_without: Vec<String>,
+}
+
+impl HookArgs {
+    pub(crate) fn is_skipped(&self) -> bool {
+        self.skip_hook || self.skip_hook_without.iter().any(|name| std::env::var_os(name).is_none())
+    }
 }
 
 /// Whether to wait for a change, and how to print the result.

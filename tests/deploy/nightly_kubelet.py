@@ -25,8 +25,10 @@ class RealKubelet(ProcessTest):
         self.lab("up")
         self.values = yaml.safe_load((CHART / "values-demo.yaml").read_text()) | VALUES
         for step in [
+            self.first_sync_has_nothing_to_drain,
             self.upgrade_from_the_released_chart,
             self.wrong_image_is_refused,
+            self.later_sync_drains_although_init_is_set,
             self.low_memory_stops_the_rollout,
             self.only_gateways_change_while_a_node_is_down,
             self.outage_shows_our_page_and_is_repaired,
@@ -38,6 +40,9 @@ class RealKubelet(ProcessTest):
             except Exception:
                 print(self.kubectl("get", "pods,jobs"), file=sys.stderr)
                 raise
+
+    def first_sync_has_nothing_to_drain(self):
+        self.assertEqual(self.hooks_without_lookup("cluster.init=true", "pre-upgrade"), {"drain": True})
 
     def upgrade_from_the_released_chart(self):
         old = released("e017737", self.directory)
@@ -57,6 +62,13 @@ class RealKubelet(ProcessTest):
         self.kubectl("delete", "secret", "vestibule-operator-tls")
         self.upgrade("")
         self.assertEqual(self.pods(), before)
+
+    def later_sync_drains_although_init_is_set(self):
+        # As if the previous sync had four nodes.
+        self.kubectl("patch", "configmap", "vestibule-applied", "-p", json.dumps({"data": {"nodes-3": None}}))
+        self.assertEqual(self.hooks_without_lookup("cluster.init=true", "pre-upgrade"), {"drain": True})
+        self.assertNotIn("nothing was done", self.kubectl("logs", "job/vestibule-drain"))
+        self.kubectl("patch", "configmap", "vestibule-applied", "-p", json.dumps({"data": {"nodes-3": "true"}}))
 
     def low_memory_stops_the_rollout(self):
         before = self.pods()
@@ -96,7 +108,7 @@ class RealKubelet(ProcessTest):
 
         same_gateways = "gateways.podAnnotations.restart=now"
         self.upgrade(f"{same_gateways},repair=true,nodes.resources.limits.memory=6Mi,nodes.resources.requests.memory=6Mi")
-        self.kubectl("delete", "pod", *NODES)
+        self.replace_node_pods()
         self.poll("the outage", lambda: self.request(f"{url}/health/serving")[0] == 503)
         # This takes longer than a probe needs to take a gateway out of its Service.
         self.assertIn("rollout-check", self.refusal(same_gateways))
@@ -107,7 +119,7 @@ class RealKubelet(ProcessTest):
         self.assertEqual((status, "<html" in page), (503, True))
 
         self.upgrade(f"{same_gateways},repair=true")
-        self.kubectl("delete", "pod", *NODES)
+        self.replace_node_pods()
         self.assert_sells()
         self.upgrade(same_gateways, *WAIT)
 
@@ -131,11 +143,11 @@ class RealKubelet(ProcessTest):
             self.lab(*tofu, "apply", "-auto-approve", "-no-color")
         self.assert_sells()
 
-    def hooks_without_lookup(self, settings):
+    def hooks_without_lookup(self, settings, event="upgrade"):
         """Runs the Jobs that Argo CD would run around a sync, and returns whether each has succeeded."""
         rendered = self.helm("template", "vestibule", CHART, "-f", "-", "--set", f"cluster.init=false,{settings}").stdout
         jobs = [it for it in yaml.safe_load_all(rendered) if it and it["kind"] == "Job"]
-        jobs = [it for it in jobs if "upgrade" in it["metadata"]["annotations"]["helm.sh/hook"]]
+        jobs = [it for it in jobs if event in it["metadata"].get("annotations", {}).get("helm.sh/hook", "")]
         for job in jobs:
             self.kubectl("replace", "--force", "-f", "-", stdin=json.dumps(job))
 
@@ -163,6 +175,12 @@ class RealKubelet(ProcessTest):
 
     def poll(self, what, condition):
         return wait_for(what, condition, 180, interval=1)
+
+    def replace_node_pods(self):
+        """kubectl's own wait can hang if a pod comes back under the same name (kubernetes/kubernetes#135562)."""
+        before = set(self.pods().values())
+        self.kubectl("delete", "pod", "--wait=false", *NODES)
+        self.poll("new pods", lambda: len(set(self.pods().values()) - before) == len(NODES))
 
     def node_pods(self):
         return json.loads(self.kubectl("get", "pods", "--selector", "app.kubernetes.io/component=node", "-o", "json"))["items"]

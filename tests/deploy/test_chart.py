@@ -114,10 +114,15 @@ class ChartRendering(unittest.TestCase):
         for pod in pod_templates(manifests):
             self.assertLessEqual(rule["from"][0]["podSelector"]["matchLabels"].items(), pod["metadata"]["labels"].items())
 
-    def test_without_lookup_the_first_sync_founds_and_later_ones_drain(self):
+    def test_without_lookup_every_sync_but_the_first_drains(self):
         first, later = render(), render("--set", "cluster.init=false")
         # Argo CD runs this hook before the first sync too, when there is no cluster to drain.
-        self.assertEqual(hooks(later) - hooks(first), {"pre-upgrade"})
+        named = {it["metadata"]["name"]: it for it in first}
+        (drain,) = named["vestibule-drain"]["spec"]["template"]["spec"]["containers"]
+        for name in ["APPLIED", "BALANCED"]:
+            self.assertIn(f"--skip-hook-without={name}", drain["args"])
+            (source,) = (it["valueFrom"]["configMapKeyRef"] for it in drain["env"] if it["name"] == name)
+            self.assertIn(source["key"], named[source["name"]]["data"])
         commands = [[pod["spec"]["containers"][0]["args"][:2] for pod in pod_templates(it)] for it in (first, later)]
         self.assertEqual([["ctl", "init"] in it for it in commands], [True, False])
 

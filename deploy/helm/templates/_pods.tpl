@@ -128,11 +128,13 @@ readinessProbe:
 {{/*
 (list $ JOB): the spec of a Job that runs `ctl` with JOB's `args`, which may be repeated. With a `deadline`, it is tried once.
 With `unless`, a list of a ConfigMap's suffix and a key, it does nothing if that key exists.
+With `ifInstalled`, it does nothing until an install has succeeded, because Argo CD renders every sync as an install.
 */}}
 {{- define "vestibule.ctlJob" -}}
 {{- $ := first . -}}
 {{- $job := last . -}}
 {{- $args := prepend $job.args "ctl" -}}
+{{- if $job.ifInstalled }}{{ $args = concat $args (list "--skip-hook-without=APPLIED" "--skip-hook-without=BALANCED") }}{{ end -}}
 {{- if $job.deadline -}}
 backoffLimit: 0
 activeDeadlineSeconds: {{ int $job.deadline }}
@@ -148,6 +150,14 @@ template:
         args: {{ toJson $args }}
         env:
           {{- include "vestibule.env" (list $ (dict "VESTIBULE_NODES" (include "vestibule.seeds" $)) list) | trim | nindent 10 }}
+          {{- if $job.ifInstalled }}
+          {{- /* A failed install leaves only the first of these ConfigMaps, and an uninstall only the second. */}}
+          {{- range list "applied" "balanced" }}
+          - name: {{ upper . }}
+            valueFrom:
+              configMapKeyRef: { name: {{ include "vestibule.name" $ }}-{{ . }}, key: installed, optional: true }
+          {{- end }}
+          {{- end }}
           {{- with $job.unless }}
           - name: VESTIBULE_SKIP_HOOK
             valueFrom:

@@ -10,6 +10,7 @@ kind: ConfigMap
 metadata:
   {{- include "vestibule.metadata" (list . "rollout" "applied") | nindent 2 }}
 data:
+  installed: "true"
   nodes-{{ int .Values.nodes.replicas }}: "true"
   {{- /* A repair restarts no pod, so the rollout that follows it must be checked. */}}
   {{- if not .Values.repair }}

@@ -22,7 +22,8 @@ A claim is deleted only in an upgrade in which step 1 has succeeded. rollout-che
 {{- if and .Values.repair (gt $running $wanted) }}
 {{- fail (printf "a repair moves no data, so nodes.replicas must stay at %d" $running) }}
 {{- end }}
-{{- if not (or (and .Values.repair $claims) (include "vestibule.isFounding" .)) }}
+{{- $isFounding := include "vestibule.isFounding" . }}
+{{- if not (and $claims (or .Values.repair $isFounding)) }}
 {{- if not $claims }}
 {{- $mustDrain = true }}
 {{- $staying = $wanted }}
@@ -60,7 +61,8 @@ spec:
 {{- if $mustDrain }}
 {{- $args := list "retain-nodes" (include "vestibule.nodeNames" (list . $staying)) }}
 {{- $unless := and (not $claims) (list "applied" $countKey) }}
-{{- include "vestibule.hook" (list . (dict "component" "scaling" "name" "drain" "events" "pre-upgrade" "args" $args "unless" $unless)) }}
+{{- include "vestibule.hook" (list . (dict
+  "component" "scaling" "name" "drain" "events" "pre-upgrade" "args" $args "unless" $unless "ifInstalled" $isFounding)) }}
 {{- end }}
 {{- /* A rollback runs the stored hooks of its target, which cannot know how many nodes there will be by then. */}}
 {{- include "vestibule.hook" (list . (dict
@@ -71,7 +73,7 @@ spec:
 {{- $after := "post-install,post-upgrade,post-rollback" }}
 {{- $rebalance := dict "component" "scaling" "name" "rebalance" "events" $after "args" (list "rebalance" "--wait-for" $names) }}
 {{- $unless := dict "unless" (list "balanced" $countKey) }}
-{{- if or (include "vestibule.isFounding" .) (and $claims (ne $running $wanted)) }}
+{{- if or $isFounding (and $claims (ne $running $wanted)) }}
 {{- include "vestibule.hook" (list . (merge (dict "events" "post-install,post-upgrade") $rebalance)) }}
 {{- $rebalance = merge (dict "name" "rebalance-back" "events" "post-rollback") $rebalance }}
 {{- end }}
@@ -86,6 +88,7 @@ metadata:
     helm.sh/hook-weight: "2"
     helm.sh/hook-delete-policy: before-hook-creation
 data:
+  installed: "true"
   {{ $countKey }}: "true"
 {{- end }}
 {{- end }}
