@@ -221,11 +221,13 @@ async fn unreachable_server_fails_startup() {
 
 /// Measures the load generator itself: run with `--release --ignored --nocapture`.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "takes a minute: just nightly"]
+#[ignore = "takes minutes: just nightly"]
 async fn nightly_ten_thousand_buyers_in_an_arena() {
-    let settings = Settings { seats: 20_000, calls_per_ms: 2.0, active_max: 500, ..Settings::default() };
+    // In an unoptimised build, a buyer's requests wait for seconds behind the polls of the others.
+    let (hold_ttl, time_limit) = (Duration::from_secs(12), Duration::from_secs(900));
+    let settings = Settings { seats: 20_000, calls_per_ms: 2.0, active_max: 500, hold_ttl, ..Settings::default() };
     let gateway = FakeGateway::start(settings).await;
-    let options = RushOptions { concurrency: 200, abandon: 0.1, decline: 0.05, ..options(10_000) };
+    let options = RushOptions { concurrency: 200, abandon: 0.1, decline: 0.05, time_limit, ..options(10_000) };
     let report = rush(&gateway, RushOptions { staleness_max: Duration::from_secs(3), ..options }).await;
     println!("{report}");
     assert!(report.is_clean());

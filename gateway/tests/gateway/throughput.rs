@@ -3,6 +3,7 @@
 
 use crate::support;
 use crate::support::{World, eur};
+use futures::stream::{self, StreamExt};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -44,7 +45,8 @@ async fn nightly_throughput() {
 
     let count = 4_000;
     let started = Instant::now();
-    futures::future::join_all((0..count).map(|_| world.guest())).await;
+    // The gateway would shed some of them if all were in flight at once.
+    stream::iter(0..count).map(|_| world.guest()).buffer_unordered(256).count().await;
     print_result("guests", count, started.elapsed());
     let guest = world.guest().await;
 
