@@ -284,7 +284,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
             event = "founding_without_init",
             node = config.id,
             data = %args.data.display(),
-            "the data directory is empty, so --peers may found a new cluster"
+            "the data directory has no identity file, so --peers may found a new cluster"
         );
     }
     let (id, listener, mut panics) = (config.id, TcpListener::from_std(listener)?, watch_panics());

@@ -171,9 +171,7 @@ async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Respo
             app.ctx.metrics.shed(full);
             let detail = match full {
                 ShedReason::Gateway => "too many requests are in flight",
-                ShedReason::Share => {
-                    "too many requests for this showtime are in flight; other showtimes are unaffected"
-                }
+                ShedReason::Share => "too many similar requests are in flight; others are unaffected",
             };
             return Problem::new(Code::Overloaded, detail).into_response();
         }

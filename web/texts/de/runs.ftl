@@ -181,4 +181,4 @@ days-add = Tag hinzufügen
 dates-all = Alle auswählen
 dates-none = Keinen auswählen
 form-error-ends = Das Ende muss nach dem Beginn liegen, höchstens 31 Tage später. Wählen Sie nach Mitternacht den Folgetag.
-form-error-ends-early = Ein Einlasstag beginnt nach diesem Ende. Entfernen Sie ihn zuerst unter „Einlasstage“.
+form-error-ends-early = Ein Einlasstag beginnt nach diesem Ende. Wählen Sie ein späteres Ende, oder entfernen Sie den Tag zuerst unter „Einlasstage“.

@@ -181,4 +181,4 @@ days-add = Add a day
 dates-all = Select all
 dates-none = Select none
 form-error-ends = The end must be after the start, within 31 days. After midnight, choose the next day.
-form-error-ends-early = An entry day begins after this end. Remove it under “Entry days” first.
+form-error-ends-early = An entry day begins after this end. Choose a later end, or remove that day under “Entry days” first.

@@ -338,3 +338,20 @@ impl Point {
         x.saturating_mul(x).saturating_add(y.saturating_mul(y)).isqrt()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use vestibule_engine::{Seat, SeatRow, Section};
+
+    #[test]
+    fn added_seat_belongs_to_its_section() {
+        let seat = Seat { number: "1".into(), guid: "a1".into(), x: 0, y: 0, category: CategoryId(0), flags: 0 };
+        let stalls = Section { name: "Stalls".into(), rows: vec![SeatRow { name: "A".into(), seats: vec![seat] }] };
+        let mut map =
+            SeatMap { name: "Hall".into(), categories: Vec::new(), sections: vec![stalls], areas: Vec::new() };
+        let added = map.add_seat(["Stalls", "B", "1"], CategoryId(0), 0).expect("the seat is new");
+        let wanted = SeatCriteria { quantity: 1, section: Some(0), ..SeatCriteria::default() };
+        assert_eq!(SeatSearch::new(&map, |it| it == added, false).find_together(wanted), Some(vec![added]));
+    }
+}
