@@ -60,10 +60,10 @@ const CLOSING: &str = "closing";
 const QUIET: Duration = Duration::from_secs(3);
 /// How long the cluster may take to form and to put everything on sale.
 const OPENING_MAX: Duration = Duration::from_secs(60);
-/// How long the sale may run while waiting for each kind of fault to occur once.
+/// How long a scenario's sale may run until enough is sold and each kind of fault has occurred once.
 const CHAOS_MAX: Duration = Duration::from_secs(120);
-/// How long a seed's sale may run until enough is sold. If few seats are left, visitors can need minutes to pay once.
-/// A scenario that sells nothing is more likely a mistake, and fails after [`CHAOS_MAX`].
+/// The same for a seed. If few seats are left, visitors can need minutes to pay once. With slow snapshots, replacing
+/// damaged nodes can keep the operator from other tasks for as long. In a scenario, such a delay is more likely a mistake.
 const SALE_MAX: Duration = Duration::from_secs(600);
 /// When fault injection ended, if it has.
 pub(crate) fn end_of_faults(trace: &Trace) -> Option<Duration> {
@@ -303,10 +303,8 @@ impl World {
         let proves_nothing = || {
             let lacks_faults =
                 !self.faults.are_complete(&self.plant) || self.director.without_effect(&self.plant).is_some();
-            let lacks_sales = !self.shop.has_sold() && (elapsed < CHAOS_MAX || self.options.scenario.is_none());
-            self.faults.misses_edge(&self.plant)
-                || lacks_faults && elapsed < CHAOS_MAX
-                || lacks_sales && elapsed < SALE_MAX
+            let limit = if self.options.scenario.is_some() { CHAOS_MAX } else { SALE_MAX };
+            self.faults.misses_edge(&self.plant) || (lacks_faults || !self.shop.has_sold()) && elapsed < limit
         };
         elapsed < self.plan.sale || !self.director.is_done() || self.plan.is_thorough && proves_nothing()
     }
