@@ -94,6 +94,8 @@ class ChartRendering(unittest.TestCase):
     def test_every_variable_is_one_that_the_program_reads(self):
         known = set(re.findall(r"^\| `(\w+)`", (ROOT / "docs/reference/configuration.md").read_text(), re.MULTILINE))
         manifests = render(values=EVERYTHING) + render("--set", "restore.from=s3://b/a.backup,restore.identitySecret=key")
+        arguments = [it for pod in pod_templates(manifests) for it in pod["spec"]["containers"][0].get("args", [])]
+        known |= {it.removeprefix("--skip-hook-without=") for it in arguments if it.startswith("--skip-hook-without=")}
         self.assertEqual({name for pod in pod_templates(manifests) for name in variables(pod)} - known, set())
 
     def test_continuous_backup_replaces_the_schedule(self):
