@@ -120,6 +120,8 @@ class ChartRendering(unittest.TestCase):
         first, later = render(), render("--set", "cluster.init=false")
         # Argo CD runs this hook before the first sync too, when there is no cluster to drain.
         named = {it["metadata"]["name"]: it for it in first}
+        self.assertNotIn("pre-upgrade", hooks([it for it in first if it is not named["vestibule-drain"]]))
+        self.assertIn("pre-upgrade", hooks(later))
         (drain,) = named["vestibule-drain"]["spec"]["template"]["spec"]["containers"]
         for name in ["APPLIED", "BALANCED"]:
             self.assertIn(f"--skip-hook-without={name}", drain["args"])
