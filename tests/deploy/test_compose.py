@@ -35,7 +35,8 @@ class Compose(ProcessTest):
         lines = [json.loads(line) for process in self.running for line in process.output().splitlines()]
         self.assertIn("node_data_opened", [it["fields"].get("event") for it in lines])
         warnings = [it["fields"] for it in lines if it["level"] != "INFO"]
-        self.assertFalse(warnings)
+        # Compose uses `--peers`, so each node warns once that it starts without data.
+        self.assertEqual([it.get("event") for it in warnings], ["founding_without_init"] * 3, warnings)
 
         self.assertIn("Restored from a backup", self.follow("".join(restore))[-1].stdout)
         wait_for("the restored show", lambda: http_get(page)[0] == 200)

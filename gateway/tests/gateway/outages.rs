@@ -70,7 +70,7 @@ async fn a_dead_group_stops_only_its_own_shows() {
     assert!(served.iter().all(|answer| answer.body == before.body && answer.header("age") == "12"));
     for answer in shed.into_iter().take(3) {
         let problem = answer.expect_problem(503, "overloaded");
-        assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains("this show")), "{problem}");
+        assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains("others are unaffected")), "{problem}");
     }
     assert_eq!(metric_value(&world, "vestibule_gateway_requests_shed_from_share_total").await, 700);
     assert_eq!(metric_value(&world, "vestibule_gateway_groups_silent").await, 1);
