@@ -162,7 +162,9 @@ class PackageTest(ProcessTest):
 
         self.assertEqual([daemon.stop() for daemon in reversed(daemons)], [0, 0, 0, 0])
         for service in SERVICES:
-            self.assertEqual(self.shell(f"cat /run/{service}/refused"), "", service)
+            # strace prints `???` for a thread that dies before it can read the call's number, even if the call is allowed.
+            calls = self.shell(f"cat /run/{service}/refused").splitlines()
+            self.assertEqual([call for call in calls if "???" not in call], [], service)
 
     def test_installed_manual_has_no_dead_links(self):
         manual = self.directory / "unpacked/usr/share/doc/vestibule"
