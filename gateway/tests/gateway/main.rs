@@ -95,7 +95,6 @@ mod sso_providers;
 mod statements;
 mod suppression;
 mod teams;
-mod throughput;
 mod ticket_choices;
 mod tokens;
 mod transfer_deadlines;
