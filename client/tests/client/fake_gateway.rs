@@ -137,7 +137,7 @@ impl Drop for FakeGateway {
 struct GatewayState {
     settings: Settings,
     started: Instant,
-    ticked: Instant,
+    next_tick: Instant,
     users: u64,
     tickets: Vec<Ticket>,
     by_user: HashMap<u64, usize>,
@@ -145,6 +145,10 @@ struct GatewayState {
     peak_queue_len: u64,
     sequence: u64,
     seats: BTreeMap<String, Seat>,
+    /// The number of seats in each state.
+    counts: BTreeMap<&'static str, usize>,
+    /// The seat that changed at each sequence number.
+    changes: BTreeMap<u64, String>,
     holds: Vec<Hold>,
     orders: Vec<Order>,
     answers: HashMap<(String, String), (String, Answer)>,
@@ -248,9 +252,11 @@ impl GatewayState {
         seats.insert("Box-1-1".to_owned(), Seat { state: "sold", ..free() });
         seats.insert("Box-1-2".to_owned(), Seat { state: "blocked", ..free() });
         Self {
+            counts: [("available", settings.seats), ("held", 0), ("sold", 1), ("blocked", 1)].into(),
+            changes: BTreeMap::new(),
             settings,
             started: Instant::now(),
-            ticked: Instant::now(),
+            next_tick: Instant::now(),
             users: 0,
             tickets: Vec::new(),
             by_user: HashMap::new(),
@@ -273,15 +279,18 @@ impl GatewayState {
     fn set_seat(&mut self, seat: &str, state: &'static str, hold: Option<usize>) {
         self.sequence += 1;
         let changed_at = self.sequence;
-        *self.seats.get_mut(seat).unwrap() = Seat { state, changed_at, hold };
+        let old = std::mem::replace(self.seats.get_mut(seat).unwrap(), Seat { state, changed_at, hold });
+        *self.counts.get_mut(old.state).unwrap() -= 1;
+        *self.counts.get_mut(state).unwrap() += 1;
+        self.changes.insert(changed_at, seat.to_owned());
     }
 
     /// Expires due holds and advances the queue.
     fn tick(&mut self) {
-        if self.ticked.elapsed() < Duration::from_millis(3) {
+        let begun = Instant::now();
+        if begun < self.next_tick {
             return;
         }
-        self.ticked = Instant::now();
         for hold in 0..self.holds.len() {
             let due = self.holds[hold].state == "live" && self.holds[hold].expires_at <= Instant::now();
             if due && !self.holds[hold].extension.is_zero() {
@@ -324,6 +333,8 @@ impl GatewayState {
         }
         self.cursor = target;
         self.peak_queue_len = self.peak_queue_len.max(joined - self.cursor);
+        // A tick scans all tickets and holds. In a large sale, it must leave most of the time to the requests.
+        self.next_tick = begun + Duration::from_millis(3 + joined / 100);
     }
 
     fn end_hold(&mut self, hold: usize, state: &'static str) {
@@ -415,7 +426,7 @@ impl GatewayState {
         if self.has_fault(Fault::RewindsCursor) && self.requests["GET showtimes queue"].is_multiple_of(2) {
             cursor = cursor.saturating_sub(20);
         }
-        let available = self.seats.values().filter(|seat| seat.state == "available").count();
+        let available = self.counts["available"];
         let method = if self.has_fault(Fault::SendsMalformedStatus) { json!(7) } else { json!(self.settings.method) };
         let status = json!({
             "showtimeId": "showtime_1", "state": "open", "method": method, "opensAt": null,
@@ -469,10 +480,13 @@ impl GatewayState {
         let place = if self.has_fault(Fault::MovesPositions) { place + polls % 2 } else { *place };
         let left = self.settings.claim_ttl.saturating_sub(called_at.elapsed());
         let claim_by = (*state == "called").then(|| time_text(SystemTime::now() + left));
+        let ahead = place.saturating_sub(self.cursor);
+        // As with the real gateway, buyers far back in a long queue poll less often.
+        let poll_after = 0.3 + (ahead / 500) as f64 * 2.0;
         let ticket = json!({
             "ticketId": format!("ticket_{ticket}"), "showtimeId": "showtime_1", "number": number, "state": state,
-            "place": place, "ahead": place.saturating_sub(self.cursor), "etaSeconds": 1, "claimBy": claim_by,
-            "pollAfterSeconds": 0.3, "ticketToken": format!("line_{ticket}")
+            "place": place, "ahead": ahead, "etaSeconds": 1, "claimBy": claim_by,
+            "pollAfterSeconds": poll_after, "ticketToken": format!("line_{ticket}")
         });
         (status, ticket)
     }
@@ -492,12 +506,15 @@ impl GatewayState {
 
     fn seats_response(&self, query: &str) -> Answer {
         let since: u64 = query.strip_prefix("since=").and_then(|since| since.parse().ok()).unwrap_or(0);
-        let mut counts: BTreeMap<&str, u64> = ["available", "held", "sold", "blocked"].map(|state| (state, 0)).into();
-        let mut states = Map::new();
-        for (label, seat) in &self.seats {
-            *counts.get_mut(seat.state).unwrap() += 1;
-            let swallowed = self.has_fault(Fault::DropsDeltas) && since > 0 && seat.changed_at % 13 == 0;
-            if (query.is_empty() || seat.changed_at > since) && !swallowed {
+        let (mut counts, mut states) = (self.counts.clone(), Map::new());
+        let labels: Vec<_> = match query {
+            "" => self.seats.keys().collect(),
+            _ => self.changes.range(since + 1..).map(|(_, label)| label).collect(),
+        };
+        for label in labels {
+            let seat = &self.seats[label];
+            let swallowed = self.has_fault(Fault::DropsDeltas) && since > 0 && seat.changed_at.is_multiple_of(13);
+            if !swallowed {
                 states.insert(label.clone(), json!(seat.state));
             }
         }
@@ -520,9 +537,9 @@ impl GatewayState {
             _ => return refuse(401, "token_invalid"),
         };
         let mut seats: Vec<String> = serde_json::from_value(body["seats"].clone()).unwrap();
-        if let Some(other) = self.seats.iter().find(|(_, seat)| seat.state == "available").map(|(label, _)| label)
-            && self.has_fault(Fault::GivesOtherSeats)
+        if self.has_fault(Fault::GivesOtherSeats)
             && self.holds.len().is_multiple_of(5)
+            && let Some((other, _)) = self.seats.iter().find(|(_, seat)| seat.state == "available")
         {
             seats = vec![other.clone()];
         }

@@ -225,7 +225,10 @@ async fn unreachable_server_fails_startup() {
 async fn nightly_ten_thousand_buyers_in_an_arena() {
     // In an unoptimised build, a buyer's requests wait for seconds behind the polls of the others.
     let (hold_ttl, time_limit) = (Duration::from_secs(12), Duration::from_secs(900));
-    let settings = Settings { seats: 20_000, calls_per_ms: 2.0, active_max: 500, hold_ttl, ..Settings::default() };
+    // Buyers who vanish must make room for others.
+    let idle_timeout = hold_ttl;
+    let settings =
+        Settings { seats: 20_000, calls_per_ms: 2.0, active_max: 500, hold_ttl, idle_timeout, ..Settings::default() };
     let gateway = FakeGateway::start(settings).await;
     let options = RushOptions { concurrency: 200, abandon: 0.1, decline: 0.05, time_limit, ..options(10_000) };
     let report = rush(&gateway, RushOptions { staleness_max: Duration::from_secs(3), ..options }).await;
