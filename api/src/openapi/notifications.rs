@@ -121,7 +121,7 @@ call("sendNotice", "POST /showtimes/{showtime}/notices", "Emails all ticket hold
             .about("A paid order gets its tickets, and an order that awaits a bank transfer gets the bank details.")
             .takes_idempotency_key()
             .returns_empty(202, "Queued for delivery")
-            .errors(&[Code::NotRelayed, Code::WrongOrderState]),
+            .errors(&[Code::NotRelayed, Code::WrongOrderState, Code::OutOfBounds]),
         call("listBounces", "GET /orders/{order}/bounces", "Lists an order's bounced emails.")
             .returns::<BounceList>(200, "The most recent bounces"),
     ]

@@ -84,6 +84,6 @@ fn runs() -> Vec<Call> {
         .about("Starts and deadlines move to other instants, whereas `PATCH /venues/{venue}` keeps the instants.")
         .takes::<TimeZoneInput>(json!({"timeZone": "Europe/London"}))
         .returns_empty(204, "The time zone is corrected")
-        .errors(&[Code::OutOfBounds, Code::VersionMismatch, Code::AtCapacity]),
+        .errors(&[Code::OutOfBounds, Code::UnknownTimeZone, Code::VersionMismatch, Code::AtCapacity]),
     ]
 }

@@ -169,3 +169,11 @@ async fn password_can_be_reset_for_an_address_that_is_no_longer_accepted() {
     let [email] = fixture.expect_emails().await;
     assert_eq!(email.to, stored);
 }
+
+#[tokio::test(start_paused = true)]
+async fn tickets_are_not_resent_to_an_erased_address() {
+    let fixture = RelayFixture::open().await;
+    let order = fixture.sold("A-1").await;
+    erase(&fixture, "ann@example.org").await;
+    fixture.staff("POST", &format!("/orders/{}/resend", order.id), Null).await.expect_problem(422, "out_of_bounds");
+}

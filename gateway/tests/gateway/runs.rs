@@ -247,3 +247,10 @@ async fn receipt_number_finds_its_order() {
     assert_eq!(lines(&it.get(&format!("/orders?q={number}")).await["items"], &["/orderId"]), [order]);
     assert_eq!(it.get(&format!("/orders?q={number}9")).await["items"], json!([]));
 }
+
+#[tokio::test(start_paused = true)]
+async fn correction_to_an_unknown_time_zone_is_refused() {
+    let it = open().await;
+    let request = format!("POST /venues/{}/time-zone", text(&it.body["venueId"]));
+    it.send(&request, json!({"timeZone": "Europe/Ulm"})).await.expect_problem(422, "unknown_time_zone");
+}
