@@ -4,8 +4,10 @@ import json
 import os
 import random
 import re
+import time
 import uuid
 
+import requests
 import schemathesis
 
 THINGS = json.loads(os.environ["VESTIBULE_THINGS"])
@@ -15,6 +17,20 @@ OF_A_DRAFT = re.compile(r"^(PATCH|DELETE) /api/v1/showtimes/\{showtime\}$|/publi
 # Another person sends these, so that the caller stays who they are.
 ENDS_THE_CALLER = re.compile(r"^DELETE /api/v1/account(/authenticator)?$")
 chance = random.Random(1)
+session = {"renewedAt": time.monotonic(), **THINGS["session"]}
+
+
+def access_token(base_url):
+    """A person's token lasts 15 minutes, and a full run can take longer."""
+    if "refreshToken" in session and time.monotonic() > session["renewedAt"] + 300:
+        body = {name: session[name] for name in ("refreshToken", "organisationId") if session.get(name)}
+        # A retry needs the same key, because reusing a refresh token ends the session.
+        headers = {"Idempotency-Key": f"refresh-{session['renewedAt']:.0f}"}
+        response = requests.post(f"{base_url.rstrip('/')}/api/v1/auth/refresh", json=body, headers=headers, timeout=60)
+        if response.status_code not in (429, 503):
+            response.raise_for_status()
+            session.update(response.json(), renewedAt=time.monotonic())
+    return session["accessToken"]
 
 
 @schemathesis.hook
@@ -23,8 +39,8 @@ def before_call(context, case, kwargs):
     which = "doomed" if ENDS_SOMETHING.search(call) else "kept"
     ids = {**THINGS[which], **THINGS["people"][which]}
     spare = ids.pop("token")
-    if THINGS["token"]:
-        token = spare if ENDS_THE_CALLER.search(call) else THINGS["token"]
+    if "accessToken" in session:
+        token = spare if ENDS_THE_CALLER.search(call) else access_token(case.operation.base_url)
         case.headers = {**(case.headers or {}), "Authorization": f"Bearer {token}"}
     if "/queue" in case.path:
         ids["showtime"] = ids["line"]
@@ -46,7 +62,7 @@ def before_call(context, case, kwargs):
 @schemathesis.check
 def stays_signed_in(context, response, case):
     """Otherwise the rest of a run would get no further than a 401."""
-    if THINGS["token"] and case.path in ("/api/v1/venues", "/api/v1/account/sessions"):
+    if "accessToken" in session and case.path in ("/api/v1/venues", "/api/v1/account/sessions"):
         assert response.status_code != 401, "the token of the caller does not count"
 
 

@@ -13,24 +13,24 @@ use vestibule_auth::totp;
 /// A kind of API caller.
 struct Caller {
     name: &'static str,
-    /// Creates the bearer token, just before this caller's run.
-    token: fn(&Demo) -> Option<String>,
+    /// Signs in, just before this caller's run. Returns `accessToken`, and what `/auth/refresh` needs if it expires soon.
+    session: fn(&Demo) -> Value,
     /// Whether this caller owns the queue tickets, holds and orders in the requests. Otherwise a guest owns them.
     buys: bool,
 }
 
 const CALLERS: &[Caller] = &[
-    Caller { name: "nobody", token: |_| None, buys: false },
-    Caller { name: "guest", token: |demo| Some(demo.guest()), buys: true },
-    Caller { name: "account", token: |demo| Some(text(&demo.account("regular")["accessToken"])), buys: true },
-    Caller { name: "program", token: |demo| Some(text(&demo.api_key()["key"])), buys: false },
-    Caller { name: "door", token: |demo| Some(demo.member("door")), buys: false },
-    Caller { name: "staff", token: |demo| Some(demo.member("staff")), buys: false },
-    Caller { name: "finance", token: |demo| Some(demo.member("finance")), buys: false },
-    Caller { name: "organizer", token: |demo| Some(demo.member("organizer")), buys: false },
+    Caller { name: "nobody", session: |_| json!({}), buys: false },
+    Caller { name: "guest", session: |demo| json!({"accessToken": demo.guest()}), buys: true },
+    Caller { name: "account", session: |demo| demo.account("regular"), buys: true },
+    Caller { name: "program", session: |demo| json!({"accessToken": demo.api_key()["key"]}), buys: false },
+    Caller { name: "door", session: |demo| demo.member("door"), buys: false },
+    Caller { name: "staff", session: |demo| demo.member("staff"), buys: false },
+    Caller { name: "finance", session: |demo| demo.member("finance"), buys: false },
+    Caller { name: "organizer", session: |demo| demo.member("organizer"), buys: false },
     // Roles that can invite come last, because an organisation's invitations are rate-limited per hour.
-    Caller { name: "admin", token: |demo| Some(demo.member("admin")), buys: false },
-    Caller { name: "operator", token: |demo| Some(demo.ctl_token(&["--admin"])), buys: false },
+    Caller { name: "admin", session: |demo| demo.member("admin"), buys: false },
+    Caller { name: "operator", session: |demo| json!({"accessToken": demo.ctl_token(&["--admin"])}), buys: false },
 ];
 
 /// The callers that a short run fuzzes; together they reach every handler. The others send only the OpenAPI examples.
@@ -75,8 +75,8 @@ impl Demo {
     }
 
     fn fuzz_as(&self, caller: &Caller, people: &Value, is_full: bool) -> bool {
-        let token = (caller.token)(self);
-        let buyer = token.clone().filter(|_| caller.buys).unwrap_or_else(|| self.guest());
+        let session = (caller.session)(self);
+        let buyer = if caller.buys { text(&session["accessToken"]) } else { self.guest() };
         let (staff, webhook) =
             (self.ctl_token(&[]), format!("http://{}/", self.webhook.local_addr().expect("the listener is bound")));
         // An organisation's endpoints are limited, and earlier callers have added some.
@@ -86,7 +86,7 @@ impl Demo {
             self.call(&staff, "DELETE", &format!("/webhook-endpoints/{}", text(&old["endpointId"])), &Value::Null);
         }
         let [kept, doomed] = [(); 2].map(|()| self.path_resources(&staff, &buyer, &webhook));
-        let things = json!({"kept": kept, "doomed": doomed, "people": people, "webhook": webhook, "token": token});
+        let things = json!({"kept": kept, "doomed": doomed, "people": people, "webhook": webhook, "session": session});
 
         let (folder, file) = (
             tempfile::tempdir().expect("a folder"),
@@ -152,21 +152,25 @@ impl Demo {
         );
         let endpoint =
             make(staff, "/webhook-endpoints", json!({"url": webhook, "events": ["orders.completed"]}), "endpointId");
+        let passes = self.call(buyer, "GET", &format!("/orders/{order}/passes"), &Value::Null);
+        let pairing = self.post(staff, &format!("/showtimes/{showtime}/scanners"), &json!({"door": "North"}));
         json!({
             "venue": venue, "event": event, "showtime": showtime, "line": line, "draft": draft, "ticket": ticket, "order": order,
             "hold": hold("Stalls-A-19"), "endpoint": endpoint, "channel": "press", "kind": "tickets", "language": "en", "sink": "mail",
+            "pass": text(&passes["items"][0]["passId"]), "scanner": text(&pairing["scanner"]["scannerId"]),
         })
     }
 
-    /// Creates a member, an invitation, an API key and an organisation. Returns their ids and the member's token.
+    /// Creates a member, an invitation, an API key, a room and an organisation. Returns their ids and the member's token.
     fn team_resources(&self, name: &str) -> Value {
         let (staff, member) = (self.ctl_token(&[]), self.invited(name, "door").0);
         let invitation =
             self.post(&staff, "/invitations", &json!({"email": format!("{name}@example.com"), "role": "door"}));
         let organisation = self.post(&self.ctl_token(&["--admin"]), "/admin/organisations", &json!({"name": name}));
+        let room = self.post(&staff, "/rooms", &json!({"name": name, "returnUrls": ["https://shop.example.org/"]}));
         json!({
             "member": member["user"]["userId"], "token": member["accessToken"], "invitation": invitation["invitationId"],
-            "key": self.api_key()["keyId"], "organisation": organisation["organisationId"],
+            "key": self.api_key()["keyId"], "organisation": organisation["organisationId"], "room": room["roomId"],
         })
     }
 
@@ -187,14 +191,16 @@ impl Demo {
         (session, membership)
     }
 
-    /// A new member's token for the organisation.
-    fn member(&self, role: &str) -> String {
+    /// A new member's session in the organisation.
+    fn member(&self, role: &str) -> Value {
         let ((session, membership), secret) = (self.invited(role, role), b"12345678901234567890");
         let step = jiff::Timestamp::now().as_second().unsigned_abs() / 30;
         let app = json!({"secret": totp::write_secret(secret), "code": totp::at(secret, step)});
         self.post(&text(&session["accessToken"]), "/account/authenticator", &app);
         let body = json!({"refreshToken": session["refreshToken"], "organisationId": membership["organisationId"]});
-        text(&self.post("", "/auth/refresh", &body)["accessToken"])
+        let mut session = self.post("", "/auth/refresh", &body);
+        session["organisationId"] = body["organisationId"].clone();
+        session
     }
 
     /// An API key with all available scopes.
