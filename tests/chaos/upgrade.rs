@@ -2,8 +2,7 @@
 
 use crate::buyers::Crowd;
 use crate::support::{
-    Cluster, GROUPS, Origin, PROGRAM, clean_report, eventually, group_of, hex, http_request, released, repetitions,
-    run_serially,
+    Cluster, GROUPS, Origin, PROGRAM, clean_report, eventually, group_of, hex, released, repetitions, run_serially,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -195,9 +194,8 @@ fn replace_all(released: &Path, order: &[ClusterProcess]) {
 
 /// Sets a sale's timeouts to a day, so that nothing expires after the last request.
 fn never_expire(cluster: &Cluster, token: &str, showtime: &str) {
-    let head = format!("PATCH /api/v1/showtimes/{showtime}/sale HTTP/1.1\r\nAuthorization: Bearer {token}");
     let body = r#"{"admission": {"claimSeconds": 86400, "sessionSeconds": 86400}}"#;
-    let answer = http_request(cluster.http_address(), &format!("{head}\r\nContent-Type: application/json"), body);
+    let answer = cluster.patch_sale(token, showtime, body);
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
 }
 

@@ -667,12 +667,8 @@ impl Cluster {
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         let line: Value = serde_json::from_slice(&output.stdout).expect("one line of JSON");
         let showtime = line["showtimeId"].as_str().expect("an id").to_owned();
-        let head = format!(
-            "PATCH /api/v1/showtimes/{showtime}/sale HTTP/1.1\r\nAuthorization: Bearer {token}\r\nContent-Type: \
-             application/json"
-        );
         eventually("the wheelchair reservation is lifted", || {
-            let answer = http_request(self.http_address(), &head, r#"{"accessibleOpensHours": null}"#);
+            let answer = self.patch_sale(token, &showtime, r#"{"accessibleOpensHours": null}"#);
             // Older gateways and level 1 groups do not reserve wheelchair spaces.
             let is_so = ["HTTP/1.1 200", "unknown_field", "upgrading"].iter().any(|sign| answer.contains(sign));
             is_so.then_some(())
@@ -680,12 +676,25 @@ impl Cluster {
         showtime
     }
 
-    /// Puts an arena on sale, without a queue, and with holds that outlive any test. Returns the showtime's id.
+    /// Changes the settings of a sale, and returns the whole response.
+    pub(crate) fn patch_sale(&self, token: &str, showtime: &str, body: &str) -> String {
+        let head = format!(
+            "PATCH /api/v1/showtimes/{showtime}/sale HTTP/1.1\r\nAuthorization: Bearer {token}\r\nContent-Type: \
+             application/json"
+        );
+        http_request(self.http_address(), &head, body)
+    }
+
+    /// Puts an arena on sale, without a queue, and with holds and orders that outlive any test. Returns the showtime's id.
     pub(crate) fn sell_arena(&self, token: &str, seats: usize) -> String {
         let plan = self.root.path().join("arena.json");
         let output = vestibule(&["plan", "arena", "--seats", &seats.to_string()]).output().expect("the binary runs");
         std::fs::write(&plan, output.stdout).expect("a file");
-        self.sell(token, &["--plan", text(&plan), "--method", "passthrough", "--hold-seconds", "3600"])
+        let showtime = self.sell(token, &["--plan", text(&plan), "--method", "passthrough", "--hold-seconds", "3600"]);
+        eventually("orders last as long as holds", || {
+            self.patch_sale(token, &showtime, r#"{"paymentSeconds": 3600}"#).starts_with("HTTP/1.1 200").then_some(())
+        });
+        showtime
     }
 
     /// The reports of all nodes that answer.
