@@ -162,7 +162,8 @@ impl Model {
             return Err(bounds("history", "0 is no name"));
         }
         let is_raised = self.level < 2 && args.to >= 2;
-        if self.level < args.to.min(3) {
+        let migrates = self.level < args.to.min(3);
+        if migrates {
             for show in self.shows.values_mut() {
                 if is_raised {
                     show.skips_leavers = true;
@@ -174,7 +175,7 @@ impl Model {
             }
         }
         self.level = self.level.max(args.to);
-        if is_raised {
+        if migrates {
             for order in self.orders.iter().map(|order| order.order).collect::<Vec<_>>() {
                 self.plan_refund(order, None);
             }

@@ -49,7 +49,10 @@ impl Shard {
         let mut position = changes.position_of(counter);
         // `last_number` is derived from the stored positions, so a purge must not delete any of them.
         if self.state.rules().tracks_order_changes && !showtime.is_rehearsal() {
-            changes.index.remove(&(organisation, position));
+            // A new order is not listed yet. Its default position can be that of another order's change at time 0.
+            if changes.index.get(&(organisation, position)) == Some(&counter) {
+                changes.index.remove(&(organisation, position));
+            }
             // An order without a tracked change has its counter as its number, so the numbers start above all counters.
             changes.last_number = changes.last_number.max(self.counters.order).saturating_add(1);
             position = ChangePosition { at: self.state.now, number: changes.last_number };

@@ -606,6 +606,14 @@ fn run(mut generator: CommandGenerator, seed: u64, count: u64, tally: &mut Cover
     }
 }
 
+/// One changes an order at time 0. The other raises the level from 2 to 4 while a refund is leased.
+#[test]
+fn machine_and_model_agree_on_regression_seeds() {
+    for seed in [3_706, 4_241] {
+        run(CommandGenerator::new(seed), seed, 500, &mut Coverage::default());
+    }
+}
+
 /// The total number of commands. `VESTIBULE_RANDOM_COMMANDS` overrides it.
 #[expect(clippy::disallowed_methods, reason = "how long the test plays is no matter of the engine")]
 fn command_count(usual: u64) -> u64 {
