@@ -194,27 +194,29 @@ fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
 /// Forms a new group once all its voters are ready. A planned group tolerates an unreachable minority, because forming
 /// it twice with the same voters is harmless.
 fn plan_formation(view: &View, id: GroupId, group: &ObservedGroup, decision: &mut Decision) {
-    // A replica that only voted for a former voter cannot form the group, but does not prevent it either.
-    let is_replanned = view.is_planned(id) && group.version > 1;
-    let is_pristine = if is_replanned { group.memberships.is_empty() } else { !group.hosts.values().any(|it| *it) };
+    // A replica may have voted for a node that failed before it sent the first entry.
+    let is_pristine =
+        if view.is_planned(id) { group.memberships.is_empty() } else { !group.hosts.values().any(|it| *it) };
     let awaited: Vec<NodeId> =
         group.desired_voters.iter().copied().filter(|node| view.is_reachable(*node) || !view.is_planned(id)).collect();
     let are_ready = 2 * awaited.len() > group.desired_voters.len()
         && awaited.iter().all(|node| view.is_reachable(*node) && group.hosts.contains_key(node));
     let form = |on| Step::Form { group: id, on, voters: group.desired_voters.clone(), placement: group.version };
     let unformed: Vec<NodeId> = awaited.iter().copied().filter(|node| group.hosts.get(node) != Some(&true)).collect();
+    // A replica that has voted must restart to form the group, so the others are preferred.
+    let candidates = if unformed.is_empty() { awaited } else { unformed };
     if let Some(on) = healing::last_replica(view, id, group) {
         decision.steps.push(form(on));
     } else if id == GroupId::DIRECTORY || !is_pristine {
         decision.obstacles.push(format!("{id} has no leader that is reachable"));
-    } else if !are_ready || unformed.is_empty() {
+    } else if !are_ready {
         decision.obstacles.push(format!("{id} waits for its nodes to be ready to form it"));
     } else if let Some(node) = may_have_formed(view, group) {
         decision
             .obstacles
             .push(format!("{id} was placed on other nodes before: it waits until node {node} knows the new placement"));
     } else {
-        decision.steps.push(form(unformed[id.0 as usize % unformed.len()]));
+        decision.steps.push(form(candidates[id.0 as usize % candidates.len()]));
     }
 }
 

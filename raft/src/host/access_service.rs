@@ -378,7 +378,11 @@ impl AccessService {
             last_log_index: metrics.last_log_index.unwrap_or(0),
             applied_index: progress.next_index.saturating_sub(1),
             last_sequence: progress.last_sequence,
-            voters: membership.voter_ids().collect(),
+            voters: match stored.log_id() {
+                // This tells a replica that is writing its first entry from one that has only voted.
+                None if metrics.current_term > 0 && group.is_forming() => vec![group.node],
+                _ => membership.voter_ids().collect(),
+            },
             learners: membership.non_write_voter_ids().collect(),
             purged_index: metrics.purged.map_or(0, |purged| purged.index),
             checkpointed_index: self.checkpoints.saved_next_index(group.id).saturating_sub(1),

@@ -1,7 +1,4 @@
-//! Recovers a planned group whose other voters were removed, by making its last replica the only voter.
-//!
-//! This may discard committed entries, which is acceptable only because a planned group has no showtimes. The group
-//! cannot split, because removed nodes are refused by all others.
+//! Recovers a planned group that cannot elect a leader, by writing a membership to the log of a stopped replica.
 
 use crate::group::Group;
 use crate::host::desired_placement::{read_desired_placement, read_group_plan};
@@ -10,7 +7,7 @@ use crate::types::{Membership, NodeId, encode_membership};
 use crate::wal::{Ballot, EntryBody, LogPosition};
 use openraft::async_runtime::WatchReceiver;
 use openraft::impls::BasicNode;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
 use vestibule_engine::{GroupId, NodeState};
@@ -27,23 +24,59 @@ pub(super) fn is_last_replica(replicas: &Replicas, group: &Group) -> bool {
     !others.is_empty() && others.iter().all(is_removed) && group.id.0 > read_group_plan(&directory.state).count
 }
 
-/// Restarts the replica as its group's only voter. A failure ends the node, because the replica has stopped.
+/// Restarts the replica as its group's only voter.
+///
+/// This may discard committed entries, which is acceptable only because a planned group has no showtimes. The group
+/// cannot split, because removed nodes are refused by all others.
 pub(super) async fn continue_alone(replicas: Replicas, group: Arc<Group>) {
+    let change = async {
+        let (node, last) = (group.node, group.log.last());
+        tracing::warn!(
+            event = "planned_group_recovered",
+            node,
+            group = %group.id,
+            "a planned group has lost its other voters; it continues here"
+        );
+        let term = 1 + group.log.vote().map_or(0, |vote| vote.term).max(last.map_or(0, |last| last.term));
+        group.log.save_vote(Ballot { term, node, committed: false }).await?;
+        let position = LogPosition { term, node, index: last.map_or(0, |last| last.index + 1) };
+        let address = replicas.shared.roster.address(node).unwrap_or_default();
+        append_membership(&group, position, [(node, BasicNode::new(address))].into()).await
+    };
+    restart(&replicas, &group, change).await;
+}
+
+/// Forms the group on a replica that voted for a node which failed before it sent the first entry.
+///
+/// openraft refuses to initialise a replica that has voted. This writes the same entry, and keeps the vote.
+pub(super) async fn form_after_vote(replicas: Replicas, group: Arc<Group>, voters: BTreeMap<NodeId, BasicNode>) {
+    let change = async {
+        match group.log.last() {
+            // The replica accepted entries until it stopped.
+            Some(_) => Ok(()),
+            None => append_membership(&group, LogPosition { term: 0, node: group.node, index: 0 }, voters).await,
+        }
+    };
+    restart(&replicas, &group, change).await;
+}
+
+/// Runs `change` while the replica is stopped, unless another restart came first. A failure ends the node.
+async fn restart(replicas: &Replicas, group: &Group, change: impl Future<Output = io::Result<()>>) {
     let id = group.id;
     if !replicas.transitions.begin(id) {
         return;
     }
-    tracing::warn!(
-        event = "planned_group_recovered",
-        node = group.node,
-        group = %id,
-        "a planned group has lost its other voters; it continues here"
-    );
-    replicas.groups.remove(id);
-    group.announce_removal();
     let restarted = async {
+        if group.is_shut_down() {
+            return Ok(());
+        }
+        // An empty replica stays listed, because the controller must see that it is forming the group.
+        if group.log.last().is_some() {
+            replicas.groups.remove(id);
+        }
+        group.announce_removal();
         group.shutdown().await.map_err(io::Error::other)?;
-        append_membership(&group, replicas.shared.roster.address(group.node).unwrap_or_default()).await?;
+        change.await?;
         replicas.start_group(group.state.clone()).await.map_err(io::Error::other)
     };
     if let Err(error) = restarted.await {
@@ -52,15 +85,10 @@ pub(super) async fn continue_alone(replicas: Replicas, group: Arc<Group>) {
     replicas.transitions.end(id);
 }
 
-async fn append_membership(group: &Group, address: String) -> io::Result<()> {
-    let (node, last) = (group.node, group.log.last());
-    let term = 1 + group.log.vote().map_or(0, |vote| vote.term).max(last.map_or(0, |last| last.term));
-    let nodes = BTreeMap::from([(node, BasicNode::new(address))]);
-    let membership = Membership::new(vec![BTreeSet::from([node])], nodes).map_err(io::Error::other)?;
-    group.log.save_vote(Ballot { term, node, committed: false }).await?;
-    let position = LogPosition { term, node, index: last.map_or(0, |last| last.index + 1) };
+async fn append_membership(group: &Group, at: LogPosition, voters: BTreeMap<NodeId, BasicNode>) -> io::Result<()> {
+    let membership = Membership::new(vec![voters.keys().copied().collect()], voters).map_err(io::Error::other)?;
     let (flushed, wait) = tokio::sync::oneshot::channel();
-    let entry = (position, EntryBody::Membership(encode_membership(&membership)));
+    let entry = (at, EntryBody::Membership(encode_membership(&membership)));
     group.log.append(vec![entry], Box::new(move |result| drop(flushed.send(result)))).await?;
     wait.await.map_err(io::Error::other)?
 }

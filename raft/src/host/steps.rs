@@ -6,8 +6,8 @@
 //! directory: a group is formed only on its first placement, or once all nodes have applied the new one.
 
 use crate::group::Group;
-use crate::host::desired_placement::read_desired_placement;
-use crate::host::quorum_recovery::{continue_alone, is_last_replica};
+use crate::host::desired_placement::{read_desired_placement, read_group_plan};
+use crate::host::quorum_recovery::{continue_alone, form_after_vote, is_last_replica};
 use crate::host::replicas::Replicas;
 use crate::peers::Peers;
 use crate::peers::convert;
@@ -37,7 +37,7 @@ const TRANSFER_TIMEOUT: Duration = Duration::from_secs(3);
 /// Forms a group for a placement. Refused if the directory here has another placement.
 async fn form_group(
     replicas: &Replicas,
-    group: &Group,
+    group: &Arc<Group>,
     placement: u64,
     voters: BTreeMap<NodeId, BasicNode>,
 ) -> Result<(), String> {
@@ -50,6 +50,12 @@ async fn form_group(
     }
     if !replicas.vote_recovery.may_campaign(group) {
         return Err(format!("this node's log tail was truncated: {} may have been formed in the lost part", group.id));
+    }
+    let has_only_voted = group.is_formed() && group.log.last().is_none();
+    if has_only_voted && voters.contains_key(&group.node) && group.id.0 > read_group_plan(&directory.state).count {
+        // Use a separate task, so that the restart completes even if the caller disconnects.
+        let formed = tokio::spawn(form_after_vote(replicas.clone(), group.clone(), voters));
+        return formed.await.map_err(|error| error.to_string());
     }
     group.raft.initialize(voters).await.map_err(|error| error.to_string())
 }
@@ -243,7 +249,24 @@ mod tests {
     use super::*;
     use crate::node::tests::start_single_node;
     use crate::types::to_log_id;
-    use crate::wal::LogPosition;
+    use crate::wal::{Ballot, LogPosition};
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn replica_that_only_voted_forms_a_planned_group_and_keeps_its_term() {
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let (node, _data) = start_single_node(directory.path()).await;
+        let (replicas, id, timeout) = (&node.replicas, GroupId(7), Some(Duration::from_secs(60)));
+        let vote = Ballot { term: 9, node: 2, committed: false };
+        replicas.wal.group(id).save_vote(vote).await.expect("the disk is good");
+        replicas.start_replica(id).await.expect("an empty replica starts");
+        let raft = || replicas.groups.get(id).expect("the replica was started").raft.clone();
+        raft().wait(timeout).metrics(|it| it.current_term == 9, "").await.expect("the vote is read");
+
+        let voters = [(1, node.config().address.clone())].into();
+        execute(replicas, id, Step::Form(v1::Form { voters, placement: 0 })).await.expect("the group is formed");
+        assert!(raft().wait(timeout).current_leader(1, "").await.expect("the replica leads").current_term > 9);
+        node.shutdown().await.expect("the node stops cleanly");
+    }
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn stale_step_is_rejected() {

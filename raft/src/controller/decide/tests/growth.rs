@@ -55,6 +55,11 @@ fn planned_group_forms_despite_dead_node() {
     grown.group_count = 0;
     set_unreachable(&mut grown, 3);
     assert_eq!(steps(&grown), [Step::Form { group: GroupId(1), on: 2, voters: nodes(ALL), placement: 1 }]);
+    let mut voted = grown.clone();
+    update_group(&mut voted, 1, |group| group.hosts = [(1, true), (2, true)].into());
+    assert_eq!(steps(&voted), steps(&grown), "node 3 died between its election and its first entry");
+    update_group(&mut voted, 1, |group| group.memberships = [(1, nodes(ALL))].into());
+    assert_eq!(steps(&voted), [], "node 1 has the first entry, and can campaign");
     set_unreachable(&mut grown, 2);
     assert_eq!(steps(&grown), []);
 }

@@ -91,5 +91,5 @@ fn planned_group_that_lost_its_quorum_is_formed_again_after_its_voters_are_remov
     };
     assert_eq!(former(&view), Some(1), "the last replica continues");
     edit(&mut view, |group| group.memberships.clear());
-    assert_eq!(former(&view), Some(3), "a replica that has only voted cannot form the group");
+    assert_eq!(former(&view), Some(3), "a replica that has not voted is preferred");
 }
