@@ -48,8 +48,8 @@ nightly-systemd: && (deploy "--pattern" "nightly_systemd.py")
     .ci/lab-tools systemd
 
 [private]
-nightly-openapi:
-    VESTIBULE_SCHEMATHESIS=full {{just_executable()}} openapi-fuzz
+nightly-openapi: dist
+    VESTIBULE_BINARY="$(realpath {{target}}/dist/vestibule)" VESTIBULE_SCHEMATHESIS=full {{just_executable()}} openapi-fuzz
 
 # Formats the code.
 fmt:
@@ -195,9 +195,9 @@ fuzz seconds="5":
     engine/fuzz/run command_decoding {{seconds}}
     engine/fuzz/run row_decoding {{seconds}}
 
-# The chaos tests of docs/testing.md at full size. Some need root. `long` has a short form.
-chaos:
-    VESTIBULE_CHAOS=full cargo test --locked --features full --test chaos -- --nocapture
+# The chaos tests of docs/testing.md at full size, on the shipped build. Some need root. `long` has a short form.
+chaos: dist
+    VESTIBULE_BINARY="$(realpath {{target}}/dist/vestibule)" VESTIBULE_CHAOS=full cargo test --locked --features full --test chaos -- --nocapture
 
 # Tries every interleaving of the threads that share something, up to so many preemptions.
 loom preemptions="2":
@@ -211,9 +211,12 @@ deny:
 package:
     cargo package --workspace --exclude vestibule-compat --exclude vestibule-engine-tests --locked --no-verify --quiet
 
-# Builds the Debian package, with all features, into target/debian. Needs dpkg-dev.
-deb:
+# Builds the program as it is shipped, into target/dist.
+dist:
     cargo build --profile dist --locked -p vestibule --features full
+
+# Builds the Debian package, with all features, into target/debian. Needs dpkg-dev.
+deb: dist
     deploy/debian/build {{target}}/dist/vestibule {{target}}/debian
 
 # Known vulnerabilities; needs the advisory database.
@@ -270,9 +273,8 @@ bench-relay *options:
     {{cluster_bench}} relay {{options}}
 
 # Flow control: `webhooks` for the events a second to a slow endpoint, `email` for a wrong password and a rate limit.
-bench-delivery *options:
-    cargo build --locked --release --bin vestibule
-    VESTIBULE_BIN={{target}}/release/vestibule python3 -B benches/delivery.py {{options}}
+bench-delivery *options: dist
+    VESTIBULE_BIN={{target}}/dist/vestibule python3 -B benches/delivery.py {{options}}
 
 # Benchmarks, with their baselines in the same run.
 bench:

@@ -33,18 +33,19 @@ def tool(name):
     return path
 
 
-_ports = set()
+_ports = iter([10_000 + (os.getpid() * 97 + offset) % 20_000 for offset in range(20_000)])
 
 
 def free_port():
-    """Returns a free loopback port that this process has not returned before."""
-    while True:
+    """Returns a new free loopback port below the ephemeral range, so that no connection takes it meanwhile."""
+    for port in _ports:
         with socket.socket() as probe:
-            probe.bind(("127.0.0.1", 0))
-            port = probe.getsockname()[1]
-        if port not in _ports:
-            _ports.add(port)
-            return port
+            try:
+                probe.bind(("127.0.0.1", port))
+            except OSError:
+                continue
+        return port
+    raise OSError("no loopback port is free")
 
 
 def environment(extra=None):

@@ -10,7 +10,7 @@ mod replacement;
 
 use serde_json::Value;
 use std::io::{BufRead, BufReader, Read, Write};
-use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::net::{SocketAddr, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -42,8 +42,11 @@ pub(crate) fn repetitions(usually: usize, in_full: usize) -> usize {
     }
 }
 
-/// The binary under test.
-pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_vestibule");
+/// The binary under test. `VESTIBULE_BINARY` at build time names another, such as an optimised one.
+pub(crate) const PROGRAM: &str = match option_env!("VESTIBULE_BINARY") {
+    Some(path) => path,
+    None => env!("CARGO_BIN_EXE_vestibule"),
+};
 
 /// The binary with the given arguments.
 pub(crate) fn vestibule(args: &[&str]) -> Command {
@@ -158,16 +161,9 @@ impl Drop for Process {
     }
 }
 
-/// Loopback ports that were free a moment ago. Each is returned only once, and none is in the ephemeral range.
+/// Unused loopback addresses.
 pub(crate) fn free_addresses(count: usize) -> Vec<SocketAddr> {
-    static GIVEN: AtomicU32 = AtomicU32::new(0);
-    // Concurrent test binaries start from different ports.
-    let first = std::process::id().wrapping_mul(97);
-    let ports = std::iter::repeat_with(|| {
-        let port = first.wrapping_add(GIVEN.fetch_add(1, Ordering::Relaxed)) % 20_000;
-        SocketAddr::from(([127, 0, 0, 1], 10_000 + u16::try_from(port).expect("the port offset is below 20,000")))
-    });
-    ports.filter(|address| TcpListener::bind(address).is_ok()).take(count).collect()
+    (0..count).map(|_| SocketAddr::from(([127, 0, 0, 1], vestibule_servers::free_port()))).collect()
 }
 
 /// How a node gets into the cluster.

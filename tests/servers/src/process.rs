@@ -6,6 +6,7 @@ use std::net::Ipv4Addr;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio::time::{Instant, sleep};
@@ -74,10 +75,15 @@ pub fn find_program(name: &str, how_to_install: &str) -> Option<PathBuf> {
     found
 }
 
-/// A currently unused loopback port.
+/// An unused loopback port. Each is returned only once, and none is in the ephemeral range, from which the kernel could
+/// give it to another test before its server has started.
 pub fn free_port() -> u16 {
-    let listener = std::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("loopback has a free port");
-    listener.local_addr().expect("a listener has an address").port()
+    static GIVEN: AtomicU32 = AtomicU32::new(0);
+    // Concurrent test binaries start from different ports.
+    let first = std::process::id().wrapping_mul(97);
+    let next = |_| 10_000 + (first.wrapping_add(GIVEN.fetch_add(1, Ordering::Relaxed)) % 20_000) as u16;
+    let is_free = |port: &u16| std::net::TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok();
+    (0..20_000).map(next).find(is_free).expect("loopback has a free port")
 }
 
 /// Retries `attempt` until it returns a value. Panics after two minutes, naming `what`.
