@@ -242,8 +242,7 @@ fn report(what: &str, span: Duration, pauses: &Pauses, before: &[(f64, u64)], no
     after
 }
 
-async fn stream(root: &Path, running: &Running, cluster: &Arc<GrpcCluster>, args: &Sizes) {
-    let showtime = ShowtimeId::new(GROUP, 1);
+async fn stream(root: &Path, running: &Running, cluster: &Arc<GrpcCluster>, showtime: ShowtimeId, args: &Sizes) {
     let is_over = Arc::new(AtomicBool::new(false));
     let buyers: Vec<_> = (0..args.buyers)
         .map(|number| {
@@ -300,7 +299,7 @@ async fn measure(args: &Sizes, is_remembered: bool) {
     let client = || GrpcCluster::new(vec![own.clone()], Arc::new(TcpConnector));
     let (running, _) = start(&directory, config.clone()).await;
     let cluster = client();
-    open_showtime(&*cluster, GROUP).await;
+    let showtime = open_showtime(&*cluster, GROUP).await;
     let opens_at = Timestamp(SystemClock.now().0 + 86_400_000);
     let sale =
         Sale { method: Method::Draw, prequeue_at: Some(Timestamp(1)), opens_at: Some(opens_at), ..Sale::default() };
@@ -342,7 +341,7 @@ async fn measure(args: &Sizes, is_remembered: bool) {
             load()
         );
         if round == args.restarts {
-            stream(root.path(), &running, &cluster, args).await;
+            stream(root.path(), &running, &cluster, showtime, args).await;
         }
         drop(cluster);
         running.node.shutdown().await.expect("the node shuts down cleanly");

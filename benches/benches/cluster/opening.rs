@@ -4,16 +4,15 @@
 
 use crate::crowd::{Crowd, HEADING, Person};
 use crate::gateway::{Gateway, OnSale};
+use crate::http::Request;
 use crate::processes::{Nodes, TIMEOUT};
-use base64::Engine;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use clap::Args;
 use futures::StreamExt;
-use serde_json::Value;
 use std::collections::BTreeSet;
 use std::time::Duration;
+use tokio::time::Instant;
 use vestibule_cluster::{Cluster, Consistency};
-use vestibule_engine::{Shard, ShardAnswer, ShardQuery, UserId};
+use vestibule_engine::{Shard, ShardAnswer, ShardQuery};
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
@@ -45,7 +44,7 @@ pub(crate) async fn run(args: &Sizes) {
         let sale = OnSale::with_queue(&nodes, &gateways[0], 20_000, 500).await;
         let (crowd, count) = (Crowd::new(&gateways), (rate * args.seconds as f64) as usize);
         let people = crowd.arrive(&sale, count, rate).await;
-        let placed = places(&*cluster, &sale, &people).await;
+        let placed = places(&*cluster, &crowd, &sale, &people).await;
         println!("{rate:>9.0} {count:>9} {placed:>9} {}", crowd.table_row("join"));
         assert_eq!(placed, people.len(), "the number of places differs from the number of accepted joins");
         assert!(tried > 0 || placed == count, "a buyer in the requested crowd got no place");
@@ -63,20 +62,20 @@ pub(crate) async fn run(args: &Sizes) {
     }
 }
 
-/// Counts these users' distinct queue positions, as stored on the nodes.
-async fn places(cluster: &dyn Cluster, sale: &OnSale, people: &[Person]) -> usize {
-    let place = async |person: &Person| {
-        let query = ShardQuery::TicketOf { showtime: sale.showtime, user: user_of(person)? };
+/// Counts these users' distinct tickets. Joining again returns a user's ticket, and must not lengthen the queue.
+async fn places(cluster: &dyn Cluster, crowd: &Crowd, sale: &OnSale, people: &[Person]) -> usize {
+    let length = async || {
+        let query = ShardQuery::Showtime(sale.showtime);
         let asked = cluster.query::<Shard>(sale.showtime.group(), &query, Consistency::Linearizable, TIMEOUT).await;
-        let (ShardAnswer::Ticket(ticket), _) = asked.expect("an answer") else { return None };
-        ticket.map(|ticket| ticket.number)
+        let (ShardAnswer::Showtime(Some(view)), _) = asked.expect("an answer") else { panic!("the sale is gone") };
+        view.joined
     };
-    let found: Vec<_> = futures::stream::iter(people).map(place).buffer_unordered(AT_ONCE).collect().await;
+    let (before, path) = (length().await, sale.path("queue/entries"));
+    let ticket = async |person: &Person| {
+        let request = Request::post(&path, &person.headers, "");
+        Some(crowd.send("place", person.number, Instant::now(), request).await?.text("ticketId").to_string())
+    };
+    let found: Vec<_> = futures::stream::iter(people).map(ticket).buffer_unordered(AT_ONCE).collect().await;
+    assert_eq!(length().await, before, "an accepted join was not stored");
     found.into_iter().flatten().collect::<BTreeSet<_>>().len()
-}
-
-/// The user id in the cookie.
-fn user_of(person: &Person) -> Option<UserId> {
-    let claims = BASE64_URL_SAFE_NO_PAD.decode(person.headers.split('.').nth(1)?).ok()?;
-    serde_json::from_slice::<Value>(&claims).ok()?["sub"].as_str()?.parse().ok()
 }

@@ -82,8 +82,7 @@ pub(super) fn plot(comparisons: &[Comparison]) -> Result<String, std::fmt::Error
         let better = if it.unit == Unit::Millis { " (less is better)" } else { "" };
         writeln!(svg, r#"<text x="{MARGIN}" y="{top}" font-weight="bold">{}{better}</text>"#, it.what)?;
         let (right, ratio) = (WIDTH - MARGIN, ours / theirs);
-        let goal = it.goal.map(|goal| format!(", goal {goal}")).unwrap_or_default();
-        writeln!(svg, r#"<text x="{right}" y="{top}" text-anchor="end">{ratio:.2} ×{goal}</text>"#)?;
+        writeln!(svg, r#"<text x="{right}" y="{top}" text-anchor="end">{ratio:.2} ×</text>"#)?;
         for (name, value, colour, y) in
             [("Vestibule", ours, "#1f5fbf", top + 8.0), ("Peer", theirs, "#8a8a8a", top + 28.0)]
         {
