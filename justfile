@@ -34,7 +34,8 @@ nightly-upgrades:
 nightly-chaos: chaos
 
 [private]
-nightly-availability: (deploy "--pattern" "nightly_availability.py")
+nightly-availability: dist
+    VESTIBULE_BINARY={{target}}/dist/vestibule {{just_executable()}} deploy --pattern nightly_availability.py
 
 [private]
 nightly-chart: (deploy "--pattern" "nightly_chart_lifecycle.py")
@@ -150,7 +151,7 @@ graphql:
 deploy *options:
     @# Building a test also builds the program, with the features that `brokers`, `graphql` and `long` use.
     cargo test --locked --features full --test graphql --no-run
-    VESTIBULE_BIN={{target}}/debug/vestibule {{env("VESTIBULE_PYTHON", "python3")}} -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
+    VESTIBULE_BIN={{env("VESTIBULE_BINARY", target / "debug/vestibule")}} {{env("VESTIBULE_PYTHON", "python3")}} -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
 
 # Four clusters at once can starve each other of processor time on two cores, hence two threads.
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
@@ -228,6 +229,10 @@ guard *options: optimised
     {{target}}/checks/vestibule-guard {{options}}
 
 cluster_bench := "cargo bench --locked -p vestibule -p vestibule-benches --bench cluster --"
+
+# One benchmark with three nodes, by its name. `just bench-cluster --help` lists them.
+bench-cluster *options:
+    {{cluster_bench}} {{options}}
 
 # Where the processor time of a hold goes, stage by stage. Needs Linux's perf.
 profile *options:

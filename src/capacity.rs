@@ -13,8 +13,8 @@ struct Cost {
 }
 
 // The highest value at any cluster size in `docs/performance.md`, "More nodes".
-const HOLD: Cost = Cost { nodes: 50.0, gateway: 70.0, bytes: 1_500.0 };
-// From the section "Arrivals". An arrival is the landing page, the join and the first waiting page.
+const HOLD: Cost = Cost { nodes: 50.0, gateway: 87.0, bytes: 1_720.0 };
+// From the section "Arrivals", with a margin. An arrival is the landing page, the join and the first waiting page.
 const ARRIVAL: Cost = Cost { nodes: 100.0, gateway: 510.0, bytes: 20_000.0 };
 /// Every buyer loads the page once more: for their turn, or at the sell-out.
 const LATER_PAGE: Cost = Cost { nodes: 28.0, gateway: 220.0, bytes: 12_000.0 };
