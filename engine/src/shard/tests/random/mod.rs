@@ -8,6 +8,7 @@ mod box_office;
 mod identity;
 mod kinds;
 mod notifications;
+mod rare;
 mod rehearsal;
 mod shop_data;
 
@@ -446,6 +447,7 @@ struct CommandGenerator {
     /// The commands of the box office are generated only if this is set.
     favours_box_office: bool,
     favours_options: bool,
+    favours_rare: bool,
 }
 
 impl CommandGenerator {
@@ -509,6 +511,7 @@ impl CommandGenerator {
             favours_identity: false,
             favours_box_office: false,
             favours_options: false,
+            favours_rare: false,
         }
     }
 
@@ -529,6 +532,10 @@ impl CommandGenerator {
             // Contacts expire a day after the start.
             self.at += 86_400_000;
         }
+        if self.favours_rare && dice.one_in(8) {
+            // A bank transfer's reminder comes after days.
+            self.at += 86_400_000;
+        }
         if self.favours_box_office && dice.one_in(200) {
             self.at += VOID_PERIOD.0;
         }
@@ -538,6 +545,7 @@ impl CommandGenerator {
             None if self.favours_options && dice.one_in(4) => {
                 commands::random_of_mix(dice, model, &[("ApplyChanges", 2), ("RecordScans", 1)])
             }
+            None if self.favours_rare && !dice.one_in(4) => commands::random_of_mix(dice, model, rare::MIX),
             None if self.favours_identity && dice.one_in(4) => commands::identity::random(dice, model),
             None if self.favours_box_office && !dice.one_in(4) => {
                 commands::random_of_mix(dice, model, &[box_office::OWN, box_office::RELATED].concat())
@@ -650,6 +658,7 @@ fn run_half_of_seeds(number: u64, usual: u64) {
         return;
     }
     assert_eq!(played, tally.commands.values().sum::<u64>(), "{tally:?}");
+    rare::run_seeds(&mut tally);
     let count = |counts: &BTreeMap<String, u64>, kind: &str| counts.get(kind).copied().unwrap_or(0);
     for (kind, _) in ENTRIES.iter().filter(|(_, entry)| entry.weight > 0) {
         assert!(count(&tally.commands, kind) >= 500, "{kind:?} was hardly tried: {tally:?}");
