@@ -294,6 +294,11 @@ impl Group {
         self.is_shut_down.load(Ordering::SeqCst)
     }
 
+    /// Fails once this handle is stale. Another may then be using the same log.
+    pub(crate) fn check_is_running(&self) -> Result<(), String> {
+        if self.is_shut_down() { Err(format!("the replica of {} was stopped meanwhile", self.id)) } else { Ok(()) }
+    }
+
     /// A signal that fires when the replica is removed.
     pub(crate) fn removed(&self) -> Stop {
         self.removed.1.clone()

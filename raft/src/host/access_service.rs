@@ -386,7 +386,8 @@ impl AccessService {
             learners: membership.non_write_voter_ids().collect(),
             purged_index: metrics.purged.map_or(0, |purged| purged.index),
             checkpointed_index: self.checkpoints.saved_next_index(group.id).saturating_sub(1),
-            is_formed: group.is_forming() || group.is_formed(),
+            // The metrics of a replica that has just started do not show its log yet.
+            is_formed: group.is_forming() || group.is_formed() || group.log.last().is_some(),
             membership: stored.log_id().as_ref().map(convert::log_id_to_proto),
             is_joint: membership.get_joint_config().len() > 1,
             followers: metrics.replication.unwrap_or_default().into_iter().map(follower).collect(),

@@ -28,7 +28,7 @@ pub(super) fn is_last_replica(replicas: &Replicas, group: &Group) -> bool {
 ///
 /// This may discard committed entries, which is acceptable only because a planned group has no showtimes. The group
 /// cannot split, because removed nodes are refused by all others.
-pub(super) async fn continue_alone(replicas: Replicas, group: Arc<Group>) {
+pub(super) async fn continue_alone(replicas: Replicas, group: Arc<Group>) -> Result<(), String> {
     let change = async {
         let (node, last) = (group.node, group.log.last());
         tracing::warn!(
@@ -43,13 +43,17 @@ pub(super) async fn continue_alone(replicas: Replicas, group: Arc<Group>) {
         let address = replicas.shared.roster.address(node).unwrap_or_default();
         append_membership(&group, position, [(node, BasicNode::new(address))].into()).await
     };
-    restart(&replicas, &group, change).await;
+    restart(&replicas, &group, change).await
 }
 
 /// Forms the group on a replica that voted for a node which failed before it sent the first entry.
 ///
 /// openraft refuses to initialise a replica that has voted. This writes the same entry, and keeps the vote.
-pub(super) async fn form_after_vote(replicas: Replicas, group: Arc<Group>, voters: BTreeMap<NodeId, BasicNode>) {
+pub(super) async fn form_after_vote(
+    replicas: Replicas,
+    group: Arc<Group>,
+    voters: BTreeMap<NodeId, BasicNode>,
+) -> Result<(), String> {
     let change = async {
         match group.log.last() {
             // The replica accepted entries until it stopped.
@@ -57,19 +61,18 @@ pub(super) async fn form_after_vote(replicas: Replicas, group: Arc<Group>, voter
             None => append_membership(&group, LogPosition { term: 0, node: group.node, index: 0 }, voters).await,
         }
     };
-    restart(&replicas, &group, change).await;
+    restart(&replicas, &group, change).await
 }
 
 /// Runs `change` while the replica is stopped, unless another restart came first. A failure ends the node.
-async fn restart(replicas: &Replicas, group: &Group, change: impl Future<Output = io::Result<()>>) {
+async fn restart(
+    replicas: &Replicas,
+    group: &Group,
+    change: impl Future<Output = io::Result<()>>,
+) -> Result<(), String> {
     let id = group.id;
-    if !replicas.transitions.begin(id) {
-        return;
-    }
+    replicas.transitions.begin_if(id, || group.check_is_running())?;
     let restarted = async {
-        if group.is_shut_down() {
-            return Ok(());
-        }
         // An empty replica stays listed, because the controller must see that it is forming the group.
         if group.log.last().is_some() {
             replicas.groups.remove(id);
@@ -83,6 +86,7 @@ async fn restart(replicas: &Replicas, group: &Group, change: impl Future<Output 
         replicas.shared.fail.send_replace(Some(format!("{id} cannot be recovered: {error}")));
     }
     replicas.transitions.end(id);
+    Ok(())
 }
 
 async fn append_membership(group: &Group, at: LogPosition, voters: BTreeMap<NodeId, BasicNode>) -> io::Result<()> {

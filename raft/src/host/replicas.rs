@@ -295,6 +295,7 @@ impl Replicas {
         check_no_newer_membership(&group.state, &group.log, seen).await?;
 
         self.transitions.begin_if(id, || {
+            group.check_is_running()?;
             match read_desired_placement(&directory.state).is_placed_on(id, self.shared.node) {
                 true => Err("the group is still placed on this node".to_owned()),
                 false => Ok(()),

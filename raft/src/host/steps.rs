@@ -55,7 +55,7 @@ async fn form_group(
     if has_only_voted && voters.contains_key(&group.node) && group.id.0 > read_group_plan(&directory.state).count {
         // Use a separate task, so that the restart completes even if the caller disconnects.
         let formed = tokio::spawn(form_after_vote(replicas.clone(), group.clone(), voters));
-        return formed.await.map_err(|error| error.to_string());
+        return formed.await.map_err(|error| error.to_string())?;
     }
     group.raft.initialize(voters).await.map_err(|error| error.to_string())
 }
@@ -70,7 +70,9 @@ pub(crate) async fn execute(replicas: &Replicas, id: GroupId, step: Step) -> Res
             let group = find()?;
             if is_last_replica(replicas, &group) {
                 // Use a separate task, so that the restart completes even if the caller disconnects.
-                return tokio::spawn(continue_alone(replicas.clone(), group)).await.map_err(|error| error.to_string());
+                return tokio::spawn(continue_alone(replicas.clone(), group))
+                    .await
+                    .map_err(|error| error.to_string())?;
             }
             // Set this before checking the placement: if the controller sees that this node has a newer placement, it
             // must also see that the node may have formed the group.

@@ -3,8 +3,8 @@
 
 use vestibule_engine::Timestamp;
 
-/// The processor time that three nodes spend on an entry, and on each command in it, in microseconds: see
-/// `docs/performance.md`.
+/// The processor time that three nodes spend on an entry, and on each command in it, in microseconds.
+/// These are for a fast core; `just profile` measures them.
 const ENTRY_MICROS: f64 = 1_000.0;
 const COMMAND_MICROS: f64 = 14.0;
 /// The decay time constant: after this many seconds an entry's weight is about a third.
