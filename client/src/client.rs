@@ -273,6 +273,17 @@ impl<C: Connector> Client<C> {
         }
     }
 
+    /// After a failover, prefers the first gateway again if it answers.
+    pub(crate) async fn fail_back(&self) {
+        let Shared { gateways, preferred, settings, .. } = &*self.shared;
+        let Some(first) = gateways.first().filter(|_| preferred.load(Ordering::Relaxed) != 0) else { return };
+        let Ok(probe) = Self::request(first, &Method::GET, "/health/ready", None, None, &None, "") else { return };
+        let response = tokio::time::timeout(settings.attempt_timeout, self.response_head(first, probe)).await;
+        if matches!(response, Ok(Ok(head)) if !head.status().is_server_error()) {
+            preferred.store(0, Ordering::Relaxed);
+        }
+    }
+
     /// Sends a call whose response has no content.
     pub(crate) async fn send_no_content(&self, call: Call<'_>) -> Result<(), Error> {
         self.send(call).await.map(|_| ())

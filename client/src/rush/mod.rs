@@ -187,6 +187,7 @@ async fn run_to_end<C: Connector>(rush: LoadTest<C>) -> Result<RedirectReport, E
     tokio::select! {
         biased;
         () = rush.record_timeline() => {}
+        () = rush.keep_buyers_spread() => {}
         () = rush.run_buyers() => {}
     }
     rush.ramp.iter().for_each(|ramp| ramp.timeline.finish());

@@ -12,6 +12,8 @@ use tokio::time::{Instant, sleep};
 
 /// The time between two samples of the timeline.
 const SAMPLE_INTERVAL: Duration = Duration::from_millis(50);
+/// The time between two health checks of a gateway that did not answer.
+const FAIL_BACK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// How the buyers of a ramped load test arrive.
 pub(super) struct Ramp<C> {
@@ -55,6 +57,15 @@ impl<C: Connector> LoadTest<C> {
             unanswered: sum.unanswered + next.unanswered,
             failovers: sum.failovers + next.failovers,
         })
+    }
+
+    /// Returns buyers to their own gateway. Otherwise one broken connection would take it out of the test. Never returns.
+    pub(super) async fn keep_buyers_spread(&self) {
+        let Some(ramp) = &self.ramp else { return std::future::pending().await };
+        loop {
+            futures::future::join_all(ramp.clients.iter().map(Client::fail_back)).await;
+            sleep(FAIL_BACK_INTERVAL).await;
+        }
     }
 
     /// Samples the timeline, if there is one. Never returns.

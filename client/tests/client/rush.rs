@@ -5,9 +5,12 @@ use crate::fake_gateway::{FakeGateway, Fault, Settings};
 use futures::stream::{self, StreamExt};
 use indicatif::ProgressBar;
 use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
+use tokio::net::{TcpListener, TcpStream};
 use vestibule_client::Client;
-use vestibule_client::rush::{Absences, Outcome, RushOptions, RushReport, run, run_with};
+use vestibule_client::rush::{Absences, Outcome, RushOptions, RushReport, run, run_ramped, run_with};
 
 fn options(buyers: u32) -> RushOptions {
     RushOptions {
@@ -116,6 +119,35 @@ async fn sale_without_queue_passes_all_checks() {
     assert!(report.is_clean(), "{report}");
     assert!(!gateway.requests().contains_key("POST showtimes queue entries"));
     assert_eq!(report.seats.after.available + report.seats.after.sold, 101);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn ramped_buyers_return_to_a_gateway_that_dropped_one_connection() {
+    let gateway = FakeGateway::start(Settings::default()).await;
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let first = format!("http://{}", listener.local_addr().unwrap());
+    let (target, posts) = (gateway.url.replace("http://", ""), Arc::new(AtomicUsize::new(0)));
+    let counted = posts.clone();
+    // This proxy drops its first connection, and counts the later ones that a buyer opens.
+    tokio::spawn(async move {
+        drop(listener.accept().await);
+        while let Ok((mut from, _)) = listener.accept().await {
+            let (mut to, counted) = (TcpStream::connect(&target).await.unwrap(), counted.clone());
+            tokio::spawn(async move {
+                let mut start = [0];
+                from.peek(&mut start).await?;
+                counted.fetch_add(usize::from(start == *b"P"), Ordering::Relaxed);
+                tokio::io::copy_bidirectional(&mut from, &mut to).await
+            });
+        }
+    });
+    let options = options(50);
+    let mut settings = options.client_settings();
+    settings.idle_connections_max = 0;
+    let clients = vec![Client::new([&first, &gateway.url], settings, 1).unwrap()];
+    let ramp = Duration::from_secs(3);
+    let report = run_ramped(clients, options, ramp, Arc::default(), ProgressBar::hidden()).await.unwrap();
+    assert!(report.http.failovers >= 1 && posts.load(Ordering::Relaxed) > 0, "{report}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
