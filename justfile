@@ -35,7 +35,7 @@ nightly-chaos: chaos
 
 [private]
 nightly-availability: dist
-    VESTIBULE_BINARY={{target}}/dist/vestibule {{just_executable()}} deploy --pattern nightly_availability.py
+    VESTIBULE_TEST_BINARY={{target}}/dist/vestibule {{just_executable()}} deploy --pattern nightly_availability.py
 
 [private]
 nightly-chart: (deploy "--pattern" "nightly_chart_lifecycle.py")
@@ -50,7 +50,7 @@ nightly-systemd: && (deploy "--pattern" "nightly_systemd.py")
 
 [private]
 nightly-openapi: dist
-    VESTIBULE_BINARY="$(realpath {{target}}/dist/vestibule)" VESTIBULE_SCHEMATHESIS=full {{just_executable()}} openapi-fuzz
+    VESTIBULE_TEST_BINARY="$(realpath {{target}}/dist/vestibule)" VESTIBULE_SCHEMATHESIS=full {{just_executable()}} openapi-fuzz
 
 # Formats the code.
 fmt:
@@ -151,7 +151,7 @@ graphql:
 deploy *options:
     @# Building a test also builds the program, with the features that `brokers`, `graphql` and `long` use.
     cargo test --locked --features full --test graphql --no-run
-    VESTIBULE_BIN={{env("VESTIBULE_BINARY", target / "debug/vestibule")}} {{env("VESTIBULE_PYTHON", "python3")}} -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
+    VESTIBULE_BIN={{env("VESTIBULE_TEST_BINARY", target / "debug/vestibule")}} {{env("VESTIBULE_PYTHON", "python3")}} -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
 
 # Four clusters at once can starve each other of processor time on two cores, hence two threads.
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
@@ -198,7 +198,7 @@ fuzz seconds="5":
 
 # The chaos tests of docs/testing.md at full size, on the shipped build. Some need root. `long` has a short form.
 chaos: dist
-    VESTIBULE_BINARY="$(realpath {{target}}/dist/vestibule)" VESTIBULE_CHAOS=full cargo test --locked --features full --test chaos -- --nocapture
+    VESTIBULE_TEST_BINARY="$(realpath {{target}}/dist/vestibule)" VESTIBULE_CHAOS=full cargo test --locked --features full --test chaos -- --nocapture
 
 # Tries every interleaving of the threads that share something, up to so many preemptions.
 loom preemptions="2":

@@ -27,7 +27,7 @@ const BUSY_GROUP: f64 = 500e3;
 /// Plan for 50% utilisation, since load is uneven.
 const HEADROOM: f64 = 2.0;
 /// The maximum commands per second for one group, such as single-seat holds.
-const GROUP_COMMANDS_MAX: f64 = 83_000.0;
+const GROUP_COMMANDS_MAX: f64 = 57_000.0;
 /// The range of the status polling interval. Larger queues poll less often.
 const POLL_INTERVAL_SECS: (f64, f64) = (5.0, 60.0);
 const POLLS_PER_SECOND: f64 = 10_000.0;

@@ -42,8 +42,8 @@ pub(crate) fn repetitions(usually: usize, in_full: usize) -> usize {
     }
 }
 
-/// The binary under test. `VESTIBULE_BINARY` at build time names another, such as an optimised one.
-pub(crate) const PROGRAM: &str = match option_env!("VESTIBULE_BINARY") {
+/// The binary under test. `VESTIBULE_TEST_BINARY` at build time names another, such as an optimised one.
+pub(crate) const PROGRAM: &str = match option_env!("VESTIBULE_TEST_BINARY") {
     Some(path) => path,
     None => env!("CARGO_BIN_EXE_vestibule"),
 };
