@@ -128,7 +128,7 @@ impl Manifest {
         let bytes = file.read_at(0, usize::try_from(len).unwrap_or(usize::MAX)).await.map_err(OpenError::Io)?;
         let slots = Slots::decode(&bytes, owner);
         for (slot, found) in slots.0.iter().enumerate() {
-            if found.is_err() {
+            if found.and_then(|(generation, _)| read_run_history(&bytes, owner, generation)).is_err() {
                 tracing::warn!(
                     event = "manifest_slot_damaged",
                     slot,
