@@ -10,7 +10,7 @@ const ENTRY_CODES: &str = "entry codes of the order";
 
 /// The message for each name in [`Refusal::AtCapacity`]. `{max}` stands for the limit.
 const MESSAGES: &[(&str, &str)] = &[
-    ("API keys", "an organisation can have at most {max} API keys and paired scanners: delete one"),
+    ("API keys", "an organisation can have at most {max} API keys: delete one"),
     ("accounts", "a shard can store at most {max} accounts: continue as a guest, and tell the operator"),
     ("amounts of the order", "an order can receive at most {max} minor units: settle this payment outside the order"),
     ("blocks", "a showtime can have at most {max} blocks: release one, or block more seats at once"),
@@ -58,6 +58,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ("roles of the user", "a user can have at most {max} roles: revoke one"),
     ("rooms", "a cluster can have at most {max} rooms: delete one"),
     ("rooms of the organisation", "an organisation can have at most {max} rooms: delete one"),
+    ("scanners", "an organisation can have at most {max} paired scanners: remove one"),
     (
         "settings of the organisation",
         "an organisation can store at most {max} email wordings and other settings, of 128 KiB in total: reset or \
@@ -134,10 +135,13 @@ mod tests {
     #[test]
     fn every_limit_of_the_engine_is_temporary_or_has_a_number_and_a_remedy() {
         let engine = Path::new(env!("CARGO_MANIFEST_DIR")).join("../engine/src");
-        let names = ["directory", "identity_store", "protocol/identity", "shard"]
+        let mut names = ["directory", "identity_store", "protocol/identity", "shard"]
             .map(|folder| limit_names(&engine.join(folder)))
             .concat();
         assert!(names.len() > 40, "{names:?}");
+        // The table of values also has the names that reach a refusal through a variable.
+        let table = std::fs::read_to_string(engine.join("limits.rs")).unwrap();
+        names.extend(table.split('"').skip(1).step_by(2).map(str::to_owned));
         for what in names.into_iter().chain(MESSAGES.iter().map(|(name, _)| (*name).to_owned())) {
             let limit = FixedLimit::of(&Refusal::AtCapacity { what: what.clone() });
             assert_eq!(limit.is_none(), TEMPORARY.contains(&what.as_str()), "{what}");
