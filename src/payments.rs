@@ -26,7 +26,10 @@ pub(crate) fn has_sandbox(args: &GatewayArgs) -> bool {
 /// Sets the gateway's payment accounts, and adds the sandbox if it is enabled.
 pub(crate) fn configure(gateway: Gateway, accounts: Accounts, args: &GatewayArgs) -> anyhow::Result<Gateway> {
     if has_sandbox(args) {
-        let gateway = gateway.with_sandbox(accounts)?;
+        let gateway = match args.sandbox_organisations.as_slice() {
+            [] => gateway.with_sandbox(accounts)?,
+            organisations => gateway.with_sandbox_for(accounts, organisations)?,
+        };
         return Ok(if args.sandbox_payments { gateway } else { gateway.with_sandbox_exposure_warning() });
     }
     if args.accounts.payments.is_none() {

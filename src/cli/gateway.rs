@@ -5,6 +5,7 @@ use super::relay::WebhookHosts;
 use clap::Args;
 use std::net::SocketAddr;
 use std::path::PathBuf;
+use vestibule_engine::OrganisationId;
 use vestibule_raft::seams::is_loopback;
 
 #[derive(Debug, Args)]
@@ -43,6 +44,11 @@ pub(crate) struct GatewayArgs {
     /// organisations can take only free orders.
     #[arg(long, env = "VESTIBULE_SANDBOX_PAYMENTS")]
     pub(crate) sandbox_payments: bool,
+    /// With `--sandbox-payments`: the sandbox serves exactly these organisations (`org_…`, separated by commas), even
+    /// if they have a payment account.
+    #[arg(long, env = "VESTIBULE_SANDBOX_ORGANISATIONS", value_name = "IDS", value_delimiter = ',')]
+    #[arg(requires = "sandbox_payments")]
+    pub(crate) sandbox_organisations: Vec<OrganisationId>,
     /// Refuse sandbox payments, which are otherwise on while the gateway has only loopback addresses and no payment account.
     #[arg(long, env = "VESTIBULE_NO_SANDBOX_PAYMENTS", conflicts_with = "sandbox_payments")]
     pub(crate) no_sandbox_payments: bool,

@@ -117,7 +117,18 @@ impl Gateway {
     /// Like [`with_accounts`](Self::with_accounts), but adds the sandbox provider and its checkout page. The sandbox
     /// moves no money, and serves every organisation without a payment account.
     pub fn with_sandbox(self, mut accounts: Accounts) -> Result<Self, GatewayError> {
-        self.app.payments.add_sandbox(&mut accounts);
+        self.app.payments.add_sandbox(&mut accounts, None);
+        self.with_accounts(accounts)
+    }
+
+    /// Like [`with_sandbox`](Self::with_sandbox), but the sandbox serves exactly these organisations, even if they have
+    /// a payment account.
+    pub fn with_sandbox_for(
+        self,
+        mut accounts: Accounts,
+        organisations: &[OrganisationId],
+    ) -> Result<Self, GatewayError> {
+        self.app.payments.add_sandbox(&mut accounts, Some(organisations));
         self.with_accounts(accounts)
     }
 

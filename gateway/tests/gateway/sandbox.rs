@@ -7,7 +7,8 @@ use serde_json::{Value, json};
 use std::sync::Arc;
 use vestibule_engine::LEVEL_MAX;
 use vestibule_fakes::Service;
-use vestibule_payments::{Transport, settings};
+use vestibule_gateway::Gateway;
+use vestibule_payments::{Accounts, Transport, settings};
 
 /// One show through two gateways.
 async fn shops() -> (Shop, Shop) {
@@ -164,4 +165,20 @@ async fn back_office_warns_once_a_default_sandbox_gets_a_forwarded_request() {
         assert_eq!(page.status, StatusCode::OK);
         assert_eq!(String::from_utf8_lossy(&page.body).contains("can get tickets without paying"), warns, "{name}");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn sandbox_for_one_organisation_gives_away_no_other_tickets() {
+    let world = World::new();
+    let listed = [world.gateway.organizer_token("Opera").await.unwrap().organisation];
+    let configure = |gateway: Gateway| gateway.with_sandbox_for(Accounts::default(), &listed).unwrap();
+    let opera = Shop::open(world.another_gateway_configured(configure), "Opera").await;
+    let theatre = Shop::open(world.another_gateway_configured(configure), ORGANISATION).await;
+    let card = json!({"type": "card", "token": "tok_ok"});
+
+    opera.pay_by(&opera.order("A-1").await, "card", card.clone()).await.expect(StatusCode::OK);
+    // The order is placed where the sandbox serves everybody, so that only the payment is tested.
+    let order = theatre.through(world.another_gateway_with_sandbox()).order("A-1").await;
+    assert_eq!(theatre.pay_by(&order, "card", card).await.code(), "no_payment_provider");
+    assert_eq!(theatre.pay(&order, "page").await.code(), "no_payment_provider");
 }

@@ -5,7 +5,7 @@ use crate::common::error::ServiceError;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use vestibule_cluster::seams::Clock;
-use vestibule_engine::{Money, OrderId, PaymentHistory, PaymentId, ShardCommand, SwapMemo, Timestamp};
+use vestibule_engine::{Money, OrderId, OrganisationId, PaymentHistory, PaymentId, ShardCommand, SwapMemo, Timestamp};
 use vestibule_payments::sandbox::{Choice, NAME, Sandbox, SandboxStore, parse_reference};
 use vestibule_payments::{Accounts, ProviderError, ProviderFuture, Status, WebhookEvent};
 
@@ -70,11 +70,11 @@ impl SandboxStore for ClusterSandboxStore {
 }
 
 impl PaymentService {
-    /// Adds the sandbox as the fallback for organisations without a payment account.
-    pub(crate) fn add_sandbox(self: &Arc<Self>, accounts: &mut Accounts) {
+    /// Adds the sandbox for the organisations in `only`, or else for all that have no payment account.
+    pub(crate) fn add_sandbox(self: &Arc<Self>, accounts: &mut Accounts, only: Option<&[OrganisationId]>) {
         let store = ClusterSandboxStore { service: Arc::downgrade(self), clock: Arc::clone(&self.ctx.clock) };
         let sandbox = Arc::new(Sandbox::new(Arc::new(store)));
-        accounts.add(NAME, sandbox.clone(), accounts.serves_all().then_some(&[]));
+        accounts.add(NAME, sandbox.clone(), only.or(accounts.serves_all().then_some(&[])));
         *self.providers.sandbox.write() = Some(sandbox);
     }
 
