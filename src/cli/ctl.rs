@@ -220,8 +220,8 @@ pub(crate) enum CtlCommand {
     Replay(super::ReplayArgs),
     /// Prepares the data directory of one node of a new cluster from a backup.
     Restore(RestoreArgs),
-    /// Lists what the payment providers took and refunded since a restored backup, and what to do about each. Moves no
-    /// money.
+    /// Lists what the payment providers took and refunded since a given time or a restored backup, and what to do about
+    /// each. Moves no money.
     Reconcile(ReconcileArgs),
     /// Resumes what a restore has paused or suspended. Requires an operator certificate.
     Resume(ResumeArgs),

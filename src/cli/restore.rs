@@ -40,7 +40,7 @@ pub(crate) struct ReconcileArgs {
     #[command(flatten)]
     pub(crate) accounts: PaymentsFile,
     /// Start of the period, such as `2027-01-31T18:00:00Z` [default: shortly before the restored backup].
-    #[arg(long, value_name = "TIME")]
+    #[arg(long, value_name = "TIME", value_parser = parse_past_time)]
     pub(crate) since: Option<jiff::Timestamp>,
     /// Print one line of JSON.
     #[arg(long)]
@@ -67,4 +67,11 @@ pub(crate) enum Resumable {
     ApiKeys,
     /// The sales that `restore --pause-sales` has paused.
     Sales,
+}
+
+/// A period that has not begun is empty, which would look like a successful reconciliation.
+fn parse_past_time(text: &str) -> anyhow::Result<jiff::Timestamp> {
+    let time = text.parse()?;
+    anyhow::ensure!(time <= jiff::Timestamp::now(), "this time is in the future");
+    Ok(time)
 }

@@ -109,6 +109,14 @@ fn long_gateway_and_relay_recover_from_a_restore_and_nothing_is_paid_twice() {
     buy(&cluster, &stripe, &showtime, "cleo@example.org");
     let said = ctl(&cluster, &["reconcile", "--payments", &settings]);
     assert!(said.ends_with("4 listed, 1 to act on.\n"), "{said}");
+    let future = cluster
+        .ctl(&["reconcile", "--payments", &settings, "--since", "2999-01-01T00:00:00Z"])
+        .output()
+        .expect("the binary runs");
+    assert!(
+        !future.status.success() && String::from_utf8_lossy(&future.stderr).contains("in the future"),
+        "{future:?}"
+    );
     let said = ctl(&cluster, &["resume"]);
     assert!(said.ends_with("refunds: paused\nemail: paused\nsuspended API keys: 1\nsales: running\n"), "{said}");
 
