@@ -242,7 +242,7 @@ async fn planner_publishes_sale_with_generated_venue() {
     for sentence in [
         "Fri 27 November 2026, 09:30",
         "Fri 27 November 2026, 10:00",
-        "up to 6 tickets and has 5 minutes to pay",
+        "up to 6 tickets and has 5 minutes to check out",
         "€72.50",
         "€87,290",
     ] {

@@ -190,7 +190,7 @@ plan-meet-pace = Pro Minute werden bis zu { $rate } Personen zugelassen, und { $
 plan-meet-buy = { $max ->
     [one] Jede Person kann { $max } Ticket bestellen
    *[other] Jede Person kann bis zu { $max } Tickets bestellen
-} und hat { $span } Zeit zum Bezahlen.
+} und hat { $span } Zeit, die Bestellung abzuschließen.
 plan-meet-price = Ein Ticket kostet { $price } inklusive Gebühren.
 plan-meet-prices = Tickets kosten { $from } bis { $to } inklusive Gebühren.
 plan-meet-end = Der Verkauf endet am { $when }.

@@ -190,7 +190,7 @@ plan-meet-pace = Up to { $rate } customers are admitted per minute, and { $insid
 plan-meet-buy = { $max ->
     [one] Each customer can order { $max } ticket
    *[other] Each customer can order up to { $max } tickets
-} and has { $span } to pay.
+} and has { $span } to check out.
 plan-meet-price = Tickets cost { $price }, including fees.
 plan-meet-prices = Tickets cost { $from } to { $to }, including fees.
 plan-meet-end = Tickets go off sale on { $when }.
