@@ -15,7 +15,7 @@ THINGS = json.loads(os.environ["VESTIBULE_THINGS"])
 ENDS_SOMETHING = re.compile(r"^DELETE |/(cancel|close|refunds|own-refunds|publish)$")
 OF_A_DRAFT = re.compile(r"^(PATCH|DELETE) /api/v1/showtimes/\{showtime\}$|/publish$")
 # Another person sends these, so that the caller stays who they are.
-ENDS_THE_CALLER = re.compile(r"^DELETE /api/v1/account(/authenticator)?$")
+ENDS_THE_CALLER = re.compile(r"^DELETE /api/v1/account(/authenticator|/memberships/.*)?$")
 chance = random.Random(1)
 session = {"renewedAt": time.monotonic(), **THINGS["session"]}
 
@@ -28,7 +28,7 @@ def access_token(base_url):
         headers = {"Idempotency-Key": f"refresh-{session['renewedAt']:.0f}"}
         response = requests.post(f"{base_url.rstrip('/')}/api/v1/auth/refresh", json=body, headers=headers, timeout=60)
         if response.status_code not in (429, 503):
-            response.raise_for_status()
+            assert response.ok, response.text
             session.update(response.json(), renewedAt=time.monotonic())
     return session["accessToken"]
 
