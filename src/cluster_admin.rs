@@ -290,7 +290,7 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: WaitArgs) ->
 /// Fails unless each name belongs to a reachable node that is not leaving.
 async fn require_joined(admin: &Admin, expected: &[String]) -> anyhow::Result<()> {
     let (names, overview) = (admin.node_names().await?, admin.quick_overview().await);
-    ensure!(!overview.placements.is_empty(), "the groups are not placed yet");
+    ensure!(!overview.placements.is_empty(), "the metadata group did not answer, or has not placed the groups yet");
     let has_joined = |id: u64| {
         let state = overview.nodes.get(&id).map(|record| record.state);
         matches!(state, Some(NodeState::Active | NodeState::Draining)) && overview.is_there(id)

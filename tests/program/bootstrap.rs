@@ -13,6 +13,15 @@ fn wait_for_member(cluster: &Cluster, member: &str) {
     eventually(member, || members(cluster).iter().any(|it| it == member).then_some(()));
 }
 
+/// The command must never succeed. During an election, it fails for another reason and is repeated.
+fn wait_for_refusal(cluster: &Cluster, args: &[&str], reason: &str) {
+    eventually(reason, || {
+        let (is_success, says) = cluster.try_ctl(args);
+        assert!(!is_success, "{says}");
+        says.contains(reason).then_some(())
+    });
+}
+
 #[test]
 fn empty_nodes_found_a_cluster_only_once_and_only_when_told() {
     let _turn = run_serially();
@@ -27,11 +36,9 @@ fn empty_nodes_found_a_cluster_only_once_and_only_when_told() {
     assert!(cluster.expect_ctl(&["init"]).contains("already initialised"));
     let founders = ["1 node-1 active", "2 node-2 active", "3 node-3 active"];
     assert!(cluster.expect_ctl(&["retain-nodes", "node-1,node-2,node-3,node-4"]).contains("no other node"));
-    let (is_success, says) = cluster.try_ctl(&["retain-nodes", "node-1", "node-2", "node-30"]);
-    assert!(!is_success && says.contains("2 active nodes would remain"), "{says}");
-    let (is_success, says) = cluster.try_ctl(&["rebalance", "--wait-for", "node-4", "--no-wait"]);
-    assert!(!is_success && says.contains("node-4 has not joined"), "{says}");
-    assert_eq!(members(&cluster), founders);
+    wait_for_refusal(&cluster, &["retain-nodes", "node-1", "node-2", "node-30"], "2 active nodes would remain");
+    wait_for_refusal(&cluster, &["rebalance", "--wait-for", "node-4", "--no-wait"], "node-4 has not joined");
+    eventually("only the founders are members", || (members(&cluster) == founders).then_some(()));
     let token = cluster.token();
     let showtime = cluster.sell(&token, &[]);
 
@@ -53,7 +60,7 @@ fn empty_nodes_found_a_cluster_only_once_and_only_when_told() {
     }
     (1..=3).for_each(|id| cluster.start_node(id));
     cluster.expect_ctl(&["status", "--wait", "100"]);
-    assert_eq!(members(&cluster), founders);
+    eventually("only the founders are members", || (members(&cluster) == founders).then_some(()));
     cluster.call(&token, "GET", &format!("/showtimes/{showtime}"), &serde_json::Value::Null);
 }
 
