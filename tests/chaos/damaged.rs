@@ -126,11 +126,12 @@ fn newest_segment(data: &Path) -> PathBuf {
     segments(data).next_back().expect("there is a segment")
 }
 
-/// Whether `ctl verify-data` finds no damage in the victim's data.
-fn is_clean(cluster: &Cluster) -> bool {
-    let args = ["ctl", "verify-data", "--read-timeout-seconds", "10"];
-    let output = vestibule(&args).arg(cluster.node_data(VICTIM)).output().expect("the binary runs");
-    output.status.success()
+/// The report of `ctl verify-data` on the victim's data, if it finds damage.
+fn damage_report(cluster: &Cluster) -> Option<String> {
+    let output = vestibule(&["ctl", "verify-data"]).arg(cluster.node_data(VICTIM)).output().expect("the binary runs");
+    let report = String::from_utf8_lossy(&output.stdout).into_owned();
+    assert!(output.status.success() || report.contains("DAMAGE"), "the data was not checked: {output:?}");
+    (!output.status.success()).then_some(report)
 }
 
 #[test]
@@ -164,7 +165,7 @@ fn corrupt_file_is_reported_or_repaired() {
             };
             let Some(&(at, expected)) = offsets.get(nth) else { break };
             flip_byte(&file, at);
-            let is_clean = is_clean(&cluster);
+            let damage = damage_report(&cluster);
             let (_, refused, made_good) = seen.get_mut(kind).expect("the file kind has an entry");
             match start(&mut cluster, &format!("byte {at} of {}", path.display())) {
                 Ok(says) => {
@@ -172,7 +173,11 @@ fn corrupt_file_is_reported_or_repaired() {
                     // Corruption may be repaired, but never silently. `verify-data` finds nothing if the byte is never
                     // read, or if sled falls back to an older checkpoint, which the log brings up to date.
                     let is_named = says.contains(kind);
-                    assert!(is_clean || is_named, "byte {at} of {} was made good silently: {says}", path.display());
+                    assert!(
+                        damage.is_none() || is_named,
+                        "byte {at} of {} was repaired silently: {damage:?}\n{says}",
+                        path.display()
+                    );
                     *made_good += 1;
                     crowd.wait_for_responses(5);
                     cluster.kill_node(VICTIM);
@@ -182,7 +187,7 @@ fn corrupt_file_is_reported_or_repaired() {
                     assert_ne!(expected, Expected::Repaired, "byte {at} of {}: {says}", path.display());
                     let name = path.file_name().and_then(|name| name.to_str()).expect("text");
                     assert!(says.contains(name), "byte {at} of {}: {says}", path.display());
-                    assert!(!is_clean, "byte {at} of {} passes verify-data", path.display());
+                    assert!(damage.is_some(), "byte {at} of {} passes verify-data", path.display());
                     *refused += 1;
                     flip_byte(&file, at);
                     // The other nodes keep serving.
