@@ -264,9 +264,14 @@ mod tests {
         let raft = || replicas.groups.get(id).expect("the replica was started").raft.clone();
         raft().wait(timeout).metrics(|it| it.current_term == 9, "").await.expect("the vote is read");
 
+        let stale = replicas.groups.get(id).expect("the replica was started");
         let voters = [(1, node.config().address.clone())].into();
         execute(replicas, id, Step::Form(v1::Form { voters, placement: 0 })).await.expect("the group is formed");
         assert!(raft().wait(timeout).current_leader(1, "").await.expect("the replica leads").current_term > 9);
+
+        // A repeated step may still hold the replica from before the restart.
+        let repeated = form_after_vote(replicas.clone(), stale, BTreeMap::new()).await;
+        assert_eq!(repeated, Err(format!("the replica of {id} was stopped meanwhile")));
         node.shutdown().await.expect("the node stops cleanly");
     }
 
