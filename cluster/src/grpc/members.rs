@@ -86,6 +86,7 @@ impl GrpcCluster {
         let is_removed = |member: &&v1::Member| member.state == NodeState::Removed.as_str();
         let addresses = |members: Vec<&v1::Member>| members.into_iter().map(|member| member.address.clone()).collect();
         let (gone, present) = status.members.iter().partition::<Vec<_>, _>(is_removed);
+        gone.iter().for_each(|member| lock(&self.known_nodes).forget_removed(&status.cluster, member.node));
         // A node that has not read the directory reports the addresses it was started with, which may be old.
         let is_read = present.iter().any(|member| !member.state.is_empty());
         let (gone, present): (BTreeSet<String>, BTreeSet<String>) = (addresses(gone), addresses(present));
@@ -96,6 +97,7 @@ impl GrpcCluster {
             lock(&self.seeds).retain(is_kept);
             lock(&self.routes).retain(|address, _| is_kept(address));
             lock(&self.leaders).retain(|_, route| is_kept(&route.address));
+            lock(&self.forwarders).retain(|_, address| is_kept(address));
         }
         self.add_seeds(present);
     }

@@ -57,6 +57,8 @@ pub struct GrpcCluster {
     routes: Mutex<BTreeMap<String, Arc<Route>>>,
     /// The last known leader of each group.
     leaders: Mutex<BTreeMap<GroupId, Arc<Route>>>,
+    /// The node that last forwarded a request of each group. Most nodes of a large cluster have no replica, and cannot.
+    forwarders: Mutex<BTreeMap<GroupId, String>>,
     /// Announces each group whose leader was just discovered, to wake other requests that are searching for that
     /// leader.
     leader_found: watch::Sender<GroupId>,
@@ -125,6 +127,7 @@ impl GrpcCluster {
             connector,
             routes: Mutex::default(),
             leaders: Mutex::default(),
+            forwarders: Mutex::default(),
             leader_found: watch::Sender::new(GroupId::DIRECTORY),
             read_replicas: Mutex::default(),
             round_robin_counter: AtomicUsize::new(0),
@@ -269,6 +272,21 @@ impl GrpcCluster {
         };
     }
 
+    fn forwarder(&self, group: GroupId) -> Option<Arc<Route>> {
+        let address = lock(&self.forwarders).get(&group).cloned()?;
+        (!self.is_avoided(&address)).then(|| self.route(&address))
+    }
+
+    /// Remembers a node that has brought the leader's response, even a refusal, until it fails to bring one.
+    fn record_forwarding(&self, group: GroupId, address: &str, has_reached_leader: bool) {
+        let mut forwarders = lock(&self.forwarders);
+        if has_reached_leader {
+            forwarders.insert(group, address.to_owned());
+        } else if forwarders.get(&group).is_some_and(|known| known == address) {
+            forwarders.remove(&group);
+        }
+    }
+
     /// Sends a request to one node at the time `begun`. With `forward`, a node that does not lead the group forwards it
     /// to the leader.
     async fn attempt(
@@ -290,6 +308,9 @@ impl GrpcCluster {
         let request =
             v1::Request { id: 0, group: group.0, patience_ms: timeout_ms, request_id, body, forward, sender: None };
         let answer = session.send(request, begun + timeout + Duration::from_millis(100)).await;
+        if forward {
+            self.record_forwarding(group, address, answer.as_ref().is_ok_and(|it| !it.forwarded_to.is_empty()));
+        }
         match answer {
             Err(SessionError::Full) => Attempt::NotSent,
             Err(SessionError::NotSent) => {
@@ -333,6 +354,7 @@ impl GrpcCluster {
         let mut pause = BACKOFF_MIN;
         let (mut lost, mut full, mut has_waited) = (false, false, false);
         let mut seed: Option<String> = None;
+        let mut redirector: Option<Arc<Route>> = None;
         loop {
             let left = deadline.saturating_duration_since(now);
             if left.is_zero() {
@@ -344,9 +366,10 @@ impl GrpcCluster {
             }
             let known = self.leader(group);
             // Other nodes may still reach a leader that this client cannot.
-            let forward = known.as_ref().is_some_and(|leader| self.is_avoided(&leader.address));
+            let forward = redirector.is_some() || known.as_ref().is_some_and(|leader| self.is_avoided(&leader.address));
             let is_direct = known.is_some() && !forward;
-            let route = known.filter(|_| is_direct).unwrap_or_else(|| {
+            let preferred = if forward { redirector.take().or_else(|| self.forwarder(group)) } else { known };
+            let route = preferred.unwrap_or_else(|| {
                 let last = seed.take().unwrap_or_else(|| self.next_seed());
                 self.route(seed.insert(self.seed_after(&last)))
             });
@@ -372,6 +395,8 @@ impl GrpcCluster {
                         if !failure.leader_address.is_empty() && failure.leader_address != route.address =>
                     {
                         self.add_seeds([failure.leader_address.clone()]);
+                        // A node that knows the leader can probably forward to it.
+                        redirector = (!forward && self.is_avoided(&failure.leader_address)).then_some(route);
                         self.record_leader(group, Some(failure.leader_address));
                         // Follow the redirect without backoff, but only once: redirects may form a loop.
                         if pause == BACKOFF_MIN {

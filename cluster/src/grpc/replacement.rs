@@ -1,13 +1,15 @@
 //! Detects that another cluster, such as one restored from a backup, has taken over the addresses of the nodes.
 
 use crate::grpc::{GrpcCluster, lock};
+use crate::ids::NodeId;
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 
-/// The cluster name and the data directory that a node reports.
+/// The cluster name, the id and the data directory that a node reports.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct NodeIdentity {
     pub(super) cluster: String,
+    pub(super) node: NodeId,
     pub(super) incarnation: String,
 }
 
@@ -16,6 +18,11 @@ pub(super) struct NodeIdentity {
 pub(super) struct KnownNodes(BTreeMap<String, NodeIdentity>);
 
 impl KnownNodes {
+    /// Forgets a node that its own cluster has removed. Its absence then does not suggest another cluster.
+    pub(super) fn forget_removed(&mut self, cluster: &str, node: NodeId) {
+        self.0.retain(|_, known| known.cluster != cluster || known.node != node);
+    }
+
     /// Takes note of the reachable nodes. Returns `true` if none of them was known and they cannot belong to the known
     /// cluster. Comparing only names would miss a restore that is repeated under the same name.
     fn update(&mut self, reachable: BTreeMap<String, NodeIdentity>, seeds: &[String]) -> bool {
@@ -59,6 +66,7 @@ impl GrpcCluster {
         }
         if is_replaced {
             lock(&self.leaders).clear();
+            lock(&self.forwarders).clear();
             lock(&self.read_replicas).clear();
             self.members_as_of.store(0, Ordering::Relaxed);
             self.replacements.send_replace(());
@@ -75,7 +83,10 @@ mod tests {
     fn replacements<const N: usize>(rounds: [&str; N]) -> [bool; N] {
         let mut known = KnownNodes::default();
         let node = |word: &str| {
-            (word[..1].to_owned(), NodeIdentity { cluster: word[1..2].to_owned(), incarnation: word[2..].to_owned() })
+            (
+                word[..1].to_owned(),
+                NodeIdentity { cluster: word[1..2].to_owned(), node: 1, incarnation: word[2..].to_owned() },
+            )
         };
         let seeds = ["1", "2"].map(str::to_owned);
         rounds.map(|round| known.update(round.split_whitespace().map(node).collect(), &seeds))

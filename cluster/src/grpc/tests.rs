@@ -21,6 +21,10 @@ pub(crate) struct FakeState {
     pub(crate) index: u64,
     /// The leader's address, if another node leads.
     pub(crate) leader: Option<String>,
+    /// Whether the node answers for the leader if it is asked to forward a request.
+    forwards: bool,
+    /// The number of requests served.
+    requests: usize,
     /// Whether the node accepts requests but never responds.
     pub(crate) is_unresponsive: bool,
     /// The number of upcoming commands after which the session breaks instead of responding. They are still applied.
@@ -35,6 +39,8 @@ impl FakeNode {
             directory: Directory::new(GroupId::DIRECTORY),
             index: 0,
             leader: None,
+            forwards: false,
+            requests: 0,
             is_unresponsive: false,
             responses_to_drop: 0,
             status: v1::StatusResponse::default(),
@@ -58,6 +64,12 @@ impl FakeState {
         if self.is_unresponsive {
             return None;
         }
+        if let Some(leader) = self.leader.take_if(|_| self.forwards && request.forward) {
+            let response = self.serve(request);
+            self.leader = Some(leader.clone());
+            return Some(response?.map(|response| v1::Response { forwarded_to: leader, ..response }));
+        }
+        self.requests += 1;
         let failed = |kind: Kind, leader: &str| {
             let failure =
                 v1::Failure { kind: kind.into(), leader_address: leader.to_owned(), ..v1::Failure::default() };
@@ -163,6 +175,43 @@ async fn leader_search_tries_every_node() {
     }
 }
 
+/// Connects to every address but `leader`.
+struct WithoutLeader;
+
+impl Connector for WithoutLeader {
+    fn channel(&self, address: &str) -> std::io::Result<Channel> {
+        if address == "leader" { Err(std::io::Error::other("no route")) } else { TcpConnector.channel(address) }
+    }
+}
+
+/// Regression test for simulator seed 903713: requests timed out while they searched for the only forwarder.
+#[tokio::test]
+async fn only_forwarder_is_found_and_remembered_until_it_fails() {
+    let (nodes, addresses): (Vec<_>, Vec<_>) =
+        futures::future::join_all((0..4).map(|_| FakeNode::start())).await.into_iter().unzip();
+    let cluster = GrpcCluster::new(addresses, Arc::new(WithoutLeader));
+    let read = async || {
+        let query = codec::encode(&DirectoryQuery::Organisations);
+        let answer = cluster.query_bytes(GroupId::DIRECTORY, query, Consistency::Linearizable, Duration::from_secs(20));
+        answer.await.expect("the request is forwarded");
+    };
+    let requests = || nodes.iter().map(|node| node.state().requests).collect::<Vec<_>>();
+    for forwarder in [2, 1] {
+        for (index, node) in nodes.iter().enumerate() {
+            let mut state = node.state();
+            state.forwards = index == forwarder;
+            state.leader = Some(if state.forwards { "leader" } else { "" }.to_owned());
+        }
+        read().await;
+        let mut expected = requests();
+        for _ in 0..8 {
+            read().await;
+        }
+        expected[forwarder] += 8;
+        assert_eq!(requests(), expected);
+    }
+}
+
 #[tokio::test]
 async fn gateways_with_same_seeds_read_from_different_nodes() {
     let nodes = ["a:1", "b:1", "c:1"].map(str::to_owned);
@@ -196,6 +245,27 @@ fn members_as_of(applied_index: u64, members: &[(u64, &str, &str)]) -> v1::Statu
     };
     let members = members.iter().map(member).collect();
     v1::StatusResponse { groups: vec![directory], members, ..v1::StatusResponse::default() }
+}
+
+/// Regression test for simulator seed 903751: the client forgot its log positions, and read an older state.
+#[tokio::test]
+async fn removal_of_the_only_known_node_is_no_replacement() {
+    for (name, is_replaced) in [("first", false), ("restored", true)] {
+        // The client's background task does not run during this test.
+        let cluster = GrpcCluster::new(vec!["a:1".to_owned(), "b:1".to_owned()], Arc::new(FailingConnector::default()));
+        let replacements = cluster.replacements.subscribe();
+        let poll = |node, address: &str, name: &str, state_of_first| {
+            let mut status = members_as_of(9, &[(1, "a:1", state_of_first), (2, "b:1", "active")]);
+            (status.node, status.cluster, status.incarnation) = (node, name.to_owned(), address.to_owned());
+            cluster.record_status(address, &status, Instant::now());
+            cluster.update_members(&status);
+            cluster.detect_replacement();
+        };
+        poll(1, "a:1", "first", "active");
+        cluster.record_failure("a:1", Unreached::Refused, Instant::now() + Duration::from_millis(1));
+        poll(2, "b:1", name, "removed");
+        assert_eq!(replacements.has_changed().ok(), Some(is_replaced), "{name}");
+    }
 }
 
 #[tokio::test]
