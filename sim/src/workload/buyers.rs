@@ -206,7 +206,8 @@ impl Buyer {
     async fn pay(&mut self, order: &OrderView, amount: Money, outcome: PaymentOutcome) {
         let group = order.showtime.group();
         let payment = PaymentId(self.dice.number());
-        if self.dice.percent(60) {
+        // Gateways send `BeginPayment` only for a provider that takes tokens. No other can report its outcome.
+        if self.dice.percent(60) && self.shop.web.books.takes_tokens() {
             let begin = BeginPayment { order: order.order, user: self.user, payment };
             self.client.shard(group, ShardCommand::BeginPayment(begin.clone())).await;
             if self.dice.percent(20) {
