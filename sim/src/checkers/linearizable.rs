@@ -38,7 +38,7 @@ use vestibule_engine::{
 const STATES_MAX: usize = 400_000;
 
 /// One operation. Its times are indexes into the history.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Operation {
     effect: Effect,
     called: usize,
@@ -75,6 +75,11 @@ fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> R
                 }
                 _ => continue,
             };
+            // An optional operation that changes nothing explains nothing, and equal operations are interchangeable.
+            let mut earlier = open.iter().take_while(|&&other| other < index);
+            if operation.is_optional && (after == register || earlier.any(|&other| operations[other] == *operation)) {
+                continue;
+            }
             let mut with = done.clone();
             with[index / 64] |= 1 << (index % 64);
             let mut forfeits = false;

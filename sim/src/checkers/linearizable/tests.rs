@@ -73,6 +73,18 @@ fn a_search_that_gives_up_has_failed() {
 }
 
 #[test]
+fn equal_optional_operations_apply_once_each_and_keep_the_search_small() {
+    let with_blocks = |count| {
+        let rounds = (0..20).flat_map(|_| [Effect::SeeTaken, Effect::Unblock]);
+        let required = rounds.zip(0..).map(|(effect, at)| operation(effect, 2 * at, 2 * at + 1));
+        explain(&required.chain(vec![operation(Effect::Block, 0, usize::MAX); count]).collect::<Vec<_>>())
+    };
+    with_blocks(20).expect("each refusal has its block");
+    let error = with_blocks(19).expect_err("one block is missing");
+    assert!(error.contains("no linearization"), "{error}");
+}
+
+#[test]
 fn unanswered_call_explains_one_refusal() {
     let refused = |called| operation(Effect::SeeTaken, called, called + 1);
     let one = operation(Effect::Take(HoldId(1)), 6, 7);
