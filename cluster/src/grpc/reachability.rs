@@ -101,11 +101,7 @@ impl GrpcCluster {
         }
         let contact = contacts.entry(address.to_owned()).or_default();
         (contact.node, contact.omits_time) = (status.node, status.now == 0);
-        contact.identity = Some(NodeIdentity {
-            cluster: status.cluster.clone(),
-            node: status.node,
-            incarnation: status.incarnation.clone(),
-        });
+        contact.identity = Some(NodeIdentity::of(status));
         if status.now > 0 && took <= ROUND_TRIP_MAX {
             contact.clock = Some((Timestamp(status.now), begun + took / 2));
             contact.is_clock_untrusted = is_unchecked || status.clock_is_wild;

@@ -4,13 +4,40 @@ use crate::grpc::{GrpcCluster, lock};
 use crate::ids::NodeId;
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
+use vestibule_engine::GroupId;
+use vestibule_proto::v1;
 
-/// The cluster name, the id and the data directory that a node reports.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// The cluster, the id and the data directory that a node reports.
+#[derive(Debug, Clone)]
 pub(super) struct NodeIdentity {
-    pub(super) cluster: String,
-    pub(super) node: NodeId,
-    pub(super) incarnation: String,
+    cluster: String,
+    node: NodeId,
+    incarnation: String,
+    /// The metadata group's history id, or `None` until the node has some of that group's data. It is 0 at level 1, and
+    /// after a restore until the controller assigns a new one.
+    history: Option<u64>,
+}
+
+impl NodeIdentity {
+    pub(super) fn of(status: &v1::StatusResponse) -> Self {
+        let directory = status.groups.iter().find(|it| it.group == GroupId::DIRECTORY.0 && it.applied_index > 0);
+        Self {
+            cluster: status.cluster.clone(),
+            node: status.node,
+            incarnation: status.incarnation.clone(),
+            history: directory.map(|it| it.history),
+        }
+    }
+
+    fn has_history(&self) -> bool {
+        self.history.is_some_and(|id| id != 0)
+    }
+
+    /// Whether both certainly belong to one cluster.
+    fn shares_cluster_with(&self, other: &Self) -> bool {
+        let is_same_node = self.node == other.node && self.incarnation == other.incarnation;
+        self.cluster == other.cluster && (is_same_node || self.has_history() && self.history == other.history)
+    }
 }
 
 /// The nodes of the cluster that a client works with, by address.
@@ -18,28 +45,42 @@ pub(super) struct NodeIdentity {
 pub(super) struct KnownNodes(BTreeMap<String, NodeIdentity>);
 
 impl KnownNodes {
-    /// Forgets a node that its own cluster has removed. Its absence then does not suggest another cluster.
+    /// Forgets a node that its own cluster has removed. Its absence then does not suggest another cluster. A node with
+    /// a history id stays known, because that id tells clusters apart.
     pub(super) fn forget_removed(&mut self, cluster: &str, node: NodeId) {
-        self.0.retain(|_, known| known.cluster != cluster || known.node != node);
+        self.0.retain(|_, known| known.cluster != cluster || known.node != node || known.has_history());
     }
 
     /// Takes note of the reachable nodes. Returns `true` if none of them was known and they cannot belong to the known
     /// cluster. Comparing only names would miss a restore that is repeated under the same name.
     fn update(&mut self, reachable: BTreeMap<String, NodeIdentity>, seeds: &[String]) -> bool {
-        let familiar = reachable.values().find(|node| self.0.values().any(|known| known == *node));
-        let Some(name) = familiar.or(reachable.values().next()).map(|node| node.cluster.clone()) else { return false };
+        let familiar = reachable.values().find(|node| self.is_member(node));
+        let Some(first) = familiar.or(reachable.values().next()).cloned() else { return false };
         let is_replaced = familiar.is_none() && !self.0.is_empty();
         if is_replaced {
+            let is_namesake = self.0.values().any(|known| known.cluster == first.cluster);
+            // A node that joins with a new disk shows its cluster only once it has received data.
+            if is_namesake && reachable.values().all(|node| node.history.is_none()) {
+                return false;
+            }
             // A member that has been down since the client started may be the first to return after an outage.
-            let is_namesake = self.0.values().any(|known| known.cluster == name);
             let is_at_new_address = reachable.keys().all(|address| !self.0.contains_key(address));
             if is_namesake && is_at_new_address && self.0.keys().any(|address| seeds.contains(address)) {
                 return false;
             }
             self.0.clear();
         }
-        self.0.extend(reachable.into_iter().filter(|(_, node)| node.cluster == name));
+        for (address, node) in reachable {
+            let may_belong = node.cluster == first.cluster && (!first.has_history() || node.history == first.history);
+            if may_belong || self.is_member(&node) {
+                self.0.insert(address, node);
+            }
+        }
         is_replaced
+    }
+
+    fn is_member(&self, node: &NodeIdentity) -> bool {
+        self.0.values().any(|known| known.shares_cluster_with(node))
     }
 }
 
@@ -79,14 +120,14 @@ impl GrpcCluster {
 mod tests {
     use super::*;
 
-    /// Each word is a reachable node: its address, its cluster's name and its data directory, one character each.
+    /// Each word is a reachable node: its address, its cluster's name and its data directory, one character each. Its
+    /// history id may follow, or `-` if it has no data.
     fn replacements<const N: usize>(rounds: [&str; N]) -> [bool; N] {
         let mut known = KnownNodes::default();
         let node = |word: &str| {
-            (
-                word[..1].to_owned(),
-                NodeIdentity { cluster: word[1..2].to_owned(), node: 1, incarnation: word[2..].to_owned() },
-            )
+            let history = if word.len() == 3 { Some(0) } else { word[3..].parse().ok() };
+            let (cluster, incarnation) = (word[1..2].to_owned(), word[2..3].to_owned());
+            (word[..1].to_owned(), NodeIdentity { cluster, node: 1, incarnation, history })
         };
         let seeds = ["1", "2"].map(str::to_owned);
         rounds.map(|round| known.update(round.split_whitespace().map(node).collect(), &seeds))
@@ -118,5 +159,16 @@ mod tests {
     #[test]
     fn restore_is_detected_when_the_last_old_node_stops() {
         assert_eq!(replacements(["1Aa 2Ab", "1Bc 2Ab", "1Bc"]), [false, false, true]);
+    }
+
+    #[test]
+    fn new_disk_in_the_only_reachable_node_is_no_replacement() {
+        assert_eq!(replacements(["1Aa7", "1Ab-", "1Ab7", "2Ac7"]), [false; 4]);
+    }
+
+    #[test]
+    fn history_reveals_a_restore_under_the_same_name() {
+        assert_eq!(replacements(["1Aa7", "1Ab-", "1Ab0", "1Ab8"]), [false, false, true, false]);
+        assert_eq!(replacements(["1Aa7 2Ab7", "1Ac0 2Ab7", "1Ac8 2Ad8"]), [false, false, true]);
     }
 }

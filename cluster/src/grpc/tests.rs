@@ -250,13 +250,16 @@ fn members_as_of(applied_index: u64, members: &[(u64, &str, &str)]) -> v1::Statu
 /// Regression test for simulator seed 903751: the client forgot its log positions, and read an older state.
 #[tokio::test]
 async fn removal_of_the_only_known_node_is_no_replacement() {
-    for (name, is_replaced) in [("first", false), ("restored", true)] {
+    let cases =
+        [("first", [0, 0], false), ("restored", [0, 0], true), ("first", [7, 7], false), ("first", [7, 8], true)];
+    for (name, histories, is_replaced) in cases {
         // The client's background task does not run during this test.
         let cluster = GrpcCluster::new(vec!["a:1".to_owned(), "b:1".to_owned()], Arc::new(FailingConnector::default()));
         let replacements = cluster.replacements.subscribe();
         let poll = |node, address: &str, name: &str, state_of_first| {
             let mut status = members_as_of(9, &[(1, "a:1", state_of_first), (2, "b:1", "active")]);
             (status.node, status.cluster, status.incarnation) = (node, name.to_owned(), address.to_owned());
+            status.groups[0].history = histories[node as usize - 1];
             cluster.record_status(address, &status, Instant::now());
             cluster.update_members(&status);
             cluster.detect_replacement();
@@ -264,7 +267,7 @@ async fn removal_of_the_only_known_node_is_no_replacement() {
         poll(1, "a:1", "first", "active");
         cluster.record_failure("a:1", Unreached::Refused, Instant::now() + Duration::from_millis(1));
         poll(2, "b:1", name, "removed");
-        assert_eq!(replacements.has_changed().ok(), Some(is_replaced), "{name}");
+        assert_eq!(replacements.has_changed().ok(), Some(is_replaced), "{name} {histories:?}");
     }
 }
 
