@@ -4,15 +4,19 @@
 
 pub(crate) mod command_line;
 mod named;
+mod process;
 pub(crate) mod relay;
 pub(crate) mod released;
 mod replacement;
+mod status;
+
+pub(crate) use process::Process;
 
 use serde_json::Value;
-use std::io::{BufRead, BufReader, Read, Write};
+use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
@@ -76,89 +80,6 @@ pub(crate) fn vestibule_with_slow_disk(delay: Duration, args: &[&str]) -> Comman
     command.arg(format!("inject=fsync,fdatasync,sync_file_range:delay_enter={}", delay.as_micros()));
     command.arg(PROGRAM).args(args).env("VESTIBULE_LOG", "error,openraft=off").stderr(Stdio::piped());
     command
-}
-
-/// A process that is killed when the test ends, however it ends.
-pub(crate) struct Process {
-    child: Child,
-    name: String,
-}
-
-impl Process {
-    /// Starts the binary. The test reads its standard output. Its standard error is shown if the test fails.
-    pub(crate) fn start(name: &str, args: &[&str]) -> Self {
-        Self::spawn(name, vestibule(args))
-    }
-
-    /// Starts any command, with output handled as in [`Self::start`].
-    pub(crate) fn spawn(name: &str, mut command: Command) -> Self {
-        let mut child = command.stdout(Stdio::piped()).spawn().expect("the binary starts");
-        if let Some(stderr) = child.stderr.take() {
-            // The test harness captures what a test's threads print, but not what its child processes write.
-            let (lines, name) = (BufReader::new(stderr).split(b'\n').map_while(Result::ok), name.to_owned());
-            std::thread::spawn(move || lines.for_each(|line| eprintln!("{name}: {}", String::from_utf8_lossy(&line))));
-        }
-        Self { child, name: name.to_owned() }
-    }
-
-    /// The first line of the process's output.
-    pub(crate) fn first_line(&mut self) -> String {
-        let stdout = self.child.stdout.take().expect("stdout is piped and taken only once");
-        let mut line = String::new();
-        BufReader::new(stdout).read_line(&mut line).expect("the process prints UTF-8");
-        assert!(!line.is_empty(), "{} ended without a line", self.name);
-        line
-    }
-
-    /// Whether the process is still running.
-    pub(crate) fn is_running(&mut self) -> bool {
-        self.child.try_wait().expect("the process status can be read").is_none()
-    }
-
-    /// Sends SIGKILL.
-    pub(crate) fn kill(&mut self) {
-        self.child.kill().expect("the process can be killed");
-        self.child.wait().expect("the process exits");
-    }
-
-    /// Sends SIGINT, like Ctrl-C.
-    pub(crate) fn interrupt(&self) {
-        self.signal("INT");
-    }
-
-    /// Sends a signal to the process.
-    pub(crate) fn signal(&self, signal: &str) {
-        let status = Command::new("kill").args(["-s", signal, &self.child.id().to_string()]).status();
-        assert!(status.expect("kill is there").success());
-    }
-
-    /// Waits for the process to exit.
-    pub(crate) fn wait(&mut self) -> ExitStatus {
-        let deadline = Instant::now() + TIMEOUT;
-        loop {
-            if let Some(status) = self.child.try_wait().expect("the process status can be read") {
-                return status;
-            }
-            assert!(Instant::now() < deadline, "{} does not end", self.name);
-            std::thread::sleep(Duration::from_millis(20));
-        }
-    }
-
-    /// Waits for the process to exit, and returns its output.
-    pub(crate) fn finish(mut self) -> (ExitStatus, String) {
-        let mut text = String::new();
-        let mut stdout = self.child.stdout.take().expect("stdout is piped and taken only once");
-        stdout.read_to_string(&mut text).expect("the process prints UTF-8");
-        (self.wait(), text)
-    }
-}
-
-impl Drop for Process {
-    fn drop(&mut self) {
-        // The process may have exited already.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
 }
 
 /// Unused loopback addresses.
@@ -693,60 +614,6 @@ impl Cluster {
         showtime
     }
 
-    /// The reports of all nodes that answer.
-    pub(crate) fn status(&self) -> Vec<Value> {
-        let output = self.ctl(&["status", "--json"]).output().expect("the binary runs");
-        let overview: Value = serde_json::from_slice(&output.stdout).expect("JSON");
-        overview["reports"].as_array().expect("the overview has a list of reports").clone()
-    }
-
-    /// The highest index that any node has applied in the group.
-    pub(crate) fn applied(&self, group: u64) -> u64 {
-        self.status().iter().filter_map(|node| applied_in(node, group)).max().unwrap_or(0)
-    }
-
-    /// The highest applied index of each group, once every group has a leader.
-    pub(crate) fn applied_indexes(&self) -> Vec<u64> {
-        eventually("all groups are led", || {
-            let status = self.status();
-            let led = |group| status.iter().any(|node| group_on(node, group).is_some_and(|g| g["leader"] != 0));
-            let targets = (0..=self.groups).map(|group| {
-                let applied = status.iter().filter_map(|node| applied_in(node, group)).max();
-                applied.filter(|_| led(group))
-            });
-            targets.collect()
-        })
-    }
-
-    /// Whether a node has applied the target index and has a leader in every group.
-    pub(crate) fn has_reached(&self, id: usize, targets: &[u64]) -> bool {
-        let status = self.status();
-        let Some(node) = status.iter().find(|node| node["node"] == id) else { return false };
-        let has_come = |(group, target): (u64, &u64)| {
-            applied_in(node, group).is_some_and(|applied| applied >= *target)
-                && group_on(node, group).is_some_and(|group| group["leader"] != 0)
-        };
-        (0..).zip(targets).all(has_come)
-    }
-
-    /// Waits until a node has reached the cluster's current applied index and has a leader in every group.
-    pub(crate) fn wait_until_caught_up(&self, id: usize) {
-        let targets = self.applied_indexes();
-        eventually("the node has caught up", || self.has_reached(id, &targets).then_some(()));
-    }
-
-    /// The node that leads the given group, as soon as there is one.
-    pub(crate) fn leader(&self, group: u64) -> usize {
-        eventually("the group has a leader", || {
-            self.status().iter().find_map(|node| {
-                let groups = node["groups"].as_array()?;
-                let found = groups.iter().find(|entry| entry["group"] == group)?;
-                let leads = found["leader"] == node["node"] && found["leader"] != 0;
-                leads.then(|| usize::try_from(node["node"].as_u64()?).ok()).flatten()
-            })
-        })
-    }
-
     /// Starts a `rush` load test of the given size against all gateways.
     pub(crate) fn start_rush(&self, showtime: &str, buyers: &str, more: &[&str]) -> Process {
         let urls = self.urls().join(",");
@@ -788,15 +655,6 @@ pub(crate) fn http_request(address: SocketAddr, head: &str, body: &str) -> Strin
 pub(crate) fn group_of(showtime: &str) -> u64 {
     let id: vestibule_engine::ShowtimeId = showtime.parse().expect("a showtime's id");
     id.group().0.into()
-}
-
-/// A group's entry in a node's report.
-fn group_on(node: &Value, group: u64) -> Option<&Value> {
-    node["groups"].as_array()?.iter().find(|entry| entry["group"] == group)
-}
-
-fn applied_in(node: &Value, group: u64) -> Option<u64> {
-    group_on(node, group)?["appliedIndex"].as_u64()
 }
 
 fn text(path: &Path) -> &str {
