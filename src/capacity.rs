@@ -44,7 +44,7 @@ const SEAT_BYTES: f64 = 79.0 + 168.0 + (600.0 + 1_200.0) / 2.0;
 const QUEUE_TICKET_BYTES: f64 = 47.0;
 /// The stored reply and event of one join, fitted to the peak of `just bench-million`. A group retains at most
 /// a million replies and four million events.
-const RETAINED_BYTES: f64 = 550.0;
+const RETAINED_BYTES: f64 = 900.0;
 const RETAINED_MAX: f64 = 4e6;
 /// The log of a node, with its spare files.
 const LOG_BYTES: f64 = 300e6;
