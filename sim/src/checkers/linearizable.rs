@@ -190,6 +190,26 @@ impl Linearizable {
         self.calls.extend((first..).zip(second));
     }
 
+    /// Attributes each replayed reply to the first attempt. After an upgrade, a gateway retries a request with the new
+    /// level's command, which the history records as another call.
+    fn merge_replayed_calls(&mut self) {
+        let mut attempts: BTreeMap<(GroupId, RequestId), Vec<usize>> = BTreeMap::new();
+        let mut replayed = Vec::new();
+        for (&number, (call, _, answer)) in &self.calls {
+            attempts.entry((call.group, call.request)).or_default().push(number);
+            replayed.extend(answer.as_ref().filter(|(reply, _)| reply.replayed).map(|_| number));
+        }
+        for number in replayed.into_iter().rev() {
+            let Some((call, called, Some((reply, returned)))) = self.calls.remove(&number) else { continue };
+            let others = attempts[&(call.group, call.request)].iter().filter_map(|other| self.calls.get(other));
+            if !others.clone().any(|(.., answer)| answer.as_ref().is_some_and(|(it, _)| it.result == reply.result)) {
+                let unanswered = others.filter(|(.., answer)| answer.is_none());
+                let called = unanswered.map(|&(_, at, _)| at).fold(called, usize::min);
+                self.calls.insert(number, (call, called, Some((reply, returned))));
+            }
+        }
+    }
+
     /// The holds reported to clients, and the hold behind each order.
     fn holds(&self) -> (BTreeMap<HoldId, Hold>, BTreeMap<OrderId, HoldId>) {
         let (mut holds, mut orders) = (BTreeMap::new(), BTreeMap::new());
@@ -556,6 +576,7 @@ impl Checker for Linearizable {
 
     fn finish(&mut self, _last: &Observation) -> Result<(), String> {
         self.split_reapplied_calls();
+        self.merge_replayed_calls();
         self.seat_histories().iter().try_for_each(|((showtime, seat), doings)| {
             let searched = search(&doings.operations, &doings.strangers, STATES_MAX);
             searched

@@ -131,6 +131,21 @@ fn a_seat_with_two_owners_is_noticed() {
 }
 
 #[test]
+fn replayed_reply_belongs_to_the_first_attempt() {
+    let mut stage = Stage::without_queue();
+    stage.set_time(EPOCH.as_millis() as u64);
+    let (opened, first, retry) = (stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.repeat());
+    let hold = HoldId::new(stage.group(), 1);
+    let released = stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: ANN }));
+    let later = joined(vec![released, stage.hold(BOB, &[SeatId(4)]), retry]);
+    let mut unanswered = first.clone();
+    unanswered.happenings.pop();
+    check(vec![opened.clone(), first, later.clone()]).expect("the retry repeats the first reply");
+    check(vec![opened.clone(), unanswered, later.clone()]).expect("the first attempt took the seat");
+    check(vec![opened, later]).expect_err("no earlier attempt explains the reply");
+}
+
+#[test]
 fn removed_seat_belonged_to_its_hold() {
     let mut stage = Stage::without_queue();
     stage.set_time(EPOCH.as_millis() as u64);
