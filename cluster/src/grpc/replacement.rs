@@ -13,8 +13,8 @@ pub(super) struct NodeIdentity {
     cluster: String,
     node: NodeId,
     incarnation: String,
-    /// The metadata group's history id, or `None` until the node has some of that group's data. It is 0 at level 1, and
-    /// after a restore until the controller assigns a new one.
+    /// The metadata group's history id, or `None` until the node has some of that group's data. It is 0 until
+    /// the node applies the entry that assigns it, which follows the founding or restore of a cluster above level 1.
     history: Option<u64>,
 }
 
@@ -29,58 +29,58 @@ impl NodeIdentity {
         }
     }
 
-    fn has_history(&self) -> bool {
-        self.history.is_some_and(|id| id != 0)
+    fn history_id(&self) -> Option<u64> {
+        self.history.filter(|&id| id != 0)
     }
 
-    /// Whether both certainly belong to one cluster.
-    fn shares_cluster_with(&self, other: &Self) -> bool {
-        let is_same_node = self.node == other.node && self.incarnation == other.incarnation;
-        self.cluster == other.cluster && (is_same_node || self.has_history() && self.history == other.history)
+    fn is_same_node(&self, other: &Self) -> bool {
+        self.cluster == other.cluster && self.node == other.node && self.incarnation == other.incarnation
     }
 }
 
-/// The nodes of the cluster that a client works with, by address.
+/// The cluster that a client works with.
 #[derive(Debug, Default)]
-pub(super) struct KnownNodes(BTreeMap<String, NodeIdentity>);
+pub(super) struct KnownNodes {
+    /// Its nodes, by address. They identify the cluster while one side has no history id.
+    nodes: BTreeMap<String, NodeIdentity>,
+    history_id: Option<u64>,
+}
 
 impl KnownNodes {
-    /// Forgets a node that its own cluster has removed. Its absence then does not suggest another cluster. A node with
-    /// a history id stays known, because that id tells clusters apart.
+    /// Forgets a node that its own cluster has removed. Its absence then does not suggest another cluster.
     pub(super) fn forget_removed(&mut self, cluster: &str, node: NodeId) {
-        self.0.retain(|_, known| known.cluster != cluster || known.node != node || known.has_history());
+        self.nodes.retain(|_, known| known.cluster != cluster || known.node != node);
     }
 
     /// Takes note of the reachable nodes. Returns `true` if none of them was known and they cannot belong to the known
     /// cluster. Comparing only names would miss a restore that is repeated under the same name.
     fn update(&mut self, reachable: BTreeMap<String, NodeIdentity>, seeds: &[String]) -> bool {
-        let familiar = reachable.values().find(|node| self.is_member(node));
-        let Some(first) = familiar.or(reachable.values().next()).cloned() else { return false };
-        let is_replaced = familiar.is_none() && !self.0.is_empty();
+        let is_known = |node| self.nodes.values().any(|known| known.is_same_node(node));
+        let familiar = reachable.values().find(|node| self.has_same_history(node).unwrap_or_else(|| is_known(node)));
+        let Some(first) = familiar.or(reachable.values().next()) else { return false };
+        let has_other_history = reachable.values().any(|node| self.has_same_history(node) == Some(false));
+        let is_replaced = familiar.is_none() && (has_other_history || !self.nodes.is_empty());
         if is_replaced {
-            let is_namesake = self.0.values().any(|known| known.cluster == first.cluster);
+            let is_namesake = self.nodes.values().any(|known| known.cluster == first.cluster);
             // A node that joins with a new disk shows its cluster only once it has received data.
-            if is_namesake && reachable.values().all(|node| node.history.is_none()) {
-                return false;
-            }
+            let may_be_joining = reachable.values().all(|node| node.history.is_none());
             // A member that has been down since the client started may be the first to return after an outage.
-            let is_at_new_address = reachable.keys().all(|address| !self.0.contains_key(address));
-            if is_namesake && is_at_new_address && self.0.keys().any(|address| seeds.contains(address)) {
+            let may_be_returning = reachable.keys().all(|address| !self.nodes.contains_key(address))
+                && self.nodes.keys().any(|address| seeds.contains(address));
+            if is_namesake && !has_other_history && (may_be_joining || may_be_returning) {
                 return false;
             }
-            self.0.clear();
+            *self = Self::default();
         }
-        for (address, node) in reachable {
-            let may_belong = node.cluster == first.cluster && (!first.has_history() || node.history == first.history);
-            if may_belong || self.is_member(&node) {
-                self.0.insert(address, node);
-            }
-        }
+        self.history_id = self.history_id.or(first.history_id());
+        let name = first.cluster.clone();
+        self.nodes.extend(reachable.into_iter().filter(|(_, node)| node.cluster == name));
         is_replaced
     }
 
-    fn is_member(&self, node: &NodeIdentity) -> bool {
-        self.0.values().any(|known| known.shares_cluster_with(node))
+    /// `None` unless both the known cluster and the node have a history id.
+    fn has_same_history(&self, node: &NodeIdentity) -> Option<bool> {
+        Some(self.history_id? == node.history_id()?)
     }
 }
 
@@ -101,8 +101,8 @@ impl GrpcCluster {
         let (reachable, seeds) = (self.reachable_identities(), self.seeds());
         let mut known = lock(&self.known_nodes);
         let is_replaced = known.update(reachable, &seeds);
-        known.0.retain(|address, _| seeds.contains(address));
-        if let Some(node) = known.0.values().next() {
+        known.nodes.retain(|address, _| seeds.contains(address));
+        if let Some(node) = known.nodes.values().next() {
             vestibule_trace::set_cluster_name(&node.cluster);
         }
         if is_replaced {
@@ -164,11 +164,16 @@ mod tests {
     #[test]
     fn new_disk_in_the_only_reachable_node_is_no_replacement() {
         assert_eq!(replacements(["1Aa7", "1Ab-", "1Ab7", "2Ac7"]), [false; 4]);
+        assert_eq!(replacements(["1Aa7 2Ab7", "1Aa7 2Ac-", "2Ac0"]), [false; 3]);
+        assert_eq!(replacements(["1Aa7", "1Aa-", "1Ab7"]), [false; 3]);
     }
 
     #[test]
     fn history_reveals_a_restore_under_the_same_name() {
         assert_eq!(replacements(["1Aa7", "1Ab-", "1Ab0", "1Ab8"]), [false, false, true, false]);
         assert_eq!(replacements(["1Aa7 2Ab7", "1Ac0 2Ab7", "1Ac8 2Ad8"]), [false, false, true]);
+        assert_eq!(replacements(["1Aa7 2Ab7", "1Ac8 2Ab-", "1Ac8 2Ad8"]), [false, false, true]);
+        assert_eq!(replacements(["1Aa7 2Ab-", "2Ac0", "2Ac8"]), [false, true, false]);
+        assert_eq!(replacements(["1Aa7", "2Ac0", "2Ac8"]), [false, false, true]);
     }
 }
