@@ -201,12 +201,14 @@ impl Linearizable {
         }
         for number in replayed.into_iter().rev() {
             let Some((call, called, Some((reply, returned)))) = self.calls.remove(&number) else { continue };
-            let others = attempts[&(call.group, call.request)].iter().filter_map(|other| self.calls.get(other));
-            if !others.clone().any(|(.., answer)| answer.as_ref().is_some_and(|(it, _)| it.result == reply.result)) {
-                let unanswered = others.filter(|(.., answer)| answer.is_none());
-                let called = unanswered.map(|&(_, at, _)| at).fold(called, usize::min);
-                self.calls.insert(number, (call, called, Some((reply, returned))));
-            }
+            let others = attempts[&(call.group, call.request)].iter().filter_map(|it| self.calls.get_key_value(it));
+            let answered =
+                others.clone().find(|(_, (.., it))| it.as_ref().is_some_and(|it| it.0.result == reply.result));
+            let first = answered.or_else(|| others.clone().find(|(_, (.., answer))| answer.is_none()));
+            let first = first.map_or(number, |(&first, _)| first);
+            let (_, first_called, answer) = self.calls.entry(first).or_insert((call, called, None));
+            let (_, first_returned) = answer.get_or_insert((reply, returned));
+            (*first_called, *first_returned) = (called.min(*first_called), returned.min(*first_returned));
         }
     }
 

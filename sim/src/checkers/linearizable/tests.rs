@@ -137,12 +137,14 @@ fn replayed_reply_belongs_to_the_first_attempt() {
     let (opened, first, retry) = (stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.repeat());
     let hold = HoldId::new(stage.group(), 1);
     let released = stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: ANN }));
-    let later = joined(vec![released, stage.hold(BOB, &[SeatId(4)]), retry]);
+    let later = joined(vec![released.clone(), stage.hold(BOB, &[SeatId(4)]), retry.clone()]);
     let mut unanswered = first.clone();
     unanswered.happenings.pop();
     check(vec![opened.clone(), first, later.clone()]).expect("the retry repeats the first reply");
-    check(vec![opened.clone(), unanswered, later.clone()]).expect("the first attempt took the seat");
-    check(vec![opened, later]).expect_err("no earlier attempt explains the reply");
+    check(vec![opened.clone(), unanswered.clone(), later.clone()]).expect("the first attempt took the seat");
+    check(vec![opened.clone(), later]).expect_err("no earlier attempt explains the reply");
+    let refused = stage.hold(ANN, &[SeatId(4)]);
+    check(vec![opened, unanswered, retry, released, refused]).expect_err("one request takes the seat only once");
 }
 
 #[test]
