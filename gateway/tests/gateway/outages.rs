@@ -181,6 +181,28 @@ async fn gateway_is_ready_only_once_its_clock_is_confirmed_or_corrected() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn gateway_waits_a_limited_time_for_a_third_clock() {
+    let world = World::new();
+    let mut nodes = [1, 2, 3].map(|node| NodeReach::new(node, format!("10.0.0.{node}:7101")));
+    nodes.iter_mut().for_each(|node| node.reports_time = true);
+    (nodes[0].clock, nodes[0].is_clock_untrusted) = (Some(Timestamp(START - 3_600_000)), true);
+    (nodes[1].clock, nodes[1].is_clock_untrusted) = (Some(Timestamp(START)), true);
+    *world.cluster.reach.lock() = nodes.into();
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    tokio::spawn(vestibule_gateway::serve(listener, world.gateway.clone(), std::future::pending()));
+    let started = Instant::now();
+    while started.elapsed() < Duration::from_secs(10) {
+        assert_eq!(world.get("/health/ready").send().await.status, 503, "no node trusts its clock");
+    }
+    world.cluster.reach.lock()[0].is_clock_untrusted = false;
+    let started = Instant::now();
+    while world.get("/health/ready").send().await.status != StatusCode::OK {
+        assert!(started.elapsed() < Duration::from_secs(5), "the third node may never answer");
+    }
+    assert!(started.elapsed() >= Duration::from_secs(3), "one trusted clock must not correct the gateway's");
+}
+
+#[tokio::test(start_paused = true)]
 async fn cached_queue_can_be_joined_during_directory_outage() {
     let world = World::new().with_public_url(ORIGIN);
     let page = format!(

@@ -19,6 +19,8 @@ const CLOCK_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 const FIRST_CHECK_INTERVAL: Duration = Duration::from_millis(20);
 /// How long a health check waits for that. The nodes report their time along with the first connections.
 const FIRST_CHECK_TIMEOUT: Duration = Duration::from_millis(200);
+/// For how many checks a starting gateway waits for a second trusted clock.
+const WAITED_CHECKS_MAX: u8 = 3;
 
 impl OperationsService {
     /// Checks that the token keys are loaded, the clock is checked, and the directory has a leader and a quorum. Returns the unreachable
@@ -80,20 +82,17 @@ impl OperationsService {
 
     /// Compensates for clock skew, and returns the skew. `None` if too few nodes have reported their time.
     fn correct_clock(&self) -> Option<i64> {
-        let mut nodes = self.ctx.cluster.nodes();
-        let can_correct = has_enough_clock_samples(&nodes);
-        // The first node to answer may run on this machine, and share its wrong clock.
-        if !self.common_clock.is_measured() && nodes.iter().any(|node| node.clock.is_none()) {
-            nodes.retain(|node| !node.is_clock_untrusted);
+        if self.common_clock.is_measured() {
+            self.correct_clock_with(confirmed_skew_ms)
+        } else {
+            self.correct_clock_with(initial_skew_ms)
         }
-        let ahead_ms = median_skew_ms(self.common_clock.uncorrected(), &nodes)?;
-        let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
-        // One node cannot correct the local clock, but it can confirm it at the start.
-        let is_confirmed = !is_off && !self.common_clock.is_measured();
-        (is_confirmed || can_correct).then(|| {
-            self.common_clock.set_skew(if is_off { ahead_ms } else { 0 });
-            ahead_ms
-        })
+    }
+
+    fn correct_clock_with(&self, measure: fn(Timestamp, &[NodeReach]) -> Option<i64>) -> Option<i64> {
+        let ahead_ms = measure(self.common_clock.uncorrected(), &self.ctx.cluster.nodes())?;
+        self.common_clock.set_skew(if is_skewed(ahead_ms) { ahead_ms } else { 0 });
+        Some(ahead_ms)
     }
 
     fn require_running(&self) -> Result<(), String> {
@@ -133,6 +132,26 @@ fn unreachability_by_node(nodes: &[NodeReach]) -> BTreeMap<NodeId, bool> {
     unreached
 }
 
+fn is_skewed(ahead_ms: i64) -> bool {
+    ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS
+}
+
+/// The skew, if enough nodes have reported their time to correct the local clock.
+fn confirmed_skew_ms(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
+    median_skew_ms(now, nodes).filter(|_| has_enough_clock_samples(nodes))
+}
+
+/// The skew at startup. One trusted clock is enough to confirm the local clock, while a correction needs
+/// [`has_enough_clock_samples`].
+fn initial_skew_ms(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
+    let mut nodes = nodes.to_vec();
+    // The first node to answer may run on this machine, and share its wrong clock.
+    if nodes.iter().any(|node| node.clock.is_none()) {
+        nodes.iter_mut().filter(|node| node.is_clock_untrusted).for_each(|node| node.clock = None);
+    }
+    median_skew_ms(now, &nodes).filter(|&ahead_ms| !is_skewed(ahead_ms) || has_enough_clock_samples(&nodes))
+}
+
 fn median_skew_ms(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
     let theirs = nodes.iter().filter_map(|node| node.clock);
     let mut ahead: Vec<i64> = theirs.map(|theirs| now.0.cast_signed().saturating_sub(theirs.0.cast_signed())).collect();
@@ -151,12 +170,22 @@ fn has_enough_clock_samples(nodes: &[NodeReach]) -> bool {
 
 /// Measures and compensates for clock skew until the gateway is dropped. Logs when skew appears and when it clears.
 pub(crate) async fn monitor_clock_skew(service: Weak<OperationsService>) {
-    let mut was_off = false;
+    let (mut was_off, mut waited_checks) = (false, 0_u8);
     loop {
         tokio::time::sleep(CLOCK_CHECK_INTERVAL).await;
         let Some(service) = service.upgrade() else { return };
-        let Some(ahead_ms) = service.correct_clock() else { continue };
-        let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
+        let nodes = service.ctx.cluster.nodes();
+        let has_trusted_clock = nodes.iter().any(|node| node.clock.is_some() && !node.is_clock_untrusted);
+        let can_decide = has_trusted_clock && has_enough_clock_samples(&nodes);
+        waited_checks = if can_decide { waited_checks.saturating_add(1) } else { 0 };
+        // The other nodes may stay down, so a starting gateway eventually decides as the running ones do.
+        let skew = if waited_checks > WAITED_CHECKS_MAX {
+            service.correct_clock_with(confirmed_skew_ms)
+        } else {
+            service.correct_clock()
+        };
+        let Some(ahead_ms) = skew else { continue };
+        let is_off = is_skewed(ahead_ms);
         if is_off && !was_off {
             tracing::warn!(
                 event = "gateway_clock_skewed",
@@ -173,6 +202,21 @@ pub(crate) async fn monitor_clock_skew(service: Weak<OperationsService>) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// Regression test for simulator seed 904247: the node with the correct time did not yet trust its own clock.
+    #[test]
+    fn one_trusted_clock_confirms_but_does_not_correct() {
+        let (early, now) = (Timestamp(1_000), Timestamp(61_000));
+        let mut nodes = [1, 2, 3].map(|id| NodeReach::new(id, ""));
+        (nodes[0].clock, nodes[1].clock, nodes[1].is_clock_untrusted) = (Some(early), Some(now), true);
+        assert_eq!(initial_skew_ms(now, &nodes), None);
+        assert_eq!(initial_skew_ms(early, &nodes), Some(0));
+        assert_eq!(confirmed_skew_ms(now, &nodes), Some(0), "without a third node, the local clock decides");
+        for (third, skew) in [(now, 0), (early, 60_000)] {
+            nodes[2].clock = Some(third);
+            assert_eq!(initial_skew_ms(now, &nodes), Some(skew));
+        }
+    }
 
     #[test]
     fn one_clock_sample_suffices_only_for_a_single_node() {
