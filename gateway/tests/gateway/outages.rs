@@ -183,6 +183,7 @@ async fn gateway_is_ready_only_once_its_clock_is_confirmed_or_corrected() {
 #[tokio::test(start_paused = true)]
 async fn gateway_waits_a_limited_time_for_a_third_clock() {
     let world = World::new();
+    let guest = world.guest().await;
     let mut nodes = [1, 2, 3].map(|node| NodeReach::new(node, format!("10.0.0.{node}:7101")));
     nodes.iter_mut().for_each(|node| node.reports_time = true);
     (nodes[0].clock, nodes[0].is_clock_untrusted) = (Some(Timestamp(START - 3_600_000)), true);
@@ -200,6 +201,8 @@ async fn gateway_waits_a_limited_time_for_a_third_clock() {
         assert!(started.elapsed() < Duration::from_secs(5), "the third node may never answer");
     }
     assert!(started.elapsed() >= Duration::from_secs(3), "one trusted clock must not correct the gateway's");
+    let renewed = world.post("/auth/guest/renew").token(&guest).send().await;
+    assert!(renewed.status.is_success(), "the gateway must keep its own time, but answers {}", renewed.status);
 }
 
 #[tokio::test(start_paused = true)]

@@ -153,8 +153,10 @@ fn initial_skew_ms(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
 }
 
 fn median_skew_ms(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
-    let theirs = nodes.iter().filter_map(|node| node.clock);
-    let mut ahead: Vec<i64> = theirs.map(|theirs| now.0.cast_signed().saturating_sub(theirs.0.cast_signed())).collect();
+    // A node that is known under several addresses counts once.
+    let clocks: BTreeMap<NodeId, Timestamp> = nodes.iter().filter_map(|node| Some((node.node, node.clock?))).collect();
+    let mut ahead: Vec<i64> =
+        clocks.values().map(|it| now.0.cast_signed().saturating_sub(it.0.cast_signed())).collect();
     ahead.sort_unstable();
     // Of two middle values, use the smaller skew, so that one faulty clock out of two cannot shift the local clock.
     let middle = [ahead.len().saturating_sub(1) / 2, ahead.len() / 2];
@@ -216,6 +218,17 @@ mod tests {
             nodes[2].clock = Some(third);
             assert_eq!(initial_skew_ms(now, &nodes), Some(skew));
         }
+    }
+
+    #[test]
+    fn node_with_two_addresses_counts_once_in_the_median() {
+        let (early, now) = (Timestamp(1_000), Timestamp(61_000));
+        let nodes = [(1, early), (1, early), (2, now)].map(|(id, clock)| {
+            let mut node = NodeReach::new(id, "");
+            node.clock = Some(clock);
+            node
+        });
+        assert_eq!(confirmed_skew_ms(now, &nodes), Some(0));
     }
 
     #[test]
