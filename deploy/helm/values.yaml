@@ -77,7 +77,7 @@ gateways:
   replicas: 2
   autoscaling:
     enabled: true
-    # An on-sale is faster than any autoscaler: raise this beforehand.
+    # An on-sale is faster than any autoscaler: turn it off beforehand, and set `replicas`.
     minReplicas: 2
     maxReplicas: 10
     cpuPercent: 60
