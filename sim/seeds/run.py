@@ -6,7 +6,9 @@ import os
 import re
 import subprocess
 import sys
+import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 
 # `.ci/run` works in a copy, but the counter and new scenarios belong in the checkout.
@@ -15,6 +17,7 @@ SEEDS = ROOT / "sim/seeds"
 SCENARIOS = ROOT / "sim/scenarios"
 # From this number of seeds on, a sweep fails unless it covers every fault and call.
 SEEDS_MIN = 60
+# The limit of one run. It excludes the time spent waiting for a processor, because CI runs these at the lowest priority.
 RUN_SECONDS_MAX = 900
 JOBS = min(os.cpu_count() or 2, 8)
 SWEEP = ["sweep", "--jobs", str(JOBS), "--seed-seconds", str(RUN_SECONDS_MAX)]
@@ -70,12 +73,31 @@ def all_scenarios() -> list[str]:
     return sorted(file.stem for file in SCENARIOS.glob("*.txt"))
 
 
+def seconds_in_run_queue(pid: int) -> float:
+    """How long a process has waited for a processor. Only Linux reports this."""
+    try:
+        return int(Path(f"/proc/{pid}/schedstat").read_text().split()[1]) / 1e9
+    except OSError:
+        return 0
+
+
+def run_with_timeout(command: list[str]) -> subprocess.CompletedProcess[str] | None:
+    """Runs a command and captures its output. Kills it and returns None if it exceeds RUN_SECONDS_MAX."""
+    deadline = time.monotonic() + RUN_SECONDS_MAX
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
+        while (left := deadline + seconds_in_run_queue(process.pid) - time.monotonic()) > 0:
+            with suppress(subprocess.TimeoutExpired):
+                stdout, stderr = process.communicate(timeout=left)
+                return subprocess.CompletedProcess(command, process.returncode, stdout, stderr)
+        process.kill()
+    return None
+
+
 def run_one(simulator: str, name: str, expected: str | None) -> tuple[bool, str]:
     """Runs a seed or a scenario. Returns whether it ended as expected, and a report."""
     selector = ["--seed", name] if name.isdecimal() else ["--scenario", str(SCENARIOS / f"{name}.txt")]
-    try:
-        result = subprocess.run([simulator, "run", *selector], capture_output=True, text=True, timeout=RUN_SECONDS_MAX)
-    except subprocess.TimeoutExpired:
+    result = run_with_timeout([simulator, "run", *selector])
+    if result is None:
         return False, f"{name}: FAILED: no result after {RUN_SECONDS_MAX} s"
     if result.returncode == 0 and expected:
         return False, f"{name}: FAILED: it passes, so remove it from sim/seeds/expected-failures.txt"
@@ -124,10 +146,7 @@ def explore(simulator: str, count: int) -> bool:
 
 def save_scenario(simulator: str, seed: str, message: str) -> None:
     file = SCENARIOS / f"seed-{seed}.txt"
-    command = [simulator, "run", "--seed", seed, "--as-scenario", str(file)]
-    try:
-        subprocess.run(command, capture_output=True, timeout=RUN_SECONDS_MAX)
-    except subprocess.TimeoutExpired:
+    if run_with_timeout([simulator, "run", "--seed", seed, "--as-scenario", str(file)]) is None:
         print(f"Seed {seed} has no result after {RUN_SECONDS_MAX} s.")
     if file.exists() and run_one(simulator, file.stem, message.strip())[0]:
         steps = re.sub(r"\A(#.*\n|\n)*", "", file.read_text())

@@ -90,9 +90,19 @@ impl RunProcess {
         Ok(Self { child, readers: [read_all(stdout), read_all(stderr)], since: now() })
     }
 
-    /// The output, if the process has ended. After `timeout` it is killed, and the result is an error.
+    /// The time since the start, without the time that the process has waited for a processor. A busy machine
+    /// therefore fails no run, but an endless loop or a deadlock does. Only Linux reports the waiting time.
+    fn elapsed(&self) -> Duration {
+        // The simulation runs on the main thread. The second field is its time in the run queue, in nanoseconds.
+        let statistics = std::fs::read_to_string(format!("/proc/{}/schedstat", self.child.id())).unwrap_or_default();
+        let waited = statistics.split_whitespace().nth(1).and_then(|nanos| nanos.parse().ok()).unwrap_or(0);
+        (now() - self.since).saturating_sub(Duration::from_nanos(waited))
+    }
+
+    /// The output, if the process has ended. Once [`Self::elapsed`] reaches `timeout`, the process is killed, and the
+    /// result is an error.
     pub(super) fn poll(mut self, timeout: Duration) -> Result<io::Result<Output>, Self> {
-        let is_late = now() - self.since > timeout;
+        let is_late = self.elapsed() >= timeout;
         match self.child.try_wait() {
             Ok(None) if !is_late => return Err(self),
             Ok(None) => {
@@ -129,3 +139,39 @@ impl RunProcess {
 
 /// The polling interval for child processes.
 pub(super) const PAUSE: Duration = Duration::from_millis(20);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shell(script: &str) -> RunProcess {
+        let mut command = Command::new("sh");
+        command.args(["-c", script]);
+        RunProcess::begin(command).expect("the shell starts")
+    }
+
+    #[test]
+    fn endless_loop_and_blocked_process_time_out() {
+        for script in ["while :; do :; done", "exec sleep 600"] {
+            let error = shell(script).wait(Duration::from_millis(50)).expect_err("the process is killed");
+            assert_eq!(error.kind(), io::ErrorKind::TimedOut, "{script}");
+        }
+    }
+
+    #[test]
+    #[ignore = "needs Linux and taskset: just integration"]
+    fn waiting_for_a_processor_does_not_count_towards_the_timeout() {
+        let stat = std::fs::read_to_string("/proc/thread-self/stat").expect("the kernel has /proc");
+        let processor = stat.split_whitespace().nth(38).expect("the 39th field is the current processor");
+        let script = format!("exec taskset -c {processor} sh -c 'while :; do :; done'");
+        let (run, rival) = (shell(&script), shell(&script));
+        let real = || now() - run.since;
+        while real() < run.elapsed() + Duration::from_secs(1) && real() < Duration::from_secs(30) {
+            std::thread::sleep(PAUSE);
+        }
+        let timeout = real();
+        let polled = run.poll(timeout).map_err(RunProcess::stop);
+        rival.stop();
+        polled.expect_err("the run has a second left");
+    }
+}

@@ -33,7 +33,7 @@ pub(crate) struct Args {
     /// Starts no more seeds after this many minutes. Skipped seeds are listed and do not count as failures.
     #[arg(long)]
     minutes: Option<u64>,
-    /// A seed that takes longer than this many seconds of real time has failed.
+    /// A seed that takes longer than this many seconds has failed. Time spent waiting for a processor does not count.
     #[arg(long, default_value_t = 300)]
     seed_seconds: u64,
     /// Runs this scenario with each seed.
