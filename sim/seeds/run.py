@@ -85,11 +85,13 @@ def run_with_timeout(command: list[str]) -> subprocess.CompletedProcess[str] | N
     """Runs a command and captures its output. Kills it and returns None if it exceeds RUN_SECONDS_MAX."""
     deadline = time.monotonic() + RUN_SECONDS_MAX
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
-        while (left := deadline + seconds_in_run_queue(process.pid) - time.monotonic()) > 0:
-            with suppress(subprocess.TimeoutExpired):
-                stdout, stderr = process.communicate(timeout=left)
-                return subprocess.CompletedProcess(command, process.returncode, stdout, stderr)
-        process.kill()
+        try:
+            while (left := deadline + seconds_in_run_queue(process.pid) - time.monotonic()) > 0:
+                with suppress(subprocess.TimeoutExpired):
+                    stdout, stderr = process.communicate(timeout=left)
+                    return subprocess.CompletedProcess(command, process.returncode, stdout, stderr)
+        finally:
+            process.kill()
     return None
 
 

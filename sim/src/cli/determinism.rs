@@ -12,7 +12,7 @@ pub(crate) struct Args {
     /// The first seed.
     #[arg(long, default_value_t = 1)]
     first: u64,
-    /// A run that takes longer than this many seconds has failed.
+    /// A run that takes longer than this many seconds has failed. Time spent waiting for a processor does not count.
     #[arg(long, default_value_t = 300)]
     seed_seconds: u64,
 }

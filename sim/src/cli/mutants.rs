@@ -31,7 +31,7 @@ pub(crate) struct Args {
     /// Only bugs whose names contain this.
     #[arg(long, default_value = "")]
     only: String,
-    /// Timeout per run, in seconds. A run that times out is inconclusive.
+    /// Timeout per run, in seconds, without the time spent waiting for a processor. A run that times out is inconclusive.
     #[arg(long, default_value_t = 300)]
     seed_seconds: u64,
     /// The file that stores the catching runs.

@@ -144,15 +144,16 @@ pub(super) const PAUSE: Duration = Duration::from_millis(20);
 mod tests {
     use super::*;
 
+    /// The limit on processor time ends a loop that a failed test leaves behind.
     fn shell(script: &str) -> RunProcess {
         let mut command = Command::new("sh");
-        command.args(["-c", script]);
+        command.args(["-c", &format!("ulimit -t 60; {script}")]);
         RunProcess::begin(command).expect("the shell starts")
     }
 
     #[test]
     fn endless_loop_and_blocked_process_time_out() {
-        for script in ["while :; do :; done", "exec sleep 600"] {
+        for script in ["while :; do :; done", "exec sleep 60"] {
             let error = shell(script).wait(Duration::from_millis(50)).expect_err("the process is killed");
             assert_eq!(error.kind(), io::ErrorKind::TimedOut, "{script}");
         }
