@@ -40,7 +40,7 @@ const ORDER_REQUESTS: f64 = 10.0;
 
 // Bytes of memory on a node: `docs/operations/run.md`, "Memory".
 const NODE_BYTES: f64 = 100e6;
-const SEAT_BYTES: f64 = 85.0 + 140.0 + (800.0 + 1_000.0) / 2.0;
+const SEAT_BYTES: f64 = 85.0 + 143.0 + (800.0 + 1_000.0) / 2.0;
 const QUEUE_TICKET_BYTES: f64 = 47.0;
 /// The stored reply and event of one join, fitted to the peak of `just bench-million`. A group retains at most
 /// a million replies and four million events.

@@ -271,7 +271,7 @@ fn venue_memory() {
     (0..SHOWS).for_each(|_| send_to_directory(venue()));
     tell("a seat of a venue", SHOWS * SEATS, before);
 
-    for (of, has_history) in [("an order of two seats", false), ("the same with its history", true)] {
+    for (of, has_history) in [("an order of two seats", false), ("the same on its first day", true)] {
         let mut shard = Shard::new(GROUP);
         if !has_history {
             let limits = SetLimits { event_age_min: Some(Millis(0)), ..SetLimits::default() };
@@ -292,7 +292,7 @@ fn venue_memory() {
         (1..=SHOWS).for_each(|show| apply_commands(&mut shard, 0, vec![create(show)]));
         shard.drain_dirty();
         if !has_history {
-            tell("a seat of a venue's first show", SHOWS * SEATS, before);
+            tell("a seat of a venue's first performance", SHOWS * SEATS, before);
         }
 
         let before = resident();
@@ -392,8 +392,8 @@ fn old_shows() {
     const SHOWS: u64 = 200;
     const FIRST: u64 = 20;
     let (map, mut shards) = (layout(43, 28), Vec::new());
-    for (when, is_over, is_packed) in [
-        ("packed", true, true),
+    for (when, is_over, is_compressed) in [
+        ("compressed", true, true),
         ("once replies and events have expired", true, false),
         ("on the day of its sale", false, false),
     ] {
@@ -409,14 +409,14 @@ fn old_shows() {
                 }
             }
             shard.drain_dirty();
-            while is_packed && shard.tidy(shard.now()) {}
+            while is_compressed && shard.tidy(shard.now()) {}
             before = if show == FIRST { resident() } else { before };
         }
         println!("memory: {:.0} KB a sold-out theatre, {when}", (resident() - before) as f64 / 1e3 / SHOWS as f64);
-        if is_packed {
+        if is_compressed {
             let started = Instant::now();
             (1..=SHOWS).for_each(|show| drop(shard.query(&ShardQuery::Report(ShowtimeId::new(GROUP, show)))));
-            println!("the report of a packed one: {:?}", started.elapsed() / SHOWS as u32);
+            println!("the report of a compressed one: {:?}", started.elapsed() / SHOWS as u32);
         }
         shards.push(shard);
     }
