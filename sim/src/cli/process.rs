@@ -109,7 +109,8 @@ impl RunProcess {
                 // Ignore errors, because the process may have just exited.
                 let _ = self.child.kill();
                 let _ = self.child.wait();
-                let reason = format!("it took longer than {} s", timeout.as_secs());
+                let hint = if cfg!(debug_assertions) { "; a build with --release is ten times as fast" } else { "" };
+                let reason = format!("it took longer than {} s{hint}", timeout.as_secs());
                 return Ok(Err(io::Error::new(io::ErrorKind::TimedOut, reason)));
             }
             _ => {}

@@ -163,8 +163,10 @@ fn nightly_seed_exported_as_scenario_gives_the_same_run() {
 #[ignore = "runs whole seeds unoptimised: just nightly"]
 fn nightly_sweep_resumes_from_its_folder() {
     let folder = tempfile::tempdir().expect("a temporary directory can be created");
+    // The default timeout is for the optimised simulator, which is ten times as fast.
+    let sweep = ["sweep", "--seeds", "1", "--first", "3", "--seed-seconds", "3000", "--into", "night"];
     for passed in 1..=2 {
-        let (has_passed, said, _) = sim(folder.path(), &["sweep", "--seeds", "1", "--first", "3", "--into", "night"]);
+        let (has_passed, said, _) = sim(folder.path(), &sweep);
         assert!(has_passed && said.ends_with(&format!(": {passed}\nPASS\n")), "{said}");
     }
     let page = fs::read_to_string(folder.path().join("night/index.html")).expect("the index page exists");
