@@ -5,6 +5,7 @@ pub(crate) mod blocking;
 pub(crate) mod clock;
 pub(crate) mod config;
 pub(crate) mod effects;
+pub(crate) mod erased;
 pub(crate) mod error;
 pub(crate) mod idempotency;
 pub(crate) mod limits;

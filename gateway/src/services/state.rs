@@ -25,6 +25,7 @@ use super::sessions::SessionService;
 use crate::cache::PageCache;
 use crate::common::clock::CorrectedClock;
 use crate::common::config::GatewayConfig;
+use crate::common::erased::Erased;
 use crate::common::retry_after::RetrySchedule;
 use crate::common::streams::Streams;
 use std::sync::Arc;
@@ -32,7 +33,9 @@ use vestibule_cluster::Cluster;
 use vestibule_cluster::seams::{Clock, IdSource};
 
 /// The state of the HTTP handlers.
-pub(crate) struct AppState {
+pub(crate) type AppState = Erased<AppStateFields>;
+
+pub(crate) struct AppStateFields {
     pub(crate) ctx: Arc<Context>,
     pub(crate) operations: Arc<OperationsService>,
     pub(crate) notifications: Arc<NotificationService>,
@@ -92,7 +95,7 @@ impl AppState {
         let counter = CounterService::new(&ctx, &notifications, &sales, &payments, &organisations);
         let check_in = CheckInService::new(&ctx, &organisations);
         let receipts = ReceiptService::new(&ctx, &notifications, &back_office);
-        Self {
+        Self::from(AppStateFields {
             jobs: JobService {
                 ctx: Arc::clone(&ctx),
                 accounts: Arc::clone(&accounts),
@@ -125,6 +128,6 @@ impl AppState {
             back_office,
             check_in,
             receipts,
-        }
+        })
     }
 }

@@ -5,6 +5,7 @@ use super::due_groups::DueGroups;
 use crate::cache::{CatalogueCache, EventCache, ForwardCache, ShowtimeCache, SiteBrandCache, SummaryCache};
 use crate::common::blocking::BlockingPool;
 use crate::common::config::GatewayConfig;
+use crate::common::erased::Erased;
 use crate::common::metrics::Metrics;
 use crate::common::site::Site;
 use crate::tokens::Tokens;
@@ -16,7 +17,9 @@ use vestibule_cluster::{Cluster, ClusterCalls};
 use vestibule_notifications::links::LinkKey;
 
 /// Settings, caches and lookups that every service needs. Only services can access its cluster client.
-pub(crate) struct Context {
+pub(crate) type Context = Erased<ContextFields>;
+
+pub(crate) struct ContextFields {
     pub(crate) config: Arc<GatewayConfig>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) ids: Arc<dyn IdSource>,
@@ -59,7 +62,7 @@ impl Context {
             Arc::clone(&config),
             blocking_pool.clone(),
         );
-        Arc::new(Self {
+        let fields = ContextFields {
             tokens: Arc::new(tokens),
             cache: Arc::new(ShowtimeCache::new(cluster.clone(), Arc::clone(&config), metrics.clone())),
             forwards: ForwardCache::new(cluster.clone()),
@@ -78,7 +81,8 @@ impl Context {
             metrics,
             blocking_pool,
             cluster,
-        })
+        };
+        Arc::new(Self::from(fields))
     }
 
     /// The gateway's public address.
