@@ -1,5 +1,8 @@
-//! An empty crate that enables the dependency features which tests and broker clients need.
+//! An empty crate that gives each dependency the same features in every development build, so that it is compiled once.
 //!
-//! Cargo unifies features over all default members. With this member, `cargo run`, `cargo test` and
-//! `cargo test --features full` compile each dependency once. No crate depends on it, so a build with `-p vestibule` has
-//! none of these features. `just features` checks both, and names the features that are missing here.
+//! Cargo resolves features for the selected packages and targets only. This crate is a default member, which covers
+//! `cargo run` and `--features full`, and a dev-dependency of every other member, which covers `cargo test -p` and
+//! `cargo test --test`. The shipped build has none of these features. `just features` and `just rebuilds` check this.
+//!
+//! `anyhow` is listed because `prost-derive` shares its build with the program. Without the program, Cargo would build it
+//! with other settings, and then everything above `prost`.
