@@ -1,7 +1,7 @@
 //! Data written by released versions must work with the current version: it passes verification, gives the same
 //! responses before and after the level is raised, and its log replays to the same state.
 
-use crate::support::released::{FIRST, FOURTH, Release, SECOND, THIRD};
+use crate::support::released::{FIFTH, FIRST, FOURTH, Release, SECOND, THIRD};
 use crate::support::{Cluster, TIMEOUT, eventually, hex, http_request, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -324,6 +324,11 @@ fn fourth_release_data_reads_and_replays_identically() {
 }
 
 #[test]
+fn fifth_release_data_reads_and_replays_identically() {
+    check_data(FIFTH);
+}
+
+#[test]
 fn first_release_backup_can_be_restored() {
     check_backup(FIRST);
 }
@@ -341,4 +346,9 @@ fn third_release_backup_can_be_restored() {
 #[test]
 fn fourth_release_backup_can_be_restored() {
     check_backup(FOURTH);
+}
+
+#[test]
+fn fifth_release_backup_can_be_restored() {
+    check_backup(FIFTH);
 }

@@ -24,7 +24,9 @@ pub(crate) const SECOND: Release = Release("ccc2cee");
 pub(crate) const THIRD: Release = Release("4620d53");
 /// Version 0.4, at cluster level 4.
 pub(crate) const FOURTH: Release = Release("e017737");
-pub(crate) const ALL: [Release; 4] = [FIRST, SECOND, THIRD, FOURTH];
+/// Version 0.5, at cluster level 5.
+pub(crate) const FIFTH: Release = Release("bab4449");
+pub(crate) const ALL: [Release; 5] = [FIRST, SECOND, THIRD, FOURTH, FIFTH];
 pub(crate) const LAST: Release = ALL[ALL.len() - 1];
 /// The releases before the last, whose programs run only in `just nightly`.
 pub(crate) const OLDER: &[Release] = ALL.split_at(ALL.len() - 1).0;

@@ -6,7 +6,7 @@ mod command_line;
 use std::path::Path;
 
 /// The releases with a snapshot. `UPDATE_EXPECT=1` writes a missing one from the current program.
-const RELEASES: [&str; 2] = ["4620d53", "e017737"];
+const RELEASES: [&str; 3] = ["4620d53", "e017737", "bab4449"];
 
 #[test]
 fn released_flags_and_variables_are_unchanged() {
