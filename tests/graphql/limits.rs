@@ -107,5 +107,5 @@ async fn browsers_get_cors_and_security_headers_but_cannot_use_cookies() {
     assert_eq!(answer.json()["data"]["myOrders"], Value::Null);
     assert_eq!(answer.json()["errors"][0]["extensions"]["code"], "token_required");
     let names = ["access-control-allow-origin", "cache-control", "x-content-type-options"];
-    assert_eq!(names.map(|name| answer.header(name)), ["https://shop.example", "no-store", "nosniff"]);
+    assert_eq!(names.map(|name| answer.header(name)), ["https://shop.example", "private, no-store", "nosniff"]);
 }

@@ -79,5 +79,5 @@ fn refuse(error: ApiError) -> Response {
 }
 
 fn json(result: &impl serde::Serialize) -> Response {
-    ([(header::CACHE_CONTROL, "no-store")], axum::Json(result)).into_response()
+    ([(header::CACHE_CONTROL, "private, no-store")], axum::Json(result)).into_response()
 }

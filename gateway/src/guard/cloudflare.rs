@@ -7,6 +7,7 @@
 use super::admission::{session_of, signer};
 use crate::common::error::{ServiceError, TokenError};
 use crate::common::idempotency::IdempotencyKey;
+use crate::http::cache_control;
 use crate::http::client::Client;
 use crate::http::problem::{OwnBody, Problem};
 use crate::services::{AppState, Room};
@@ -91,7 +92,7 @@ pub(super) async fn respond(
         "refreshIntervalSeconds": refresh_secs,
     }});
     let mut headers = HeaderMap::new();
-    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE));
     headers.insert(header::RETRY_AFTER, HeaderValue::from(refresh_secs));
     if let Some(value) = cookie {
         let set = if room.options.cross_site_cookie { set_cross_site_cookie } else { set_cookie };

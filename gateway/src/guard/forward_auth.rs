@@ -12,6 +12,7 @@
 
 use super::admission::{allows, lets_everybody_in, signer, unix_secs};
 use super::cloudflare;
+use crate::http::cache_control;
 use crate::http::client::Client;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -106,7 +107,7 @@ fn allowed(ticket: HeaderValue) -> Response {
     let mut response = Response::new(Body::empty());
     *response.headers_mut() = HeaderMap::with_capacity(4);
     response.headers_mut().insert(TICKET_HEADER, ticket);
-    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE));
     response
 }
 

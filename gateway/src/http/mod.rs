@@ -1,6 +1,7 @@
 //! HTTP helpers shared by API, page and stream handlers: extractors, authentication, cookies and responses.
 
 pub(crate) mod account_cookies;
+pub(crate) mod cache_control;
 pub(crate) mod client;
 pub(crate) mod cluster_overview;
 pub(crate) mod connection;

@@ -1,5 +1,6 @@
 //! Error responses (RFC 9457 problem details), and the only conversion from service errors to responses.
 
+use super::cache_control;
 use crate::common::error::ServiceError;
 use crate::common::limits::FixedLimit;
 use axum::response::{IntoResponse, Response};
@@ -110,7 +111,7 @@ impl Problem {
         let mut response = (parts.status, self.body(request_id)).into_response();
         let headers = response.headers_mut();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
-        headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE));
         if let Some(secs) = self.retry_after_secs() {
             headers.insert(header::RETRY_AFTER, HeaderValue::from(secs));
         }

@@ -1,5 +1,6 @@
 //! Helpers for JSON responses, downloads and caching headers.
 
+use super::cache_control;
 use super::problem::Problem;
 use crate::cache::Status;
 use axum::response::{IntoResponse, Response};
@@ -10,7 +11,7 @@ use serde::Serialize;
 /// A JSON response that must not be cached.
 pub(crate) fn json(status: StatusCode, body: &impl Serialize) -> Result<Response, Problem> {
     let bytes = serde_json::to_vec(body).map_err(Problem::internal)?;
-    Ok(json_bytes(status, Bytes::from(bytes), HeaderValue::from_static("no-store")))
+    Ok(json_bytes(status, Bytes::from(bytes), HeaderValue::from_static(cache_control::PRIVATE)))
 }
 
 /// A response from already serialised JSON.
@@ -43,7 +44,7 @@ pub(crate) fn download(file: vestibule_notifications::File) -> Result<Response, 
     let headers = [
         (header::CONTENT_TYPE, value(format!("{}{charset}", file.media_type))?),
         (header::CONTENT_DISPOSITION, value(format!("attachment; filename=\"{}\"", file.name))?),
-        (header::CACHE_CONTROL, HeaderValue::from_static("no-store")),
+        (header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE)),
         (header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff")),
     ];
     Ok((headers, file.bytes).into_response())

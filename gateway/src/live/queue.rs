@@ -5,6 +5,7 @@
 use crate::cache::{Showtime, Status, StatusEvent};
 use crate::common::metrics::StreamEnd;
 use crate::common::streams::{HEARTBEAT, OpenStream};
+use crate::http::cache_control;
 use crate::http::extract::Id;
 use crate::http::optional_caller::StreamCaller;
 use crate::http::problem::Problem;
@@ -68,7 +69,7 @@ pub(crate) async fn watch(
     }));
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static("text/event-stream")),
-        (header::CACHE_CONTROL, HeaderValue::from_static("no-store")),
+        (header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE)),
         // Otherwise nginx would buffer the events.
         (HeaderName::from_static("x-accel-buffering"), HeaderValue::from_static("no")),
     ];

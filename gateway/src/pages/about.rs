@@ -3,6 +3,7 @@
 use super::view_models::moment;
 use super::visit::Visit;
 use crate::cache::{CachedEvent, PictureName, Showtime};
+use crate::http::cache_control;
 use crate::http::problem::Problem;
 use crate::services::{AppState, PICTURE_FIELD};
 use axum::extract::{Path, State};
@@ -134,7 +135,10 @@ pub(super) async fn get_picture(
     let is_named = PictureName::parse(&name) == Some(shown.name);
     let headers = [
         (header::CONTENT_TYPE, "image/jpeg"),
-        (header::CACHE_CONTROL, if is_named { "public, max-age=31536000, immutable" } else { "no-cache" }),
+        (
+            header::CACHE_CONTROL,
+            if is_named { "public, max-age=31536000, immutable" } else { cache_control::PUBLIC_REVALIDATED },
+        ),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::CONTENT_DISPOSITION, "inline; filename=\"picture.jpg\""),
         (header::CONTENT_SECURITY_POLICY, "default-src 'none'; sandbox"),

@@ -2,6 +2,7 @@
 //! colours.
 
 use crate::common::shared_body::SharedBody;
+use crate::http::cache_control;
 use crate::http::problem::Problem;
 use crate::services::AppState;
 use axum::extract::{Path, State};
@@ -34,7 +35,7 @@ pub(super) async fn show(
     let file = brand_sheet.as_ref().or_else(|| FILES.get(path.as_str()));
     let (body, content_type) = file.ok_or_else(|| Problem::new(Code::NotFound, "there is no such file"))?;
     let is_current_hash = vestibule_web::assets_url().rsplit('/').next() == Some(&hash);
-    let cache = if is_current_hash { "public, max-age=31536000, immutable" } else { "no-cache" };
+    let cache = if is_current_hash { "public, max-age=31536000, immutable" } else { cache_control::PUBLIC_REVALIDATED };
     let mut response = body.respond_as(&headers, &app.ctx.blocking_pool, content_type, cache).await?;
     response.headers_mut().insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     Ok(response)

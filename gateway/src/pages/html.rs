@@ -1,5 +1,6 @@
 //! HTML responses and their security headers (CSP, HSTS).
 
+use crate::http::cache_control;
 use axum::body::Body;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
@@ -17,7 +18,7 @@ pub(super) fn html(status: StatusCode, page: impl Into<Body>, is_https: bool) ->
     let mut headers = HeaderMap::with_capacity(12);
     let mut set = |name, value| headers.insert(name, HeaderValue::from_static(value));
     set(header::CONTENT_TYPE, "text/html; charset=utf-8");
-    set(header::CACHE_CONTROL, "no-store");
+    set(header::CACHE_CONTROL, cache_control::PRIVATE);
     set(header::CONTENT_SECURITY_POLICY, vestibule_web::CONTENT_SECURITY_POLICY);
     set(header::X_CONTENT_TYPE_OPTIONS, "nosniff");
     // With a stricter policy, browsers would not send a form's origin, which the CSRF check needs.

@@ -4,6 +4,7 @@
 use super::showtime_context::load_event;
 use super::view_models::show;
 use super::visit::{FrameSettings, Visit, with_retry};
+use crate::http::cache_control;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::services::AppState;
@@ -46,6 +47,9 @@ pub(super) async fn manifest(State(app): State<Arc<AppState>>, Id(id): Id<Showti
         "theme_color": "#000000",
         "icons": [{"src": format!("{}/icon.svg", assets_url()), "sizes": "any", "type": "image/svg+xml"}],
     });
-    let headers = [(header::CONTENT_TYPE, "application/manifest+json"), (header::CACHE_CONTROL, "no-cache")];
+    let headers = [
+        (header::CONTENT_TYPE, "application/manifest+json"),
+        (header::CACHE_CONTROL, cache_control::PRIVATE_REVALIDATED),
+    ];
     Ok((headers, manifest.to_string()).into_response())
 }

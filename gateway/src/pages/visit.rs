@@ -8,6 +8,7 @@ use super::queue_banner::load_queue_statuses;
 use super::saved_buyer::SavedBuyer;
 use crate::cache::PageBody;
 use crate::common::shared_body::SharedBody;
+use crate::http::cache_control;
 use crate::http::extract::PathParams;
 use crate::http::negotiation::accepts_gzip;
 use crate::http::problem::{Problem, SILENT_SECONDS};
@@ -334,7 +335,9 @@ impl Visit {
             }
             if status == StatusCode::UNPROCESSABLE_ENTITY {
                 // Lets the back button show the rejected form again without a resubmission prompt.
-                response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));
+                response
+                    .headers_mut()
+                    .insert(header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE_REVALIDATED));
             }
             if status == StatusCode::SERVICE_UNAVAILABLE {
                 let retry_after =
@@ -388,7 +391,8 @@ impl Visit {
             self.cookies.push(session::seen_cookie(group, index, &self.app.ctx.site())?);
         }
         let location = HeaderValue::from_str(path).map_err(Problem::internal)?;
-        let headers = [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static("no-store"))];
+        let headers =
+            [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE))];
         Ok(with_cookies((StatusCode::SEE_OTHER, headers).into_response(), self.cookies, self.clears_storage))
     }
 }

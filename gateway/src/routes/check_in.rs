@@ -1,6 +1,7 @@
 //! Check-in: scans, arrivals, name search, the offline list and paired scanners.
 
 use crate::common::idempotency::IdempotencyKey;
+use crate::http::cache_control;
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::json;
@@ -76,7 +77,7 @@ pub(super) async fn offline_list(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let list = app.check_in.get_offline_list(caller, id).await?;
-    list.respond(&headers, &app.ctx.blocking_pool, Media::Json, "private, no-cache").await
+    list.respond(&headers, &app.ctx.blocking_pool, Media::Json, cache_control::PRIVATE_REVALIDATED).await
 }
 
 /// `GET /showtimes/{id}/passes`

@@ -3,6 +3,7 @@
 use crate::cache::{DateOptions, EventsFound};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::shared_body::SharedBody;
+use crate::http::cache_control;
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;
@@ -122,7 +123,7 @@ async fn search(
             json.get_or_init(|| body)
         }
     };
-    let mut response = body.respond(&headers, &app.ctx.blocking_pool, Media::Json, "no-store").await?;
+    let mut response = body.respond(&headers, &app.ctx.blocking_pool, Media::Json, cache_control::PRIVATE).await?;
     if age.as_secs() > 0 {
         response.headers_mut().insert(header::AGE, HeaderValue::from(age.as_secs()));
     }

@@ -1,5 +1,6 @@
 //! API handler that previews the import of a seating plan or seat list.
 
+use crate::http::cache_control;
 use crate::http::extract::{Query, read_body};
 use crate::http::problem::Problem;
 use crate::http::responses::json_bytes;
@@ -41,7 +42,7 @@ pub(super) async fn show(
     let body = read_body(request, &app, app.ctx.config.plan_len_max).await?;
     let understood =
         app.ctx.file_pool.run(move || render_preview(&parse_venue_file(&body, is_csv, &answers)?)).await??;
-    Ok(json_bytes(StatusCode::OK, understood.into(), HeaderValue::from_static("no-store")))
+    Ok(json_bytes(StatusCode::OK, understood.into(), HeaderValue::from_static(cache_control::PRIVATE)))
 }
 
 fn question_body((question, number): (&Question, usize)) -> SeatQuestion<'_> {

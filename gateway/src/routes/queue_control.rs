@@ -1,6 +1,7 @@
 //! API handlers for queue control by organisers. Each returns the updated queue status.
 
 use crate::common::idempotency::IdempotencyKey;
+use crate::http::cache_control;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
 use crate::http::responses::{json_bytes, replayed};
@@ -67,5 +68,5 @@ async fn apply(
 ) -> Result<Response, Problem> {
     let written = app.sales.control_queue(caller, id, &key, action).await?;
     let body = written.value.body.plain().clone();
-    Ok(replayed(json_bytes(StatusCode::OK, body, HeaderValue::from_static("no-store")), written.replayed))
+    Ok(replayed(json_bytes(StatusCode::OK, body, HeaderValue::from_static(cache_control::PRIVATE)), written.replayed))
 }

@@ -4,6 +4,7 @@ use super::pagination::Page;
 use crate::cache::Showtime;
 use crate::common::spreadsheet::{ExportFormat, Table, export_text};
 use crate::common::time_zones;
+use crate::http::cache_control;
 use crate::http::extract::{Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
@@ -288,7 +289,7 @@ pub(crate) async fn export_response(
         (header::CONTENT_TYPE, HeaderValue::from_static(kind.content_type())),
         (header::CONTENT_DISPOSITION, HeaderValue::from_str(&name).map_err(Problem::internal)?),
         (header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff")),
-        (header::CACHE_CONTROL, HeaderValue::from_static("no-store")),
+        (header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE)),
     ];
     Ok((headers, bytes).into_response())
 }

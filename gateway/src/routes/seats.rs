@@ -1,5 +1,6 @@
 //! API handler for seat availability.
 
+use crate::http::cache_control;
 use crate::http::extract::{Id, Query};
 use crate::http::negotiation::negotiate_media;
 use crate::http::optional_caller::OptionalCaller;
@@ -33,5 +34,5 @@ pub(super) async fn show(
     let media = negotiate_media(&headers, Media::CompactSeats);
     let rendered = showtime.render_seats(media, since);
     let rendered = rendered.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
-    rendered.body.respond(&headers, &app.ctx.blocking_pool, media, "no-cache").await
+    rendered.body.respond(&headers, &app.ctx.blocking_pool, media, cache_control::PUBLIC_REVALIDATED).await
 }

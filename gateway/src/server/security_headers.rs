@@ -1,5 +1,6 @@
-//! Security headers (CSP, HSTS, `nosniff`, referrer policy). Pages set their own.
+//! Security headers (CSP, HSTS, `nosniff`, referrer policy, the default cache policy). Pages set their own.
 
+use crate::http::cache_control;
 use crate::pages::HSTS;
 use crate::services::AppState;
 use http::{HeaderMap, HeaderValue, header};
@@ -21,6 +22,7 @@ pub(super) fn add_nosniff(headers: &mut HeaderMap) {
 
 /// Adds the security headers to a response other than a page. An existing policy is kept.
 pub(super) fn add_security_headers(app: &AppState, is_api: bool, headers: &mut HeaderMap) {
+    cache_control::default_to_private(headers);
     if headers.contains_key(header::REFERRER_POLICY) {
         return;
     }

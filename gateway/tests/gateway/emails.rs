@@ -118,7 +118,11 @@ async fn order_documents_require_buyer_staff_or_link() {
         for answer in
             [get(&order, file, &order.token).await, get(&order, file, &staff_token).await, by_link(file).await]
         {
-            assert_eq!((answer.status, answer.header("cache-control")), (StatusCode::OK, "no-store"), "{file}");
+            assert_eq!(
+                (answer.status, answer.header("cache-control")),
+                (StatusCode::OK, "private, no-store"),
+                "{file}"
+            );
             assert!(answer.header("content-type").starts_with(media) && answer.body.starts_with(start.as_bytes()));
         }
         assert_eq!(world.get(&format!("/orders/{}/{file}", order.id)).send().await.status, 401);

@@ -34,7 +34,7 @@ async fn visitor_waits_and_returns_to_the_requested_page() {
     let back = bob.load(&callback).await;
     assert_eq!(back.header("location"), format!("{SITE}/sale/shoes?size=42&q=a%20b"));
     let admitted = bob.load("/sale/shoes").await;
-    assert_eq!((admitted.status, admitted.header("cache-control")), (StatusCode::OK, "no-store"));
+    assert_eq!((admitted.status, admitted.header("cache-control")), (StatusCode::OK, "private, no-store"));
     assert!(
         admitted.header("vestibule-ticket").starts_with("ticket_") && admitted.header("vestibule-ticket") != ticket
     );

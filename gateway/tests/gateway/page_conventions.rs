@@ -210,7 +210,7 @@ async fn hashed_assets_are_cached_as_immutable() {
     for (path, gzip, cache) in [
         (style.clone(), "", "public, max-age=31536000, immutable"),
         (style.clone(), "gzip", "public, max-age=31536000, immutable"),
-        (style.replace(hash, "another"), "gzip", "no-cache"),
+        (style.replace(hash, "another"), "gzip", "public, no-cache, max-age=0"),
     ] {
         let answer = world.plain("GET", &path).header("accept-encoding", gzip).send().await;
         assert_eq!((answer.header("content-type"), answer.header("cache-control")), ("text/css; charset=utf-8", cache));

@@ -2,6 +2,7 @@
 
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN};
+use crate::support::notifications::RelayFixture;
 use flate2::read::GzDecoder;
 use http::StatusCode;
 use serde_json::json;
@@ -114,4 +115,41 @@ async fn shared_page_creates_distinct_guests() {
     let stranger = Browser::new(&world).open("/").await.html.clone();
     assert_ne!(one.open("/").await.html, stranger);
     assert_eq!(Browser::new(&world).open("/").await.html, stranger);
+}
+
+/// Other tests add the successful responses, because `send` checks the policy of each.
+#[tokio::test(start_paused = true)]
+async fn every_route_is_public_or_private() {
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(json!({"opensAt": OPEN})).await;
+    let organiser = world.organizer().await;
+    // Streams never end, so they get an invalid id here.
+    let is_stream = |path: &str| ["/stream", "/live", "/events", "/ws"].iter().any(|end| path.ends_with(end));
+    for route in vestibule_gateway::rights() {
+        let path =
+            if is_stream(route.path) { route.path.to_owned() } else { route.path.replace("{showtime}", &showtime) };
+        let path = path.replace(['{', '}', '*'], "");
+        world.plain(route.method, &path).send().await;
+        if route.method == "GET" {
+            world.plain(route.method, &path).token(&organiser).send().await;
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn orders_and_tickets_are_private() {
+    let fixture = RelayFixture::without_relay().await;
+    let order = fixture.sold("A-1").await;
+    let organiser = fixture.world.organizer().await;
+    let own = format!("/api/v1/orders/{}", order.id);
+    for (path, token) in [
+        (own.clone(), &order.token),
+        (format!("{own}/passes"), &order.token),
+        (format!("{own}/passes.pdf"), &order.token),
+        ("/api/v1/orders".to_owned(), &organiser),
+    ] {
+        let response = fixture.world.plain("GET", &path).token(token).send().await;
+        assert_eq!(response.status, StatusCode::OK, "{path}");
+        assert_eq!(response.header("cache-control"), "private, no-store", "{path}");
+    }
 }

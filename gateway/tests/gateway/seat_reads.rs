@@ -38,7 +38,7 @@ async fn seats_are_served_from_memory() {
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let path = format!("/showtimes/{showtime}/seats");
     let all = world.get(&path).send().await;
-    assert_eq!(all.header("cache-control"), "no-cache");
+    assert_eq!(all.header("cache-control"), "public, no-cache, max-age=0");
     let all = all.expect(StatusCode::OK);
     assert_eq!(all["states"].as_object().unwrap().len(), 10);
     assert_eq!(all["since"], Value::Null);

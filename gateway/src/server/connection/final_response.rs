@@ -90,7 +90,7 @@ fn full_response(edge: &Edge, status: StatusCode) -> Vec<u8> {
     // Writing to memory cannot fail.
     let _ = write!(
         answer,
-        "HTTP/1.1 {status}\r\ncontent-type: application/problem+json\r\ncache-control: no-store\r\nx-request-id: {id}\r\n\
+        "HTTP/1.1 {status}\r\ncontent-type: application/problem+json\r\nx-request-id: {id}\r\n\
          {protection}content-length: {}\r\nconnection: close\r\n\r\n{body}",
         body.len()
     );

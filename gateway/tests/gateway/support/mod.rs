@@ -3,6 +3,7 @@
 #![allow(unreachable_pub, reason = "it is all for the tests")]
 
 pub mod browser;
+mod cache_policy;
 mod cluster;
 pub mod guarded_site;
 pub mod identity;
@@ -395,6 +396,7 @@ impl Call<'_> {
         if self.world.cluster.machines.lock().directory.level() == LEVEL_MAX {
             one_command::check(&target.0, target.1.path(), response.status(), &commands);
         }
+        cache_policy::check(&method, &path, response.headers());
         let (parts, body) = response.into_parts();
         let body = body.collect().await.unwrap().to_bytes();
         openapi_validation::check(&method, &path, &self.body, (parts.status, &parts.headers, &body));

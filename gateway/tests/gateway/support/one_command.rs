@@ -46,11 +46,11 @@ pub async fn track<T>(request: impl Future<Output = T>) -> (T, Vec<String>) {
     COMMANDS.scope(RefCell::default(), async { (request.await, COMMANDS.with(RefCell::take)) }).await
 }
 
-fn route_of(method: &Method, path: &str) -> Option<String> {
+pub(super) fn route_of(method: &Method, path: &str) -> Option<String> {
     let matches = |route: &&Right| {
         let (wanted, given) = (route.path.split('/'), path.split('/'));
         route.method == method.as_str()
-            && wanted.clone().count() == given.clone().count()
+            && (wanted.clone().count() == given.clone().count() || route.path.contains("{*"))
             && wanted.zip(given).all(|(one, other)| one == other || one.starts_with('{'))
     };
     ROUTES
