@@ -114,3 +114,21 @@ async fn concurrent_refunds_each_log_their_own_amount() {
     details.sort_unstable();
     assert_eq!(details, ["refund||1000 EUR", "refund||500 EUR"]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn rescheduling_records_the_new_end_of_the_sale() {
+    let fixture = RelayFixture::open().await;
+    let showtime = format!("/showtimes/{}", fixture.showtime);
+    let closes = async || {
+        let at = fixture.read(&showtime).await["sale"]["closesAt"].take();
+        at.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_millisecond()
+    };
+    let before = closes().await;
+    let moved = fixture.staff("POST", &format!("{showtime}/move"), json!({"startsAt": "2026-12-26T10:30:00Z"})).await;
+    assert!(moved.status.is_success());
+    fixture.world.advance(std::time::Duration::from_secs(2)).await;
+    let after = closes().await;
+    assert_ne!(before, after);
+    let detail = fixture.read("/audit-log").await["items"][0]["detail"].take();
+    assert!(detail.as_array().unwrap().contains(&json!(format!("closes|{before}|{after}"))), "{detail}");
+}

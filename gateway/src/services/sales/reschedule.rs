@@ -44,6 +44,17 @@ pub(crate) fn resets_check_ins_by_default(before: Timestamp, starts_at: Timestam
     starts_at > before.max(now) + DELAY_MAX
 }
 
+/// Notes the sale's new end in the audit entry. The job that moves it may finish on another gateway.
+fn note_sale_end(task: &Task, id: ShowtimeId, before: Option<Timestamp>) {
+    let Task::Reschedule(sales) = task else { return };
+    let Some((_, changes)) = sales.iter().find(|(sale, _)| *sale == id) else { return };
+    for change in changes {
+        if let ShowtimeChange::SaleEnd(after) = change {
+            audit_notes::time("closes", before, Some(*after));
+        }
+    }
+}
+
 impl SalesService {
     /// Reschedules a showtime and the sales it replaced. Tickets stay valid, and all deadlines follow.
     pub(crate) async fn move_showtime(
@@ -91,6 +102,7 @@ impl SalesService {
         };
         let resets = resets_check_ins.unwrap_or(resets_check_ins_by_default(before, starts_at, self.ctx.clock.now()));
         let task = self.deadlines.plan_new_date(&sales, (before, starts_at), resets).await?;
+        note_sale_end(&task, id, status.view.sale.closes_at);
         let length = self.ctx.cached_event(showtime.info.event).await?.length().unwrap_or_default();
         let paired = [ids.clone(), self.ctx.cache.former_ids(id).await?].concat();
         let mut options =
