@@ -101,6 +101,8 @@ codes! {
     409 LastWay "last_way" "The account's last sign-in method cannot be removed.";
     409 InUse "in_use" "The resource is still in use.";
     409 SaleRejects "sale_rejects" "The method of this sale is `reject`: nobody gets in.";
+    409 DuplicateRefund "duplicate_refund"
+        "The same refund was made less than ten minutes ago. Send an `Idempotency-Key` to refund again.";
     409 NoWaitlist "no_waitlist" "This sale has no waitlist.";
     409 WaitlistNotOpen "waitlist_not_open"
         "People are waiting in the queue. The waitlist opens once the showtime has sold out.";
@@ -260,6 +262,7 @@ impl Code {
             Refusal::BeaconMissing => Self::BeaconMissing,
             Refusal::SeatsFit => Self::SeatsFit,
             Refusal::MoreThanDue { .. } => Self::MoreThanDue,
+            Refusal::DuplicateRefund => Self::DuplicateRefund,
             Refusal::NoLine => Self::NoLine,
             Refusal::WrongQueueState { .. } => Self::WrongQueueState,
             Refusal::QueueFull => Self::QueueFull,

@@ -166,6 +166,8 @@ pub struct Rules {
     pub counts_scanners_apart: bool,
     /// A change of an event's profile is reported as an update of the event.
     pub reports_event_profiles: bool,
+    /// [`RefundOnce`](crate::RefundOnce) exists, and every gateway sends it for the organisations that want it.
+    pub refuses_duplicate_refunds: bool,
 }
 
 impl Rules {
@@ -175,6 +177,7 @@ impl Rules {
         let is_third = level >= 3;
         let is_fourth = level >= 4;
         let is_fifth = level >= 5;
+        let is_sixth = level >= 6;
         Self {
             may_rejoin: is_second,
             keeps_refunded: is_second,
@@ -235,6 +238,7 @@ impl Rules {
             corrects_plans: is_fifth,
             counts_scanners_apart: is_fifth,
             reports_event_profiles: is_fifth,
+            refuses_duplicate_refunds: is_sixth,
         }
     }
 

@@ -57,7 +57,7 @@ pub struct WriteOffInput {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct RefundSettings {
-    /// Refuses a refund without an `Idempotency-Key`, because a retry would pay twice. New organisations have it on.
+    /// Refuses a refund without an `Idempotency-Key`, because a retry could pay twice. It is off in a new organisation.
     pub require_idempotency_key: bool,
 }
 

@@ -334,11 +334,12 @@ fn box_office() -> Vec<Call> {
             .about(
                 "Send `seats`, `places` or `amount`, or none of them for a full refund. \
                  `refunded` increases once the refund completes. Always send an `Idempotency-Key`: without one, a \
-                 repeated request for an `amount` or for `places` refunds again, and the response has a \
-                 `Vestibule-Warning` header. An organisation can require the key in `/refund-settings`, and new ones do.",
+                 repeated request for an `amount` or for `places` can refund again, and the response has a \
+                 `Vestibule-Warning` header. Organisations created with version 0.6.0 or later refuse such a repetition \
+                 for ten minutes. An organisation can require the key in `/refund-settings`.",
             )
             .takes_idempotency_key()
-            .errors(&[Code::IdempotencyKeyRequired])
+            .errors(&[Code::IdempotencyKeyRequired, Code::DuplicateRefund])
             .takes::<RefundInput>(json!({"seats": ["Stalls-C-12"], "reason": "Ill"}))
             .returns::<RefundedBody>(202, "The order, with the refund pending")
             .errors(&[

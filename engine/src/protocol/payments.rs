@@ -90,6 +90,25 @@ pub struct RefundPart {
     pub reason: String,
 }
 
+/// A refund from a caller without an idempotency key. It is refused with
+/// [`DuplicateRefund`](crate::Refusal::DuplicateRefund) if an equal command succeeded within [`Self::WINDOW`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RefundOnce {
+    /// The refund.
+    pub refund: RefundPart,
+}
+
+impl RefundOnce {
+    /// How long an equal command counts as a retry.
+    pub const WINDOW: crate::Millis = crate::Millis::from_secs(10 * 60);
+
+    /// Creates the command.
+    pub const fn new(refund: RefundPart) -> Self {
+        Self { refund }
+    }
+}
+
 /// Records a refund's outcome as reported by the provider. A successful refund can fail later if the buyer's bank
 /// returns the money. The amount then becomes due again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

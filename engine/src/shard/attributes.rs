@@ -67,6 +67,8 @@ attributes! {
         quota_used: BTreeMap<crate::TicketTypeId, u32>,
         consent: Option<(Timestamp, String)>,
         cancelled_places: Option<crate::Places>,
+        /// The latest refunds without an idempotency key, oldest first.
+        recent_refunds: Vec<super::payments::refund_once::RecentRefund>,
     }
 }
 

@@ -49,6 +49,7 @@ impl Shard {
             ShardCommand::PlaceReferencedOrder(args) => self.place_referenced_order(args, events),
             ShardCommand::SetReturnUrl(args) => self.set_return_url(args),
             ShardCommand::RefundPart(args) => self.refund_part(args, events),
+            ShardCommand::RefundOnce(args) => self.refund_once(args, events),
             ShardCommand::AwaitOpening(args) => self.await_opening(args, events),
             ShardCommand::ReportPresence(args) => self.report_presence(args),
             ShardCommand::BlockFreeSeats(args) => self.block_free_seats(args, events),

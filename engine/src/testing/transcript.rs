@@ -108,7 +108,8 @@ fn next_refusal(refusal: &Refusal) -> Option<Refusal> {
         Refusal::Pass(_) => Some(Refusal::WaitlistNotOpen),
         Refusal::WaitlistNotOpen => Some(Refusal::Pricing(crate::PricingRefusal::PromoCodeUsedUp)),
         Refusal::Pricing(_) => Some(Refusal::Counter(crate::CounterRefusal::OrderChanged)),
-        Refusal::Counter(_) => None,
+        Refusal::Counter(_) => Some(Refusal::DuplicateRefund),
+        Refusal::DuplicateRefund => None,
     }
 }
 

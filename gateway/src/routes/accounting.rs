@@ -5,6 +5,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
+use crate::services::KeylessRefunds;
 use crate::services::{AppState, COUNTER_LIMIT_FIELD};
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -57,7 +58,8 @@ pub(super) async fn show_refund_settings(
     caller: Caller,
 ) -> Result<Response, Problem> {
     let mut body = RefundSettings::default();
-    body.require_idempotency_key = app.ctx.refunds_require_key(caller.organiser()?.organisation()?).await?;
+    let keyless = app.ctx.keyless_refunds(caller.organiser()?.organisation()?).await?;
+    body.require_idempotency_key = keyless == KeylessRefunds::Refused;
     json(StatusCode::OK, &body)
 }
 

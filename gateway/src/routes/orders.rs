@@ -123,11 +123,6 @@ pub(super) async fn refund(
     Body(input): Body<RefundInput>,
 ) -> Result<Response, Problem> {
     let RefundRequest { part, keeps_places, reason } = parse_refund(input)?;
-    if let Err(missing) = key.required()
-        && app.ctx.refunds_require_key(app.checkout.get_order(caller, id).await?.showtime.info.organisation).await?
-    {
-        return Err(missing.into());
-    }
     let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
     let mut response = refund_response(&app, written).await?;
     if key.required().is_err() {

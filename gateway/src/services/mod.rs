@@ -132,6 +132,7 @@ pub(crate) use sales::transfer_deadlines::default_transfer_terms;
 pub(crate) use back_office::cash_up::entry_kind;
 pub(crate) use back_office::sales_report::ticket_types_text;
 pub(crate) use context::calendar::Period;
+pub(crate) use context::settings::KeylessRefunds;
 pub(crate) use context::tax_terms::OrganisationTax;
 pub(crate) use inventory::corrections::{ADDED_SEATS_MAX, Correction, SEAT_MARKS};
 pub(crate) use payments::daily_reconciliation::run_daily_checks;

@@ -48,6 +48,7 @@ mod guard_options;
 mod holds;
 mod identity_pages;
 mod jobs;
+mod keyless_refunds;
 mod keys;
 mod ledger;
 mod live;

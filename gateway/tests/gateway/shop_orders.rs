@@ -96,21 +96,6 @@ async fn api_key_reads_passes_of_its_own_organisation() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn refund_without_idempotency_key_is_refused_unless_the_organisation_allows_it() {
-    let fixture = RelayFixture::without_relay().await;
-    let (order, refund) = (fixture.sold("A-1").await, json!({"amount": eur(300), "reason": ""}));
-    let (path, token) = (format!("/orders/{}/refunds", order.id), fixture.world.organizer().await);
-    let send = || fixture.world.post(&path).token(&token).json(refund.clone()).send();
-    assert_eq!(send().await.code(), "idempotency_key_required");
-    assert_eq!(fixture.world.ok(&token, "GET /refund-settings", Null).await["requireIdempotencyKey"], true);
-    fixture.world.ok(&token, "PATCH /refund-settings", json!({"requireIdempotencyKey": false})).await;
-    let bare = send().await;
-    assert!(bare.status == 202 && bare.header("vestibule-warning").contains("Idempotency-Key"));
-    let keyed = fixture.book(&order, "refunds", refund).await;
-    assert!(keyed.status == 202 && keyed.header("vestibule-warning").is_empty());
-}
-
-#[tokio::test(start_paused = true)]
 async fn shop_finds_orders_by_reference_and_buyer() {
     let fixture = RelayFixture::without_relay().await;
     let (world, key) = (&fixture.world, api_key(&fixture, &["buyers", "orders"]).await);

@@ -38,6 +38,8 @@ const BY_OTHERS: &[&str] = &[
     "FinishJob",
     "BookStatementLine",
     "FenceBookings",
+    // Sent by gateways for refunds without an idempotency key.
+    "RefundOnce",
     // Sent by nodes as time passes.
     "Tick",
     // Sent by `ctl backup`.

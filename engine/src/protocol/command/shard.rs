@@ -240,6 +240,8 @@ pub enum ShardCommand {
     FenceBookings(crate::FenceBookings),
     /// See [`AmendOrder`](crate::AmendOrder).
     AmendOrder(Box<crate::AmendOrder>),
+    /// See [`RefundOnce`](crate::RefundOnce).
+    RefundOnce(Box<crate::RefundOnce>),
 }
 
 impl ShardCommand {
@@ -386,6 +388,7 @@ impl ShardCommand {
             | Self::AmendOrder(_)
             | Self::BookStatementLine(_)
             | Self::FenceBookings(_) => (Sender::Any, Needs::level(5)),
+            Self::RefundOnce(_) => (Sender::Any, Needs::level(6)),
         }
     }
 }

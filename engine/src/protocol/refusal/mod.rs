@@ -287,6 +287,10 @@ pub enum Refusal {
     /// The sale cannot be voided, or the seats cannot be exchanged.
     #[error("{0}")]
     Counter(crate::CounterRefusal),
+
+    /// The order has just had the same refund, so this request may be a retry.
+    #[error("the same refund was made less than ten minutes ago")]
+    DuplicateRefund,
 }
 
 impl From<crate::PricingRefusal> for Refusal {
@@ -330,6 +334,8 @@ impl Refusal {
             Self::NoSuchHold => 2020,
             Self::HoldGone => 2030,
             Self::NoSuchOrder => 2040,
+            // The first refund may have taken the seats that its retry names.
+            Self::DuplicateRefund => 2045,
             Self::NoSuchSeat(_) => 2050,
             Self::NoSuchArea(_) => 2060,
             Self::NoSuchOrganisation => 2070,

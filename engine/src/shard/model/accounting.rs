@@ -15,6 +15,8 @@ pub(crate) struct ModelAccounts {
     pub(super) sold_types: BTreeMap<(OrderId, LineId), TicketType>,
     /// By document number.
     pub(super) paid_at: BTreeMap<String, Timestamp>,
+    /// Every successful `RefundOnce`, with its time.
+    pub(super) refunds_without_key: Vec<(RefundPart, Timestamp)>,
 }
 
 impl Model {

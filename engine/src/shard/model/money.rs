@@ -126,6 +126,7 @@ impl Model {
                 self.refund(args.order, &part, false, &args.reason)
             }
             ShardCommand::RefundPart(args) => self.refund(args.order, &args.part, args.keeps_places, &args.reason),
+            ShardCommand::RefundOnce(args) => self.refund_once(&args.refund),
             ShardCommand::RecordRefund(args) => {
                 let outcome = self.record_refund(args)?;
                 self.plan_refund(args.order, Some(args));

@@ -61,6 +61,16 @@ impl Model {
         Ok(outcome)
     }
 
+    pub(super) fn refund_once(&mut self, refund: &RefundPart) -> Result<Outcome, Refusal> {
+        let mut earlier = self.books.refunds_without_key.iter();
+        if earlier.any(|(other, at)| other == refund && self.now.0 - at.0 < 600_000) {
+            return Err(Refusal::DuplicateRefund);
+        }
+        let outcome = self.refund(refund.order, &refund.part, refund.keeps_places, &refund.reason)?;
+        self.books.refunds_without_key.push((refund.clone(), self.now));
+        Ok(outcome)
+    }
+
     pub(super) fn report_withdrawal(&mut self, order: &OrderView, refunded: Money) {
         if refunded.amount == 0 && self.level >= 4 && self.require_not_cancelled(order.showtime).is_ok() {
             self.emit_for(order.showtime, Event::TicketsWithdrawn { order: order.order });

@@ -9,6 +9,7 @@ pub(crate) mod poll_queues;
 mod queries;
 mod record_payment;
 mod record_refund;
+pub(crate) mod refund_once;
 mod refund_order;
 mod reverse_entry;
 pub(crate) mod transactions;

@@ -131,3 +131,24 @@ fn corrections_use_the_terms_of_their_original() {
         1s org ask receipts o1  => R-7-1-00001: 5000 with 798 at 19000; R-7-1-00002 for R-7-1-00001: -5000 with -798 at 19000; R-7-1-00003 for R-7-1-00001: 5000 with 798 at 19000; R-7-1-00004 for R-7-1-00003: -5000 with -798 at 19000; to Bob, corrected 0 times
     "#]]);
 }
+
+#[test]
+fn refund_without_a_key_is_not_repeated_for_ten_minutes() {
+    check(expect![[r#"
+        0s org raise 6                => done
+        0s org sale passthrough       => created 1
+        0s ann hold A1 A2 => x
+        0s ann order h1               => x
+        0s ann pay o1 p1 ok 10000     => x
+        1s org once o1 700            => x
+        1s org once o1 700            => x
+        1s org once o1 800            => x
+        1s org once o1 A1             => x
+        1s org once o1 A1             => x
+        2s org restart                => x
+        600s org once o1 700          => x
+        601s org once o1 700          => x
+        602s org once o1 700          => x
+        602s org return o1 700        => x
+    "#]]);
+}

@@ -9,7 +9,7 @@ pub(super) mod order_prices;
 pub(super) mod orders;
 mod organisations;
 mod service;
-mod settings;
+pub(super) mod settings;
 mod showtimes;
 pub(super) mod tax_terms;
 mod ticket_keys;

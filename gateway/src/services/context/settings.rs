@@ -1,4 +1,4 @@
-//! Private settings of an organisation, as JSON, and the one that requires idempotency keys for refunds.
+//! Private settings of an organisation, as JSON, and those for refunds without an idempotency key.
 
 use super::service::Context;
 use crate::common::error::ServiceError;
@@ -8,12 +8,22 @@ use serde::de::DeserializeOwned;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, Level, OrganisationId, PutSetting, RequestId, Secret,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, Level, OrganisationId, PutSetting, RequestId, Rules, Secret,
 };
 
 const REFUND_KEYS: &str = "refunds-require-key";
 /// From this level on, every gateway enforces that setting.
 const REFUND_KEYS_LEVEL: Level = 5;
+const REFUSES_DUPLICATES: &str = "refunds-refuse-duplicates";
+
+/// What an organisation does with a refund that has no idempotency key.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum KeylessRefunds {
+    /// A retry pays again, as in version 0.4.0.
+    Accepted,
+    AcceptedUnlessRepeated,
+    Refused,
+}
 
 impl Context {
     /// A setting and its version. A missing one has the default value and version 0.
@@ -46,8 +56,16 @@ impl Context {
         Ok(())
     }
 
-    pub(crate) async fn refunds_require_key(&self, organisation: OrganisationId) -> Result<bool, ServiceError> {
-        Ok(self.cluster.settings(organisation).await?.get(REFUND_KEYS).is_some_and(|it| it.value.0 == "true"))
+    pub(crate) async fn keyless_refunds(&self, organisation: OrganisationId) -> Result<KeylessRefunds, ServiceError> {
+        let settings = self.cluster.settings(organisation).await?;
+        let is_on = |name| settings.get(name).is_some_and(|it| it.value.0 == "true");
+        if is_on(REFUND_KEYS) {
+            return Ok(KeylessRefunds::Refused);
+        }
+        if is_on(REFUSES_DUPLICATES) {
+            return Ok(KeylessRefunds::AcceptedUnlessRepeated);
+        }
+        Ok(KeylessRefunds::Accepted)
     }
 
     pub(crate) async fn set_refunds_require_key(
@@ -63,10 +81,13 @@ impl Context {
         &self,
         id: OrganisationId,
     ) -> Result<OrganisationId, ServiceError> {
-        if self.cluster.level().await? < Some(REFUND_KEYS_LEVEL) {
-            return Ok(id);
-        }
-        match self.write_setting(step(RequestId(id.0.into()), REFUND_KEYS), id, REFUND_KEYS, Some(0), &true).await {
+        let setting = match self.cluster.level().await? {
+            Some(level) if Rules::at(level).refuses_duplicate_refunds => REFUSES_DUPLICATES,
+            // A gateway of version 0.5.0 may still run, and it would let a retry pay twice.
+            Some(level) if level >= REFUND_KEYS_LEVEL => REFUND_KEYS,
+            _ => return Ok(id),
+        };
+        match self.write_setting(step(RequestId(id.0.into()), setting), id, setting, Some(0), &true).await {
             Err(error) if error.code() != Code::VersionMismatch => Err(error),
             _ => Ok(id),
         }

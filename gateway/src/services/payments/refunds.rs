@@ -7,12 +7,13 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
+use crate::services::context::settings::KeylessRefunds;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::seat_request::{SeatRequest, seat_ids};
 use crate::tokens::Caller;
 use vestibule_engine::{
-    LineId, Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, RefundPasses, Refusal, SeatChoice,
-    ShardCommand, ShardQuery,
+    LineId, Money, OrderId, OrderPart, OrderView, Places, RefundOnce, RefundOrder, RefundPart, RefundPasses, Refusal,
+    SeatChoice, ShardCommand, ShardQuery,
 };
 
 /// The part of an order to refund, with seats and areas identified by name.
@@ -129,8 +130,18 @@ impl PaymentService {
         let organiser = caller.organiser()?;
         check_line("reason", &reason)?;
         let OrderWithShowtime { showtime, name, order: before } = self.ctx.get_organisation_order(caller, id).await?.0;
-        // Prefers the older command, which works while the cluster is being upgraded.
+        let keyless = match key.required() {
+            Ok(_) => None,
+            Err(_) => Some(self.ctx.keyless_refunds(showtime.info.organisation).await?),
+        };
+        if keyless == Some(KeylessRefunds::Refused) {
+            return Err(ServiceError::IdempotencyKeyRequired);
+        }
         let command = match part.resolve(id, &showtime.layout, keeps_places, reason)? {
+            Refund::Part(request) if keyless == Some(KeylessRefunds::AcceptedUnlessRepeated) => {
+                ShardCommand::RefundOnce(Box::new(RefundOnce::new(request)))
+            }
+            // Prefers the older command, which works while the cluster is being upgraded.
             Refund::Part(RefundPart { part: OrderPart::Whole, reason, .. }) if !keeps_places => {
                 ShardCommand::RefundOrder(RefundOrder { order: id, seats: None, reason })
             }

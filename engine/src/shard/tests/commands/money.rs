@@ -14,6 +14,7 @@ pub(super) fn entries() -> Vec<Entry> {
         record_payment(),
         refund_order(),
         refund_part(),
+        refund_once(),
         record_refund(),
     ]
 }
@@ -446,6 +447,43 @@ fn refund_part() -> Entry {
             };
             let (keeps_places, reason) = (dice.one_in(3), "asked".into());
             ShardCommand::RefundPart(RefundPart { order: of.order.0, part, keeps_places, reason })
+        },
+    }
+}
+
+fn refund_once() -> Entry {
+    fn once(order: OrderId, part: OrderPart) -> ShardCommand {
+        let refund = RefundPart { order, part, keeps_places: false, reason: "asked".into() };
+        ShardCommand::RefundOnce(Box::new(RefundOnce::new(refund)))
+    }
+    Entry {
+        verb: "once",
+        // It takes the words of `return`.
+        read: |line| {
+            let ShardCommand::RefundPart(refund) = read("return", line) else { unreachable!("another command") };
+            ShardCommand::RefundOnce(Box::new(RefundOnce::new(refund)))
+        },
+        samples: vec![(20_000, once(ORDER, OrderPart::Amount(eur(700))))],
+        valid_cases: vec![(once(ORDER, OrderPart::Amount(eur(700))), |world| {
+            script(world, "5s eve pay o1 p1 ok 10000")
+        })],
+        refusal_cases: |_| {
+            let repeated = row!(RefundOnce, "DuplicateRefund", "5s org once o1 700", |_ask| {});
+            vec![
+                row!(RefundOnce, "OutOfBounds", |args| args.refund.reason = text_of_len(201)),
+                row!(RefundOnce, "NoSuchOrder", |args| args.refund.order = OrderId::new(GROUP, 9)),
+                exclusive_with(repeated, &["WrongOrderState", "MoreThanDue"]),
+                row!(RefundOnce, "WrongOrderState", "5s org refund o1", |_ask| {}),
+                row!(RefundOnce, "MoreThanDue", |args| args.refund.part = OrderPart::Amount(eur(10_001))),
+            ]
+        },
+        weight: 8,
+        may_have_effect: |model, _| has_order(model, OrderState::Completed),
+        // There are few different commands, so that some are repeated.
+        generate: |dice, _, of| match dice.below(8) {
+            0 => once(of.order.0, OrderPart::Whole),
+            1 => once(of.order.0, OrderPart::Amount(of.amount(dice))),
+            _ => once(of.order.0, OrderPart::Amount(eur(1))),
         },
     }
 }
