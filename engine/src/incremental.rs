@@ -9,6 +9,9 @@
 //! ```
 //!
 //! The answer includes each record once, as of the step that read it.
+//!
+//! Some queries instead end a page when the budget is spent, and return a cursor. Compressed records cost more, so the
+//! end of such a page differs between nodes. List each of these queries in `sim/src/checkers/paging.rs`.
 
 use crate::bounds::Bounds;
 

@@ -38,6 +38,7 @@ pub mod one_holder;
 mod outages;
 pub mod outcomes;
 pub mod owners;
+mod paging;
 pub mod paid_once;
 mod panel;
 pub mod passes;

@@ -5,6 +5,7 @@
 //! Every read of a shard or the directory matches a log replay at the position that it reports. A deadline long overdue
 //! at that position implies an outage, so the read shows the item as still active.
 
+use super::paging::is_valid_page;
 use super::{Checker, Observation};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::history::{Answer, Ask, Call, Happening};
@@ -13,8 +14,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::{Consistency, Position};
 use vestibule_engine::{
-    Directory, DirectoryAnswer, Envelope, GroupId, ReceiptFilter, Shard, ShardAnswer, ShardQuery, StateMachine,
-    Timestamp, codec,
+    Directory, DirectoryAnswer, Envelope, GroupId, Shard, ShardAnswer, StateMachine, Timestamp, codec,
 };
 use vestibule_raft::types::Batch;
 use vestibule_raft::wal::{EntryBody, LogPosition};
@@ -67,35 +67,16 @@ fn of_directory(directory: &Directory, request: &Ask, at: Timestamp) -> Option<C
     Some(Content::Directory(directory.query_at(at, query)))
 }
 
-/// A page of a list, joined with the later pages as `read` returns them. A page ends sooner on a node that has
-/// compressed its orders, so only whole lists can be compared.
-fn whole_list(ask: &Ask, first: &Content, read: impl Fn(&Ask) -> Option<Content>) -> Option<ShardAnswer> {
-    let (Ask::Read(query, consistency), Content::Shard(first)) = (ask, first) else { return None };
-    let read = |query| match read(&Ask::Read(query, *consistency))? {
+/// Whether a read gave what the log gives. `read` answers a request from the log.
+fn matches_log(ask: &Ask, content: &Content, read: impl Fn(&Ask) -> Option<Content>) -> bool {
+    if read(ask).as_ref() == Some(content) {
+        return true;
+    }
+    let (Ask::Read(query, consistency), Content::Shard(page)) = (ask, content) else { return false };
+    is_valid_page(query, page, |query| match read(&Ask::Read(query.clone(), *consistency))? {
         Content::Shard(answer) => Some(answer),
         Content::Directory(_) => None,
-    };
-    let mut whole = first.clone();
-    match (query, &mut whole) {
-        (ShardQuery::Receipts(filter), ShardAnswer::Receipts(all)) => {
-            while all.next.is_some() {
-                let filter = ReceiptFilter { before: all.next, ..*filter };
-                let ShardAnswer::Receipts(page) = read(ShardQuery::Receipts(filter))? else { return None };
-                all.receipts.extend(page.receipts);
-                all.next = page.next;
-            }
-        }
-        (&ShardQuery::ProviderUse(since, _), ShardAnswer::ProviderUse(all)) => {
-            while let Some(before) = all.next {
-                let ShardAnswer::ProviderUse(page) = read(ShardQuery::ProviderUse(since, before))? else { return None };
-                all.methods.extend(page.methods);
-                all.disputed.extend(page.disputed);
-                all.next = page.next;
-            }
-        }
-        _ => return None,
-    }
-    Some(whole)
+    })
 }
 
 impl Reads {
@@ -125,14 +106,12 @@ impl Reads {
             }
             for known in reads {
                 let Read { call, term, content, .. } = known;
-                let right = read(&machine, &call.ask, machine.now());
-                let is_right = |at| read(&machine, &call.ask, at).as_ref() == Some(content);
-                let whole = |page| whole_list(&call.ask, page, |ask| read(&machine, ask, machine.now()));
+                let is_right = |at| matches_log(&call.ask, content, |ask| read(&machine, ask, at));
                 // If a deadline is overdue, the result depends on the time.
-                let is_so = right.as_ref() == Some(content)
-                    || whole(content).is_some_and(|all| right.as_ref().and_then(whole) == Some(all))
+                let is_so = is_right(machine.now())
                     || machine.next_due().is_some_and(|due| known.times().any(|at| at > due && is_right(at)));
                 if !is_so || log[&index].0.term != *term {
+                    let right = read(&machine, &call.ask, machine.now());
                     return Err(format!(
                         "call #{} read {content:?} as of {term}.{index}, where the log gives {right:?}",
                         call.number
