@@ -48,6 +48,7 @@ FOREIGN_PATHS = [
     (r"^(bytes|clap|http|indicatif|opentelemetry_otlp|prost_types|time)::.*::(?!Parts$)", r"\1::"),
     (r"^(axum::serve|hyper_util::client::legacy::connect|jiff::civil|rand::rngs|tokio::(?:io|net|time))::.*::", r"\1::"),
     (r"^tonic::(request|response|status|codec::decode)::", "tonic::"),
+    (r"^tonic::metadata::.*::", "tonic::metadata::"),
     (r"^tonic::transport::server::conn::", "tonic::transport::server::"),
     (r"^tonic::transport::(channel::endpoint|error)::", "tonic::transport::"),
     (r"^tonic::(client|codec)::.*::", r"tonic::\1::"),
@@ -145,7 +146,9 @@ class Release:
             if kind == "use":
                 target = None if inner["id"] is None else self.resolve(module.crate, inner["id"])
                 if not inner["is_glob"]:
-                    named.append((inner["name"], target))
+                    # If a function has the name of a private module, rustdoc reports its `use` for both.
+                    if not (target and self.is_private_module(target)):
+                        named.append((inner["name"], target))
                 elif target:
                     globbed += self.exports(target)
                 else:
@@ -154,6 +157,10 @@ class Release:
                 named.append((child["name"], Item(module.crate, id)))
         taken = {self.namespaced(*export) for export in named}
         return named + [export for export in dict.fromkeys(globbed) if self.namespaced(*export) not in taken]
+
+    def is_private_module(self, item: Item) -> bool:
+        kind, inner = variant_of(self.get(item)["inner"])
+        return kind == "module" and bool(inner["is_stripped"])
 
     def namespaced(self, name: str, item: Item | None) -> tuple[str, bool]:
         return name, item is not None and variant_of(self.get(item)["inner"])[0] in ("function", "constant", "static")

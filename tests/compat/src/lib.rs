@@ -11,6 +11,8 @@ mod release_4620d53;
 #[rustfmt::skip]
 mod release_273088d;
 #[rustfmt::skip]
+mod release_bab4449;
+#[rustfmt::skip]
 mod release_ccc2cee;
 #[rustfmt::skip]
 mod release_e017737;
