@@ -135,20 +135,20 @@ fn corrections_use_the_terms_of_their_original() {
 #[test]
 fn refund_without_a_key_is_not_repeated_for_ten_minutes() {
     check(expect![[r#"
-        0s org raise 6                => done
-        0s org sale passthrough       => created 1
-        0s ann hold A1 A2 => x
-        0s ann order h1               => x
-        0s ann pay o1 p1 ok 10000     => x
-        1s org once o1 700            => x
-        1s org once o1 700            => x
-        1s org once o1 800            => x
-        1s org once o1 A1             => x
-        1s org once o1 A1             => x
-        2s org restart                => x
-        600s org once o1 700          => x
-        601s org once o1 700          => x
-        602s org once o1 700          => x
-        602s org return o1 700        => x
+        0s org raise 6            => done
+        0s org sale passthrough   => created 1
+        0s ann hold A1 A2         => h1 of ann: A1 A2, 10000 until 300s
+        0s ann order h1           => o1 pendingPayment until 600s: A1 A2, 10000
+        0s ann pay o1 p1 ok 10000 => o1 completed: A1 A2, 10000, captured 10000
+        1s org once o1 700        => o1 completed: A1 A2, 10000, captured 10000, due 700
+        1s org once o1 700        => refused: the same refund was made less than ten minutes ago
+        1s org once o1 800        => o1 completed: A1 A2, 10000, captured 10000, due 1500
+        1s org once o1 A1         => o1 completed: A2, 10000, captured 10000, due 6500
+        1s org once o1 A1         => refused: the same refund was made less than ten minutes ago
+        2s org restart            => restarted
+        600s org once o1 700      => refused: the same refund was made less than ten minutes ago
+        601s org once o1 700      => o1 completed: A2, 10000, captured 10000, due 7200
+        602s org once o1 700      => refused: the same refund was made less than ten minutes ago
+        602s org return o1 700    => o1 completed: A2, 10000, captured 10000, due 7900
     "#]]);
 }

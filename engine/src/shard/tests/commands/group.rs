@@ -141,7 +141,7 @@ fn raise_level() -> Entry {
         weight: 4,
         may_have_effect: |_, _| true,
         generate: |dice, _, _| {
-            let (to, history) = (dice.pick(&[0, 1, 1, 2, 3, 4, 5, 6]), dice.pick(&[0, 1, 2, 3]));
+            let (to, history) = (dice.pick(&[0, 1, 1, 2, 3, 4, 5, 6, 7]), dice.pick(&[0, 1, 2, 3]));
             ShardCommand::RaiseLevel(RaiseLevel { to, history })
         },
     }
