@@ -211,7 +211,8 @@ pub(super) async fn publish(
         is_presale: false,
     };
     let written = app.sales.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
-    Ok(replayed(showtime_response(&app, written.value).await?, written.replayed))
+    let snapshot = SaleSnapshot::cached(&app.sales, written.value).await?;
+    Ok(replayed(json(StatusCode::OK, &showtime_body(&snapshot))?, written.replayed))
 }
 
 /// `GET /showtimes/{id}/group`

@@ -47,17 +47,19 @@ pub async fn track<T>(request: impl Future<Output = T>) -> (T, Vec<String>) {
 }
 
 pub(super) fn route_of(method: &Method, path: &str) -> Option<String> {
-    let matches = |route: &&Right| {
-        let (wanted, given) = (route.path.split('/'), path.split('/'));
-        route.method == method.as_str()
-            && (wanted.clone().count() == given.clone().count() || route.path.contains("{*"))
-            && wanted.zip(given).all(|(one, other)| one == other || one.starts_with('{'))
+    static SEGMENTS: LazyLock<Vec<Vec<&str>>> =
+        LazyLock::new(|| ROUTES.iter().map(|route| route.path.split('/').collect()).collect());
+    let given: Vec<&str> = path.split('/').collect();
+    let matches = |wanted: &[&str]| {
+        let has_wildcard = wanted.len() < given.len() && wanted.last() == Some(&"{*path}");
+        (wanted.len() == given.len() || has_wildcard)
+            && wanted.iter().zip(&given).all(|(one, other)| one == other || one.starts_with('{'))
     };
-    ROUTES
-        .iter()
-        .filter(matches)
-        .min_by_key(|route| route.path.matches('{').count())
-        .map(|route| format!("{method} {}", route.path))
+    let candidates = ROUTES.iter().zip(&*SEGMENTS);
+    candidates
+        .filter(|(route, wanted)| route.method == method.as_str() && matches(wanted))
+        .min_by_key(|(route, _)| route.path.matches('{').count())
+        .map(|(route, _)| format!("{method} {}", route.path))
 }
 
 /// Each listed route with the commands that it may combine.

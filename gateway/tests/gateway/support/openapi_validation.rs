@@ -73,6 +73,8 @@ fn check_response(
 /// Finds the operation that matches a request's method and path.
 fn find_operation(method: &Method, path: &str) -> Option<(&'static str, &'static Value)> {
     let asked: Vec<&str> = path.split('?').next()?.split('/').collect();
+    // The literal end of a path rules out most operations, and is much cheaper to test.
+    let has_end = |name: &str| name.ends_with('}') || asked.last().is_some_and(|last| name.ends_with(last));
     let fits = |name: &str| {
         let parts: Vec<&str> = name.split('/').collect();
         parts.len() == asked.len()
@@ -83,7 +85,10 @@ fn find_operation(method: &Method, path: &str) -> Option<(&'static str, &'static
     };
     let paths = DOCUMENT["paths"].as_object().unwrap();
     // Literal path segments take precedence over parameters.
-    let (name, item) = paths.iter().filter(|(name, _)| fits(name)).min_by_key(|(name, _)| name.matches('{').count())?;
+    let (name, item) = paths
+        .iter()
+        .filter(|(name, _)| has_end(name) && fits(name))
+        .min_by_key(|(name, _)| name.matches('{').count())?;
     Some((name, item.get(method.as_str().to_lowercase())?))
 }
 
