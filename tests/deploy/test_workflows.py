@@ -8,7 +8,7 @@ import yaml
 from support import ROOT, run, tool
 
 WORKFLOWS = sorted((ROOT / ".github/workflows").glob("*.yml"))
-SCRIPTS = [".ci/run", ".ci/kind", ".ci/released", "deploy/licenses", "deploy/debian/build"]
+SCRIPTS = [".ci/run", ".ci/kind", ".ci/lint-scripts", ".ci/released", "deploy/licenses", "deploy/debian/build"]
 SCRIPTS += [".ci/lab-tools", "deploy/debian/prepare-node", "deploy/debian/install-manual", *(ROOT / "tests/deploy").glob("*.sh")]
 
 
