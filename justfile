@@ -7,11 +7,10 @@ default:
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
 ci $VESTIBULE_SERVERS="required":
-    {{just_executable()}} fmt-check clippy check-shipped check-fuzz types site unused features proto-check deny package test providers integration browser brokers graphql deploy long sim kiosk loom
-    {{just_executable()}} guard --strict
+    {{just_executable()}} fmt-check lint-scripts clippy types site unused features deny package build rebuilds proto-check test providers kiosk integration browser brokers graphql upgrade writes deploy sim
 
 # What does not fit into CI, in independent parts. All of them run even if one fails. `just nightly engine` runs one.
-nightly *parts="tests engine upgrades chaos availability chart kubelet systemd openapi":
+nightly *parts="tests long sim builds engine upgrades chaos availability chart kubelet systemd openapi":
     #!/usr/bin/env bash
     export VESTIBULE_SERVERS=required
     failed=()
@@ -21,6 +20,17 @@ nightly *parts="tests engine upgrades chaos availability chart kubelet systemd o
 [private]
 nightly-tests:
     cargo test --locked --no-fail-fast --tests -- --ignored nightly_ --skip openapi_fuzz:: --skip compatibility::
+
+[private]
+nightly-long: long
+
+[private]
+nightly-sim: (guard "--strict")
+    {{target}}/checks/vestibule-sim determinism --seeds 2
+    sim/seeds/run.py {{target}}/checks/vestibule-sim --nightly
+
+[private]
+nightly-builds: check-shipped check-fuzz
 
 [private]
 nightly-engine: && (loom "3") (fuzz "60")
@@ -60,10 +70,19 @@ fmt:
 fmt-check:
     cargo fmt --all --check
 
+# Formats, tests and lints the crates that the working tree has changed. `just quick drafts::` runs only the tests with that name.
+quick *filters:
+    @.ci/quick.py {{filters}}
+
+# Lints Python with Ruff and JavaScript with Biome, except the files in .ci/lint-exempt.txt.
+lint-scripts:
+    .ci/lint-scripts
+
 # Checks the types of the pages' scripts and of the Python tools. Needs `tsc` and `mypy`.
 types:
     tsc --noEmit --project web
-    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py sim/seeds/*.py docs/*.py docs/pictures/*.py
+    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py sim/seeds/*.py docs/*.py docs/pictures/*.py .ci/*.py
+    mypy --strict --cache-dir {{target}}/mypy tests/writes
     mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports benches/*.py
     mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports --no-site-packages tests/fakes/*.py
 
@@ -86,6 +105,10 @@ unused:
 # Fails if `cargo test` would rebuild a dependency of `cargo run`, or if the shipped binary has a test feature.
 features:
     .ci/features
+
+# Fails if a command of this file or of CONTRIBUTING.md compiles a library again that `cargo test` has built.
+rebuilds:
+    .ci/rebuilds.py
 
 # Regenerates the Rust code of the `.proto` files.
 proto:
@@ -124,6 +147,14 @@ providers:
 integration:
     cargo test --locked --no-fail-fast --tests -- --ignored --skip long_ --skip nightly_
 
+# Replays the write calls that succeeded with released versions: see docs/compatibility.md.
+writes: full-program
+    python3 -B tests/writes/replay.py {{target}}/full/vestibule
+
+# A rolling upgrade from the last release, during a sale.
+upgrade:
+    cargo test --locked --no-fail-fast --features full --test chaos -- upgrade::
+
 # The pages in Chromium.
 browser:
     cargo build --locked --bins
@@ -147,14 +178,19 @@ brokers:
 graphql:
     cargo test --locked --no-fail-fast --features full --test graphql
 
-# The Helm chart, the package, the alerts and the traces, with real processes. `just deploy -k chart` runs some of the tests.
-deploy *options:
-    @# Building a test also builds the program, with the features that `brokers`, `graphql` and `long` use.
+# Building a test also builds the program. It is copied, because a build without `full` replaces the original.
+[private]
+full-program:
     cargo test --locked --features full --test graphql --no-run
-    VESTIBULE_BIN={{env("VESTIBULE_TEST_BINARY", target / "debug/vestibule")}} {{env("VESTIBULE_PYTHON", "python3")}} -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
+    mkdir -p {{target}}/full
+    cp -f {{target}}/debug/vestibule {{target}}/full/
+
+# The Helm chart, the package, the alerts and the traces, with real processes. `just deploy -k chart` runs some of the tests.
+deploy *options: full-program
+    VESTIBULE_BIN={{env("VESTIBULE_TEST_BINARY", target / "full/vestibule")}} {{env("VESTIBULE_PYTHON", "python3")}} -B -m unittest discover --verbose --start-directory tests/deploy {{options}}
 
 # Four clusters at once can starve each other of processor time on two cores, hence two threads.
-# The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
+# The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `chaos`.
 long $VESTIBULE_RANDOM_COMMANDS="100000":
     cargo test --locked --no-fail-fast --tests -- --ignored long_ --test-threads 2
     cargo test --locked --no-fail-fast --features full --test chaos -- --skip slow_disk:: --skip scaling:: --skip receivers:: --skip damaged::
@@ -163,19 +199,26 @@ long $VESTIBULE_RANDOM_COMMANDS="100000":
 openapi-fuzz $VESTIBULE_CALLER="":
     cargo test --locked --test program -- --ignored --nocapture openapi_fuzz::
 
-# Optimised, the simulator is ten times as fast. Built one by one, the two would get other features and two builds of what they share.
+# The simulator with its busiest crates optimised. It is copied, because `cargo test` replaces the original.
+[private]
+simulator:
+    cargo build --locked --config sim/optimised.toml -p vestibule-sim -p vestibule-workspace-hack --bin vestibule-sim
+    mkdir -p {{target}}/sim
+    cp -f {{target}}/debug/vestibule-sim {{target}}/sim/
+
+# The guard and the simulator, fully optimised. Built one by one, they would get other features and two builds of what they share.
 [private]
 optimised:
     cargo build --profile checks --locked -q -p vestibule-sim -p vestibule-guard --bins
 
 # Simulated clusters: a determinism check, the seeds of sim/seeds/ci.txt, and all scenarios.
-sim: optimised
-    {{target}}/checks/vestibule-sim determinism --seeds 2
-    sim/seeds/run.py {{target}}/checks/vestibule-sim
+sim: simulator
+    {{target}}/sim/vestibule-sim determinism --seeds 1
+    sim/seeds/run.py {{target}}/sim/vestibule-sim
 
 # Runs seeds that nobody has run, advances sim/seeds/next.txt, and saves each failure as a scenario. Not part of `ci`.
-explore seeds="200": optimised
-    sim/seeds/run.py {{target}}/checks/vestibule-sim --explore {{seeds}}
+explore seeds="200": simulator
+    sim/seeds/run.py {{target}}/sim/vestibule-sim --explore {{seeds}}
 
 # The simulator's extension example, without and with its bug. Building only the example would compile its dependencies again.
 kiosk: build
@@ -224,7 +267,7 @@ deb: dist
 advisories:
     cargo deny --locked check advisories
 
-# Counts the instructions of five requests, and compares them with the baseline. `just guard --write` renews that.
+# Counts the instructions of five requests, and compares them with the baseline. Not part of `ci`. `just guard --write` renews that.
 guard *options: optimised
     {{target}}/checks/vestibule-guard {{options}}
 

@@ -54,14 +54,14 @@ def next_seed() -> int:
     return int(keys[0])
 
 
-def listed_seeds() -> list[str]:
-    """Reads CI's seeds, and refuses a list that has lost one."""
-    listed = current("ci.txt")
+def listed_seeds(name: str) -> list[str]:
+    """Reads a list of seeds, and refuses one that has lost a seed, unless the other list has it."""
+    listed = current(name)
     for seed in listed:
         if not re.fullmatch(r"[1-9]\d*", seed):
-            sys.exit(f"sim/seeds/ci.txt: expected a seed, found {seed}")
-    if removed := ever_listed("ci.txt") - listed.keys():
-        sys.exit(f"sim/seeds/ci.txt has lost the seeds {', '.join(sorted(removed))}: put them back")
+            sys.exit(f"sim/seeds/{name}: expected a seed, found {seed}")
+    if removed := ever_listed(name) - current("ci.txt").keys() - current("nightly.txt").keys():
+        sys.exit(f"sim/seeds/{name} has lost the seeds {', '.join(sorted(removed))}: put them back")
     return list(listed)
 
 
@@ -110,17 +110,20 @@ def run_one(simulator: str, name: str, expected: str | None) -> tuple[bool, str]
     return False, f"{name}: FAILED\n{result.stdout}{result.stderr}"
 
 
-def check(simulator: str) -> bool:
-    """Runs every listed seed and every scenario."""
+def check(simulator: str, is_nightly: bool) -> bool:
+    """Runs CI's seeds and every scenario. The nightly run adds the other seeds."""
     next_seed()
-    seeds, expected = listed_seeds(), current("expected-failures.txt")
+    ci_seeds = listed_seeds("ci.txt")
+    all_seeds = ci_seeds + listed_seeds("nightly.txt")
+    expected = current("expected-failures.txt")
     scenarios = all_scenarios()
     for name, message in expected.items():
-        if name not in seeds + scenarios or not message:
+        if name not in all_seeds + scenarios or not message:
             sys.exit(f"sim/seeds/expected-failures.txt: {name} must be a listed seed or a scenario, with its message")
+    if (count := len(set(all_seeds) - expected.keys())) < SEEDS_MIN:
+        sys.exit(f"sim/seeds lists {count} seeds that must pass: coverage is checked only from {SEEDS_MIN} on")
+    seeds = all_seeds if is_nightly else ci_seeds
     swept = [seed for seed in seeds if seed not in expected]
-    if len(swept) < SEEDS_MIN:
-        sys.exit(f"sim/seeds/ci.txt has {len(swept)} seeds that must pass: coverage is checked only from {SEEDS_MIN} on")
     has_passed = subprocess.run([simulator, *SWEEP, "--list", ",".join(swept)]).returncode == 0
     names = scenarios + [seed for seed in seeds if seed in expected]
     with ThreadPoolExecutor(JOBS) as pool:
@@ -165,12 +168,13 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("simulator", help="the path of vestibule-sim")
     parser.add_argument("--explore", type=int, metavar="COUNT", help="run this many unseen seeds instead")
+    parser.add_argument("--nightly", action="store_true", help="also run the seeds of nightly.txt, and check the coverage")
     options = parser.parse_args()
     if not os.access(options.simulator, os.X_OK):
         parser.error(f"{options.simulator} is not a program")
     if options.explore is not None and not 1 <= options.explore <= 10_000:
         parser.error("COUNT must be between 1 and 10000")
-    has_passed = explore(options.simulator, options.explore) if options.explore else check(options.simulator)
+    has_passed = explore(options.simulator, options.explore) if options.explore else check(options.simulator, options.nightly)
     print("PASS" if has_passed else "FAIL")
     sys.exit(not has_passed)
 

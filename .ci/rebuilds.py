@@ -1,0 +1,81 @@
+#!/usr/bin/env python3
+"""Fails if a Cargo command of the justfile or CONTRIBUTING.md needs a second build of a library that `cargo test` builds.
+
+It compares the files that Cargo reports, so the result does not depend on what is cached.
+"""
+
+import json
+import re
+import subprocess
+import sys
+from collections import defaultdict
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[1]
+# A command with one of these has other compiler settings on purpose.
+OTHER_SETTINGS = ("--profile", "--release", "--config")
+# The crates that `--features full` changes. The feature also builds some libraries for its procedural macros.
+CHANGED_BY_FULL = {"vestibule_brokers", "vestibule_mail", "vestibule_relay", "vestibule_servers"}
+# The engine has no tests of its own, and only its dependents enable its feature `model`.
+WITHOUT_TESTS = {"vestibule-engine", "vestibule-workspace-hack"}
+
+
+def output_of(command: list[str]) -> str:
+    return subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, check=True).stdout
+
+
+def documented_commands() -> set[str]:
+    """The commands, reduced to what selects their packages, targets and features."""
+    text = (ROOT / "justfile").read_text() + (ROOT / "CONTRIBUTING.md").read_text()
+    commands = set()
+    for verb, arguments in re.findall(r"\bcargo (build|run|test)\b([^\n`#|&]*)", text):
+        if any(setting in arguments for setting in OTHER_SETTINGS):
+            continue
+        own_arguments = arguments.partition(" -- ")[0]
+        selection = re.findall(r"(?:-p|--test|--bin|--features) [\w-]+|--bins|--tests", own_arguments)
+        if verb == "run" and not selection:
+            selection = ["--bin vestibule"]
+        commands.add(" ".join(["test --no-run" if verb == "test" else "build", *selection]))
+    return commands
+
+
+def commands_of_quick() -> set[str]:
+    """`just quick` selects one package at a time."""
+    metadata = json.loads(output_of(["cargo", "metadata", "--no-deps", "--format-version", "1"]))
+    tested = metadata["workspace_default_members"]
+    names = {package["name"] for package in metadata["packages"] if package["id"] in tested}
+    return {f"test --no-run -p {name}" for name in names - WITHOUT_TESTS}
+
+
+def libraries(command: str) -> dict[str, set[str]]:
+    """Runs a command, and returns the files of each library that it needs, by package id."""
+    files = defaultdict(set)
+    for line in output_of(["cargo", *command.split(), "--locked", "--quiet", "--message-format=json"]).splitlines():
+        message = json.loads(line)
+        if message["reason"] != "compiler-artifact" or message["profile"]["test"]:
+            continue
+        if message["target"]["kind"] in (["lib"], ["proc-macro"]):
+            name = f"{message['target']['name']} {message['package_id']}"
+            # Cargo reports a selected library under a name without a hash, and its metadata under one with a hash.
+            files[name] |= {Path(file).stem for file in message["filenames"] if "/deps/" in file}
+    return files
+
+
+def is_expected(command: str, library: str) -> bool:
+    return "--features full" in command and (library in CHANGED_BY_FULL or not library.startswith("vestibule_"))
+
+
+def main() -> None:
+    tested = libraries("test --no-run")
+    commands = sorted(documented_commands() | commands_of_quick())
+    for command in commands:
+        needed = libraries(command)
+        rebuilt = {name.split()[0] for name in needed if name in tested and not needed[name] <= tested[name]}
+        if unexpected := sorted(library for library in rebuilt if not is_expected(command, library)):
+            print(f"`cargo {command}` compiles these again: {', '.join(unexpected)}")
+            sys.exit("Compare their features with `cargo tree -e features`, and add the missing ones to tests/workspace-hack.")
+    print(f"{len(commands)} commands reuse the build of `cargo test`.")
+
+
+if __name__ == "__main__":
+    main()
