@@ -59,10 +59,12 @@ pub(crate) async fn serve(listener: TcpListener, metrics: MetricsHandle) {
     serve_router(listener, router.route("/health/caught-up", get(caught_up)).with_state(metrics)).await;
 }
 
-/// Serves these routes, and `/health/live` beside them.
+/// Serves these routes, and `/health/live` beside them. No cache may store a response.
 pub(crate) async fn serve_router(listener: TcpListener, router: Router) {
     let live = get(|| async { json(StatusCode::OK, &serde_json::json!({ "status": "live" })) });
-    if let Err(error) = axum::serve(listener, router.route("/health/live", live)).await {
+    let private = async |response: Response| ([(header::CACHE_CONTROL, "private, no-store")], response);
+    let router = router.route("/health/live", live).layer(axum::middleware::map_response(private));
+    if let Err(error) = axum::serve(listener, router).await {
         tracing::error!(event = "metrics_server_failed", %error, "metrics server failed");
     }
 }

@@ -7,6 +7,7 @@ use std::net::SocketAddr;
 
 pub(crate) fn scrape_metrics(address: SocketAddr) -> MetricSamples {
     let answer = http_request(address, "GET /metrics HTTP/1.1", "");
+    assert!(answer.contains("cache-control: private, no-store\r\n"), "{answer}");
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
     assert!(answer.contains("# EOF"), "the metrics response is complete");
     let samples = answer.lines().filter(|line| line.starts_with("vestibule_"));
