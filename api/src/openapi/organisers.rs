@@ -335,7 +335,7 @@ fn box_office() -> Vec<Call> {
                 "Send `seats`, `places` or `amount`, or none of them for a full refund. \
                  `refunded` increases once the refund completes. Always send an `Idempotency-Key`: without one, a \
                  repeated request for an `amount` or for `places` can refund again, and the response has a \
-                 `Vestibule-Warning` header. Organisations created with version 0.6.0 or later refuse such a repetition \
+                 `Vestibule-Warning` header. Organisations created at cluster version 6 or above refuse such a repetition \
                  for ten minutes. An organisation can require the key in `/refund-settings`.",
             )
             .takes_idempotency_key()
