@@ -10,7 +10,7 @@ ci $VESTIBULE_SERVERS="required":
     {{just_executable()}} fmt-check lint-scripts clippy types site unused features deny package build rebuilds proto-check test providers kiosk integration browser brokers graphql upgrade writes deploy sim
 
 # What does not fit into CI, in independent parts. All of them run even if one fails. `just nightly engine` runs one.
-nightly *parts="tests long sim builds engine upgrades chaos availability chart kubelet systemd openapi":
+nightly *parts="tests long guard sim builds loom engine upgrades chaos availability chart kubelet systemd openapi":
     #!/usr/bin/env bash
     export VESTIBULE_SERVERS=required
     failed=()
@@ -25,7 +25,10 @@ nightly-tests:
 nightly-long: long
 
 [private]
-nightly-sim: (guard "--strict")
+nightly-guard: (guard "--strict")
+
+[private]
+nightly-sim: optimised
     {{target}}/checks/vestibule-sim determinism --seeds 2
     sim/seeds/run.py {{target}}/checks/vestibule-sim --nightly
 
@@ -33,7 +36,10 @@ nightly-sim: (guard "--strict")
 nightly-builds: check-shipped check-fuzz
 
 [private]
-nightly-engine: && (loom "3") (fuzz "60")
+nightly-loom: (loom "3")
+
+[private]
+nightly-engine: && (fuzz "60")
     cargo test --locked --no-fail-fast --test engine -- --ignored long_
 
 [private]

@@ -3,6 +3,7 @@
 
 import argparse
 import json
+import re
 import subprocess
 import sys
 from dataclasses import dataclass
@@ -60,6 +61,20 @@ def run(*command: str) -> None:
         sys.exit(status)
 
 
+def run_tests(*command: str) -> int:
+    """Runs a test command, and returns the number of tests that passed."""
+    print("$", *command, flush=True)
+    passed = 0
+    with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True) as process:
+        for line in process.stdout or []:
+            print(line, end="", flush=True)
+            if result := re.match(r"test result: ok\. (\d+) passed", line):
+                passed += int(result[1])
+    if process.returncode:
+        sys.exit(process.returncode)
+    return passed
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("filters", nargs="*", metavar="FILTER", help="run only the tests whose names contain this")
@@ -67,7 +82,8 @@ def main() -> None:
 
     packages = workspace_packages()
     changed: set[str] = set()
-    for file in changed_files():
+    files = changed_files()
+    for file in files:
         if owner := owner_of(file, list(packages.values())):
             changed.add(owner.name)
         else:
@@ -76,13 +92,18 @@ def main() -> None:
         print("No crate has changed since the last commit.")
         return
 
-    selection = [f"--package={name}" for name in sorted(changed)]
-    run("cargo", "fmt", *selection)
+    # Formatting the whole gateway would take seconds.
+    if sources := [str(file.relative_to(ROOT)) for file in files if file.suffix == ".rs" and file.exists()]:
+        run("rustfmt", "--edition", "2024", *sources)
     # The tests come before the linter, because their result is the one that a contributor waits for.
+    passed = 0
     for name in sorted({TESTED_BY.get(name, name) for name in changed}):
         for target in packages[name].test_targets:
-            run("cargo", "test", "--quiet", f"--package={name}", *target, "--", *options.filters)
+            passed += run_tests("cargo", "test", "--quiet", f"--package={name}", *target, "--", *options.filters)
+    selection = [f"--package={name}" for name in sorted(changed)]
     run("cargo", "clippy", "--quiet", *selection, "--all-targets", "--", "-D", "warnings")
+    if not passed:
+        sys.exit(f"No test ran in {', '.join(sorted(changed))}. Check the filter, or see docs/testing.md.")
 
 
 if __name__ == "__main__":

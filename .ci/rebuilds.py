@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Fails if a Cargo command of the justfile or CONTRIBUTING.md needs a second build of a library that `cargo test` builds.
+"""Fails if a Cargo command of the justfile or CONTRIBUTING.md recompiles a library that `cargo test` builds.
 
 It compares the files that Cargo reports, so the result does not depend on what is cached.
 """
@@ -14,6 +14,8 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 # A command with one of these has other compiler settings on purpose.
 OTHER_SETTINGS = ("--profile", "--release", "--config")
+# This program links `syn`, so Cargo cannot share the build of the procedural macros with it, whatever the features.
+CODE_GENERATOR = "vestibule-proto-codegen"
 # The crates that `--features full` changes. The feature also builds some libraries for its procedural macros.
 CHANGED_BY_FULL = {"vestibule_brokers", "vestibule_mail", "vestibule_relay", "vestibule_servers"}
 # The engine has no tests of its own, and only its dependents enable its feature `model`.
@@ -29,7 +31,7 @@ def documented_commands() -> set[str]:
     text = (ROOT / "justfile").read_text() + (ROOT / "CONTRIBUTING.md").read_text()
     commands = set()
     for verb, arguments in re.findall(r"\bcargo (build|run|test)\b([^\n`#|&]*)", text):
-        if any(setting in arguments for setting in OTHER_SETTINGS):
+        if CODE_GENERATOR in arguments or any(setting in arguments for setting in OTHER_SETTINGS):
             continue
         own_arguments = arguments.partition(" -- ")[0]
         selection = re.findall(r"(?:-p|--test|--bin|--features) [\w-]+|--bins|--tests", own_arguments)
@@ -49,7 +51,7 @@ def commands_of_quick() -> set[str]:
 
 def libraries(command: str) -> dict[str, set[str]]:
     """Runs a command, and returns the files of each library that it needs, by package id."""
-    files = defaultdict(set)
+    files: dict[str, set[str]] = defaultdict(set)
     for line in output_of(["cargo", *command.split(), "--locked", "--quiet", "--message-format=json"]).splitlines():
         message = json.loads(line)
         if message["reason"] != "compiler-artifact" or message["profile"]["test"]:
@@ -73,7 +75,7 @@ def main() -> None:
         rebuilt = {name.split()[0] for name in needed if name in tested and not needed[name] <= tested[name]}
         if unexpected := sorted(library for library in rebuilt if not is_expected(command, library)):
             print(f"`cargo {command}` compiles these again: {', '.join(unexpected)}")
-            sys.exit("Compare their features with `cargo tree -e features`, and add the missing ones to tests/workspace-hack.")
+            sys.exit("Find their missing features with `cargo tree -e features`, and add them to tests/workspace-hack.")
     print(f"{len(commands)} commands reuse the build of `cargo test`.")
 
 
