@@ -60,8 +60,8 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
     }
 
     /// Runs one short step of memory compaction, and returns whether more work remains. State unchanged since `before`
-    /// is compressed, and decompressed on demand. This affects no row, reply or answer, so each replica does it
-    /// independently.
+    /// is compressed, and decompressed on demand. This affects no row or reply, and no answer except where a page
+    /// ends, so each replica does it independently.
     fn tidy(&mut self, _before: Timestamp) -> bool {
         false
     }

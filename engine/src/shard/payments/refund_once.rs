@@ -28,7 +28,7 @@ impl Shard {
 
         let recent = &mut self.attributes_mut(args.refund.order).recent_refunds;
         recent.retain(|it| now < it.expires_at);
-        if recent.len() == RECENT_REFUNDS_MAX {
+        if recent.len() >= RECENT_REFUNDS_MAX {
             recent.remove(0);
         }
         recent.push(RecentRefund { fingerprint, expires_at: now + RefundOnce::WINDOW });
