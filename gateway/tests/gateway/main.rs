@@ -27,6 +27,7 @@ mod cash_up;
 mod catalogue;
 mod check_in;
 mod checkout;
+mod cluster_level;
 mod compact;
 mod concurrent_edits;
 mod conditional_changes;

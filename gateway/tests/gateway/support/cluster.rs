@@ -12,8 +12,8 @@ use tokio::sync::watch;
 use vestibule_cluster::seams::Clock;
 use vestibule_cluster::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
 use vestibule_engine::{
-    Directory, DirectoryCommand, Envelope, EventRecord, GroupId, Level, RaiseLevel, Reply, RequestId, Row, Sequence,
-    SetGroups, Shard, ShardCommand, StateMachine, Timestamp, begin_history, codec,
+    Directory, DirectoryCommand, DirectoryQuery, Envelope, EventRecord, GroupId, Level, RaiseLevel, Reply, RequestId,
+    Row, Sequence, SetGroups, Shard, ShardCommand, StateMachine, Timestamp, begin_history, codec,
 };
 
 /// A failure to inject into a command.
@@ -45,6 +45,8 @@ pub struct LocalCluster {
     /// The next failure, and how many commands succeed before it.
     pub injected_fault: Mutex<Option<(u32, InjectedFault)>>,
     pub down: AtomicBool,
+    /// Whether the query for the directory's level fails, while all others succeed.
+    pub level_query_fails: AtomicBool,
     /// The number of queries.
     pub queries: AtomicU64,
     /// The number of commands.
@@ -120,6 +122,7 @@ impl LocalCluster {
             changed: watch::Sender::new(0),
             injected_fault: Mutex::new(None),
             down: AtomicBool::new(false),
+            level_query_fails: AtomicBool::new(false),
             queries: AtomicU64::new(0),
             commands: AtomicU64::new(0),
             log: Mutex::default(),
@@ -331,6 +334,9 @@ impl Cluster for LocalCluster {
             let is_behind = self.behind.load(Ordering::SeqCst) && consistency == Consistency::AppliedMin(0);
             let answer = if group == GroupId::DIRECTORY {
                 let query = codec::decode(&query).unwrap();
+                if matches!(query, DirectoryQuery::Level) && self.level_query_fails.load(Ordering::SeqCst) {
+                    return Err(QueryError::Unavailable(group));
+                }
                 let directory = if is_behind { &Directory::new(group) } else { &machines.directory };
                 codec::encode(&directory.query(&query))
             } else {
