@@ -3,6 +3,7 @@
 use super::view_models::moment;
 use super::visit::Visit;
 use crate::cache::{CachedEvent, PictureName, Showtime};
+use crate::common::cluster_level::Feature;
 use crate::http::cache_control;
 use crate::http::problem::Problem;
 use crate::services::{AppState, PICTURE_FIELD};
@@ -36,7 +37,12 @@ impl Visit {
 
     /// Adds an event's seller with its branding.
     pub(super) fn add_seller(&mut self, cached_event: &CachedEvent) {
-        self.details.about.seller = Some(seller(cached_event));
+        let mut seller = seller(cached_event);
+        if !self.app.ctx.level.is_known_to_support(Feature::CreateOrder) {
+            // Checkout does not ask for a consent that the order would be refused for.
+            seller.consent = None;
+        }
+        self.details.about.seller = Some(seller);
         self.details.brand.clone_from(&cached_event.brand);
     }
 

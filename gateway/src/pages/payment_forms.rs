@@ -11,7 +11,7 @@ use crate::common::error::{ServiceError, no_such_hold, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::services::{HostedPayment, OrderExtras, PaymentStage};
+use crate::services::{HostedPayment, NewOrder, PaymentStage};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
@@ -44,13 +44,16 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
         _ if has_moved => Err(Problem::new(Code::HoldChanged, "the showtime has been rescheduled")),
         Ok(_) if form.suggested_email().is_some() => Err(out_of_bounds("email", "the address looks mistyped").into()),
         Ok(_) => {
-            let (buyer, priced) = ((form.text("email"), Some(form.text("name"))), parse_priced_order(&form)?);
-            let extras = OrderExtras {
+            let priced = parse_priced_order(&form)?;
+            let order = NewOrder {
+                email: form.text("email"),
+                name: Some(form.text("name")),
+                language: visit.language,
                 reference: None,
                 priced: priced.as_ref(),
                 consent: Some(form.text("consent")).filter(|it| !it.is_empty()),
             };
-            with_retry(|| app.checkout.place_order(caller, id, buyer, extras, visit.language, &place)).await
+            with_retry(|| app.checkout.place_order(caller, id, order, &place)).await
         }
         Err(problem) => Err(problem),
     };

@@ -1,6 +1,7 @@
 //! Finds the performance that a back office page is about, for its tabs and its date switch.
 
 use super::view_models::{moment, show};
+use crate::common::cluster_level::Feature;
 use crate::services::AppState;
 use crate::tokens::Caller;
 use vestibule_engine::ShowtimeId;
@@ -29,6 +30,7 @@ pub(super) async fn load_performance_nav(app: &AppState, caller: Caller, path: &
     let records = event.on_offer().skip(position.saturating_sub(DATES_MAX / 2)).take(DATES_MAX);
     let dates = records.map(|record| (record.showtime.to_string(), moment(record.starts_at, event.zone(record.venue))));
     let (dates, is_canceled) = (dates.collect(), showtime.terms().cancellation.is_some());
-    let has_pricing = app.pricing.is_available().await.unwrap_or(true);
+    // If the query fails, the link stays, and its page reports the failure.
+    let has_pricing = app.ctx.level.supports(Feature::Pricing).await.unwrap_or(true);
     Some(PerformanceNav { show: show(&showtime, Some(&event)), is_canceled, has_pricing, dates })
 }

@@ -8,7 +8,7 @@ use crate::http::problem::Problem;
 use crate::http::query_warnings::warn;
 use crate::http::responses::{json, replayed};
 use crate::services::{
-    AppState, NextRefundStatus, OrderExtras, OrderWithShowtime, RefundSelection, WriteResult, current_lines,
+    AppState, NewOrder, NextRefundStatus, OrderWithShowtime, RefundSelection, WriteResult, current_lines,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -41,7 +41,6 @@ pub(super) async fn create(
 ) -> Result<Response, Problem> {
     key.required()?;
     let hold = input.hold_id.parse().map_err(|_| no_such_hold())?;
-    let (buyer, reference) = ((input.email.as_str(), input.name.as_deref()), input.external_reference.as_deref());
     let tickets = input.tickets.unwrap_or_default();
     let priced = match input.expected_total {
         Some(total) => {
@@ -54,8 +53,15 @@ pub(super) async fn create(
             return Err(Problem::malformed(detail).with("field", "expectedTotal"));
         }
     };
-    let extras = OrderExtras { reference, priced: priced.as_ref(), consent: input.marketing_consent.as_deref() };
-    let written = app.checkout.place_order(caller, hold, buyer, extras, language, &key).await?;
+    let order = NewOrder {
+        email: &input.email,
+        name: input.name.as_deref(),
+        language,
+        reference: input.external_reference.as_deref(),
+        priced: priced.as_ref(),
+        consent: input.marketing_consent.as_deref(),
+    };
+    let written = app.checkout.place_order(caller, hold, order, &key).await?;
     let mut data = ShopData::default();
     data.reference = input.external_reference;
     let body = ShopOrderBody::new(order_body(&app, &written.value).await?, written.value.order.user, data);

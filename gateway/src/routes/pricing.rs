@@ -1,6 +1,7 @@
 //! API handlers for ticket types and promo codes.
 
 use crate::cache::Showtime;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
@@ -16,7 +17,6 @@ use vestibule_api::bodies::pricing::{
     PromoCodeBody, PromoCodeInput, PromoCodeList, TicketTypeBody, TicketTypeList, TicketTypesInput,
 };
 use vestibule_api::time::Time;
-use vestibule_cluster::CallError;
 use vestibule_engine::{
     Money, PromoCode, PromoEffect, PromoLimits, ShowtimeId, ShowtimeOptions, TicketAudience, TicketType, TicketTypeId,
     normalise_promo_code,
@@ -77,9 +77,7 @@ pub(super) async fn set_types(
     let is_replayed = match app.pricing.set_ticket_types(caller, id, &key, input.version, &specs).await {
         Err(error) if error.is_not_found() => {
             let mut draft = app.sales.get_own_draft(caller, id).await?;
-            if !app.pricing.is_available().await? {
-                return Err(ServiceError::from(CallError::Upgrading).into());
-            }
+            app.ctx.level.require(Feature::Pricing).await?;
             (draft.version, draft.outline.ticket_types) = (input.version, specs);
             let layout = app.sales.draft_layout(&draft.outline).await?;
             draft.outline.resolve_ticket_types(layout.as_deref())?;

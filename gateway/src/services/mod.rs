@@ -75,7 +75,7 @@ pub(crate) use checkout::holds::{
 };
 pub(crate) use checkout::order_documents::OrderDocumentKind;
 pub(crate) use checkout::pass_keys::OrderPasses;
-pub(crate) use checkout::place_order::OrderExtras;
+pub(crate) use checkout::place_order::NewOrder;
 pub(crate) use context::buyer_state_cache::BuyerState;
 pub(crate) use context::order_prices::current_lines;
 pub(crate) use context::orders::OrderWithShowtime;

@@ -4,6 +4,7 @@ use super::caller::{AuthSource, Caller, Grant};
 use super::claims::SIGNED_IN;
 use super::issuer::Tokens;
 use super::key_ring::{generate_keys, generate_operator_key, sign_as_operator};
+use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
@@ -77,9 +78,7 @@ impl Tokens {
         if let Some(key) = read().await? {
             return Ok(key);
         }
-        if self.cluster.level().await? < Some(3) {
-            return Err(CallError::Upgrading.into());
-        }
+        self.level.require(Feature::OperatorKey).await?;
         let now = self.clock.now();
         let (private, public) =
             self.pool.run(move || generate_operator_key(now)).await?.map_err(ServiceError::internal)?;

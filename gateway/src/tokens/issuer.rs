@@ -8,22 +8,23 @@ use super::key_ring::{KeyRing, generate_keys, initial_key_set};
 use super::verified_cache::Keys;
 use super::verify::{LIFE_SECS_MAX, TOKEN_LEN_MAX, Verified, validate_claims, verify};
 use crate::common::blocking::BlockingPool;
+use crate::common::cluster_level::{ClusterLevel, Feature};
 use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, TokenError};
 use crate::common::single_flight::SingleFlight;
 use parking_lot::RwLock;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_api::hex::hex;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, KeyAlgorithm, KeySet, LEVEL_MAX, OrganisationId,
-    Outcome, PutTokenKeys, RequestId, Role, Rules, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, TicketId,
-    TicketNumber, Timestamp, UserId,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, KeyAlgorithm, KeySet, OrganisationId, Outcome,
+    PutTokenKeys, RequestId, Role, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, TicketId, TicketNumber,
+    Timestamp, UserId,
 };
 
 /// How long a ticket token is valid after the beginning of the show, in seconds.
@@ -37,10 +38,7 @@ const REFRESH_TIMEOUT: Duration = Duration::from_millis(500);
 const WARN_AFTER: Duration = Duration::from_secs(60);
 /// An unknown `kid` or issuer causes a refresh of the keys at most this often.
 const RELOAD_INTERVAL_MIN: Duration = Duration::from_millis(100);
-/// From this level on all gateways accept the issuers that the directory lists.
-const ISSUERS_LEVEL: u32 = 3;
-/// From this level on all gateways accept guest cookies with an HMAC.
-const HMAC_COOKIES_LEVEL: u32 = 5;
+const ISSUERS_MAX: usize = 64;
 
 /// Issues and checks tokens with the keys that all gateways share through the directory.
 pub(crate) struct Tokens {
@@ -54,8 +52,8 @@ pub(crate) struct Tokens {
     /// Keyed by the load time of the stale keys, and by whether the read is linearizable.
     loading: SingleFlight<(Option<Instant>, bool), Arc<Keys>>,
     refreshing: AtomicBool,
-    /// The directory's last known level, which determines the token formats that all gateways accept.
-    level: AtomicU32,
+    /// Determines the token formats that all gateways accept. It is refreshed with the keys.
+    pub(super) level: Arc<ClusterLevel>,
     pub(super) pool: BlockingPool,
 }
 
@@ -80,6 +78,7 @@ struct LoadedKeys {
 impl Tokens {
     pub(crate) fn new(
         cluster: ClusterCalls,
+        level: Arc<ClusterLevel>,
         clock: Arc<dyn Clock>,
         ids: Arc<dyn IdSource>,
         config: Arc<GatewayConfig>,
@@ -93,7 +92,7 @@ impl Tokens {
             loaded: RwLock::new(None),
             loading: SingleFlight::default(),
             refreshing: AtomicBool::new(false),
-            level: AtomicU32::new(1),
+            level,
             address: RwLock::default(),
             pool,
         }
@@ -174,13 +173,11 @@ impl Tokens {
             self.install(&mut set).await?;
         }
         // Levels never decrease, so the previous token format is safe if this query fails.
-        if self.level() < LEVEL_MAX
-            && let Ok(Some(level)) = self.cluster.level().await
-        {
-            self.level.fetch_max(level, Ordering::Relaxed);
-        }
-        let address = self.address.read().clone().filter(|address| !set.issuers.contains(address));
-        if let Some(address) = address.filter(|_| self.level() >= ISSUERS_LEVEL && set.issuers.len() < 64)
+        let _ = self.level.refresh().await;
+        let unlisted_address = self.address.read().clone().filter(|address| !set.issuers.contains(address));
+        if let Some(address) = unlisted_address
+            && self.level.is_known_to_support(Feature::TokenIssuers)
+            && set.issuers.len() < ISSUERS_MAX
             && self.cluster.staff(RequestId(self.ids.draw()), StaffCommand::NoteIssuer(address.clone())).await.is_ok()
         {
             set.issuers.push(address);
@@ -291,13 +288,13 @@ impl Tokens {
     /// never see it.
     pub(crate) async fn guest_cookie(self: &Arc<Self>, ttl_secs: u64, user: UserId) -> Result<String, ServiceError> {
         let (ring, now) = (self.ring().await?, self.now_secs());
-        if self.level() >= HMAC_COOKIES_LEVEL
+        if self.level.is_known_to_support(Feature::HmacCookies)
             && let Some(value) = ring.sign_guest(user, now, now.saturating_add(ttl_secs))
         {
             return Ok(value);
         }
         let claims = self.access_claims(ttl_secs, user, Role::Guest, None);
-        if self.rules().signs_cookies_with_ed25519 {
+        if self.level.is_known_to_support(Feature::Ed25519Cookies) {
             self.sign_ed25519(&ring, &claims)
         } else {
             self.sign_access(claims).await
@@ -462,15 +459,6 @@ impl Tokens {
     /// Sets the public URL. It becomes the issuer, unless a non-default issuer is configured.
     pub(crate) fn set_address(&self, origin: &str) {
         *self.address.write() = (self.config.issuer == GatewayConfig::default().issuer).then(|| origin.to_owned());
-    }
-
-    /// The directory's level when the keys were last refreshed.
-    pub(crate) fn level(&self) -> u32 {
-        self.level.load(Ordering::Relaxed)
-    }
-
-    fn rules(&self) -> Rules {
-        Rules::at(self.level())
     }
 
     pub(crate) fn now_secs(&self) -> u64 {

@@ -102,7 +102,7 @@ async fn checkout_asks_for_consent_only_if_it_can_be_stored() {
         let showtime = format!("/showtimes/{}", it.sales[0]);
         let mut buyer = Browser::new(&it.world);
         buyer.open(&format!("{showtime}/seats")).await;
-        buyer.submit(&format!("{showtime}/hold"), &[("seat", "Stalls-A-1")]).await;
+        buyer.submit(&format!("{showtime}/hold"), &[("seats", "Stalls-A-1")]).await;
         let checkout = buyer.open(&format!("{showtime}/checkout")).await.expect(200, "checkout");
         assert_eq!(checkout.contains(CONSENT), is_asked, "at level {level}");
     }

@@ -7,6 +7,7 @@ use super::edited_fields::FieldErrors;
 use super::planner::local_time::VenueTimeZone;
 use super::pricing_forms::{audience_name, code_values, limit_values, parse_code, parse_type, type_values};
 use super::run_page::{dearer_types, next_path};
+use crate::common::cluster_level::Feature;
 
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
@@ -20,7 +21,6 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_api::bodies::pricing::TaxPercent;
-use vestibule_cluster::CallError;
 use vestibule_engine::{Money, PromoCodeView, PromoEffect, ShowtimeId, TicketType, TicketTypeId};
 use vestibule_web::Page;
 use vestibule_web::views::{Forms, PricingPage, PromoCodeRow, ShowtimeForm, TicketTypeRow};
@@ -153,9 +153,7 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
     if let Some(path) = cancelled::redirect_path(&showtime).await {
         return visit.redirect(&path, None, None);
     }
-    if !app.pricing.is_available().await.unwrap_or(true) {
-        return Err(ServiceError::from(CallError::Upgrading).into());
-    }
+    with_retry(|| app.ctx.level.require(Feature::Pricing)).await?;
     let (_, options) = with_retry(|| app.pricing.get_ticket_types(caller, id)).await?;
     let codes = with_retry(|| app.pricing.list_promo_codes(caller, id)).await?;
     let (currency, zone, now) = (showtime.info.currency, event.zone(showtime.info.venue), app.ctx.clock.now());

@@ -2,6 +2,7 @@
 
 use super::edited_fields::{FieldErrors, RejectedForm, edited_value, form_state};
 use super::settings::render_settings_page;
+use crate::common::cluster_level::Feature;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::address_form;
@@ -94,7 +95,7 @@ async fn render_page(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let TaxSettings { terms, behind: records, missing } = with_retry(|| app.receipts.get_tax_settings(caller)).await?;
-    let is_supported = with_retry(|| app.receipts.is_tax_supported()).await?;
+    let is_supported = with_retry(|| app.ctx.level.supports(Feature::Receipts)).await?;
     let mut behind = Vec::new();
     for record in records.iter().take(BEHIND_MAX) {
         let event = with_retry(|| app.ctx.cached_event(record.event)).await?;

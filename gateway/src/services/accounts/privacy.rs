@@ -1,6 +1,7 @@
 //! Erasure of personal data (GDPR), on request and when the retention period after a show ends.
 
 use super::service::AccountService;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::validation;
 use crate::services::organisations::team::Membership;
@@ -12,8 +13,8 @@ use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, IdentityAnswer, IdentityCommand,
-    IdentityQuery, MemberRole, Millis, OrganisationId, Outcome, Rules, StaffAnswer, StaffCommand, StaffQuery,
-    Timestamp, UserId,
+    IdentityQuery, MemberRole, Millis, OrganisationId, Outcome, StaffAnswer, StaffCommand, StaffQuery, Timestamp,
+    UserId,
 };
 
 /// The delay after a show starts until its invitation codes and gate records are erased. If the organisation has a
@@ -184,7 +185,7 @@ impl AccountService {
         }
         // Below level 4, the engine leaves these records. The erasure then stays pending until the upgrade is finalised.
         if needs_upgrade {
-            is_complete &= self.ctx.cluster.level().await?.is_some_and(|level| Rules::at(level).erases_mentions);
+            is_complete &= self.ctx.level.supports(Feature::ErasureOfMentions).await?;
         }
         let (mut all, is_delayed) = (0, !is_complete);
         for group in groups {

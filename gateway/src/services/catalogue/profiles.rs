@@ -6,6 +6,7 @@ use super::service::CatalogueService;
 use super::venues::time_zone;
 use crate::cache::{CachedPicture, PictureName};
 use crate::common::audit_notes;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::running_time::{self, LENGTH_FIELD, LENGTH_MINUTES_MAX};
@@ -16,10 +17,9 @@ use crate::tokens::Caller;
 use bytes::Bytes;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    AccountNotice, AddressKey, AmendVenue, ChangeProfile, DescribeVenue, DirectoryAnswer, DirectoryCommand,
-    DirectoryQuery, EventId, FirstCommand, GroupId, IdentityCommand, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture,
-    Profile, ProfileOf, PutPicture, Refusal, RequestId, ShardCommand, UpdateVenue, UserId, VenueDetails, VenueId,
-    venue_digest,
+    AccountNotice, AddressKey, AmendVenue, ChangeProfile, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId,
+    FirstCommand, GroupId, IdentityCommand, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf,
+    PutPicture, Refusal, RequestId, ShardCommand, UserId, VenueDetails, VenueId, venue_digest,
 };
 use vestibule_payments::bank::payee;
 
@@ -323,8 +323,7 @@ impl CatalogueService {
         )))
     }
 
-    /// Updates a venue. An unconditional change takes up to three commands, which work at any cluster level. A retry
-    /// completes any that remain.
+    /// Updates a venue in one command, if the cluster's level allows it.
     pub(crate) async fn update_venue(
         &self,
         caller: Caller,
@@ -335,32 +334,22 @@ impl CatalogueService {
         let organiser = caller.organiser()?;
         check_name("name", name.as_deref().unwrap_or_default())?;
         check_line("city", city.as_deref().unwrap_or_default())?;
-        let (by, zone, texts) =
-            (organiser.user, zone.as_deref().map(time_zone).transpose()?, validate(VENUE_PROFILE_FIELDS, &texts)?);
+        let zone = zone.as_deref().map(time_zone).transpose()?;
+        let texts = validate(VENUE_PROFILE_FIELDS, &texts)?;
         let organisation = self.ctx.cache.layout(venue).await?.organisation;
         organiser.require_owner(organisation)?;
 
-        if expected_digest.is_some() || self.ctx.stores_jobs().await {
-            let amend = AmendVenue { by, venue, expected_digest, name, city, time_zone: zone, texts };
-            // A venue's time zone is also the organisation's default.
-            let scope =
-                if amend.time_zone.is_some() { DocumentScope::Organisation } else { DocumentScope::Venue(venue) };
-            let (request, first) = (key.request_id(&*self.ctx.ids, by), FirstCommand::AmendVenue(amend));
-            let written =
-                self.evict_after(self.ctx.change_document_details(organisation, scope, request, first).await?)?;
-            self.ctx.cache.evict_venue(venue);
-            return Ok(written);
+        let amend = AmendVenue { by: organiser.user, venue, expected_digest, name, city, time_zone: zone, texts };
+        if expected_digest.is_none() && !self.ctx.level.supports(Feature::Jobs).await? {
+            return self.update_venue_below_level_5(key, amend).await;
         }
-        let update = UpdateVenue { by, venue, expected_version: None, name, city, country: None, map: None };
-        let mut written = self.send_catalogue_update(by, key, DirectoryCommand::UpdateVenue(update)).await?;
-        if let Some(time_zone) = zone {
-            let describe = DirectoryCommand::DescribeVenue(DescribeVenue { by, venue, time_zone });
-            written.index = self.send_catalogue_update(by, &key.step("time zone"), describe).await?.index;
-        }
+        // A venue's time zone is also the organisation's default.
+        let scope = if amend.time_zone.is_some() { DocumentScope::Organisation } else { DocumentScope::Venue(venue) };
+        let request = key.request_id(&*self.ctx.ids, organiser.user);
+        let first = FirstCommand::AmendVenue(amend);
+        let applied = self.ctx.change_document_details(organisation, scope, request, first).await?;
+        let written = self.evict_after(applied)?;
         self.ctx.cache.evict_venue(venue);
-        if !texts.is_empty() {
-            written.index = self.update_profile(by, &key.step("profile"), ProfileOf::Venue(venue), texts).await?.index;
-        }
         Ok(written)
     }
 
@@ -434,7 +423,7 @@ impl CatalogueService {
     }
 
     /// Sends a directory command that affects event pages, and clears the event cache.
-    async fn send_catalogue_update(
+    pub(super) async fn send_catalogue_update(
         &self,
         by: UserId,
         key: &IdempotencyKey,

@@ -12,6 +12,7 @@ pub(crate) use offers::{SeatOfferReason, SeatPreferences};
 
 use super::service::CheckoutService;
 use crate::cache::{SeatWrite, Showtime};
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -114,7 +115,7 @@ impl CheckoutService {
         let command = ShardCommand::HoldWithLatestTicket(hold.clone());
         // Trying a command that is too new would fail during a failover: once an attempt is lost, the client cannot
         // trust the rejection of the next one.
-        let is_supported = command.needs().group <= self.ctx.tokens.level();
+        let is_supported = self.ctx.level.is_known_to_support(Feature::HoldWithLatestTicket);
         if is_supported {
             match cluster.shard(group, request, command).await {
                 // The shard's level may be raised a moment after the directory's.
@@ -125,26 +126,6 @@ impl CheckoutService {
             }
         }
         self.send_hold_below_level_4(hold, request, is_supported).boxed().await
-    }
-
-    /// Looks up the buyer's ticket, and sends `HoldSeats`.
-    async fn send_hold_below_level_4(
-        &self,
-        hold: HoldWithLatestTicket,
-        request: RequestId,
-        has_tried_new_command: bool,
-    ) -> Result<Applied, ServiceError> {
-        let (cluster, group) = (&self.ctx.cluster, hold.showtime.group());
-        let ticket = self.latest_ticket_number(hold.user, hold.showtime).await?;
-        let applied = cluster.shard(group, request, ShardCommand::HoldSeats(hold.clone().with_ticket(ticket))).await?;
-        if has_tried_new_command || applied.result != Err(Refusal::RequestIdReused) {
-            return Ok(applied);
-        }
-        // A gateway that already knows of an upgrade may have used this key with the new command.
-        match cluster.shard(group, request, ShardCommand::HoldWithLatestTicket(hold)).await {
-            Err(CallError::Upgrading) => Ok(applied),
-            replayed => Ok(replayed?),
-        }
     }
 
     /// Resolves a seat request. Rejects reserved accessible seats unless the buyer confirmed the need.
@@ -166,19 +147,6 @@ impl CheckoutService {
             return Err(error);
         }
         Ok(choice)
-    }
-
-    /// The number of the user's newest ticket.
-    async fn latest_ticket_number(
-        &self,
-        user: UserId,
-        showtime: ShowtimeId,
-    ) -> Result<Option<TicketNumber>, ServiceError> {
-        let query = ShardQuery::TicketOf { showtime, user };
-        match self.ctx.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await? {
-            (ShardAnswer::Ticket(ticket), _) => Ok(ticket.map(|ticket| ticket.number)),
-            _ => Err(ServiceError::internal("unexpected response to the ticket query")),
-        }
     }
 
     /// The showtime of a live hold; `None` if the hold has ended.

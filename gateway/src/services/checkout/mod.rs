@@ -11,5 +11,6 @@ mod quotes;
 mod return_urls;
 mod service;
 mod ticket_links;
+mod upgrade;
 
 pub(crate) use service::CheckoutService;

@@ -1,11 +1,12 @@
 //! Lets a buyer correct the email address of an unpaid order.
 
 use super::service::CheckoutService;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::tokens::Caller;
-use vestibule_engine::{CorrectEmail, CorrectionOption, OrderChanged, OrderId, OrderState, OrderView, Rules};
+use vestibule_engine::{CorrectEmail, CorrectionOption, OrderChanged, OrderId, OrderState, OrderView};
 
 /// How often an order's address may change before only the box office can change it. This keeps a buyer from pushing
 /// older entries out of the order's history.
@@ -20,7 +21,7 @@ impl CheckoutService {
             return Ok(false);
         }
         if self.ctx.cluster.counts_addresses(order.showtime).await?
-            && !self.ctx.cluster.level().await?.is_some_and(|level| Rules::at(level).limits_changed_addresses)
+            && !self.ctx.level.supports(Feature::LimitOnChangedAddress).await?
         {
             return Ok(false);
         }

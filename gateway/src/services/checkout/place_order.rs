@@ -2,6 +2,7 @@
 
 use super::service::CheckoutService;
 use crate::cache::SeatWrite;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::validation;
@@ -12,15 +13,19 @@ use crate::services::payments::card_payments::payment_id;
 use crate::tokens::Caller;
 use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
-    CreateOrder, HoldId, Money, OrderOption, OrderState, PaymentId, PaymentOutcome, PlaceNamedOrder, PlaceOrder,
-    Refusal, RequestId, Rules, ShardCommand, TicketSelection,
+    CreateOrder, HoldId, Money, OrderOption, OrderState, OrderView, PaymentId, PaymentOutcome, PlaceOrder, Refusal,
+    RequestId, ResourceId, ShardCommand, TicketSelection,
 };
 use vestibule_trace::Span;
 use vestibule_web::Language;
 
-/// The optional parts of a new order.
+/// What a buyer or a shop says about a new order.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct OrderExtras<'a> {
+pub(crate) struct NewOrder<'a> {
+    pub(crate) email: &'a str,
+    pub(crate) name: Option<&'a str>,
+    /// The language of the buyer's emails.
+    pub(crate) language: Language,
     /// A shop's own reference.
     pub(crate) reference: Option<&'a str>,
     /// The ticket types and promo code, with the total that the buyer saw. Without them, the order costs the full price.
@@ -29,68 +34,77 @@ pub(crate) struct OrderExtras<'a> {
     pub(crate) consent: Option<&'a str>,
 }
 
+impl NewOrder<'_> {
+    fn options(self, checked_name: Option<String>, request: RequestId) -> Vec<OrderOption> {
+        // Every field is named, so that a new one does not compile until it becomes an option.
+        let Self { email: _, name: _, language, reference, priced, consent } = self;
+        let mut options = Vec::new();
+        if let Some(text) = consent {
+            options.push(OrderOption::MarketingConsent(text.to_owned()));
+        }
+        if let Some(name) = checked_name {
+            options.push(OrderOption::Name(name));
+        }
+        if let Some(reference) = reference {
+            options.push(OrderOption::Reference(reference.to_owned()));
+        }
+        if let Some((selection, total)) = priced {
+            options.push(OrderOption::Priced(selection.clone(), *total));
+        }
+        options.push(OrderOption::Language(to_language_code(language)));
+        options.push(OrderOption::CompleteIfFree(PaymentId(step(request, "free").0 as u64)));
+        options
+    }
+}
+
 impl CheckoutService {
     /// Creates an order from a hold. A free order is marked as paid immediately.
     pub(crate) async fn place_order(
         &self,
         caller: Caller,
         hold: HoldId,
-        (email, name): (&str, Option<&str>),
-        OrderExtras { reference, priced, consent }: OrderExtras<'_>,
-        language: Language,
+        new: NewOrder<'_>,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         key.required()?;
-        let (email, name) = (validation::parse_email(email)?, name.map(validation::parse_buyer_name).transpose()?);
-        let caller = self.sessions.resolve_acting_user(caller, vestibule_engine::ResourceId::Hold(hold)).await?;
+        let email = validation::parse_email(new.email)?;
+        let mut name = new.name.map(validation::parse_buyer_name).transpose()?;
+        let caller = self.sessions.resolve_acting_user(caller, ResourceId::Hold(hold)).await?;
         let user = self.require_hold_owner(caller, hold).await?;
         // The engine refuses a priced order whose total is not the expected one.
-        self.payments.require_payable(hold, priced.map(|(_, total)| *total)).await?;
-        let (order, request) = (PlaceOrder { hold, user, email }, key.request_id(&*self.ctx.ids, user));
-        if let Some((selection, _)) = priced {
+        self.payments.require_payable(hold, new.priced.map(|(_, total)| *total)).await?;
+        let request = key.request_id(&*self.ctx.ids, user);
+        if let Some((selection, _)) = new.priced {
             self.promo_attempts.count(user, selection.promo_code.as_deref())?;
         }
-        validation::check_line("marketingConsent", consent.unwrap_or_default())?;
-        let options = [
-            consent.map(|text| OrderOption::MarketingConsent(text.to_owned())),
-            name.clone().map(OrderOption::Name),
-            reference.map(|reference| OrderOption::Reference(reference.to_owned())),
-            priced.map(|(selection, total)| OrderOption::Priced(selection.clone(), *total)),
-            Some(OrderOption::Language(to_language_code(language))),
-            Some(OrderOption::CompleteIfFree(PaymentId(step(request, "free").0 as u64))),
-        ];
-        let create = CreateOrder::new(order.clone(), options.into_iter().flatten().collect());
-        // Trying a command that is too new would fail during a failover, so the cached level decides.
-        let mut sent = None;
-        if Rules::at(self.ctx.tokens.level()).stores_jobs {
-            sent = match self.ctx.cluster.shard(hold.group(), request, ShardCommand::CreateOrder(create.clone())).await
-            {
-                Err(CallError::Upgrading) => None,
-                applied => Some(applied?).filter(|applied| applied.result != Err(Refusal::RequestIdReused)),
-            };
-        }
-        // Below level 5, the language and the payment of a free order are further commands.
-        let has_language = sent.is_some();
-        let (applied, name) = match sent {
-            Some(applied) => (applied, name),
-            None if priced.is_none() && reference.is_none() => self.place_named_order(order, name, request).await?,
-            None => (self.ctx.cluster.shard(hold.group(), request, create.placement()).await?, name),
+        validation::check_line("marketingConsent", new.consent.unwrap_or_default())?;
+
+        let create = CreateOrder::new(PlaceOrder { hold, user, email }, new.options(name.clone(), request));
+        let created = self.send_create_order(&create, request).await?;
+        let used_older_command = created.is_none();
+        let applied = match created {
+            Some(applied) => applied,
+            None => {
+                let reply = self.place_order_below_level_5(create, request).await?;
+                if !reply.keeps_name {
+                    name = None;
+                }
+                reply.applied
+            }
         };
-        let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
+        let written = applied.into_write_result(None, extract_order)?;
         // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.
-        if !caller.covers_showtime(order.showtime) {
+        if !caller.covers_showtime(written.value.showtime) {
             return Err(no_such_hold());
         }
-        let _root = (!replayed).then(|| Span::order_root(order.order));
-        let (id, mut written) = (order.order, WriteResult { value: order, replayed, index });
-        if !has_language {
-            self.notifications.record_order_language(id, language).await?;
+
+        let id = written.value.order;
+        let replayed = written.replayed;
+        let _root_span = (!replayed).then(|| Span::order_root(id));
+        if used_older_command {
+            self.notifications.record_order_language(id, new.language).await?;
         }
-        if written.value.state == OrderState::PendingPayment && written.value.total.amount == 0 {
-            let (paid, request) =
-                ((PaymentOutcome::Succeeded, written.value.total), key.step("free").request_id(&*self.ctx.ids, user));
-            written = self.payments.record_payment(id, payment_id(id, "free"), paid, request).await?;
-        }
+        let written = self.complete_if_free(written, key).await?;
         let value = self.ctx.with_showtime(written.value, name).await?;
         if !written.replayed && value.order.state == OrderState::Completed {
             value.showtime.record_write(SeatWrite::Purchased(id));
@@ -98,25 +112,41 @@ impl CheckoutService {
         Ok(WriteResult { value, replayed, index: written.index })
     }
 
-    /// Creates an order with the buyer's name in one command, and returns the stored name. During a cluster upgrade,
-    /// the order is created without a name.
-    async fn place_named_order(
+    /// Returns `None` if the order must be placed with an older command instead.
+    async fn send_create_order(
         &self,
-        order: PlaceOrder,
-        name: Option<String>,
+        create: &CreateOrder,
         request: RequestId,
-    ) -> Result<(Applied, Option<String>), ServiceError> {
-        let group = order.hold.group();
-        if let Some(name) = name {
-            let named = PlaceNamedOrder { order: order.clone(), name: name.clone() };
-            match self.ctx.cluster.shard(group, request, ShardCommand::PlaceNamedOrder(named)).await {
-                Err(CallError::Upgrading) => {}
-                // An earlier attempt may have used this key before the cluster could store names. `PlaceOrder` below
-                // then replays its result.
-                Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
-                applied => return Ok((applied?, Some(name))),
-            }
+    ) -> Result<Option<Applied>, ServiceError> {
+        let may_fall_back = create.has_older_form();
+        if !may_fall_back {
+            self.ctx.level.require(Feature::CreateOrder).await?;
         }
-        Ok((self.ctx.cluster.shard(group, request, ShardCommand::PlaceOrder(order)).await?, None))
+        // Trying a command that is too new would fail during a failover, so the known level decides.
+        if !self.ctx.level.is_known_to_support(Feature::CreateOrder) {
+            return Ok(None);
+        }
+        let command = ShardCommand::CreateOrder(create.clone());
+        match self.ctx.cluster.shard(create.order.hold.group(), request, command).await {
+            Err(CallError::Upgrading) if may_fall_back => Ok(None),
+            // An attempt before the upgrade may have used this key. The older command then replays its result.
+            Ok(applied) if may_fall_back && applied.result == Err(Refusal::RequestIdReused) => Ok(None),
+            applied => Ok(Some(applied?)),
+        }
+    }
+
+    /// `CreateOrder` completes a free order by itself, but an older command, or its replayed result, leaves it unpaid.
+    async fn complete_if_free(
+        &self,
+        written: WriteResult<Box<OrderView>>,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<Box<OrderView>>, ServiceError> {
+        let order = &written.value;
+        if order.state != OrderState::PendingPayment || order.total.amount != 0 {
+            return Ok(written);
+        }
+        let request = key.step("free").request_id(&*self.ctx.ids, order.user);
+        let paid = (PaymentOutcome::Succeeded, order.total);
+        self.payments.record_payment(order.order, payment_id(order.order, "free"), paid, request).await
     }
 }

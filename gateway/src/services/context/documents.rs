@@ -3,6 +3,7 @@
 use super::jobs::{DocumentScope, Fence, Task, require_applied};
 use super::service::Context;
 use super::tax_terms::OrganisationTax;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_event};
 use futures::future::BoxFuture;
 use futures::{StreamExt, TryStreamExt, stream};
@@ -48,7 +49,7 @@ impl Context {
         organisation: OrganisationId,
         scope: DocumentScope,
     ) -> Result<bool, ServiceError> {
-        Ok(self.stores_jobs().await && self.copy_details(organisation, scope, None).await?)
+        Ok(self.level.supports(Feature::Jobs).await? && self.copy_details(organisation, scope, None).await?)
     }
 
     /// Sends a command that changes what new documents say, in a job that tells the shards.

@@ -12,8 +12,8 @@ use std::collections::BTreeSet;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Job, JobOption, OrganisationId,
-    Outcome, PromoCode, Refusal, RequestId, Rules, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TypeLimits,
-    UserId, VenueId,
+    Outcome, PromoCode, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TypeLimits, UserId,
+    VenueId,
 };
 
 /// What a job does. It is stored as JSON, so names stay, and a new field needs a default.
@@ -128,11 +128,6 @@ impl Context {
         applied.into_write_result(None, |_| Ok(()))
     }
 
-    /// Whether the cluster is known to have reached level 5.
-    pub(crate) async fn stores_jobs(&self) -> bool {
-        self.cluster.level().await.ok().flatten().is_some_and(|level| Rules::at(level).stores_jobs)
-    }
-
     /// Stores a job. Returns `None` below level 5.
     pub(in crate::services) async fn begin_job(
         &self,
@@ -187,48 +182,7 @@ impl Context {
         })
     }
 
-    async fn apply_one_by_one(
-        &self,
-        request: RequestId,
-        id: ShowtimeId,
-        changes: Vec<ShowtimeChange>,
-    ) -> Result<RefusedChanges, ServiceError> {
-        let mut refused = Vec::new();
-        for mut change in changes {
-            // Below level 5, documents show the current details.
-            if matches!(change, ShowtimeChange::DocumentDetails(_)) {
-                continue;
-            }
-            if let ShowtimeChange::PromoCode(PromoCode { uses_max: Some(max), .. }, uses) = &mut change {
-                // Without a count of inherited uses, the code gets only its remaining ones.
-                *max = max.saturating_sub(*uses);
-                if *max == 0 {
-                    continue;
-                }
-            }
-            let derived = |name| step(request, &format!("{id} {name}"));
-            let request = match change {
-                ShowtimeChange::SaleEnd(_) => derived("end"),
-                ShowtimeChange::TransferTerms(_) => derived("transfers"),
-                ShowtimeChange::ReturnTerms(_) => derived("returns"),
-                _ => RequestId(self.ids.draw()),
-            };
-            let applied =
-                match self.cluster.shard(id.group(), request, change.to_command(id).ok_or(CallError::Upgrading)?).await
-                {
-                    Err(CallError::Upgrading) if matches!(change, ShowtimeChange::Start(..)) => continue,
-                    applied => applied?,
-                };
-            self.record_change(id, &applied);
-            // A reused request id means that an earlier attempt has already shifted the deadline.
-            refused.extend(
-                applied.result.err().filter(|it| *it != Refusal::RequestIdReused).map(|refusal| (change, refusal)),
-            );
-        }
-        Ok(refused)
-    }
-
-    fn record_change(&self, id: ShowtimeId, applied: &Applied) {
+    pub(super) fn record_change(&self, id: ShowtimeId, applied: &Applied) {
         if let Some(cached) = self.cache.cached_showtime(id) {
             cached.record_change(applied.position.index);
             cached.invalidate_pricing();

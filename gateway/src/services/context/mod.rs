@@ -13,6 +13,7 @@ pub(super) mod settings;
 mod showtimes;
 pub(super) mod tax_terms;
 mod ticket_keys;
+mod upgrade;
 pub(super) mod write_result;
 
 pub(crate) use service::Context;

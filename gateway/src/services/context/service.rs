@@ -4,6 +4,7 @@ use super::buyer_state_cache::BuyerStateCache;
 use super::due_groups::DueGroups;
 use crate::cache::{CatalogueCache, EventCache, ForwardCache, ShowtimeCache, SiteBrandCache, SummaryCache};
 use crate::common::blocking::BlockingPool;
+use crate::common::cluster_level::ClusterLevel;
 use crate::common::config::GatewayConfig;
 use crate::common::erased::Erased;
 use crate::common::metrics::Metrics;
@@ -24,6 +25,7 @@ pub(crate) struct ContextFields {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) ids: Arc<dyn IdSource>,
     pub(crate) metrics: Metrics,
+    pub(crate) level: Arc<ClusterLevel>,
     pub(crate) tokens: Arc<Tokens>,
     pub(crate) cache: Arc<ShowtimeCache>,
     pub(crate) forwards: Arc<ForwardCache>,
@@ -55,8 +57,10 @@ impl Context {
         let cluster =
             ClusterCalls::new(cluster, Arc::new(metrics.clone()), config.write_patience, config.read_patience);
         let blocking_pool = BlockingPool::new(config.heavy_work);
+        let level = Arc::new(ClusterLevel::new(cluster.clone()));
         let tokens = Tokens::new(
             cluster.clone(),
+            Arc::clone(&level),
             Arc::clone(&clock),
             Arc::clone(&ids),
             Arc::clone(&config),
@@ -79,6 +83,7 @@ impl Context {
             clock,
             ids,
             metrics,
+            level,
             blocking_pool,
             cluster,
         };

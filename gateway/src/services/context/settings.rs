@@ -1,6 +1,7 @@
 //! Private settings of an organisation, as JSON, and those for refunds without an idempotency key.
 
 use super::service::Context;
+use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::step;
 use serde::Serialize;
@@ -8,12 +9,10 @@ use serde::de::DeserializeOwned;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, Level, OrganisationId, PutSetting, RequestId, Rules, Secret,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, OrganisationId, PutSetting, RequestId, Secret,
 };
 
 const REFUND_KEYS: &str = "refunds-require-key";
-/// From this level on, every gateway enforces that setting.
-const REFUND_KEYS_LEVEL: Level = 5;
 const REFUSES_DUPLICATES: &str = "refunds-refuse-duplicates";
 
 /// What an organisation does with a refund that has no idempotency key.
@@ -81,11 +80,13 @@ impl Context {
         &self,
         id: OrganisationId,
     ) -> Result<OrganisationId, ServiceError> {
-        let setting = match self.cluster.level().await? {
-            Some(level) if Rules::at(level).refuses_duplicate_refunds => REFUSES_DUPLICATES,
+        let setting = if self.level.supports(Feature::RefundOnce).await? {
+            REFUSES_DUPLICATES
+        } else if self.level.is_known_to_support(Feature::RefundKeys) {
             // A gateway of version 0.5.0 may still run, and it would let a retry pay twice.
-            Some(level) if level >= REFUND_KEYS_LEVEL => REFUND_KEYS,
-            _ => return Ok(id),
+            REFUND_KEYS
+        } else {
+            return Ok(id);
         };
         match self.write_setting(step(RequestId(id.0.into()), setting), id, setting, Some(0), &true).await {
             Err(error) if error.code() != Code::VersionMismatch => Err(error),

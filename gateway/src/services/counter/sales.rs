@@ -11,14 +11,11 @@ use crate::services::payments::outflows::Outflow;
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CounterMethod, CounterPayment, HoldId, Level, Money, OrderId, OrderLines, OrderState, OrderView, Quote,
-    QuoteRequest, SellAtCounter, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection, Timestamp,
-    VoidSale,
+    CounterMethod, CounterPayment, HoldId, Money, OrderId, OrderLines, OrderState, OrderView, Quote, QuoteRequest,
+    SellAtCounter, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection, Timestamp, VoidSale,
 };
 use vestibule_web::Language;
 
-/// The cluster level that counter sales need.
-const COUNTER_LEVEL: Level = 4;
 const DAY_MILLIS: u64 = 24 * 60 * 60 * 1_000;
 /// The days for paying an invoice, if the showtime offers no bank transfers online.
 const INVOICE_DAYS: u64 = 14;
@@ -37,11 +34,6 @@ pub(crate) struct CounterSale {
 }
 
 impl CounterService {
-    /// Whether the cluster's level allows counter sales.
-    pub(crate) async fn is_supported(&self) -> Result<bool, ServiceError> {
-        Ok(self.ctx.cluster.level().await? >= Some(COUNTER_LEVEL))
-    }
-
     /// An order of this showtime, with its lines and its history at the counter.
     pub(crate) async fn get_order(
         &self,

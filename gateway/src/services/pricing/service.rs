@@ -5,10 +5,7 @@ use crate::common::error::ServiceError;
 use crate::services::context::Context;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use std::sync::Arc;
-use vestibule_engine::{Level, RequestId, ShardCommand};
-
-/// The first level with ticket types and promo codes.
-const LEVEL_MIN: Level = 4;
+use vestibule_engine::{RequestId, ShardCommand};
 
 /// Ticket types and promo codes.
 pub(crate) struct PricingService {
@@ -18,11 +15,6 @@ pub(crate) struct PricingService {
 impl PricingService {
     pub(in crate::services) fn new(ctx: &Arc<Context>) -> Arc<Self> {
         Arc::new(Self { ctx: Arc::clone(ctx) })
-    }
-
-    /// Whether the cluster's level has ticket types and promo codes.
-    pub(crate) async fn is_available(&self) -> Result<bool, ServiceError> {
-        Ok(self.ctx.cluster.level().await? >= Some(LEVEL_MIN))
     }
 
     /// Sends a command that changes a showtime's pricing options.

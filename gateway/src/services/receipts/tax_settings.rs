@@ -3,6 +3,7 @@
 use super::party::{drop_echoed_fields, parse_party, parse_postal_address};
 use super::service::{CONCURRENCY, ReceiptService};
 use crate::common::audit_notes;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
@@ -14,14 +15,11 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use vestibule_api::bodies::pricing::TaxPercent;
-use vestibule_cluster::CallError;
 use vestibule_engine::{
-    BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, Job, Level, Millis, OrganisationId, PutSetting, Secret,
+    BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, Job, Millis, OrganisationId, PutSetting, Secret,
     ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TaxRate, TaxTerms,
 };
 
-/// The first level that issues receipts.
-const RECEIPTS_LEVEL: Level = 4;
 /// How long after its start a showtime still gets new terms. The counter sells during shows, which may last for days.
 const CURRENT_AFTER_START: Millis = Millis::from_secs(14 * 86_400);
 
@@ -34,11 +32,6 @@ pub(crate) struct TaxSettings {
 }
 
 impl ReceiptService {
-    /// Whether the cluster's level allows tax terms.
-    pub(crate) async fn is_tax_supported(&self) -> Result<bool, ServiceError> {
-        Ok(self.ctx.cluster.level().await? >= Some(RECEIPTS_LEVEL))
-    }
-
     pub(crate) async fn get_tax_terms(&self, caller: Caller) -> Result<Option<OrganisationTax>, ServiceError> {
         self.ctx.organisation_tax_terms(caller.organiser()?.organisation()?).await
     }
@@ -64,9 +57,7 @@ impl ReceiptService {
         );
         let note = terms.exemption_note.trim().to_owned();
         let value = Some(Secret(serde_json::to_string(&parse_terms(terms)?).map_err(ServiceError::internal)?));
-        if !self.is_tax_supported().await? {
-            return Err(CallError::Upgrading.into());
-        }
+        self.ctx.level.require(Feature::Receipts).await?;
         if before.is_some_and(|before| before.exemption_note != note) {
             self.ctx.freeze_documents(organisation, DocumentScope::Organisation).await?;
         }

@@ -1,15 +1,15 @@
 //! A room's switches that only gateways read. One setting of the organisation stores them for all its rooms.
 
 use super::service::RoomService;
+use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_api::bodies::rooms::{RoomInput, RoomOptions};
-use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{DirectoryQuery, Level, OrganisationId, RequestId, RoomId, RoomRecord};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{DirectoryQuery, OrganisationId, RequestId, RoomId, RoomRecord};
 
 const SETTING: &str = "room-options";
-const LEVEL: Level = 5;
 const NAMES: [&str; 4] = ["enabled", "renew", "crossSite", "autoAdmit"];
 /// How often a write is tried while others change rooms of the organisation.
 const ATTEMPTS_MAX: u32 = 8;
@@ -23,15 +23,11 @@ fn given(input: &RoomInput) -> [Option<bool>; 4] {
 }
 
 impl RoomService {
-    async fn has_options(&self) -> Result<bool, ServiceError> {
-        Ok(self.ctx.cluster.level().await? >= Some(LEVEL))
-    }
-
     /// Refuses a switch that a gateway of the previous release would ignore.
     pub(super) async fn check_options(&self, input: &RoomInput) -> Result<(), ServiceError> {
         let [enabled, others @ ..] = given(input);
-        if (enabled == Some(false) || others.contains(&Some(true))) && !self.has_options().await? {
-            return Err(CallError::Upgrading.into());
+        if enabled == Some(false) || others.contains(&Some(true)) {
+            self.ctx.level.require(Feature::RoomOptions).await?;
         }
         Ok(())
     }
@@ -60,7 +56,7 @@ impl RoomService {
         input: &RoomInput,
     ) -> Result<(), ServiceError> {
         let values = given(input).map(|value| value.or((version == 1).then_some(true)));
-        if values == [None; 4] || !self.has_options().await? {
+        if values == [None; 4] || !self.ctx.level.supports(Feature::RoomOptions).await? {
             return Ok(());
         }
         let mut attempts = 1;

@@ -13,6 +13,7 @@ use super::sale_settings::SaleChange;
 use super::service::SalesService;
 use crate::cache::Layout;
 use crate::common::audit_notes;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::catalogue::events::check_event_details;
@@ -23,7 +24,7 @@ use crate::tokens::{Caller, Organiser};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money,
     OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, ShowtimeId, ShowtimeState,
@@ -261,17 +262,17 @@ impl SalesService {
         let accessible = outline.accessible.map(|accessible| accessible.hours);
         let (named, original) = (options.overlaps.as_ref(), outline.original);
         let ticket_types = outline.resolve_ticket_types(Some(&*layout))?;
-        if !ticket_types.is_empty() && !self.pricing.is_available().await? {
-            return Err(CallError::Upgrading.into());
+        if !ticket_types.is_empty() {
+            self.ctx.level.require(Feature::Pricing).await?;
         }
         let offers_transfers = options.offers_transfers
             && self.ctx.organisation_profile_field(draft.organisation, "iban").await?.is_some();
         let type_limits: Vec<_> = outline.ticket_types.iter().map(TicketTypeSpec::limits).collect();
-        if (options.is_presale || type_limits.iter().any(|it| *it != TypeLimits::default()))
-            && !self.ctx.stores_jobs().await
-        {
-            return Err(CallError::Upgrading.into());
+        if options.is_presale || type_limits.iter().any(|it| *it != TypeLimits::default()) {
+            self.ctx.level.require(Feature::Jobs).await?;
         }
+        // This is asked before the draft is published, so that a failed query changes nothing.
+        let has_types_without_job = !ticket_types.is_empty() && !self.ctx.level.supports(Feature::Jobs).await?;
         let publication = Publication {
             ticket_types,
             offers_transfers,
@@ -304,7 +305,7 @@ impl SalesService {
             Outcome::DraftPublished { showtimes } => Ok(showtimes),
             other => Err(other),
         })?;
-        if !publication.ticket_types.is_empty() && !self.ctx.stores_jobs().await {
+        if has_types_without_job {
             self.pricing.store_pending_types(id, &written.value, publication.ticket_types.clone()).await;
         }
         self.finish_publication(&written.value, publication).await?;

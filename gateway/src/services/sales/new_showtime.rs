@@ -3,6 +3,7 @@
 use super::copy_settings::copy_settings;
 use super::transfer_deadlines::default_transfer_terms;
 use crate::cache::relocated_from;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::step;
 use crate::common::running_time::LENGTH_FIELD;
@@ -36,7 +37,7 @@ impl Provisioner {
             self.apply_settings(fence, &record, changes, &replaced, publication).await?;
             let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
             self.ctx.cluster.directory(step(RequestId(showtime.0.into()), "activate"), activate).await?.outcome()?;
-        } else if !self.ctx.stores_jobs().await {
+        } else if !self.ctx.level.supports(Feature::Jobs).await? {
             // Without a job, the controller may have activated the showtime, but it applies no settings.
             self.apply_settings(fence, &record, self.own_settings(&record, publication).await?, &[], publication)
                 .await?;

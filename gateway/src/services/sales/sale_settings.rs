@@ -5,6 +5,7 @@ use super::precondition::{Precondition, explain_mismatch};
 use super::queue_control::send_sale_patch;
 use super::service::SalesService;
 use crate::cache::{Showtime, Status};
+use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::drand::with_round;
@@ -87,7 +88,7 @@ impl SalesService {
             self.queue.ensure_waitlist_terms(id).await?;
         }
         let written = match precondition {
-            None if hours.is_none() && by_address.is_none() || !self.ctx.stores_jobs().await => {
+            None if hours.is_none() && by_address.is_none() || !self.ctx.level.supports(Feature::Jobs).await? => {
                 self.update_sale(caller, id, key, patch).await?
             }
             precondition => {

@@ -1,6 +1,7 @@
 //! The start page of the box office: today's performances, then the next ones.
 
 use crate::cache::CachedEvent;
+use crate::common::cluster_level::Feature;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
 use crate::pages::showtime_context::available_count;
@@ -24,7 +25,7 @@ const LONGEST_DAY_MILLIS: u64 = 25 * 60 * 60 * 1_000;
 /// `GET /organiser/box-office`
 pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
-    let is_upgrading = !with_retry(|| app.counter.is_supported()).await?;
+    let is_upgrading = !with_retry(|| app.ctx.level.supports(Feature::Counter)).await?;
     let now = app.ctx.clock.now();
     let period = Period::Current(Timestamp(now.0.saturating_sub(LONGEST_DAY_MILLIS)));
     let found = with_retry(|| app.ctx.performances_by_date(organisation, period, PERFORMANCES_MAX)).await?;

@@ -2,6 +2,7 @@
 
 use super::local_time::VenueTimeZone;
 use crate::cache::Layout;
+use crate::common::cluster_level::Feature;
 use crate::http::problem::Problem;
 use crate::pages::visit::with_retry;
 use crate::services::{AppState, Draft, Outline, recommended_sale};
@@ -37,7 +38,7 @@ impl PlannerContext {
             Some(event) => Some(with_retry(|| app.catalogue.get_event(event, Some(caller))).await?.0.details.title),
             None => None,
         };
-        let has_pricing = with_retry(|| app.pricing.is_available()).await?;
+        let has_pricing = with_retry(|| app.ctx.level.supports(Feature::Pricing)).await?;
         let (outline, now) = (draft.outline.clone(), app.ctx.clock.now());
         let (app, theirs) = (Arc::clone(app), None);
         Ok(Self {
