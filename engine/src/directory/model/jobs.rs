@@ -36,18 +36,26 @@ impl Model {
         let mut showtimes: Vec<_> = self.showtimes[known..].iter().map(|record| record.showtime).collect();
         showtimes.extend(moved.as_ref().map(|moved| moved.showtime));
         for option in options {
-            if let JobOption::Showtime(showtime) = option {
-                showtimes.push(showtime);
-                if let Some(moved) = moved.clone().filter(|_| self.successors.iter().any(|it| it.0 == showtime)) {
-                    self.execute(&DirectoryCommand::MoveShowtime(MoveShowtime {
-                        showtime,
-                        may_overlap: true,
-                        ..moved
-                    }))
-                    .expect("the move was validated");
+            match option {
+                JobOption::Showtime(showtime) => {
+                    showtimes.push(showtime);
+                    if let Some(moved) = moved.clone()
+                        && self.successors.iter().any(|it| it.0 == showtime)
+                    {
+                        let along = MoveShowtime { showtime, may_overlap: true, ..moved };
+                        self.execute(&DirectoryCommand::MoveShowtime(along)).expect("the move was validated");
+                    }
                 }
-            } else if let JobOption::KeyExpiry(key, ends_at) = option {
-                self.roster.set_key_expiry(organisation, key, ends_at, self.now);
+                JobOption::KeyExpiry(key, ends_at) => self.roster.set_key_expiry(organisation, key, ends_at, self.now),
+                JobOption::Exclusive => {}
+                JobOption::CorrectedStart(showtime, from, to) => {
+                    let record = self.showtimes.iter_mut().find(|it| it.showtime == showtime);
+                    if let Some(record) = record.filter(|it| it.organisation == organisation && it.starts_at == from) {
+                        record.starts_at = to;
+                        record.version += 1;
+                        showtimes.push(showtime);
+                    }
+                }
             }
         }
         self.last_job = self.now.0.max(self.last_job + 1);

@@ -10,8 +10,16 @@ use std::collections::BTreeMap;
 /// The most orders or rows that one command changes.
 const BATCH_LEN_MAX: usize = 256;
 
+/// The marketing consent that a buyer gave with an order.
+#[derive(Debug, Clone)]
+pub(crate) struct ModelConsent {
+    pub(crate) given_at: Timestamp,
+    pub(crate) text: String,
+}
+
 #[derive(Debug, Clone, Default)]
 pub(super) struct ModelIdentity {
+    pub(super) consents: BTreeMap<OrderId, ModelConsent>,
     register: AccountStore,
     pub(super) gates: BTreeMap<ShowtimeId, GateView>,
     /// The user who used each code, mailbox or login. `None` for an unused code.
@@ -284,11 +292,16 @@ impl Model {
         }
     }
 
+    pub(crate) fn consent(&self, order: OrderId) -> Option<&ModelConsent> {
+        self.people.consents.get(&order)
+    }
+
     fn anonymise_order(&mut self, index: usize) {
         let OrderView { order, showtime, user, .. } = self.orders[index];
         self.orders[index].email = ERASED_ADDRESS.into();
         self.names.remove(&order);
         self.shop_data.remove(&order);
+        self.people.consents.remove(&order);
         self.counter.reasons.remove(&order);
         if self.has_unused_billing_address(order) {
             self.receipts.invoices.remove(&order);

@@ -1,7 +1,8 @@
 //! Model of the commands of jobs, and of the commands that combine several changes to one order.
 
+use super::identity::ModelConsent;
 use super::notifications::{check_email, check_language};
-use super::{Model, bounds};
+use super::{Model, bounds, check_text_len};
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -96,15 +97,30 @@ impl Model {
     }
 
     fn create_order(&mut self, args: &CreateOrder) -> Result<Outcome, Refusal> {
-        let options = || args.options.iter().rev();
-        let language = options().find_map(|it| if let OrderOption::Language(code) = it { Some(*code) } else { None });
-        let payment = options().find_map(|it| if let OrderOption::CompleteIfFree(id) = it { Some(*id) } else { None });
+        let mut language = None;
+        let mut payment = None;
+        let mut consent = None;
+        for option in &args.options {
+            match option {
+                OrderOption::Language(code) => language = Some(*code),
+                OrderOption::CompleteIfFree(id) => payment = Some(*id),
+                OrderOption::MarketingConsent(text) => {
+                    check_text_len(self.level, "marketingConsent", text, 1, 1_000)?;
+                    consent = Some(text.clone());
+                }
+                // The placement has these.
+                OrderOption::Name(_) | OrderOption::Reference(_) | OrderOption::Priced(..) => {}
+            }
+        }
         language.map_or(Ok(()), check_language)?;
         self.execute(&args.placement())?;
         let OrderView { order, total: amount, .. } = *self.orders.last().expect("the order was just placed");
         if let Some(language) = language {
             self.execute(&ShardCommand::SetLanguage(SetLanguage { order, language }))
                 .expect("the language was validated");
+        }
+        if let Some(text) = consent {
+            self.people.consents.insert(order, ModelConsent { given_at: self.now, text });
         }
         if let (Some(payment), 0) = (payment, amount.amount) {
             let outcome = PaymentOutcome::Succeeded;
@@ -118,12 +134,19 @@ impl Model {
     fn correct_email(&mut self, args: &CorrectEmail) -> Result<Outcome, Refusal> {
         check_email(&args.email)?;
         let (order, mut copy) = (args.order, self.clone());
-        let rename = args.name().cloned().map(|name| ShardCommand::RenameOrder(RenameOrder { order, name }));
+        let mut rename = None;
+        let mut renews_link = false;
+        for option in args.options.clone() {
+            match option {
+                CorrectionOption::Name(name) => rename = Some(ShardCommand::RenameOrder(RenameOrder { order, name })),
+                CorrectionOption::RenewLink => renews_link = true,
+            }
+        }
         rename.as_ref().map(|rename| self.clone().execute(rename)).transpose()?;
         let before = self.orders[self.order_index(order)?].clone();
         copy.execute(&ShardCommand::ReaddressOrder(ReaddressOrder { order, email: args.email.clone() }))?;
         if before.email != args.email {
-            if args.options.contains(&CorrectionOption::RenewLink) {
+            if renews_link {
                 copy.execute(&ShardCommand::RenewLink(RenewLink { order }))?;
             }
             if before.state == OrderState::PendingPayment {

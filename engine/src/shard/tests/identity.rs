@@ -4,6 +4,13 @@ use super::*;
 use expect_test::expect;
 
 impl World {
+    /// The marketing consent of the first order.
+    pub(super) fn show_consent(&self) -> String {
+        let query = ShardQuery::OrderAccounts(vec![OrderId::new(GROUP, 1)]);
+        let ShardAnswer::OrderAccounts(mut accounts) = self.shard.query(&query) else { panic!() };
+        accounts.remove(0).consent.map_or("none".into(), |(_, text)| text)
+    }
+
     pub(super) fn show_identity(&self, what: &str, user: UserId) -> String {
         let query = match what {
             "traces" => IdentityQuery::Traces(user),

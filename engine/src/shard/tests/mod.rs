@@ -418,6 +418,7 @@ impl World {
             "ledger" | "asked" => self.show_money(what),
             "sink" | "lanes" | "tries" => self.show_relays(what),
             "news" | "contacts" | "mails" => self.show_notifications(what),
+            "consent" => self.show_consent(),
             "forgotten" | "traces" | "acting" => self.show_identity(what, user),
             "last" => {
                 let from = self.shard.last_sequence().saturating_sub(2).max(1);

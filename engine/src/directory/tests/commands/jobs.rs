@@ -74,6 +74,9 @@ fn begin_job() -> Entry {
             let mut options: Vec<_> =
                 model.showtimes.iter().map(|record| JobOption::Showtime(record.showtime)).collect();
             options.push(JobOption::Exclusive);
+            if let Some(last) = model.showtimes.last() {
+                options.push(JobOption::CorrectedStart(last.showtime, last.starts_at, last.starts_at + Millis(1)));
+            }
             options.retain(|_| dice.one_in(3));
             begin(
                 dice.number(model.organisations.len() as u64),

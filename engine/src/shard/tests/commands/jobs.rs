@@ -126,11 +126,18 @@ fn create_order() -> Entry {
     fn order(hold: HoldId, user: UserId) -> PlaceOrder {
         PlaceOrder { hold, user, email: "a@b.example".into() }
     }
+    fn consent(text: &str) -> OrderOption {
+        OrderOption::MarketingConsent(text.into())
+    }
     let priced = OrderOption::Priced(TicketSelection::default(), eur(1));
     let all = [OrderOption::Name(text()), OrderOption::Reference(text()), priced, GERMAN, FREE];
     Entry {
         verb: "create",
-        read: |Line { words, user, .. }| create(order(parse_hold(words), user), &[GERMAN, FREE]),
+        read: |Line { words, user, .. }| {
+            let mut options = vec![GERMAN, FREE];
+            options.extend(words.iter().filter_map(|word| word.strip_prefix("consent=")).map(consent));
+            create(order(parse_hold(words), user), &options)
+        },
         samples: vec![(10_510, create(order(HOLD, USER), &all))],
         valid_cases: vec![(create(order(HOLD, user_id("ann")), &[GERMAN, FREE]), no_setup)],
         refusal_cases: |_| {
@@ -158,8 +165,10 @@ fn create_order() -> Entry {
         weight: 15,
         may_have_effect: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
         generate: |dice, _, of| {
-            let options = [(GERMAN, 2), (FREE, 1), (OrderOption::Name(text()), 2), (INVALID, 30)].into_iter();
-            create(order(of.hold.0, of.hold.1), &Vec::from_iter(options.filter(|it| dice.one_in(it.1)).map(|it| it.0)))
+            let name = OrderOption::Name(text());
+            let chances = [(GERMAN, 2), (FREE, 1), (name, 2), (INVALID, 30), (consent("News"), 2), (consent(""), 30)];
+            let options = chances.into_iter().filter(|(_, odds)| dice.one_in(*odds)).map(|(option, _)| option);
+            create(order(of.hold.0, of.hold.1), &Vec::from_iter(options))
         },
     }
 }

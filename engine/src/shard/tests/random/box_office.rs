@@ -76,6 +76,7 @@ impl MachineAndModel {
             let receipts = Some(Box::new(model.order_receipts(order)));
             self.compare_query(ShardQuery::OrderReceipts(order), ShardAnswer::OrderReceipts(receipts))?;
         }
+        self.compare_order_accounts()?;
         let priced = model.orders.iter().filter(|it| model.pricing.lines.contains_key(&it.order));
         let wanted = ShardAnswer::PricedOrders(priced.map(|it| model.order_lines(it)).collect());
         self.compare_query(ShardQuery::PricedOrders(model.orders.iter().map(|it| it.order).collect()), wanted)?;
@@ -85,6 +86,20 @@ impl MachineAndModel {
             let organisation = OrganisationId(organisation);
             self.compare_counter_entries(CounterFilter { organisation, from, until, after: None })?;
             self.compare_receipts(ReceiptFilter { organisation, showtime, from, until, before: None })?;
+        }
+        Ok(())
+    }
+
+    /// Compares the parts of each order's account that the model keeps.
+    fn compare_order_accounts(&self) -> Result<(), String> {
+        for order in &self.model.orders {
+            let query = ShardQuery::OrderAccounts(vec![order.order]);
+            let ShardAnswer::OrderAccounts(accounts) = self.shard.query(&query) else { panic!() };
+            let [account] = &accounts[..] else { return Err(format!("{} has no account", order.order)) };
+            require_equal("outstanding amount", &account.outstanding, &self.model.outstanding(order))?;
+            require_equal("shortfall", &account.shortfall.amount, &self.model.shortfall(order.order))?;
+            let consent = self.model.consent(order.order).map(|it| (it.given_at, it.text.clone()));
+            require_equal("marketing consent", &account.consent, &consent)?;
         }
         Ok(())
     }
