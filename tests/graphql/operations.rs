@@ -2,6 +2,7 @@
 
 use crate::client::Server;
 use crate::isolation::{Operation, assert_isolated, shop_buyer};
+use crate::support::protocols::{assert_has_api_fields, presale};
 use crate::support::shop::text;
 use crate::support::{World, eur, venue};
 use expect_test::expect_file;
@@ -141,12 +142,82 @@ async fn enums_have_every_value_of_the_json_api() {
     let world = World::new().with_graphql();
     let document: Value = serde_json::from_str(&vestibule_gateway::openapi().unwrap()).unwrap();
     let plain = |name: &Value| text(name).replace('_', "").to_lowercase();
-    for schema in ["QueueState", "TicketState", "OrderState", "PaymentStatus", "PaymentProgress"] {
-        let name = schema.replace("Progress", "Status");
+    for schema in [
+        "QueueState",
+        "TicketState",
+        "OrderState",
+        "PaymentStatus",
+        "PaymentProgress",
+        "TicketAudienceName",
+        "AdmitsName",
+    ] {
+        let name = schema.replace("Progress", "Status").replace("Name", "");
         let data = world.graphql().data(&format!("{{ __type(name: '{name}') {{ enumValues {{ name }} }} }}")).await;
         let values = data["__type"]["enumValues"].as_array().unwrap();
         for word in document["components"]["schemas"][schema]["enum"].as_array().unwrap() {
             assert!(values.iter().any(|value| plain(&value["name"]) == plain(word)), "{name} lacks {word}");
         }
     }
+}
+
+/// The names of a type's fields, or of the arguments of `Type.field`.
+async fn names_in(world: &World, path: &str) -> BTreeSet<String> {
+    let (name, field) = path.split_once('.').unwrap_or((path, ""));
+    let selection = "inputFields { name } fields { name args { name } }";
+    let found = world.graphql().data(&format!("{{ __type(name: '{name}') {{ {selection} }} }}")).await["__type"].take();
+    let fields = found["fields"].as_array().or(found["inputFields"].as_array()).expect(path);
+    let items = match fields.iter().find(|it| it["name"] == field) {
+        Some(field) => field["args"].as_array().unwrap(),
+        None => fields,
+    };
+    items.iter().map(|it| text(&it["name"])).collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn inputs_have_every_field_of_the_json_api() {
+    let world = World::new().with_graphql();
+    // Only staff may name a channel, and GraphQL serves buyers.
+    assert_has_api_fields("HoldInput", &names_in(&world, "HoldInput").await, &["channel"]);
+    assert_has_api_fields("BestInput", &names_in(&world, "BestInput").await, &[]);
+    assert_has_api_fields("QuoteInput", &names_in(&world, "Query.quote").await, &[]);
+    assert_has_api_fields("OrderInput", &names_in(&world, "Mutation.placeOrder").await, &[]);
+    assert_has_api_fields("TicketChoice", &names_in(&world, "TicketChoice").await, &[]);
+    assert_has_api_fields("PaymentInput", &names_in(&world, "Mutation.payOrder").await, &[]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn results_have_every_field_of_the_json_api() {
+    let world = World::new().with_graphql();
+    for name in ["Hold", "QuotedTicket", "Phases", "Phase", "Entry"] {
+        assert_has_api_fields(name, &names_in(&world, name).await, &[]);
+    }
+    // Only the box office and the accounts need these.
+    assert_has_api_fields("Quote", &names_in(&world, "Quote").await, &["cashTotal"]);
+    assert_has_api_fields("TicketType", &names_in(&world, "TicketType").await, &["taxRate"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn concession_is_quoted_and_ordered_with_consent() {
+    let (it, token, hold) = presale(World::new().with_graphql()).await;
+    let send = async |document: String| it.world.graphql().token(&token).key("k").data(&document).await;
+    let of_sale = format!("showtimeId: '{}'", it.sales[0]);
+    let prices = "prices { category price { amount } }";
+
+    let data =
+        send(format!("{{ phases({of_sale}) {{ currentName upcoming {{ entry {{ admits }} {prices} }} }} }}")).await;
+    let next =
+        json!({"entry": {"admits": "CONFIRMED"}, "prices": [{"category": "Stalls", "price": {"amount": 6_000}}]});
+    assert_eq!(data["phases"], json!({"currentName": "Presale", "upcoming": [next]}));
+    let data = send(format!("{{ ticketTypes({of_sale}) {{ items {{ ticketType condition remaining }} }} }}")).await;
+    assert_eq!(data["ticketTypes"]["items"], json!([{"ticketType": 1, "condition": "Student ID", "remaining": 3}]));
+
+    let choice =
+        format!("holdId: {}, tickets: [{{seat: 'Stalls-A-1', ticketType: 1}}], promoCode: 'HALF'", hold["holdId"]);
+    let data = send(format!("{{ quote({choice}) {{ total {{ amount currency }} }} }}")).await;
+    assert_eq!(data["quote"]["total"], eur(1_000));
+    let buyer = "email: 'ann@example.org', marketingConsent: 'Send me news'";
+    let total = "expectedTotal: {amount: 1000, currency: 'EUR'}";
+    send(format!("mutation {{ placeOrder({choice}, {buyer}, {total}) {{ state }} }}")).await;
+    let export = it.ok("POST /address-records/export", json!({"email": "ann@example.org"})).await;
+    assert_eq!(export["marketingConsents"][0]["text"], "Send me news");
 }

@@ -2,6 +2,7 @@
 #![allow(clippy::too_many_arguments, reason = "a resolver has one parameter for each argument of its field")]
 
 use crate::errors::to_error;
+use crate::pricing::{Phases, Quote, TicketTypeList};
 use crate::types::{
     Admission, Event, EventPage, Guest, Hold, HoldInput, MoneyInput, Order, OrderSummary, OwnOrders, PassList, Payment,
     PaymentMethod, Queue, QueueTicket, Seats, Showtime, TicketChoice,
@@ -78,6 +79,18 @@ impl Query {
         Some(read(ctx.data_opt::<Caller>()?.get_showtime(&showtime_id).await))
     }
 
+    /// The ticket types that a buyer can choose without a promo code. Staff get all of them. It requires a token.
+    #[graphql(complexity = "CALL_COST + child_complexity")]
+    async fn ticket_types(&self, ctx: &Context<'_>, showtime_id: ID) -> Nullable<TicketTypeList> {
+        send(ctx, Call::get("/showtimes/{}/ticket-types", &[&showtime_id])).await
+    }
+
+    /// The current and upcoming phases of a sale, such as a presale and the general sale.
+    #[graphql(complexity = "CALL_COST + child_complexity")]
+    async fn phases(&self, ctx: &Context<'_>, showtime_id: ID) -> Nullable<Phases> {
+        send(ctx, Call::get("/showtimes/{}/phases", &[&showtime_id])).await
+    }
+
     /// The public status of a queue.
     #[graphql(complexity = "CALL_COST + child_complexity")]
     async fn queue(&self, ctx: &Context<'_>, showtime_id: ID) -> Nullable<Queue> {
@@ -100,6 +113,19 @@ impl Query {
     #[graphql(complexity = "CALL_COST + child_complexity")]
     async fn hold(&self, ctx: &Context<'_>, hold_id: ID) -> Nullable<Hold> {
         send(ctx, Call::get("/holds/{}", &[&hold_id])).await
+    }
+
+    /// Prices one of the caller's holds with ticket types and a promo code. Its total is `placeOrder`'s `expectedTotal`.
+    #[graphql(complexity = "CALL_COST + child_complexity")]
+    async fn quote(
+        &self,
+        ctx: &Context<'_>,
+        hold_id: ID,
+        tickets: Option<Vec<TicketChoice>>,
+        promo_code: Option<String>,
+    ) -> Nullable<Quote> {
+        let body = json!({"tickets": tickets, "promoCode": promo_code});
+        send(ctx, Call::post("/holds/{}/quote", &[&hold_id]).body(body)).await
     }
 
     /// An order, for its buyer or its organiser.
@@ -237,7 +263,8 @@ impl Mutation {
     }
 
     /// Turns a hold into an order. Emails use the language of the header `Accept-Language`.
-    /// `tickets` and `promoCode` require `expectedTotal`.
+    /// `tickets` and `promoCode` require `expectedTotal`, which `quote` returns. `marketingConsent` is the text to which
+    /// the buyer agreed.
     #[graphql(complexity = "CALL_COST + child_complexity")]
     async fn place_order(
         &self,
@@ -249,11 +276,13 @@ impl Mutation {
         tickets: Option<Vec<TicketChoice>>,
         promo_code: Option<String>,
         expected_total: Option<MoneyInput>,
+        marketing_consent: Option<String>,
         idempotency_key: Option<String>,
     ) -> Nullable<Order> {
         let body = json!({
             "holdId": hold_id, "email": email, "name": name, "externalReference": external_reference,
             "tickets": tickets, "promoCode": promo_code, "expectedTotal": expected_total,
+            "marketingConsent": marketing_consent,
         });
         send(ctx, Call::post("/orders", &[]).body(body).idempotency_key(idempotency_key)).await
     }

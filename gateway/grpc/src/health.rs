@@ -2,7 +2,7 @@
 
 use crate::Api;
 use crate::status::to_status;
-use crate::v1::ticketing_server::SERVICE_NAME;
+use crate::proto::ticketing_server::SERVICE_NAME;
 use futures::StreamExt;
 use futures::stream::{self, BoxStream};
 use std::time::Duration;

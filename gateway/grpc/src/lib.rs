@@ -11,20 +11,27 @@ mod ticketing;
 pub use status::render_problem;
 
 use axum::Router;
+use proto::ticketing_server::TicketingServer;
 use tonic::service::Routes;
 use tonic_health::pb::health_server::HealthServer;
 use tonic_reflection::server::Builder;
-use v1::ticketing_server::TicketingServer;
 use vestibule_dispatch::{Caller, Dispatcher};
 
-/// The messages and the service of `proto/proto/vestibule/api/v1/`.
-#[allow(missing_docs, unreachable_pub, clippy::all, reason = "generated; the .proto file is documented")]
-pub mod v1 {
+/// The messages and the service of `proto/proto/vestibule/api/v1/`. They are private, so that the `.proto` file can grow.
+#[allow(dead_code, unreachable_pub, clippy::all, reason = "generated; the .proto file is documented")]
+mod proto {
     // `just proto` writes this file, and CI checks that it matches the `.proto` file.
     include!("generated/vestibule.api.v1.rs");
 }
 
-/// The encoded `FileDescriptorSet` of [`v1`] and its imports.
+/// The messages and the service as version 0.5.0 generated them. They stay compatible on the wire, but get no new
+/// fields or methods, because those would break Rust callers. For those, generate code from the `.proto` file.
+#[allow(missing_docs, unreachable_pub, clippy::all, reason = "generated; the .proto file is documented")]
+pub mod v1 {
+    include!("compat/generated/v1.rs");
+}
+
+/// The encoded `FileDescriptorSet` of `vestibule.api.v1` and its imports.
 pub const DESCRIPTORS: &[u8] = include_bytes!("generated/descriptors.binpb");
 
 /// The gateway's limit for a body. tonic allocates the length that a message announces.

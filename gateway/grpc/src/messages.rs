@@ -1,34 +1,76 @@
 //! Converts the JSON API's bodies to messages. A function returns `None` if a required field is missing, so that an
 //! amount or a state is never replaced by a default.
 
-use crate::v1;
+use crate::proto;
 use prost_types::Timestamp;
 use serde_json::Value;
+use std::collections::BTreeMap;
 use vestibule_api::time::parse_time;
 use vestibule_dispatch::{AreaAvailability, SeatAvailability};
 
-pub(crate) fn guest(body: &Value) -> Option<v1::Guest> {
-    Some(v1::Guest { access_token: text(&body["accessToken"])?, expires_in: body["expiresIn"].as_u64()? })
+pub(crate) fn guest(body: &Value) -> Option<proto::Guest> {
+    Some(proto::Guest { access_token: text(&body["accessToken"])?, expires_in: body["expiresIn"].as_u64()? })
 }
 
-pub(crate) fn showtime(body: &Value) -> Option<v1::Showtime> {
-    let prices = body["prices"].as_object()?.iter();
-    Some(v1::Showtime {
+pub(crate) fn showtime(body: &Value) -> Option<proto::Showtime> {
+    Some(proto::Showtime {
         showtime_id: text(&body["showtimeId"])?,
         event_id: text(&body["eventId"])?,
         venue_id: text(&body["venueId"])?,
         organisation_id: text(&body["organisationId"])?,
         starts_at: Some(time(&body["startsAt"])?),
-        prices: prices.map(|(category, price)| Some((category.clone(), money(price)?))).collect::<Option<_>>()?,
-        state: v1::QueueState::from_str_name(&variant("QUEUE_STATE", &body["state"])?)?.into(),
+        prices: prices(&body["prices"])?,
+        state: proto::QueueState::from_str_name(&variant("QUEUE_STATE", &body["state"])?)?.into(),
         canceled: !body["cancellation"].is_null(),
     })
 }
 
-pub(crate) fn queue(body: &Value) -> Option<v1::Queue> {
-    Some(v1::Queue {
+pub(crate) fn ticket_types(body: &Value) -> Option<proto::TicketTypeList> {
+    Some(proto::TicketTypeList { items: list(&body["items"], ticket_type)? })
+}
+
+fn ticket_type(body: &Value) -> Option<proto::TicketType> {
+    Some(proto::TicketType {
+        ticket_type: count(&body["ticketType"])?,
+        name: text(&body["name"])?,
+        condition: text(&body["condition"])?,
+        prices: prices(&body["prices"])?,
+        max_per_order: count(&body["maxPerOrder"]),
+        audience: proto::TicketAudience::from_str_name(&variant("TICKET_AUDIENCE", &body["audience"])?)?.into(),
+        retired: body["retired"].as_bool()?,
+        quota: count(&body["quota"]),
+        ends_at: time(&body["endsAt"]),
+        remaining: count(&body["remaining"]),
+    })
+}
+
+pub(crate) fn phases(body: &Value) -> Option<proto::Phases> {
+    Some(proto::Phases { current_name: text(&body["currentName"])?, upcoming: list(&body["upcoming"], phase)? })
+}
+
+fn phase(body: &Value) -> Option<proto::Phase> {
+    Some(proto::Phase {
+        name: text(&body["name"])?,
+        starts_at: Some(time(&body["startsAt"])?),
+        entry: if body["entry"].is_null() { None } else { Some(entry(&body["entry"])?) },
+        prices: prices(&body["prices"])?,
+        max_seats_per_buyer: count(&body["maxSeatsPerBuyer"]),
+        rate_per_minute: count(&body["ratePerMinute"]),
+    })
+}
+
+fn entry(body: &Value) -> Option<proto::Entry> {
+    Some(proto::Entry {
+        admits: proto::Admits::from_str_name(&variant("ADMITS", &body["admits"])?)?.into(),
+        provider: text(&body["provider"]),
+        proof_of_work: body["proofOfWork"].as_bool()?,
+    })
+}
+
+pub(crate) fn queue(body: &Value) -> Option<proto::Queue> {
+    Some(proto::Queue {
         showtime_id: text(&body["showtimeId"])?,
-        state: v1::QueueState::from_str_name(&variant("QUEUE_STATE", &body["state"])?)?.into(),
+        state: proto::QueueState::from_str_name(&variant("QUEUE_STATE", &body["state"])?)?.into(),
         method: text(&body["method"])?,
         opens_at: time(&body["opensAt"]),
         joined: body["joined"].as_u64()?,
@@ -41,19 +83,19 @@ pub(crate) fn queue(body: &Value) -> Option<v1::Queue> {
     })
 }
 
-fn availability(body: &Value) -> Option<v1::Availability> {
-    Some(v1::Availability {
+fn availability(body: &Value) -> Option<proto::Availability> {
+    Some(proto::Availability {
         category: text(&body["category"])?,
         available: count(&body["available"])?,
         price: Some(money(&body["price"])?),
     })
 }
 
-pub(crate) fn queue_ticket(body: &Value) -> Option<v1::QueueTicket> {
-    Some(v1::QueueTicket {
+pub(crate) fn queue_ticket(body: &Value) -> Option<proto::QueueTicket> {
+    Some(proto::QueueTicket {
         ticket_id: text(&body["ticketId"])?,
         showtime_id: text(&body["showtimeId"])?,
-        state: v1::TicketState::from_str_name(&variant("TICKET_STATE", &body["state"])?)?.into(),
+        state: proto::TicketState::from_str_name(&variant("TICKET_STATE", &body["state"])?)?.into(),
         place: body["place"].as_u64(),
         ahead: body["ahead"].as_u64(),
         eta_seconds: body["etaSeconds"].as_u64(),
@@ -63,24 +105,27 @@ pub(crate) fn queue_ticket(body: &Value) -> Option<v1::QueueTicket> {
     })
 }
 
-pub(crate) fn admission(body: &Value) -> Option<v1::Admission> {
-    Some(v1::Admission { admission_token: text(&body["admissionToken"])?, expires_at: Some(time(&body["expiresAt"])?) })
+pub(crate) fn admission(body: &Value) -> Option<proto::Admission> {
+    Some(proto::Admission {
+        admission_token: text(&body["admissionToken"])?,
+        expires_at: Some(time(&body["expiresAt"])?),
+    })
 }
 
-pub(crate) fn seats(seats: SeatAvailability) -> v1::Seats {
+pub(crate) fn seats(seats: SeatAvailability) -> proto::Seats {
     let SeatAvailability { showtime_id, cursor, snapshot, available, held, sold, blocked, areas, .. } = seats;
-    let areas = areas.into_iter().map(|AreaAvailability { name, capacity, available, held, sold, .. }| v1::Area {
+    let areas = areas.into_iter().map(|AreaAvailability { name, capacity, available, held, sold, .. }| proto::Area {
         name,
         capacity,
         available,
         held,
         sold,
     });
-    v1::Seats { showtime_id, cursor, snapshot, available, held, sold, blocked, areas: areas.collect() }
+    proto::Seats { showtime_id, cursor, snapshot, available, held, sold, blocked, areas: areas.collect() }
 }
 
-pub(crate) fn hold(body: &Value) -> Option<v1::Hold> {
-    Some(v1::Hold {
+pub(crate) fn hold(body: &Value) -> Option<proto::Hold> {
+    Some(proto::Hold {
         hold_id: text(&body["holdId"])?,
         showtime_id: text(&body["showtimeId"])?,
         seats: list(&body["seats"], seat)?,
@@ -91,12 +136,12 @@ pub(crate) fn hold(body: &Value) -> Option<v1::Hold> {
     })
 }
 
-fn seat(body: &Value) -> Option<v1::Seat> {
-    Some(v1::Seat { id: text(&body["id"])?, category: text(&body["category"])?, price: money(&body["price"]) })
+fn seat(body: &Value) -> Option<proto::Seat> {
+    Some(proto::Seat { id: text(&body["id"])?, category: text(&body["category"])?, price: money(&body["price"]) })
 }
 
-fn area_places(body: &Value) -> Option<v1::AreaPlaces> {
-    Some(v1::AreaPlaces {
+fn area_places(body: &Value) -> Option<proto::AreaPlaces> {
+    Some(proto::AreaPlaces {
         area: text(&body["area"])?,
         quantity: count(&body["quantity"])?,
         category: text(&body["category"])?,
@@ -104,12 +149,32 @@ fn area_places(body: &Value) -> Option<v1::AreaPlaces> {
     })
 }
 
-pub(crate) fn order(body: &Value) -> Option<v1::Order> {
-    Some(v1::Order {
+pub(crate) fn quote(body: &Value) -> Option<proto::Quote> {
+    Some(proto::Quote {
+        tickets: list(&body["tickets"], quoted_ticket)?,
+        total: Some(money(&body["total"])?),
+        discount: Some(money(&body["discount"])?),
+        promo_code: text(&body["promoCode"]),
+    })
+}
+
+fn quoted_ticket(body: &Value) -> Option<proto::QuotedTicket> {
+    Some(proto::QuotedTicket {
+        seat: text(&body["seat"]),
+        area: text(&body["area"]),
+        category: text(&body["category"])?,
+        ticket_type: count(&body["ticketType"])?,
+        price: Some(money(&body["price"])?),
+        discount: Some(money(&body["discount"])?),
+    })
+}
+
+pub(crate) fn order(body: &Value) -> Option<proto::Order> {
+    Some(proto::Order {
         order_id: text(&body["orderId"])?,
         hold_id: text(&body["holdId"])?,
         showtime_id: text(&body["showtimeId"])?,
-        state: v1::OrderState::from_str_name(&variant("ORDER_STATE", &body["state"])?)?.into(),
+        state: proto::OrderState::from_str_name(&variant("ORDER_STATE", &body["state"])?)?.into(),
         email: text(&body["email"])?,
         name: text(&body["name"]),
         seats: list(&body["seats"], seat)?,
@@ -124,10 +189,10 @@ pub(crate) fn order(body: &Value) -> Option<v1::Order> {
     })
 }
 
-pub(crate) fn payment(body: &Value) -> Option<v1::Payment> {
-    Some(v1::Payment {
+pub(crate) fn payment(body: &Value) -> Option<proto::Payment> {
+    Some(proto::Payment {
         payment_id: text(&body["paymentId"]),
-        status: v1::PaymentStatus::from_str_name(&variant("PAYMENT_STATUS", &body["status"])?)?.into(),
+        status: proto::PaymentStatus::from_str_name(&variant("PAYMENT_STATUS", &body["status"])?)?.into(),
         amount: Some(money(&body["amount"])?),
         redirect_url: text(&body["redirectUrl"]),
         transfer: bank_transfer(&body["transfer"]),
@@ -135,8 +200,8 @@ pub(crate) fn payment(body: &Value) -> Option<v1::Payment> {
     })
 }
 
-fn bank_transfer(body: &Value) -> Option<v1::BankTransfer> {
-    Some(v1::BankTransfer {
+fn bank_transfer(body: &Value) -> Option<proto::BankTransfer> {
+    Some(proto::BankTransfer {
         account_holder: text(&body["accountHolder"])?,
         iban: text(&body["iban"])?,
         bic: text(&body["bic"]),
@@ -145,12 +210,12 @@ fn bank_transfer(body: &Value) -> Option<v1::BankTransfer> {
     })
 }
 
-pub(crate) fn passes(body: &Value) -> Option<v1::PassList> {
-    Some(v1::PassList { items: list(&body["items"], pass)? })
+pub(crate) fn passes(body: &Value) -> Option<proto::PassList> {
+    Some(proto::PassList { items: list(&body["items"], pass)? })
 }
 
-fn pass(body: &Value) -> Option<v1::Pass> {
-    Some(v1::Pass {
+fn pass(body: &Value) -> Option<proto::Pass> {
+    Some(proto::Pass {
         pass_id: text(&body["passId"])?,
         code: text(&body["code"]),
         seat: seat(&body["seat"]),
@@ -160,13 +225,13 @@ fn pass(body: &Value) -> Option<v1::Pass> {
     })
 }
 
-pub(crate) fn check_in(body: &Value) -> Option<v1::CheckInResult> {
+pub(crate) fn check_in(body: &Value) -> Option<proto::CheckInResult> {
     let verdict = match body["result"].as_str() {
-        // The generated enum is released, and cannot grow.
-        Some("wrongTime") => v1::ScanVerdict::WrongShowtime,
-        _ => v1::ScanVerdict::from_str_name(&variant("SCAN_VERDICT", &body["result"])?)?,
+        // Released scanners know no other verdict for it.
+        Some("wrongTime") => proto::ScanVerdict::WrongShowtime,
+        _ => proto::ScanVerdict::from_str_name(&variant("SCAN_VERDICT", &body["result"])?)?,
     };
-    Some(v1::CheckInResult {
+    Some(proto::CheckInResult {
         result: verdict.into(),
         pass: scanned_pass(&body["pass"]),
         first_door: text(&body["firstDoor"]),
@@ -174,16 +239,22 @@ pub(crate) fn check_in(body: &Value) -> Option<v1::CheckInResult> {
     })
 }
 
-fn scanned_pass(body: &Value) -> Option<v1::ScannedPass> {
-    Some(v1::ScannedPass {
+fn scanned_pass(body: &Value) -> Option<proto::ScannedPass> {
+    Some(proto::ScannedPass {
         pass_id: text(&body["passId"])?,
         seat: text(&body["seat"])?,
         category: text(&body["category"])?,
+        ticket_type_name: text(&body["ticketTypeName"]),
+        condition: text(&body["condition"]),
     })
 }
 
-fn money(body: &Value) -> Option<v1::Money> {
-    Some(v1::Money { amount: body["amount"].as_i64()?, currency: text(&body["currency"])? })
+fn prices(body: &Value) -> Option<BTreeMap<String, proto::Money>> {
+    body.as_object()?.iter().map(|(category, price)| Some((category.clone(), money(price)?))).collect()
+}
+
+fn money(body: &Value) -> Option<proto::Money> {
+    Some(proto::Money { amount: body["amount"].as_i64()?, currency: text(&body["currency"])? })
 }
 
 fn text(value: &Value) -> Option<String> {

@@ -1,10 +1,10 @@
 //! The service `Ticketing`. Each method names its route of the JSON API.
 
+use crate::proto::hold_seats_request::Selection;
+use crate::proto::pay_order_request::Method;
+use crate::proto::ticketing_server::Ticketing;
+use crate::proto::{self, ScanAction};
 use crate::status::to_status;
-use crate::v1::hold_seats_request::Selection;
-use crate::v1::pay_order_request::Method;
-use crate::v1::ticketing_server::Ticketing;
-use crate::v1::{self, ScanAction};
 use crate::{Api, messages};
 use futures::StreamExt;
 use futures::stream::{self, BoxStream};
@@ -23,26 +23,36 @@ type Messages<T> = BoxStream<'static, Result<T, Status>>;
 
 #[tonic::async_trait]
 impl Ticketing for Api {
-    type WatchQueueStream = Messages<v1::Queue>;
-    type WatchSeatsStream = Messages<v1::Seats>;
+    type WatchQueueStream = Messages<proto::Queue>;
+    type WatchSeatsStream = Messages<proto::Seats>;
 
-    async fn create_guest(&self, request: Request<()>) -> Reply<v1::Guest> {
+    async fn create_guest(&self, request: Request<()>) -> Reply<proto::Guest> {
         let (caller, ()) = self.split(request);
         unary(&caller, Call::post("/auth/guest", &[]), messages::guest).await
     }
 
-    async fn get_showtime(&self, request: Request<v1::ShowtimeRequest>) -> Reply<v1::Showtime> {
+    async fn get_showtime(&self, request: Request<proto::ShowtimeRequest>) -> Reply<proto::Showtime> {
         let (caller, request) = self.split(request);
         let body = caller.get_showtime(&request.showtime_id).await;
         reply(&caller, body.and_then(|body| read(&body, messages::showtime)))
     }
 
-    async fn get_queue(&self, request: Request<v1::ShowtimeRequest>) -> Reply<v1::Queue> {
+    async fn list_ticket_types(&self, request: Request<proto::ShowtimeRequest>) -> Reply<proto::TicketTypeList> {
+        let (caller, request) = self.split(request);
+        unary(&caller, Call::get("/showtimes/{}/ticket-types", &[&request.showtime_id]), messages::ticket_types).await
+    }
+
+    async fn get_phases(&self, request: Request<proto::ShowtimeRequest>) -> Reply<proto::Phases> {
+        let (caller, request) = self.split(request);
+        unary(&caller, Call::get("/showtimes/{}/phases", &[&request.showtime_id]), messages::phases).await
+    }
+
+    async fn get_queue(&self, request: Request<proto::ShowtimeRequest>) -> Reply<proto::Queue> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::get("/showtimes/{}/queue", &[&request.showtime_id]), messages::queue).await
     }
 
-    async fn watch_queue(&self, request: Request<v1::ShowtimeRequest>) -> Reply<Self::WatchQueueStream> {
+    async fn watch_queue(&self, request: Request<proto::ShowtimeRequest>) -> Reply<Self::WatchQueueStream> {
         let (caller, request) = self.split(request);
         let statuses = caller.watch_queue(&request.showtime_id).await;
         let to_message =
@@ -50,48 +60,48 @@ impl Ticketing for Api {
         reply(&caller, statuses.map(|statuses| statuses.map(to_message).boxed()))
     }
 
-    async fn request_entry(&self, request: Request<v1::RequestEntryRequest>) -> Reply<()> {
+    async fn request_entry(&self, request: Request<proto::RequestEntryRequest>) -> Reply<()> {
         let (caller, request) = self.split(request);
         let body = json!({"code": request.code, "altcha": request.altcha});
         unary(&caller, Call::post("/showtimes/{}/entry", &[&request.showtime_id]).body(body), |_| Some(())).await
     }
 
-    async fn join_queue(&self, request: Request<v1::ShowtimeRequest>) -> Reply<v1::QueueTicket> {
+    async fn join_queue(&self, request: Request<proto::ShowtimeRequest>) -> Reply<proto::QueueTicket> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::post("/showtimes/{}/queue/entries", &[&request.showtime_id]), messages::queue_ticket).await
     }
 
-    async fn get_queue_ticket(&self, request: Request<v1::QueueTicketRequest>) -> Reply<v1::QueueTicket> {
+    async fn get_queue_ticket(&self, request: Request<proto::QueueTicketRequest>) -> Reply<proto::QueueTicket> {
         let (caller, request) = self.split(request);
         let call = Call::get("/showtimes/{}/queue/entries/{}", &[&request.showtime_id, &request.ticket_id]);
         unary(&caller, call, messages::queue_ticket).await
     }
 
-    async fn leave_queue(&self, request: Request<v1::QueueTicketRequest>) -> Reply<()> {
+    async fn leave_queue(&self, request: Request<proto::QueueTicketRequest>) -> Reply<()> {
         let (caller, request) = self.split(request);
         let call = Call::delete("/showtimes/{}/queue/entries/{}", &[&request.showtime_id, &request.ticket_id]);
         unary(&caller, call, |_| Some(())).await
     }
 
-    async fn claim_admission(&self, request: Request<v1::QueueTicketRequest>) -> Reply<v1::Admission> {
+    async fn claim_admission(&self, request: Request<proto::QueueTicketRequest>) -> Reply<proto::Admission> {
         let (caller, request) = self.split(request);
         let call = Call::post("/showtimes/{}/queue/entries/{}/claim", &[&request.showtime_id, &request.ticket_id]);
         unary(&caller, call, messages::admission).await
     }
 
-    async fn get_seats(&self, request: Request<v1::SeatsRequest>) -> Reply<v1::Seats> {
+    async fn get_seats(&self, request: Request<proto::SeatsRequest>) -> Reply<proto::Seats> {
         let (caller, request) = self.split(request);
         let seats = caller.get_seats(&request.showtime_id, request.since.as_deref()).await;
         reply(&caller, seats.map(messages::seats))
     }
 
-    async fn watch_seats(&self, request: Request<v1::SeatsRequest>) -> Reply<Self::WatchSeatsStream> {
+    async fn watch_seats(&self, request: Request<proto::SeatsRequest>) -> Reply<Self::WatchSeatsStream> {
         let (caller, request) = self.split(request);
         let changes = watch_seats(caller.clone(), request).await;
         reply(&caller, changes)
     }
 
-    async fn hold_seats(&self, request: Request<v1::HoldSeatsRequest>) -> Reply<v1::Hold> {
+    async fn hold_seats(&self, request: Request<proto::HoldSeatsRequest>) -> Reply<proto::Hold> {
         let (caller, request) = self.split(request);
         let mut body = match request.selection {
             Some(Selection::Seats(seats)) => json!({"seats": seats.labels, "accessible": seats.accessible}),
@@ -106,45 +116,61 @@ impl Ticketing for Api {
         unary(&caller, Call::post("/showtimes/{}/holds", &[&request.showtime_id]).body(body), messages::hold).await
     }
 
-    async fn get_hold(&self, request: Request<v1::HoldRequest>) -> Reply<v1::Hold> {
+    async fn get_hold(&self, request: Request<proto::HoldRequest>) -> Reply<proto::Hold> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::get("/holds/{}", &[&request.hold_id]), messages::hold).await
     }
 
-    async fn extend_hold(&self, request: Request<v1::HoldRequest>) -> Reply<v1::Hold> {
+    async fn extend_hold(&self, request: Request<proto::HoldRequest>) -> Reply<proto::Hold> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::post("/holds/{}/extend", &[&request.hold_id]), messages::hold).await
     }
 
-    async fn release_hold(&self, request: Request<v1::HoldRequest>) -> Reply<()> {
+    async fn release_hold(&self, request: Request<proto::HoldRequest>) -> Reply<()> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::delete("/holds/{}", &[&request.hold_id]), |_| Some(())).await
     }
 
-    async fn place_order(&self, request: Request<v1::PlaceOrderRequest>) -> Reply<v1::Order> {
+    async fn quote_hold(&self, request: Request<proto::QuoteHoldRequest>) -> Reply<proto::Quote> {
         let (caller, request) = self.split(request);
-        let choice = |it: &v1::TicketChoice| json!({"seat": it.seat, "area": it.area, "quantity": it.quantity, "ticketType": it.ticket_type});
-        let tickets: Vec<_> = request.tickets.iter().map(choice).collect();
-        let total = request.expected_total.map(|it| json!({"amount": it.amount, "currency": it.currency}));
+        let proto::QuoteHoldRequest { hold_id, tickets, promo_code } = request;
+        let body = json!({"tickets": ticket_choices(&tickets), "promoCode": promo_code});
+        unary(&caller, Call::post("/holds/{}/quote", &[&hold_id]).body(body), messages::quote).await
+    }
+
+    async fn place_order(&self, request: Request<proto::PlaceOrderRequest>) -> Reply<proto::Order> {
+        let (caller, request) = self.split(request);
+        // Every field is named, so that a new one does not compile until it is passed on.
+        let proto::PlaceOrderRequest {
+            hold_id,
+            email,
+            name,
+            external_reference,
+            tickets,
+            promo_code,
+            expected_total,
+            marketing_consent,
+        } = request;
+        let total = expected_total.map(|it| json!({"amount": it.amount, "currency": it.currency}));
         let body = json!({
-            "holdId": request.hold_id, "email": request.email, "name": request.name,
-            "externalReference": request.external_reference,
-            "tickets": tickets, "promoCode": request.promo_code, "expectedTotal": total,
+            "holdId": hold_id, "email": email, "name": name, "externalReference": external_reference,
+            "tickets": ticket_choices(&tickets), "promoCode": promo_code, "expectedTotal": total,
+            "marketingConsent": marketing_consent,
         });
         unary(&caller, Call::post("/orders", &[]).body(body), messages::order).await
     }
 
-    async fn get_order(&self, request: Request<v1::OrderRequest>) -> Reply<v1::Order> {
+    async fn get_order(&self, request: Request<proto::OrderRequest>) -> Reply<proto::Order> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::get("/orders/{}", &[&request.order_id]), messages::order).await
     }
 
-    async fn cancel_order(&self, request: Request<v1::OrderRequest>) -> Reply<v1::Order> {
+    async fn cancel_order(&self, request: Request<proto::OrderRequest>) -> Reply<proto::Order> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::post("/orders/{}/cancel", &[&request.order_id]), messages::order).await
     }
 
-    async fn pay_order(&self, request: Request<v1::PayOrderRequest>) -> Reply<v1::Payment> {
+    async fn pay_order(&self, request: Request<proto::PayOrderRequest>) -> Reply<proto::Payment> {
         let (caller, request) = self.split(request);
         let body = match request.method {
             Some(Method::Card(card)) => {
@@ -156,12 +182,12 @@ impl Ticketing for Api {
         unary(&caller, Call::post("/orders/{}/payments", &[&request.order_id]).body(body), messages::payment).await
     }
 
-    async fn list_passes(&self, request: Request<v1::OrderRequest>) -> Reply<v1::PassList> {
+    async fn list_passes(&self, request: Request<proto::OrderRequest>) -> Reply<proto::PassList> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::get("/orders/{}/passes", &[&request.order_id]), messages::passes).await
     }
 
-    async fn check_in(&self, request: Request<v1::CheckInRequest>) -> Reply<v1::CheckInResult> {
+    async fn check_in(&self, request: Request<proto::CheckInRequest>) -> Reply<proto::CheckInResult> {
         let (caller, request) = self.split(request);
         let action = match ScanAction::try_from(request.action) {
             Ok(ScanAction::Unspecified | ScanAction::In) => "in",
@@ -176,6 +202,14 @@ impl Ticketing for Api {
         unary(&caller, Call::post("/showtimes/{}/checkins", &[&request.showtime_id]).body(body), messages::check_in)
             .await
     }
+}
+
+fn ticket_choices(choices: &[proto::TicketChoice]) -> Vec<Value> {
+    let to_json = |choice: &proto::TicketChoice| {
+        let proto::TicketChoice { seat, area, quantity, ticket_type } = choice;
+        json!({"seat": seat, "area": area, "quantity": quantity, "ticketType": ticket_type})
+    };
+    choices.iter().map(to_json).collect()
 }
 
 async fn unary<T>(caller: &Caller, call: Call, to_message: fn(&Value) -> Option<T>) -> Reply<T> {
@@ -201,7 +235,7 @@ fn reply<T>(caller: &Caller, result: Result<T, ApiError>) -> Reply<T> {
 }
 
 /// Polls only while the client reads, so a slow client gets fewer, larger messages and nothing is buffered.
-async fn watch_seats(caller: Caller, request: v1::SeatsRequest) -> Result<Messages<v1::Seats>, ApiError> {
+async fn watch_seats(caller: Caller, request: proto::SeatsRequest) -> Result<Messages<proto::Seats>, ApiError> {
     let permit = caller.open_stream()?;
     let first = caller.get_seats(&request.showtime_id, request.since.as_deref()).await?;
     let position = (caller, request.showtime_id, first.cursor.clone());

@@ -272,25 +272,3 @@ async fn health_follows_readiness() {
     }
     assert_eq!(call("Check", "other").await.next().await.unwrap_err().code(), Code::NotFound);
 }
-
-#[test]
-fn enums_have_every_value_of_the_json_api() {
-    let document: Value = serde_json::from_str(&vestibule_gateway::openapi().unwrap()).unwrap();
-    let files = prost_types::FileDescriptorSet::decode(vestibule_grpc::DESCRIPTORS).unwrap().file;
-    let enums = &files.iter().find(|file| file.package() == "vestibule.api.v1").unwrap().enum_type;
-    let plain = |name: &str| name.replace('_', "").to_lowercase();
-    for (name, schema) in [
-        ("QueueState", "QueueState"),
-        ("TicketState", "TicketState"),
-        ("OrderState", "OrderState"),
-        ("PaymentStatus", "PaymentStatus"),
-        ("PaymentStatus", "PaymentProgress"),
-        ("ScanVerdict", "ScanVerdictName"),
-    ] {
-        let values = &enums.iter().find(|it| it.name() == name).unwrap().value;
-        for word in document["components"]["schemas"][schema]["enum"].as_array().expect(schema) {
-            let wanted = plain(&format!("{name}{}", text(word).replace("wrongTime", "wrongShowtime")));
-            assert!(values.iter().any(|value| plain(value.name()) == wanted), "{name} lacks {word}");
-        }
-    }
-}

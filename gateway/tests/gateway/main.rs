@@ -43,6 +43,7 @@ mod entry;
 mod figures;
 mod flow_control;
 mod grpc;
+mod grpc_fields;
 mod guard;
 mod guard_adapters;
 mod guard_options;

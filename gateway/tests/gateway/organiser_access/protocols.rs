@@ -189,6 +189,12 @@ async fn operations(world: &World) -> Vec<Operation> {
         Operation::public(format!("GET /showtimes/{queue}/queue"), guest)
             .graphql(format!("subscription {{ queue(showtimeId: '{queue}') {{ state }} }}"))
             .grpc("WatchQueue", &of_queue),
+        Operation::public(format!("GET /showtimes/{queue}/ticket-types"), guest)
+            .graphql(format!("query {{ ticketTypes(showtimeId: '{queue}') {{ items {{ name }} }} }}"))
+            .grpc("ListTicketTypes", &of_queue),
+        Operation::public(format!("GET /showtimes/{queue}/phases"), guest)
+            .graphql(format!("query {{ phases(showtimeId: '{queue}') {{ currentName }} }}"))
+            .grpc("GetPhases", &of_queue),
         Operation::public(format!("GET /showtimes/{show}/seats"), guest)
             .graphql(format!("query {{ seats(showtimeId: '{show}') {{ held }} }}"))
             .grpc("GetSeats", &of_seats),
@@ -217,6 +223,11 @@ async fn operations(world: &World) -> Vec<Operation> {
         Operation::private(format!("GET /holds/{hold}"), &[holder])
             .graphql(format!("query {{ hold(holdId: '{hold}') {{ holdId }} }}"))
             .grpc("GetHold", &of_hold),
+        Operation::private(format!("POST /holds/{hold}/quote"), &[holder])
+            .body(json!({}))
+            .graphql(format!("query {{ quote(holdId: '{hold}') {{ promoCode }} }}"))
+            // On the wire, this is a `QuoteHoldRequest` without ticket types.
+            .grpc("QuoteHold", &of_hold),
         Operation::private(format!("POST /holds/{hold}/extend"), &[holder])
             .graphql(format!("mutation {{ extendHold(holdId: '{hold}') {{ holdId }} }}"))
             .grpc("ExtendHold", &of_hold),

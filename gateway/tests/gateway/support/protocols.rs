@@ -1,5 +1,7 @@
 //! Mounts a protocol on a test gateway, and calls gRPC methods without a socket.
 
+use super::eur;
+use super::performance::{Performance, seat};
 use super::{Call, World};
 use axum::Router;
 use axum::body::Body;
@@ -7,6 +9,8 @@ use axum::response::Response;
 use http::{HeaderMap, Version};
 use http_body_util::BodyExt;
 use prost::Message;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use tonic::Status;
 use tonic_types::StatusExt;
 use tower::ServiceExt;
@@ -92,4 +96,34 @@ impl GrpcResponse {
 /// The JSON API's error code in a status.
 pub fn error_code(status: &Status) -> String {
     status.get_details_error_info().map(|info| info.reason).unwrap_or_default()
+}
+
+/// Asserts that a protocol's type has each field of a schema of the JSON API, except exactly the `omitted` ones.
+#[track_caller]
+pub fn assert_has_api_fields(schema: &str, fields: &BTreeSet<String>, omitted: &[&str]) {
+    static DOCUMENT: std::sync::LazyLock<Value> =
+        std::sync::LazyLock::new(|| serde_json::from_str(&vestibule_gateway::openapi().unwrap()).unwrap());
+    let properties = DOCUMENT["components"]["schemas"][schema]["properties"].as_object().expect(schema);
+    let missing: BTreeSet<&str> =
+        properties.keys().filter(|name| !fields.contains(*name)).map(String::as_str).collect();
+    let omitted = BTreeSet::from_iter(omitted.iter().copied());
+    assert_eq!(missing, omitted, "add each new field of {schema} to this protocol, or list it as omitted");
+}
+
+/// A presale with a concession and a promo code. Returns it with the token of a buyer and their hold of Stalls-A-1.
+pub async fn presale(world: World) -> (Performance, String, Value) {
+    let it = Performance::open(world).await;
+    let student = json!({"name": "Student", "condition": "Student ID", "prices": {"Stalls": eur(2_000)}, "quota": 3});
+    it.ok("POST ~/ticket-types", json!({"version": 0, "items": [student]})).await;
+    it.ok("POST ~/promo-codes", json!({"code": "HALF", "percentOff": 50})).await;
+    let general_sale = json!({
+        "name": "General sale",
+        "startsAt": "2026-12-01T09:00:00Z",
+        "entry": {"admits": "confirmed"},
+        "prices": {"Stalls": eur(6_000)},
+    });
+    it.ok("POST ~/phases", json!({"currentName": "Presale", "upcoming": [general_sale]})).await;
+    let token = it.world.guest().await;
+    let hold = it.world.ok(&token, &format!("POST /showtimes/{}/holds", it.sales[0]), seat(1)).await;
+    (it, token, hold)
 }
