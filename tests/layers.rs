@@ -17,6 +17,19 @@ fn engine_follows_its_layers() {
 }
 
 #[test]
+fn reference_models_have_no_import_cycles() {
+    assert_none(Source::read("engine/src/shard/model/mod.rs").cycles());
+    assert_none(Source::read("engine/src/directory/model/mod.rs").cycles());
+}
+
+#[test]
+fn program_follows_its_layers() {
+    let source = Source::read("src/main.rs");
+    assert_none(source.upward_uses(""));
+    assert_none(source.cycles());
+}
+
+#[test]
 fn raft_follows_its_layers() {
     assert_none(Source::read("raft/src/lib.rs").upward_uses(""));
 }
@@ -206,7 +219,7 @@ struct Source {
 }
 
 impl Source {
-    /// Reads the crate whose root is this file of the repository.
+    /// Reads the crate, or the module with its submodules, whose root is this file of the repository.
     fn read(root: &str) -> Self {
         let root = repository().join(root);
         let folder = root.parent().expect("a file is in a folder").to_owned();
@@ -221,7 +234,7 @@ impl Source {
             modules.insert(own, module);
         }
         let found: usize = modules.values().map(|module| module.uses.len()).sum();
-        assert!(found > 100, "only {found} uses were found: the parser is missing imports");
+        assert!(found > 2 * modules.len(), "only {found} uses were found: the parser is missing imports");
         Self { folder, modules }
     }
 

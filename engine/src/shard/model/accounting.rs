@@ -3,6 +3,7 @@
 use super::Model;
 use super::money::has_refund_due;
 use super::pricing::{set_total, split};
+use super::validation::bounds;
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,7 +41,7 @@ impl Model {
             OrderAmendment::WriteOff(expected) => {
                 let total = self.orders[self.order_index(order)?].total;
                 match (Money { amount: self.shortfall(order), ..total }) {
-                    Money { amount: 0, .. } => return Err(super::bounds("amount", "the order has no shortfall")),
+                    Money { amount: 0, .. } => return Err(bounds("amount", "the order has no shortfall")),
                     open if open != expected => return Err(PricingRefusal::AmountChanged(open).into()),
                     _ => self.books.shortfalls.remove(&order),
                 };

@@ -1,6 +1,7 @@
 //! Model of changes during a sale: prices, cancellation, order links and pictures.
 
-use super::{Model, bounds, check_text_len};
+use super::Model;
+use super::validation::{bounds, check_text_len};
 use crate::*;
 
 /// A cancelled showtime.

@@ -1,8 +1,9 @@
 //! Model of the corrections of a published seat map.
 
+use super::Model;
 use super::layout::Layout;
 use super::show::ModelBlock;
-use super::{Model, bounds};
+use super::validation::bounds;
 use crate::*;
 use std::sync::Arc;
 

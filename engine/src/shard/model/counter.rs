@@ -1,10 +1,11 @@
 //! Model of counter sales, voids, payouts and seat exchanges.
 
 use super::holds::{add_places, check_change, removed_places, resolve_best_request, selected_places, subtract_places};
-use super::money::{check_buyer, money_kept, store_payment};
+use super::money::{money_kept, store_payment};
 use super::pricing::{ModelPrice, check_selection, set_total};
 use super::show::ModelBlock;
-use super::{Model, bounds, check_len, check_text_len, count_places};
+use super::validation::{bounds, check_buyer, check_len, check_text_len};
+use super::{Model, count_places};
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 

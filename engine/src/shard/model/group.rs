@@ -1,7 +1,8 @@
 //! Model of group-wide state: idempotency records, sinks, limits and retained events.
 
+use super::Model;
 use super::layout::Layout;
-use super::{Model, bounds, check_len};
+use super::validation::{bounds, check_len};
 use crate::*;
 
 /// An idempotency record.

@@ -2,7 +2,8 @@
 
 use super::layout::{AccessibleNeed, BestRequest};
 use super::show::{ModelBlock, ModelShowtime, ModelTicketState};
-use super::{Model, bounds, check_len, count_places};
+use super::validation::{bounds, check_len, check_text_len};
+use super::{Model, count_places};
 use crate::*;
 use std::collections::BTreeSet;
 
@@ -588,7 +589,7 @@ impl Model {
     /// Blocks seats, and returns those that are already taken. With `all`, any taken seat causes a refusal.
     pub(super) fn block(&mut self, args: &BlockSeats, all: bool) -> Result<Vec<SeatId>, Refusal> {
         let mut seats = distinct(&args.seats)?;
-        super::check_text_len(self.level, "reason", &args.reason, 1, 200)?;
+        check_text_len(self.level, "reason", &args.reason, 1, 200)?;
         if let Some(channel) = &args.channel {
             check_len("channel", channel, 1, 100)?;
         }

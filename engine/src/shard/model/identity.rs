@@ -1,8 +1,9 @@
 //! Model of eligibility, guest merging, erasure and retention. Accounts use the production store, which
 //! `identity/tests` covers.
 
+use super::Model;
 use super::show::{ModelShowtime, ModelTicketState};
-use super::{Model, bounds, check_len};
+use super::validation::{bounds, check_len};
 use crate::identity_store::account_store::AccountStore;
 use crate::*;
 use std::collections::BTreeMap;

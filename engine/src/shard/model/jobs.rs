@@ -1,8 +1,9 @@
 //! Model of the commands of jobs, and of the commands that combine several changes to one order.
 
+use super::Model;
 use super::identity::ModelConsent;
 use super::notifications::{check_email, check_language};
-use super::{Model, bounds, check_text_len};
+use super::validation::{bounds, check_text_len};
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -36,6 +36,7 @@ mod sale;
 mod shop_data;
 mod show;
 mod transactions;
+mod validation;
 mod views;
 mod visits;
 mod waitlist;
@@ -190,27 +191,6 @@ enum ModelTimer {
 /// Counts seats and standing places.
 fn count_places(places: &Places) -> u32 {
     places.seats.len() as u32 + places.areas.iter().map(|area| area.1).sum::<u32>()
-}
-
-fn bounds(field: &str, reason: impl Into<String>) -> Refusal {
-    Refusal::out_of_bounds(field, reason)
-}
-
-/// Refuses a text that is not `min` to `max` bytes long.
-fn check_len(field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
-    let len = text.len();
-    if len < min || len > max {
-        return Err(bounds(field, format!("{len} bytes are not between {min} and {max}")));
-    }
-    Ok(())
-}
-
-fn check_text_len(level: Level, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
-    let (len, unit) = if level < 3 { (text.len(), "bytes") } else { (text.chars().count(), "characters") };
-    if len < min || len > max {
-        return Err(bounds(field, format!("{len} {unit} are not between {min} and {max}")));
-    }
-    Ok(())
 }
 
 impl Model {

@@ -2,7 +2,8 @@
 
 use super::holds::ModelHold;
 use super::show::ModelTicketState;
-use super::{Model, bounds, check_len, count_places};
+use super::validation::{bounds, check_address, check_buyer};
+use super::{Model, count_places};
 use crate::*;
 
 /// Whether any money is due for refund.
@@ -104,16 +105,6 @@ pub(super) fn store_payment(
     }
 }
 
-pub(super) fn check_address(email: &str) -> Result<(), Refusal> {
-    check_len("email", email, 3, 254)?;
-    if email.contains('@') { Ok(()) } else { Err(bounds("email", "it is no address")) }
-}
-
-pub(super) fn check_buyer(level: Level, name: &str) -> Result<(), Refusal> {
-    super::check_text_len(level, "name", name, 1, 200)?;
-    if name.contains(char::is_control) { Err(bounds("name", "it has a control character")) } else { Ok(()) }
-}
-
 impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_money(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
@@ -181,7 +172,7 @@ impl Model {
             .into_iter()
             .all(|line| self.is_valid_in(hold.showtime, line, |it| self.now < it.until))
         {
-            return Err(super::bounds("holdId", "the last entry day of one of its places has ended"));
+            return Err(bounds("holdId", "the last entry day of one of its places has ended"));
         }
         if !args.user.is_counter_customer() {
             self.check_email_limit(hold.showtime, &args.email, &hold.places)?;

@@ -1,6 +1,7 @@
 //! Model of notifications: announcements, reminders, contacts and individual emails.
 
-use super::{Model, bounds, check_len, check_text_len};
+use super::Model;
+use super::validation::{bounds, check_len, check_text_len};
 use crate::*;
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! Model of sale phases, the limits of ticket types, and entry windows. Quotas are recounted from the orders.
 
-use super::shop_data::check_line;
-use super::{Model, bounds, check_len};
+use super::Model;
+use super::validation::{bounds, check_len, check_line};
 use crate::*;
 use std::collections::BTreeSet;
 

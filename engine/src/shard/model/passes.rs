@@ -1,8 +1,9 @@
 //! Model of order lines, check-in, transfers and returns. The state of a pass is replayed from a list of all scans.
 
+use super::Model;
 use super::notifications::{check_email, check_language};
 use super::pricing::ModelPrice;
-use super::{Model, bounds, check_text_len};
+use super::validation::{bounds, check_text_len};
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 

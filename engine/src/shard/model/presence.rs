@@ -1,7 +1,8 @@
 //! Model of buyer presence, seat availability for the queue, and outages.
 
 use super::show::{ModelShowtime, ModelTicketState};
-use super::{Model, bounds, count_places};
+use super::validation::bounds;
+use super::{Model, count_places};
 use crate::*;
 
 impl Model {

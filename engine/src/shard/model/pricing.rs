@@ -1,8 +1,7 @@
 //! Model of ticket types, promo codes and line prices. The uses of a code are recounted from the orders.
 
-use super::money::check_buyer;
-use super::shop_data::check_line;
-use super::{Model, bounds, check_len};
+use super::Model;
+use super::validation::{bounds, check_buyer, check_len, check_line};
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,9 +1,9 @@
 //! Model of tax terms, receipts, credit notes and invoice addresses. A number is the count of earlier documents.
 
+use super::Model;
 use super::money::money_kept;
 use super::pricing::split;
-use super::shop_data::check_line;
-use super::{Model, bounds, check_text_len};
+use super::validation::{bounds, check_line, check_text_len};
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 

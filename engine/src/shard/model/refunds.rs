@@ -1,10 +1,11 @@
 //! Model of refunds.
 
+use super::Model;
 use super::money::{
     check_amount, has_refund_due, is_ignored, money_kept, payment_slot, state_without_seats, store_bounced_refund,
     store_payment,
 };
-use super::{Model, bounds};
+use super::validation::{bounds, check_text_len};
 use crate::shard::payments::due_refunds::{refund_id, retry_backoff};
 use crate::*;
 
@@ -17,7 +18,7 @@ impl Model {
         keeps_places: bool,
         reason: &str,
     ) -> Result<Outcome, Refusal> {
-        super::check_text_len(self.level, "reason", reason, 0, 200)?;
+        check_text_len(self.level, "reason", reason, 0, 200)?;
         match part {
             OrderPart::Seats(seats) if seats.is_empty() => return Err(bounds("seats", "0 is not between 1 and 1000")),
             OrderPart::Area { quantity: 0, .. } => return Err(bounds("quantity", "it is 0")),

@@ -1,6 +1,7 @@
 //! Model of relay sinks: leases, dead-lettered lanes and delivery logs.
 
-use super::{Model, bounds, check_len};
+use super::Model;
+use super::validation::{bounds, check_len};
 use crate::*;
 
 /// A sink that was leased at least once.

@@ -1,8 +1,9 @@
 //! Model of counter-entries.
 
+use super::Model;
 use super::holds::ModelHold;
 use super::money::{OLDER, has_refund_due, money_kept, store_bounced_refund};
-use super::{Model, bounds, check_text_len};
+use super::validation::{bounds, check_text_len};
 use crate::*;
 
 impl Model {

@@ -1,6 +1,7 @@
 //! Model of the runs of rooms and of rehearsals, and of their purge.
 
-use super::{Model, ModelShowtime, bounds};
+use super::validation::bounds;
+use super::{Model, ModelShowtime};
 use crate::*;
 
 #[derive(Debug, Clone)]

@@ -1,7 +1,8 @@
 //! Model of showtime creation, sale settings, and opening and closing the queue.
 
 use super::show::ModelTicket;
-use super::{Model, ModelShowtime, ModelTicketState, bounds};
+use super::validation::{bounds, check_text_len};
+use super::{Model, ModelShowtime, ModelTicketState};
 use crate::*;
 use sha2::{Digest, Sha256};
 
@@ -126,7 +127,7 @@ impl Model {
     }
 
     pub(super) fn set_message(&mut self, args: &SetQueueMessage) -> Result<Outcome, Refusal> {
-        super::check_text_len(self.level, "text", args.text.as_deref().unwrap_or_default(), 0, 500)?;
+        check_text_len(self.level, "text", args.text.as_deref().unwrap_or_default(), 0, 500)?;
         if self.show(args.showtime)?.message != args.text {
             self.show_mut(args.showtime).message = args.text.clone();
             self.emit_for(args.showtime, Event::QueueMessageSet { text: args.text.clone() });

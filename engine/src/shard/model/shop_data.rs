@@ -1,13 +1,8 @@
 //! Model of external references and return URLs.
 
-use super::money::{check_address, check_buyer};
-use super::{Model, bounds, check_text_len};
+use super::Model;
+use super::validation::{check_address, check_buyer, check_line};
 use crate::*;
-
-pub(super) fn check_line(level: Level, field: &str, text: &str, max: usize) -> Result<(), Refusal> {
-    check_text_len(level, field, text, 1, max)?;
-    if text.contains(char::is_control) { Err(bounds(field, "it has a control character")) } else { Ok(()) }
-}
 
 impl Model {
     /// Executes the command if this module handles it.

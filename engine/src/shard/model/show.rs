@@ -1,6 +1,7 @@
 //! Model of one showtime.
 
 use super::layout::Layout;
+use super::validation::bounds;
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -291,7 +292,7 @@ impl ModelShowtime {
 
     /// The category and the section of a request.
     pub(super) fn resolve_best_names(&self, best: &BestSeats) -> Result<(Option<u16>, Option<usize>), Refusal> {
-        let missing = |field: &str| super::bounds(field, "there is none of this name");
+        let missing = |field: &str| bounds(field, "there is none of this name");
         let (mut category, mut section) = (None, None);
         if let Some(name) = &best.category {
             category = Some(self.category_named(name).ok_or_else(|| missing("best.category"))?);

@@ -1,8 +1,9 @@
 //! Model of provider transactions, status polling and bank transfers.
 
+use super::Model;
 use super::money::check_amount;
 use super::show::ModelTicketState;
-use super::{Model, bounds, check_len, check_text_len};
+use super::validation::{bounds, check_len, check_text_len};
 use crate::TransactionKind::{Dispute, OutsideRefund, Payment, Refund};
 use crate::TransactionState::{Done, Ended, Failed, Open, Pending};
 use crate::*;

@@ -1,7 +1,8 @@
 //! Model of waitlist entries and offers.
 
+use super::Model;
 use super::layout::{AccessibleNeed, BestRequest};
-use super::{Model, bounds};
+use super::validation::bounds;
 use crate::*;
 
 #[derive(Debug, Clone)]
