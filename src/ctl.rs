@@ -1,66 +1,21 @@
 //! `vestibule ctl`: commands for operators.
 
-use crate::cli::{AdminArgs, CtlCommand, Nodes, OrganisationsCommand};
+use crate::admin_client::with_gateway;
+use crate::admin_client::with_retries;
+use crate::cli::{CtlCommand, OrganisationsCommand};
 use crate::sale::put_on_sale;
-use crate::{backup, certs, draw, gateway, metrics, restore, security, verify};
+use crate::{backup, certs, draw, metrics, restore, security, verify};
 use crate::{cluster_admin, cluster_status};
 use std::process::ExitCode;
-use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
-use vestibule_cluster::{Cluster, GrpcCluster};
-use vestibule_gateway::{Gateway, GatewayConfig, GatewayError};
+use vestibule_cluster::Cluster;
+use vestibule_gateway::{Gateway, GatewayError};
 use vestibule_raft::seams::{Clock, SystemClock};
 
 const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(15 * 60);
-const RETRY_TIME: Duration = Duration::from_secs(30);
-const TEMPORARY_CODES: [&str; 4] = ["unavailable", "outcome_unknown", "overloaded", "no_leader"];
 /// The default gateway URL.
 const LOCAL_GATEWAY: &str = "http://127.0.0.1:8080";
-
-/// Runs `action` on an in-process gateway. If no node is reachable, the error lists the addresses tried and the causes.
-async fn with_gateway<T>(
-    nodes: &Nodes,
-    action: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>,
-) -> anyhow::Result<T> {
-    with_gateway_of(&security::cluster(nodes)?, nodes, action).await
-}
-
-async fn with_gateway_of<T>(
-    cluster: &Arc<GrpcCluster>,
-    nodes: &Nodes,
-    action: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>,
-) -> anyhow::Result<T> {
-    let gateway = gateway::connect_with(cluster.clone(), GatewayConfig::default(), nodes, &AdminArgs::default())?;
-    action(gateway).await.map_err(|error| match cluster.isolation() {
-        Some(isolation) => anyhow::anyhow!("{isolation}"),
-        None => error.into(),
-    })
-}
-
-/// Like [`with_gateway`] for an action that is safe to repeat, while the cluster is slow or elects a leader.
-pub(crate) async fn with_retries<T>(
-    cluster: &Arc<GrpcCluster>,
-    nodes: &Nodes,
-    action: impl AsyncFn(Gateway) -> Result<T, GatewayError>,
-) -> anyhow::Result<T> {
-    let deadline = Instant::now() + RETRY_TIME;
-    loop {
-        let mut is_temporary = false;
-        let attempt = async |gateway| {
-            action(gateway).await.inspect_err(|error| is_temporary = TEMPORARY_CODES.contains(&&*error.code))
-        };
-        let result = with_gateway_of(cluster, nodes, attempt).await;
-        // A refused connection or certificate is reported at once.
-        if !is_temporary
-            || Instant::now() >= deadline
-            || cluster.cluster_name(&[]).await.is_err_and(|it| it.code() != tonic::Code::DeadlineExceeded)
-        {
-            return result;
-        }
-        tokio::time::sleep(cluster_admin::POLL_INTERVAL).await;
-    }
-}
 
 /// Runs `action`, which creates the organisation `name` if needed, and warns if it did: the name may be a typo.
 async fn warn_if_created<T>(

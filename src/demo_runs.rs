@@ -1,6 +1,6 @@
 //! The demo's run with a presale, and its festival with entry days and early-bird tiers.
 
-use crate::demo_details::{describe_show, enable_transfers};
+use crate::demo_show_details::{describe_show, enable_transfers};
 use crate::sale::{DAY, Show, Venue, create_show};
 use serde_json::json;
 use std::time::{Duration, SystemTime};

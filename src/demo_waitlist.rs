@@ -1,7 +1,7 @@
 //! The demo's sold-out show. Its waitlist is on and its buyers may return tickets, so a visitor can join the waitlist
 //! and then release seats from a ticket email in the mailbox.
 
-use crate::demo_details::describe_show;
+use crate::demo_show_details::describe_show;
 use crate::sale::{DAY, Show, Venue, create_show, sale_with_hold_ttl};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use vestibule_client::{Client, HoldRequest, NewOrder, Sale, ShowtimeId, Token};

@@ -17,6 +17,7 @@
 #[macro_use]
 mod print;
 
+mod admin_client;
 mod backup;
 mod capacity;
 mod cert_reload;
@@ -34,6 +35,7 @@ mod demo_nodes;
 mod demo_pricing;
 mod demo_room;
 mod demo_runs;
+mod demo_show_details;
 mod demo_shows;
 mod demo_waitlist;
 mod draw;

@@ -1,16 +1,16 @@
 //! Opens a stored backup for `verify-backup` and `restore`.
 
 use super::catalogue;
-use super::files::{self, read_from_start};
+use super::files;
+use super::keys::Keys;
 use super::log_directory::LogDirectory;
 use super::store::{Location, Store, copy_to_scratch};
 use crate::cli::{SourceArgs, StorageArgs};
 use anyhow::{Context, bail, ensure};
 use std::collections::BTreeSet;
 use std::fs::File;
-use std::io::{self, BufRead, Read};
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
-use vestibule_age::Identity;
 use vestibule_raft::data::backup::{BackupHead, Verified};
 
 /// The maximum size of one list of erasures, in bytes: enough for millions.
@@ -26,16 +26,9 @@ pub(crate) struct Input {
     pub(super) keys: Keys,
 }
 
-/// The private keys from `--identity`.
-pub(super) struct Keys(Vec<Identity>);
-
 impl Input {
     pub(crate) async fn open(path: &Path, source: &SourceArgs) -> anyhow::Result<Self> {
-        let read_keys = |path: &PathBuf| {
-            let read = || anyhow::Ok(Identity::parse_file(&std::fs::read_to_string(path)?)?);
-            read().context("cannot read the file in --identity")
-        };
-        let identities = source.identity.as_ref().map(read_keys).transpose()?.unwrap_or_default();
+        let keys = Keys::read(source.identity.as_deref())?;
         let storage = source.storage.clone();
         let (file, store) = match Location::parse(path, &storage.s3)? {
             Location::Stream => (copy_to_scratch(io::stdin(), &storage).context("cannot read standard input")?, None),
@@ -50,7 +43,7 @@ impl Input {
                 None => bail!("{} has no backup", path.display()),
             },
         };
-        Ok(Self { path: path.to_owned(), file, store, storage, keys: Keys(identities) })
+        Ok(Self { path: path.to_owned(), file, store, storage, keys })
     }
 
     /// Reads the whole backup, and checks everything in it.
@@ -108,16 +101,5 @@ impl Input {
             all.get_or_insert_default().extend(text.lines().map(|line| format!("{line}\n")));
         }
         Ok(all.map(String::from_iter))
-    }
-}
-
-impl Keys {
-    pub(super) fn decrypt(&self, file: &File) -> anyhow::Result<Box<dyn Read>> {
-        let mut content = read_from_start(file)?;
-        if !content.fill_buf()?.starts_with(vestibule_age::MAGIC.as_bytes()) {
-            return Ok(Box::new(content));
-        }
-        ensure!(!self.0.is_empty(), "it is encrypted: pass the private key with --identity");
-        Ok(Box::new(vestibule_age::decrypt(content, &self.0)?))
     }
 }

@@ -3,7 +3,7 @@
 //! There is a directory for each hour, because a listing ends after a million names.
 
 use super::catalogue::{TIME_FORMAT, to_time};
-use super::input::Keys;
+use super::keys::Keys;
 use super::store::Store;
 use crate::cli::StorageArgs;
 use anyhow::Context;

@@ -9,6 +9,7 @@ mod export;
 mod files;
 mod follow;
 mod input;
+mod keys;
 mod log_directory;
 mod replay;
 mod store;
@@ -17,9 +18,10 @@ pub(crate) use files::{create_private_file, sync_parent, write_atomically};
 pub(crate) use input::Input;
 pub(crate) use replay::{replay, verify_log};
 
+use crate::admin_client::with_retries;
 use crate::cli::{BackupArgs, SourceArgs};
 use crate::exit_code::invalid_config;
-use crate::{ctl, security};
+use crate::security;
 use anyhow::{Context, anyhow, bail, ensure};
 use catalogue::{Entry, Kind, Retention};
 use log_directory::LogDirectory;
@@ -150,8 +152,7 @@ impl Job {
 
     /// The tombstones of the cluster's erasures, one on each line.
     async fn erasures(&self) -> anyhow::Result<String> {
-        let lines =
-            ctl::with_retries(&self.cluster, &self.args.nodes, async |gateway| gateway.erasures().await).await?;
+        let lines = with_retries(&self.cluster, &self.args.nodes, async |gateway| gateway.erasures().await).await?;
         Ok(lines.into_iter().map(|line| line + "\n").collect())
     }
 

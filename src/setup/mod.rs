@@ -2,10 +2,11 @@
 
 mod templates;
 
+use crate::admin_client::with_retries;
 use crate::cli::{Command, CtlCommand, SetupArgs};
 use crate::config::Invocation;
 use crate::exit_code::invalid_config;
-use crate::{certs, cluster_admin, ctl, security};
+use crate::{certs, cluster_admin, security};
 use anyhow::{Context, bail, ensure};
 use std::fs::{self, Permissions};
 use std::io::{self, IsTerminal, Write};
@@ -70,7 +71,7 @@ pub(crate) async fn run(args: SetupArgs) -> anyhow::Result<ExitCode> {
     }
     start_units("enable --now vestibule-gateway vestibule-relay vestibule-backup.timer")?;
     let cluster = security::cluster(&nodes)?;
-    let known = ctl::with_retries(&cluster, &nodes, async |gateway| gateway.organisation_names().await).await?;
+    let known = with_retries(&cluster, &nodes, async |gateway| gateway.organisation_names().await).await?;
     let is_new = known.is_empty();
     ensure!(
         is_new || known.contains(&organisation),
@@ -79,7 +80,7 @@ pub(crate) async fn run(args: SetupArgs) -> anyhow::Result<ExitCode> {
     let invite = async |gateway: Gateway| {
         gateway.with_public_url(&origin.url)?.admin_invitation_link(&organisation, &admin).await
     };
-    let link = ctl::with_retries(&cluster, &nodes, invite).await?;
+    let link = with_retries(&cluster, &nodes, invite).await?;
 
     println!("The organisation \"{organisation}\" {}.", if is_new { "was created" } else { "exists already" });
     println!("\nVestibule is running. This configuration for your proxy is in {}:\n\n{}", proxy.path, proxy.text);
