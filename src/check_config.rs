@@ -3,8 +3,11 @@
 
 use crate::cli::{CheckConfigArgs, Command, CtlCommand, GatewayArgs, PaymentsFile, SignInArgs};
 use crate::config::{ConfigFile, Invocation};
-use crate::traces::Tracing;
-use crate::{backup, gateway, limits, metrics, node, payments, relay, security};
+use crate::ctl::backup;
+use crate::gateway::{self, limits, payments};
+use crate::process::metrics;
+use crate::process::traces::Tracing;
+use crate::{node, relay, security};
 use anyhow::{Context, anyhow};
 use std::ffi::OsString;
 use std::path::Path;
@@ -53,7 +56,7 @@ fn run_checks(words: &[OsString], config: Option<&Path>) -> anyhow::Result<Vec<(
 fn check(invocation: &Invocation, file: Option<&ConfigFile>) -> anyhow::Result<()> {
     let cli = invocation.parse_with(file).map_err(|error| match error.downcast::<clap::Error>() {
         Ok(help) if !help.use_stderr() => help.exit(),
-        Ok(usage) => anyhow!(crate::print::summarise(&usage)),
+        Ok(usage) => anyhow!(crate::process::print::summarise(&usage)),
         Err(other) => other,
     })?;
     EnvFilter::try_new(cli.log()).context("invalid log filter")?;

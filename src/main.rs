@@ -1,77 +1,33 @@
 //! The `vestibule` binary: parses the command line and wires the crates together.
 //!
-//! - [`cli`] defines the command line, [`config`] adds the configuration file to it, and [`check_config`] checks both.
-//! - [`limits`] applies the gateway's rate limit and CORS options.
-//! - [`node`], [`gateway`] and [`relay`] run the parts of a cluster as separate processes. [`demo`] runs them all in
-//!   one.
-//! - [`ctl`] dispatches operator commands, such as [`backup`], [`verify`], [`certs`] and [`sale`].
-//! - [`rehearse`] load-tests a copy of a showtime on a real cluster.
-//! - [`plan`], [`draw`] and [`capacity`] are offline tools for seating plans, draw verification and capacity planning.
-//! - [`security`] configures mTLS, and [`cert_reload`] reloads certificates.
-//! - [`metrics`] serves metrics and health checks, and [`traces`] exports traces.
-//! - [`setup`] configures a single host, [`systemd`] talks to its service manager, and [`logging`] starts the log.
-//! - [`network`] applies the proxy and CA variables.
-//! - [`open_files`] raises the file descriptor limit.
+//! Each subcommand has its own module. `layers.txt` describes the modules, from the lowest layer up.
 
 // Declared first, because the other modules use its macros.
 #[macro_use]
-mod print;
+mod process;
 
-mod admin_client;
-mod backup;
-mod capacity;
-mod cert_reload;
-mod certs;
+mod admin;
 mod check_config;
 mod cli;
-mod cluster_admin;
-mod cluster_status;
 mod config;
 mod ctl;
 mod demo;
-mod demo_arena;
-mod demo_details;
-mod demo_nodes;
-mod demo_pricing;
-mod demo_room;
-mod demo_runs;
-mod demo_show_details;
-mod demo_shows;
-mod demo_waitlist;
-mod draw;
-mod enrolment;
-mod exit_code;
 mod gateway;
-mod identity;
-mod limits;
-mod logging;
-mod metrics;
-mod network;
 mod node;
-mod open_files;
-mod payments;
-mod plan;
-mod protocols;
-mod reconcile;
-mod recover;
 mod rehearse;
 mod relay;
-mod replacement;
-mod restore;
-mod sale;
 mod security;
 mod setup;
-mod shutdown;
-mod systemd;
-mod traces;
-mod verify;
+mod tools;
 
 use anyhow::Context;
 use cli::{Cli, Command, VERSION};
 use config::Invocation;
 use futures::future::OptionFuture;
+use process::{exit_code, logging, network, print, traces};
 use rustix::fs::Mode;
 use std::process::ExitCode;
+use tools::{capacity, draw, plan};
 
 /// mimalloc makes the engine 10% faster than the system allocator: see docs/decisions/0013.
 #[global_allocator]

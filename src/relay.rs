@@ -2,8 +2,9 @@
 
 use crate::cli::{RelayArgs, RelayFile, WebhookHosts};
 use crate::config::read_settings;
-use crate::replacement::serve_until_shutdown;
-use crate::{metrics, security};
+use crate::process::metrics;
+use crate::process::replacement::serve_until_shutdown;
+use crate::security;
 use anyhow::Context;
 use axum::Router;
 use axum::extract::State;
@@ -101,7 +102,7 @@ pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
             metrics_server.spawn(metrics::serve_router(listener, router(Arc::clone(&running))));
         }
         tracing::info!(event = "relay_started", sinks = running.relay.sinks().join(", "), "the relay is up");
-        crate::systemd::notify_ready();
+        crate::process::systemd::notify_ready();
         running.run(stop.map(drop)).await;
         metrics_server.shutdown().await;
         Ok(())

@@ -1,7 +1,7 @@
 //! The temporary copy of a showtime: where it is placed, what it contains, and its purge.
 
+use crate::admin::cluster_admin::utc;
 use crate::cli::RehearseArgs;
-use crate::cluster_admin::utc;
 use anyhow::{Context, anyhow, bail, ensure};
 use std::cmp::Reverse;
 use std::sync::Arc;

@@ -10,9 +10,11 @@ mod report;
 mod supervisor;
 mod verdict;
 
+use crate::admin::cluster_admin;
 use crate::cli::RehearseArgs;
-use crate::exit_code::invalid_config;
-use crate::{cluster_admin, gateway, security, shutdown};
+use crate::process::exit_code::invalid_config;
+use crate::process::shutdown;
+use crate::{gateway, security};
 use anyhow::{Context, anyhow};
 use copy::Rehearsal;
 use std::path::Path;

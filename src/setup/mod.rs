@@ -2,11 +2,13 @@
 
 mod templates;
 
-use crate::admin_client::with_retries;
+use crate::admin::cluster_admin;
+use crate::admin::local_gateway::with_retries;
 use crate::cli::{Command, CtlCommand, SetupArgs};
 use crate::config::Invocation;
-use crate::exit_code::invalid_config;
-use crate::{certs, cluster_admin, security};
+use crate::ctl::certs;
+use crate::process::exit_code::invalid_config;
+use crate::security;
 use anyhow::{Context, bail, ensure};
 use std::fs::{self, Permissions};
 use std::io::{self, IsTerminal, Write};

@@ -179,8 +179,8 @@ async fn planned_round_is_fetched_and_verified() {
     let (draw, receipt) = files(&world, &queue_path, &buyers[3]).await;
     assert_eq!((&draw["beacon"], &draw["entrants"]), (&json!(SIGNATURE), &json!(5)));
     let pretty = |value: &Value| format!("{}\n", serde_json::to_string_pretty(value).unwrap());
-    expect_file!["../../../src/draw/tests/draw.json"].assert_eq(&pretty(&draw));
-    expect_file!["../../../src/draw/tests/receipt.json"].assert_eq(&pretty(&receipt));
+    expect_file!["../../../src/tools/draw/tests/draw.json"].assert_eq(&pretty(&draw));
+    expect_file!["../../../src/tools/draw/tests/receipt.json"].assert_eq(&pretty(&receipt));
     world.cluster.audit();
 }
 

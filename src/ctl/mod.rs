@@ -1,0 +1,192 @@
+//! `vestibule ctl`: commands for operators.
+
+pub(crate) mod backup;
+pub(crate) mod certs;
+mod cluster_status;
+mod reconcile;
+mod recover;
+pub(crate) mod restore;
+mod verify;
+
+use crate::admin::cluster_admin;
+use crate::admin::local_gateway::{with_gateway, with_retries};
+use crate::admin::sale::put_on_sale;
+use crate::cli::{CtlCommand, OrganisationsCommand};
+use crate::process::metrics;
+use crate::security;
+use crate::tools::draw;
+use std::process::ExitCode;
+use std::time::Duration;
+use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
+use vestibule_cluster::Cluster;
+use vestibule_gateway::{Gateway, GatewayError};
+use vestibule_raft::seams::{Clock, SystemClock};
+
+const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(15 * 60);
+/// The default gateway URL.
+const LOCAL_GATEWAY: &str = "http://127.0.0.1:8080";
+
+/// Runs `action`, which creates the organisation `name` if needed, and warns if it did: the name may be a typo.
+async fn warn_if_created<T>(
+    gateway: &Gateway,
+    name: &str,
+    action: impl Future<Output = Result<T, GatewayError>>,
+) -> Result<T, GatewayError> {
+    let is_new = gateway.find_organisation(name).await?.is_none();
+    let result = action.await?;
+    if is_new {
+        eprintln!("warning: created the organisation {name:?}, because none had this name. It has no members.");
+    }
+    Ok(result)
+}
+
+pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
+    match command {
+        CtlCommand::Status { nodes, wait, all, json } => cluster_status::status(nodes, wait, all, json).await,
+        CtlCommand::Init { nodes, until } => cluster_admin::init(nodes, until).await,
+        CtlCommand::OkToStop { hook, .. }
+        | CtlCommand::RetainNodes { hook, .. }
+        | CtlCommand::Rebalance { hook, .. }
+            if hook.is_skipped() =>
+        {
+            eprintln!("This release does not need the command, so nothing was done.");
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::OkToStop { nodes, stopping, rollout: true, wait, json, .. } => {
+            cluster_status::ok_to_roll_out(nodes, &stopping, wait, json).await
+        }
+        CtlCommand::OkToStop { nodes, stopping, wait, json, .. } => {
+            cluster_status::ok_to_stop(nodes, &stopping, wait, json).await
+        }
+        CtlCommand::FinalizeUpgrade { nodes, until } => cluster_admin::finalize_upgrade(nodes, until).await,
+        CtlCommand::AddNode { nodes, id, address, rebalance, until } => {
+            cluster_admin::add_node(nodes, id, &address, rebalance, until).await
+        }
+        CtlCommand::Drain { nodes, id, undo: true, until, .. } => cluster_admin::activate(nodes, &id, until).await,
+        CtlCommand::Drain { nodes, id, force, until, .. } => cluster_admin::drain(nodes, &id, force, until).await,
+        CtlCommand::RemoveNode { nodes, id, force, until } => {
+            cluster_admin::remove_node(nodes, &id, force, until).await
+        }
+        CtlCommand::Transfer { nodes, group, to, json } => cluster_admin::transfer(nodes, group, &to, json).await,
+        CtlCommand::Groups { nodes, count, until } => cluster_admin::groups(nodes, count, until).await,
+        CtlCommand::RetainNodes { nodes, names, until, .. } => cluster_admin::retain_nodes(nodes, &names, until).await,
+        CtlCommand::Rebalance { nodes, wait_for, until, .. } => cluster_admin::rebalance(nodes, &wait_for, until).await,
+        CtlCommand::Organisations(OrganisationsCommand::Create { nodes, name, admin, language, json }) => {
+            let create = async |gateway: Gateway| {
+                let is_new = gateway.find_organisation(&name).await?.is_none();
+                Ok((gateway.create_organisation(&name, &admin, &language).await?, is_new))
+            };
+            let (id, is_new) = with_gateway(&nodes, create).await?;
+            if json {
+                println!(
+                    "{}",
+                    serde_json::json!({ "organisationId": id.to_string(), "name": name, "created": is_new })
+                );
+            } else {
+                let state = if is_new { "was created" } else { "exists already" };
+                println!("{name:?} ({id}) {state}. {admin} is invited as its admin.");
+            }
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::Token { nodes, organisation, admin } => {
+            let cluster = security::cluster(&nodes)?;
+            let token = with_retries(&cluster, &nodes, async |gateway| match admin {
+                true => gateway.admin_token().await,
+                false => {
+                    Ok(warn_if_created(&gateway, &organisation, gateway.organizer_token(&organisation)).await?.token)
+                }
+            });
+            println!("{}", token.await?);
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::SignIn { nodes, organisation, admin, public_url } => {
+            let cluster = security::cluster(&nodes)?;
+            let link = with_retries(&cluster, &nodes, async |gateway| {
+                let gateway = gateway.with_public_url(public_url.as_deref().unwrap_or(LOCAL_GATEWAY))?;
+                match admin {
+                    true => gateway.admin_sign_in_link(SIGN_IN_LINK_TTL).await,
+                    false => {
+                        warn_if_created(&gateway, &organisation, gateway.sign_in_link(&organisation, SIGN_IN_LINK_TTL))
+                            .await
+                    }
+                }
+            });
+            println!("{}", link.await?);
+            if public_url.is_none() {
+                eprintln!(
+                    "warning: this link is for a gateway at {LOCAL_GATEWAY}. If yours is elsewhere, put its address in place of that \
+                     one, or give it as --public-url or VESTIBULE_PUBLIC_URL."
+                );
+            }
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::Health { url, timeout } => metrics::health(&url, Duration::from_secs(timeout)).await,
+        CtlCommand::Backup(args) => backup::Job::new(&args)?.run().await,
+        CtlCommand::RotateKeys(args) => {
+            println!("{}", with_gateway(&args.nodes, async |gateway| args.run(&gateway).await).await?);
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::Erasures(args) => {
+            let text = args.text()?;
+            let cluster = security::cluster(&args.nodes)?;
+            let lines = with_retries(&cluster, &args.nodes, async |gateway| match &text {
+                Some(text) => Ok(vec![format!("{} erasures replayed", gateway.repeat_erasures(text).await?)]),
+                None => gateway.erasures().await,
+            });
+            lines.await?.iter().for_each(|line| println!("{line}"));
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::Replay(args) => backup::replay(&args).await,
+        CtlCommand::RecordBackup { nodes } => {
+            cluster_admin::admin(&nodes)?.record_backup(SystemClock.now()).await?;
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::VerifyBackup { file, source, replay: true, archive, json } => {
+            backup::verify_log(&file, archive.as_deref(), &source, json).await
+        }
+        CtlCommand::VerifyBackup { file, source, json, .. } => backup::verify(&file, &source, json).await,
+        CtlCommand::Restore(args) => restore::restore(args).await,
+        CtlCommand::Reconcile(args) => {
+            let accounts = args.load_accounts()?;
+            let compare = async |gateway: Gateway| args.compare(&gateway.with_accounts(accounts)?).await;
+            args.report(with_gateway(&args.nodes, compare).await?)
+        }
+        CtlCommand::Resume(args) => {
+            println!(
+                "{}",
+                with_retries(&security::cluster(&args.nodes)?, &args.nodes, async |gateway| args.run(&gateway).await)
+                    .await?
+            );
+            match args.resume_sales().await? {
+                0 => println!("sales: running"),
+                paused => println!("paused sales: {paused}"),
+            }
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::Recover(args) => recover::run(&args).await,
+        CtlCommand::Certs(args) if args.keep_renewing => certs::keep_renewing(&args).await,
+        CtlCommand::Certs(args) => certs::issue(&args),
+        CtlCommand::VerifyData { directory, read_timeout_seconds, scratch, json } => {
+            verify::run(&directory, scratch.as_deref(), Duration::from_secs(read_timeout_seconds), json)
+        }
+        CtlCommand::AcceptData { directory } => {
+            vestibule_raft::data::accept(&directory)?;
+            println!("when the node starts, it will accept the data in {} as it is", directory.display());
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::Beacon { url, token, showtime, round } => {
+            let client = Client::new([url], Settings::default(), entropy_seed())?;
+            draw::submit_round(&client, &Token::new(token), &ShowtimeId(showtime), round.as_deref()).await
+        }
+        CtlCommand::Sell { url, token, sale, json } => {
+            let client = Client::new([url], Settings::default(), entropy_seed())?;
+            let on_sale = put_on_sale(&client, &Token::new(token), &sale).await?;
+            if json {
+                println!("{}", serde_json::to_string(&on_sale)?);
+            } else {
+                println!("{} ({} seats) is on sale: {}", on_sale.venue, on_sale.seats, on_sale.showtime_id);
+            }
+            Ok(ExitCode::SUCCESS)
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! Gives one of the demo's shows its picture, running time, address and bank transfers.
+
+use crate::admin::sale::DAY;
+use anyhow::Context;
+use std::time::{Duration, SystemTime};
+use vestibule_client::{Client, EventId, Facts, Token, TransferOffer, VenueChange};
+use vestibule_picture::posters::{self, Motif};
+
+/// How many days an order waits for its transfer.
+const TRANSFER_DAYS: u32 = 7;
+/// How long before the showtime a transfer must arrive.
+const TRANSFER_MARGIN: Duration = Duration::from_secs(2 * DAY);
+
+struct ShowDetails {
+    title: &'static str,
+    poster: fn() -> Vec<u8>,
+    picture_text: &'static str,
+    /// Length, interval and doors in minutes, and the minimum age.
+    numbers: [u32; 4],
+    address: &'static str,
+}
+
+const SHOW_DETAILS: [ShowDetails; 6] = [
+    ShowDetails {
+        title: "Winter Tales",
+        poster: posters::draw_stage,
+        picture_text: "An empty chair stands in a spotlight between red curtains.",
+        numbers: [120, 20, 30, 0],
+        address: "Theatergasse 1",
+    },
+    ShowDetails {
+        title: "Three Days Out",
+        poster: || posters::draw(Motif::Sunrise),
+        picture_text: "A yellow sun rises over dark red hills.",
+        numbers: [54 * 60, 0, 0, 0],
+        address: "Uferweg 9",
+    },
+    ShowDetails {
+        title: "First Light",
+        poster: || posters::draw(Motif::Sunrise),
+        picture_text: "A yellow sun rises over dark red hills.",
+        numbers: [135, 20, 45, 0],
+        address: "Theatergasse 1",
+    },
+    ShowDetails {
+        title: "The Long Night",
+        poster: || posters::draw(Motif::Beams),
+        picture_text: "Beams of coloured light cross above a crowd.",
+        numbers: [600, 0, 90, 18],
+        address: "Am Hafenkai 2",
+    },
+    ShowDetails {
+        title: "Small Hours",
+        poster: || posters::draw(Motif::Moon),
+        picture_text: "A crescent moon stands over a town in which a few windows are lit.",
+        numbers: [80, 0, 30, 12],
+        address: "3 Playhouse Lane",
+    },
+    ShowDetails {
+        title: "Eight Chairs",
+        poster: posters::draw_stage,
+        picture_text: "An empty chair stands in a spotlight between red curtains.",
+        numbers: [70, 0, 20, 12],
+        address: "Theatergasse 3",
+    },
+];
+
+pub(crate) fn has_details(title: &str) -> bool {
+    SHOW_DETAILS.iter().any(|details| details.title == title)
+}
+
+/// Adds the poster, the facts and the venue's address of the show with this title.
+pub(crate) async fn describe_show(client: &Client, token: &Token, id: &EventId, title: &str) -> anyhow::Result<()> {
+    let Some(details) = SHOW_DETAILS.iter().find(|details| details.title == title) else { return Ok(()) };
+    let mut facts = Facts::default();
+    [facts.length_minutes, facts.interval_minutes, facts.doors_minutes, facts.age_min] = details.numbers.map(Some);
+    facts.picture_text = Some(details.picture_text.to_owned());
+    client.set_facts(token, id, &facts, &client.new_key()).await?;
+    let file = tokio::task::spawn_blocking(details.poster).await?;
+    client.set_picture(token, id, file.into(), &client.new_key()).await?;
+    let mut change = VenueChange::default();
+    change.address = Some(details.address.to_owned());
+    change.access = Some("Step-free from the street. Wheelchair spaces have a companion seat beside them.".to_owned());
+    let about = client.about(id).await?;
+    let venue = about.venues.first().context("a show of the demo has no venue")?;
+    client.change_venue(token, &venue.venue_id, &change, &client.new_key()).await?;
+    Ok(())
+}
+
+pub(crate) async fn enable_transfers(client: &Client, token: &Token, event: &EventId) -> anyhow::Result<()> {
+    // In the last day before `until`, buyers are not offered a transfer.
+    let tomorrow = SystemTime::now() + Duration::from_secs(DAY);
+    for showtime in client.event_details(event).await?.showtimes {
+        let offer = TransferOffer::new(TRANSFER_DAYS, showtime.starts_at - TRANSFER_MARGIN);
+        if offer.until > tomorrow {
+            client.offer_transfer(token, &showtime.showtime_id, &offer, &client.new_key()).await?;
+        }
+    }
+    Ok(())
+}
