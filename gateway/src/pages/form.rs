@@ -70,6 +70,12 @@ impl Form {
         Ok(Self { fields, page_key, key })
     }
 
+    #[cfg(test)]
+    pub(super) fn of(fields: &[(&str, &str)]) -> Self {
+        let fields = fields.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
+        Self { fields, page_key: String::new(), key: IdempotencyKey::new(None) }
+    }
+
     /// Parses a form that may contain a file, up to the size limit for seating plans. The caller must already have
     /// authorised the sender.
     pub(super) async fn with_file(request: Request, app: &Arc<AppState>) -> Result<(Self, Bytes), Problem> {

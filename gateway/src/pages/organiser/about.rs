@@ -1,15 +1,16 @@
 //! The form for an event's public details. Field names and validation match the API.
 
 use super::change::field_of;
-use super::edited_fields::{RejectedForm, edited_value, form_state};
-use super::planner::local_time::VenueTimeZone;
-use super::profile_form::parse_profile_form;
+use super::form_state::{RejectedForm, form_state};
+use super::profile_form::read_profile;
 use super::{settings, venues};
 use crate::common::error::ServiceError;
 use crate::common::running_time::LENGTH_FIELD;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FormReader;
+use crate::pages::local_time::VenueTimeZone;
 use crate::pages::view_models::show;
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::services::{AppState, EVENT_PROFILE_FIELDS, EventChange};
@@ -45,20 +46,24 @@ pub(crate) async fn save_show(
     let app = visit.app.clone();
     let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let (form, file) = Form::with_file(request, &app).await?;
-    let (mut texts, mut wrong) = parse_profile_form(&form, EVENT_PROFILE_FIELDS, &["title"]);
-    if let Some(end) = edited_value(&form, "ends") {
+    let mut reader = FormReader::new(&form);
+    let mut texts = read_profile(&mut reader, EVENT_PROFILE_FIELDS, &["title"]);
+    if let Some(end) = reader.edited_text("ends") {
         let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
         match VenueTimeZone::of(event.zone(showtime.info.venue)).running_minutes(showtime.starts_at(), &end) {
-            None if !end.is_empty() => _ = wrong.insert("ends".to_owned(), "ends"),
+            None if !end.is_empty() => reader.reject("ends", "ends"),
             minutes => _ = texts.insert(LENGTH_FIELD.to_owned(), minutes.map(|it| it.to_string()).unwrap_or_default()),
         }
     }
     let mut saved = Ok(());
-    if wrong.is_empty() {
-        let stored = with_retry(|| store_show(&app, caller, showtime.info.event, &form, &texts, &file)).await;
-        saved = stored.map(|unfit| wrong.extend(unfit.map(|why| ("picture".to_owned(), why))));
+    if !reader.has_errors() {
+        match with_retry(|| store_show(&app, caller, showtime.info.event, &form, &texts, &file)).await {
+            Ok(None) => {}
+            Ok(Some(why_unfit)) => reader.reject("picture", why_unfit),
+            Err(problem) => saved = Err(problem),
+        }
     }
-    redirect_or_render(id, caller, visit, RejectedForm { form: &form, errors: wrong }, saved).await
+    redirect_or_render(id, caller, visit, RejectedForm { form: &form, errors: reader.into_errors() }, saved).await
 }
 
 /// Saves the edited fields. If the image is rejected, the other fields are still saved and the reason is returned.
@@ -71,14 +76,14 @@ async fn store_show(
     file: &Bytes,
 ) -> Result<Option<&'static str>, ServiceError> {
     let event = app.catalogue.get_own_event(caller, event).await?;
-    let [title, description, category] = ["title", "description", "category"].map(|name| edited_value(form, name));
+    let reader = FormReader::new(form);
     let names = |text: String| text.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect();
     let change = EventChange {
-        title,
-        description,
-        category,
+        title: reader.edited_text("title"),
+        description: reader.edited_text("description"),
+        category: reader.edited_text("category"),
         city: None,
-        performers: edited_value(form, "performers").map(names),
+        performers: reader.edited_text("performers").map(names),
     };
     if let Some(minutes) = texts.get(LENGTH_FIELD) {
         app.catalogue.require_entry_days_within(event, minutes).await?;

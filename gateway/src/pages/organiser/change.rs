@@ -1,14 +1,16 @@
 //! Reschedules, reprices or cancels a showtime. After a cancellation, the page shows the progress of the refunds.
 
 use super::cancelled::path_of;
-use super::edited_fields::{FieldErrors, RejectedForm, edited_value, form_state};
-use super::planner::local_time::VenueTimeZone;
+use super::form_state::{RejectedForm, form_state};
 use super::planner::prices::{format_amount, parse_amount};
 use super::run_page::{dearer_types, next_path};
 use crate::common::cluster_level::Feature;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
+use crate::pages::form_reader::FormReader;
+use crate::pages::local_time::VenueTimeZone;
 use crate::pages::view_models::{moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::services::{RescheduleRequest, WriteResult, resets_check_ins_by_default};
@@ -51,7 +53,7 @@ pub(crate) async fn reschedule(
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let clock = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
-    let starts_at = match edited_value(&form, "starts").map(|text| clock.parse(&text, "", &[])) {
+    let starts_at = match FormReader::new(&form).edited_text("starts").map(|text| clock.parse(&text, "", &[])) {
         Some(Ok(starts_at)) => starts_at,
         Some(Err(_)) => return render_field_error(id, caller, visit, &form, "starts", "time").await,
         None => return render_field_error(id, caller, visit, &form, "starts", "same").await,
@@ -101,17 +103,20 @@ pub(crate) async fn reprice(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
-    let (mut prices, mut wrong, before) = (BTreeMap::new(), FieldErrors::new(), showtime.terms());
+    let before = showtime.terms();
+    let mut reader = FormReader::new(&form);
+    let mut prices = BTreeMap::new();
     for (at, (category, price)) in showtime.layout.map.categories.iter().zip(&before.prices).enumerate() {
         let field = format!("price-{at}");
-        match edited_value(&form, &field).map(|text| parse_amount(&text, &price.currency.to_string())) {
-            Some(Ok(amount)) => prices.extend([(category.name.clone(), Money { amount, ..*price })]),
-            Some(Err(_)) => wrong.extend([(field, "price")]),
-            None => {}
+        if reader.edited_text(&field).is_some()
+            && let Some(amount) =
+                reader.required(&field, "price", |text| parse_amount(text, &price.currency.to_string()).ok())
+        {
+            prices.insert(category.name.clone(), Money { amount, ..*price });
         }
     }
-    if !wrong.is_empty() {
-        return render_page(id, caller, visit, None, Some(RejectedForm { form: &form, errors: wrong }), None).await;
+    if let Err(errors) = reader.finish(()) {
+        return render_page(id, caller, visit, None, Some(RejectedForm { form: &form, errors }), None).await;
     }
     let changes: Vec<(String, Money, Money)> = (showtime.layout.map.categories.iter().zip(&before.prices))
         .filter_map(|(category, &old)| Some((category.name.clone(), old, *prices.get(&category.name)?)))

@@ -1,12 +1,13 @@
 //! The page of a performance's entry windows. Each field's name ends with the number of its window.
 
 use super::change::field_of;
-use super::edited_fields::FieldErrors;
-use super::planner::local_time::VenueTimeZone;
 use super::run_page::{form_values, next_path, render_run_page};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
+use crate::pages::form_reader::FormReader;
+use crate::pages::local_time::VenueTimeZone;
 use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -30,33 +31,43 @@ pub(crate) async fn save(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, mut wrong, mut all) = (visit.app.clone(), FieldErrors::new(), Vec::new());
+    let app = visit.app.clone();
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-    let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
+    let zone = VenueTimeZone::of(event.zone(showtime.info.venue));
+    let windows = match parse_windows(&form, showtime.layout.map.categories.len() as u16, &zone) {
+        Ok(windows) => windows,
+        Err(errors) => return render(id, caller, visit, Some((&form, errors)), None).await,
+    };
+    let error = match with_retry(|| app.runs.set_entry_windows(caller, id, windows.clone())).await {
+        Ok(()) => return visit.redirect(&next_path(id, &form, "days?done=days", &["windows".to_owned()]), None, None),
+        Err(problem) if field_of(&problem) == "from" => "days-outside",
+        Err(problem) if field_of(&problem) == "until" => "days-overlap",
+        Err(problem) => return Err(problem),
+    };
+    let errors = FieldErrors::from([("days".to_owned(), error)]);
+    render(id, caller, visit, Some((&form, errors)), None).await
+}
+
+fn parse_windows(form: &Form, band_count: u16, zone: &VenueTimeZone) -> Result<Vec<EntryWindow>, FieldErrors> {
+    let mut reader = FormReader::new(form);
+    let mut windows = Vec::new();
     for row in (0..ENTRY_WINDOWS_MAX).filter(|row| form.parsed("remove") != Some(*row)) {
-        let (fields, mut window) = (["from", "until"].map(|name| format!("{name}-{row}")), EntryWindow::default());
-        let bands = 0..showtime.layout.map.categories.len() as u16;
-        window.categories = bands.filter(|band| form.has(&format!("band-{band}-{row}"))).map(CategoryId).collect();
+        let from = format!("from-{row}");
+        let until = format!("until-{row}");
+        let mut window = EntryWindow::default();
+        let ticked_bands = (0..band_count).filter(|band| form.has(&format!("band-{band}-{row}")));
+        window.categories = ticked_bands.map(CategoryId).collect();
         if window.categories.is_empty() {
-            wrong.extend(fields.iter().any(|it| !form.text(it).is_empty()).then(|| (format!("bands-{row}"), "events")));
+            if !form.text(&from).is_empty() || !form.text(&until).is_empty() {
+                reader.reject(&format!("bands-{row}"), "events");
+            }
             continue;
         }
-        [window.from, window.until] = fields.map(|name| {
-            clock.parse(form.text(&name), "first", &[]).map_err(|_| wrong.insert(name, "time")).unwrap_or_default()
-        });
-        all.push(window);
+        window.from = reader.required_time(&from, zone).unwrap_or_default();
+        window.until = reader.required_time(&until, zone).unwrap_or_default();
+        windows.push(window);
     }
-    if wrong.is_empty() {
-        match with_retry(|| app.runs.set_entry_windows(caller, id, all.clone())).await {
-            Ok(()) => {
-                return visit.redirect(&next_path(id, &form, "days?done=days", &["windows".to_owned()]), None, None);
-            }
-            Err(problem) if field_of(&problem) == "from" => wrong.insert("days".to_owned(), "days-outside"),
-            Err(problem) if field_of(&problem) == "until" => wrong.insert("days".to_owned(), "days-overlap"),
-            Err(problem) => return Err(problem),
-        };
-    }
-    render(id, caller, visit, Some((&form, wrong)), None).await
+    reader.finish(windows)
 }
 
 async fn render(

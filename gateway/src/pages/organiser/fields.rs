@@ -1,4 +1,4 @@
-//! Reads the fields of organisers' forms.
+//! Reads the fields of the forms whose released view models take a [`PlannerFieldError`].
 
 use crate::pages::form::Form;
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use vestibule_seatlist::whole_number as whole;
 use vestibule_web::views::PlannerFieldError;
 
 /// Errors by field.
-pub(super) type FieldErrors = BTreeMap<String, PlannerFieldError>;
+pub(super) type PlannerErrors = BTreeMap<String, PlannerFieldError>;
 
 /// The submitted value of a field, or the saved value if no form was submitted.
 pub(super) fn submitted_or_saved(form: Option<&Form>, name: &str, kept: impl FnOnce() -> String) -> String {
@@ -14,7 +14,7 @@ pub(super) fn submitted_or_saved(form: Option<&Form>, name: &str, kept: impl FnO
 }
 
 /// Parses an integer in `1..=max`. On failure, records a field error and returns 1.
-pub(super) fn parse_number_field(form: &Form, name: &str, max: u32, wrong: &mut FieldErrors) -> u32 {
+pub(super) fn parse_number_field(form: &Form, name: &str, max: u32, wrong: &mut PlannerErrors) -> u32 {
     match whole(form.text(name)).filter(|number| (1..=max).contains(number)) {
         Some(number) => number,
         None => {

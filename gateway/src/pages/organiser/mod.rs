@@ -13,7 +13,7 @@
 //! - `rooms` and `room_form` manage waiting rooms for outside sites, whose queues also use `console`.
 //! - Settings: `settings` (the organisation), `tax`, `venues` and `notifications` (emails and webhooks). `profile_form`
 //!   parses the profile forms.
-//! - `edit_conflicts` and `edited_fields` handle concurrent edits.
+//! - `edit_conflicts` and `form_state` handle concurrent edits.
 
 pub(super) mod about;
 pub(super) mod arrivals;
@@ -23,10 +23,10 @@ pub(super) mod console;
 pub(super) mod counter;
 pub(super) mod demand;
 mod edit_conflicts;
-mod edited_fields;
 pub(super) mod entry_days;
 mod fields;
 pub(super) mod finance;
+mod form_state;
 mod jobs;
 pub(super) mod notifications;
 pub(super) mod order;

@@ -1,7 +1,7 @@
 //! The back office page of one order: history, refunds, changing the email address, and the ticket link.
 
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
-use super::edited_fields::{FieldErrors, RejectedForm};
+use super::form_state::RejectedForm;
 use super::order_sale::{name_operator, omit_exchanged_seats, sale_view};
 use super::order_transactions::{corrections_view, order_status_view, payee_fields, payer_accounts, transactions_view};
 use super::planner::prices::parse_amount;
@@ -10,6 +10,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
 use crate::pages::identity::audit_log;
 use crate::pages::pass_rows::{can_exchange, staff_rows};
 use crate::pages::receipt_views::add_receipts;

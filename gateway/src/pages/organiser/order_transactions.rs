@@ -1,6 +1,6 @@
 //! The payments and refunds of one order, as shown to staff.
 
-use super::edited_fields::{RejectedForm, form_state};
+use super::form_state::{RejectedForm, form_state};
 use super::planner::prices::format_amount;
 use crate::pages::view_models::{moment, money, order_number};
 use crate::services::{NextRefundStatus, OrderPaymentStatus, is_staff_entry, is_staff_method, payer_ibans};

@@ -1,15 +1,16 @@
 //! The page of a sale's phases. Each field's name ends with the number of its phase.
 
 use super::change::field_of;
-use super::edited_fields::FieldErrors;
-use super::planner::local_time::VenueTimeZone;
 use super::planner::prices::{format_amount, parse_amount};
-use super::pricing_forms::{optional, positive, text_of};
+use super::pricing_forms::{positive, text_of};
 use super::run_page::{form_values, next_path, render_run_page};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::entry_requirements::{parse_admits, requirements_view};
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
+use crate::pages::form_reader::FormReader;
+use crate::pages::local_time::VenueTimeZone;
 use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -32,59 +33,77 @@ pub(crate) async fn save(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, mut wrong, mut all) = (visit.app.clone(), FieldErrors::new(), Vec::new());
+    let app = visit.app.clone();
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-    let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
-    let (currency, closes_at) =
-        (showtime.info.currency.to_string(), with_retry(|| showtime.status_now()).await?.view.sale.closes_at);
-    let needs_work = with_retry(|| app.queue.get_gate(id, true)).await?.gate.needs_work;
+    let sale = CurrentSale {
+        zone: VenueTimeZone::of(event.zone(showtime.info.venue)),
+        currency: showtime.info.currency.to_string(),
+        band_count: showtime.layout.map.categories.len() as u16,
+        closes_at: with_retry(|| showtime.status_now()).await?.view.sale.closes_at,
+        needs_work: with_retry(|| app.queue.get_gate(id, true)).await?.gate.needs_work,
+        now: app.ctx.clock.now(),
+    };
+    let phases = match parse_phases(&form, &sale) {
+        Ok(phases) => phases,
+        Err(errors) => return render(id, caller, visit, Some((&form, errors)), None).await,
+    };
+    match with_retry(|| app.runs.set_phases(caller, id, form.text("phase-name"), phases.clone())).await {
+        Ok(()) => visit.redirect(&next_path(id, &form, "phases?done=phases", &["phases".to_owned()]), None, None),
+        Err(problem) if matches!(field_of(&problem), "name" | "currentName") => {
+            let errors = FieldErrors::from([("phase-name".to_owned(), "text")]);
+            render(id, caller, visit, Some((&form, errors)), None).await
+        }
+        Err(problem) => Err(problem),
+    }
+}
+
+/// The facts that the fields of a phase depend on.
+struct CurrentSale {
+    zone: VenueTimeZone,
+    currency: String,
+    band_count: u16,
+    closes_at: Option<Timestamp>,
+    /// The bot challenge is no setting of a phase, so a phase's entry rules keep the current one.
+    needs_work: bool,
+    now: Timestamp,
+}
+
+fn parse_phases(form: &Form, sale: &CurrentSale) -> Result<Vec<SalePhase>, FieldErrors> {
+    let mut reader = FormReader::new(form);
+    let mut phases = Vec::new();
     for row in (0..PHASES_MAX).filter(|row| form.parsed("remove") != Some(*row)) {
-        let (field, mut phase) = (|name: &str| format!("{name}-{row}"), SalePhase::default());
-        phase.name = form.text(&field("name")).to_owned();
-        let is_open = |at: &Timestamp| {
-            *at > app.ctx.clock.now()
-                && closes_at.is_none_or(|end| *at < end)
-                && all.iter().all(|it: &SalePhase| it.starts_at != *at)
-        };
-        let starts_at = optional((&form, &mut wrong), (&field("starts"), "phase-start"), |text| {
-            clock.parse(text, "first", &[]).ok().filter(is_open)
-        });
-        phase.starts_at = starts_at.unwrap_or_default();
-        phase.gate = optional((&form, &mut wrong), (&field("admits"), "choice"), parse_admits)
-            .map(|admits| Gate { admits, needs_work });
-        [phase.seats_per_buyer_max, phase.rate_per_minute] =
-            [("max", 10_000), ("rate", 60_000_000)].map(|(name, max)| {
-                optional((&form, &mut wrong), (&field(name), "number"), |text| positive(text).filter(|it| *it <= max))
-            });
-        for band in 0..showtime.layout.map.categories.len() as u16 {
-            let price = optional((&form, &mut wrong), (&field(&format!("price-{band}")), "price"), |text| {
-                parse_amount(text, &currency).ok()
-            });
-            phase.prices.extend(price.map(|it| (CategoryId(band), it)));
-        }
+        let phase = read_phase(&mut reader, row, sale, &phases);
         if phase != SalePhase::default() {
-            wrong.extend(
-                ["name", "starts"]
-                    .map(field)
-                    .into_iter()
-                    .filter(|it| form.text(it).is_empty())
-                    .map(|it| (it, "needed")),
-            );
-            all.push(phase);
+            reader.required_text(&format!("name-{row}"));
+            reader.required_text(&format!("starts-{row}"));
+            phases.push(phase);
         }
     }
-    if wrong.is_empty() {
-        match with_retry(|| app.runs.set_phases(caller, id, form.text("phase-name"), all.clone())).await {
-            Ok(()) => {
-                return visit.redirect(&next_path(id, &form, "phases?done=phases", &["phases".to_owned()]), None, None);
-            }
-            Err(problem) if matches!(field_of(&problem), "name" | "currentName") => {
-                wrong.insert("phase-name".to_owned(), "text")
-            }
-            Err(problem) => return Err(problem),
-        };
+    reader.finish(phases)
+}
+
+fn read_phase(reader: &mut FormReader<'_>, row: usize, sale: &CurrentSale, others: &[SalePhase]) -> SalePhase {
+    let field = |name: &str| format!("{name}-{row}");
+    let is_possible_start = |at: &Timestamp| {
+        *at > sale.now && sale.closes_at.is_none_or(|end| *at < end) && others.iter().all(|it| it.starts_at != *at)
+    };
+    let parse_start = |text: &str| sale.zone.parse_earlier(text).filter(is_possible_start);
+    let up_to = |max: u32| move |text: &str| positive(text).filter(|number| *number <= max);
+
+    let mut phase = SalePhase::default();
+    phase.name = reader.text(&field("name")).to_owned();
+    phase.starts_at = reader.optional(&field("starts"), "phase-start", parse_start).unwrap_or_default();
+    let admits = reader.optional(&field("admits"), "choice", parse_admits);
+    phase.gate = admits.map(|admits| Gate { admits, needs_work: sale.needs_work });
+    phase.seats_per_buyer_max = reader.optional(&field("max"), "number", up_to(10_000));
+    phase.rate_per_minute = reader.optional(&field("rate"), "number", up_to(60_000_000));
+    for band in 0..sale.band_count {
+        let parse_price = |text: &str| parse_amount(text, &sale.currency).ok();
+        if let Some(price) = reader.optional(&field(&format!("price-{band}")), "price", parse_price) {
+            phase.prices.insert(CategoryId(band), price);
+        }
     }
-    render(id, caller, visit, Some((&form, wrong)), None).await
+    phase
 }
 
 async fn render(

@@ -1,13 +1,14 @@
 //! The form that corrects a venue's seating plan, and its confirmation.
 
 use super::change::field_of;
-use super::edited_fields::{FieldErrors, RejectedForm};
+use super::form_state::RejectedForm;
 use super::venues::render_venue;
 use crate::cache::Layout;
 use crate::common::error::out_of_bounds;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{Visit, with_retry};
 use crate::services::{ADDED_SEATS_MAX, Correction, SEAT_MARKS, format_seats, parse_seats};

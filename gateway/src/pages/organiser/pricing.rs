@@ -3,11 +3,11 @@
 
 use super::cancelled;
 use super::change::field_of;
-use super::edited_fields::FieldErrors;
-use super::planner::local_time::VenueTimeZone;
 use super::pricing_forms::{audience_name, code_values, limit_values, parse_code, parse_type, type_values};
 use super::run_page::{dearer_types, next_path};
 use crate::common::cluster_level::Feature;
+use crate::pages::form_reader::FieldErrors;
+use crate::pages::local_time::VenueTimeZone;
 
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;

@@ -1,10 +1,11 @@
 //! Fills and parses the forms for a ticket type and for a promo code.
 
-use super::edited_fields::FieldErrors;
-use super::planner::local_time::VenueTimeZone;
 use super::planner::prices::{format_amount, parse_amount};
 use crate::cache::Showtime;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
+use crate::pages::form_reader::FormReader;
+use crate::pages::local_time::VenueTimeZone;
 use crate::services::TicketTypeSpec;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::pricing::TaxPercent;
@@ -29,19 +30,6 @@ pub(super) const fn audience_name(audience: TicketAudience) -> &'static str {
 
 pub(super) fn text_of(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
-}
-
-/// Parses a field that may be empty. If `parse` fails, records `error`.
-pub(super) fn optional<T>(
-    (form, wrong): (&Form, &mut FieldErrors),
-    (name, error): (&str, &'static str),
-    parse: impl FnOnce(&str) -> Option<T>,
-) -> Option<T> {
-    let value = parse(Some(form.text(name)).filter(|text| !text.is_empty())?);
-    if value.is_none() {
-        wrong.insert(name.to_owned(), error);
-    }
-    value
 }
 
 pub(super) fn positive(text: &str) -> Option<u32> {
@@ -78,35 +66,33 @@ pub(super) fn parse_type(
     showtime: &Showtime,
     clock: &VenueTimeZone,
 ) -> Result<TicketTypeSpec, FieldErrors> {
-    let (mut wrong, mut prices, currency) = (FieldErrors::new(), BTreeMap::new(), showtime.info.currency);
+    let mut reader = FormReader::new(form);
+    let currency = showtime.info.currency;
+    let mut prices = BTreeMap::new();
     for (at, category) in showtime.layout.map.categories.iter().enumerate() {
         let parse = |text: &str| parse_amount(text, &currency.to_string()).ok();
-        let amount = optional((form, &mut wrong), (format!("type-price-{at}").as_str(), "price"), parse);
-        prices.extend(amount.map(|amount| (category.name.clone(), Money { amount, currency })));
+        if let Some(amount) = reader.optional(&format!("type-price-{at}"), "price", parse) {
+            prices.insert(category.name.clone(), Money { amount, currency });
+        }
     }
-    if prices.is_empty() && wrong.is_empty() {
-        wrong.insert("type-price-0".to_owned(), "type-prices");
+    if prices.is_empty() && !reader.has_errors() {
+        reader.reject("type-price-0", "type-prices");
     }
-    let audience = AUDIENCES.into_iter().find(|&audience| audience_name(audience) == form.text("type-audience"));
-    if audience.is_none() {
-        wrong.insert("type-audience".to_owned(), "choice");
-    }
-    if form.text("type-name").is_empty() {
-        wrong.insert("type-name".to_owned(), "needed");
-    }
+    let parse_audience = |text: &str| AUDIENCES.into_iter().find(|&audience| audience_name(audience) == text);
+    let audience = reader.required("type-audience", "choice", parse_audience);
     let tax_rate = |text: &str| text.trim_end_matches('%').parse::<TaxPercent>().ok().map(|percent| percent.0);
     let spec = TicketTypeSpec {
-        name: form.text("type-name").to_owned(),
+        name: reader.required_text("type-name").to_owned(),
         condition: form.text("type-condition").to_owned(),
         prices,
-        per_order_max: optional((form, &mut wrong), ("type-max", "number"), positive),
+        per_order_max: reader.optional("type-max", "number", positive),
         audience: audience.map(Into::into).unwrap_or_default(),
-        tax_rate: optional((form, &mut wrong), ("type-tax", "type-tax"), tax_rate),
+        tax_rate: reader.optional("type-tax", "type-tax", tax_rate),
         is_retired: form.has("type-retired"),
-        quota: optional((form, &mut wrong), ("type-quota", "number"), whole_number),
-        until: optional((form, &mut wrong), ("type-until", "time"), |text| clock.parse(text, "first", &[]).ok()),
+        quota: reader.optional("type-quota", "number", whole_number),
+        until: reader.optional_time("type-until", clock),
     };
-    if wrong.is_empty() { Ok(spec) } else { Err(wrong) }
+    reader.finish(spec)
 }
 
 pub(super) fn code_values(promo: &PromoCode, currency: Currency, clock: &VenueTimeZone) -> BTreeMap<String, String> {
@@ -133,38 +119,39 @@ pub(super) fn parse_code(
     currency: Currency,
     clock: &VenueTimeZone,
 ) -> Result<(PromoCode, PromoLimits), FieldErrors> {
-    let (mut wrong, value) = (FieldErrors::new(), form.text("promo-value"));
-    let effect = match form.text("promo-effect") {
-        "percent" => (value.trim_end_matches(['%', ' ']).parse::<u8>().ok())
-            .filter(|percent| (1..=100).contains(percent))
-            .map(PromoEffect::Percent)
-            .ok_or(("promo-value", "promo-percent")),
-        "amount" => (parse_amount(value, &currency.to_string()).ok().filter(|&amount| amount > 0))
-            .map(PromoEffect::Amount)
-            .ok_or(("promo-value", "amount")),
-        // A discount next to an unlocked type would be ignored.
-        _ if !value.is_empty() => Err(("promo-value", "promo-unlock")),
-        number => number.parse().map(|it| PromoEffect::Unlock(TicketTypeId(it))).or(Err(("promo-effect", "choice"))),
-    };
-    let uses_max = optional((form, &mut wrong), ("promo-max", "number"), positive);
-    let until = optional((form, &mut wrong), ("promo-until", "time"), |text| clock.parse(text, "first", &[]).ok());
+    let mut reader = FormReader::new(form);
+    let effect = read_effect(&mut reader, currency);
+    let uses_max = reader.optional("promo-max", "number", positive);
+    let until = reader.optional_time("promo-until", clock);
     let mut limits = PromoLimits::default();
-    limits.tickets_max = optional((form, &mut wrong), ("promo-tickets", "number"), positive);
+    limits.tickets_max = reader.optional("promo-tickets", "number", positive);
     limits.excluded_types = (0..=vestibule_engine::TICKET_TYPES_MAX as u8)
         .filter(|it| form.has(&format!("promo-exclude-{it}")))
         .map(TicketTypeId)
         .collect();
-    match effect {
-        Ok(effect) if wrong.is_empty() => {
-            return Ok((
-                PromoCode { code: normalise_promo_code(form.text("promo-code")), effect, uses_max, until },
-                limits,
-            ));
+    let Some(effect) = effect else { return Err(reader.into_errors()) };
+    let code = normalise_promo_code(form.text("promo-code"));
+    reader.finish((PromoCode { code, effect, uses_max, until }, limits))
+}
+
+fn read_effect(reader: &mut FormReader<'_>, currency: Currency) -> Option<PromoEffect> {
+    match reader.text("promo-effect") {
+        "percent" => reader.required("promo-value", "promo-percent", |text| {
+            let percent = text.trim_end_matches(['%', ' ']).parse().ok()?;
+            (1..=100).contains(&percent).then_some(PromoEffect::Percent(percent))
+        }),
+        "amount" => reader.required("promo-value", "amount", |text| {
+            let amount = parse_amount(text, &currency.to_string()).ok()?;
+            (amount > 0).then_some(PromoEffect::Amount(amount))
+        }),
+        // A discount next to an unlocked type would be ignored.
+        _ if !reader.text("promo-value").is_empty() => {
+            reader.reject("promo-value", "promo-unlock");
+            None
         }
-        Ok(_) => {}
-        Err((name, error)) => wrong.extend([(name.to_owned(), error)]),
+        _ => reader
+            .required("promo-effect", "choice", |text| Some(PromoEffect::Unlock(TicketTypeId(text.parse().ok()?)))),
     }
-    Err(wrong)
 }
 
 pub(super) fn limit_values(limits: &PromoLimits) -> impl Iterator<Item = (String, String)> {

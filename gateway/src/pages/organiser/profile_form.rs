@@ -1,19 +1,19 @@
 //! Parses the forms that edit a profile. Field names and validation match the API.
 
-use super::edited_fields::{FieldErrors, edited_value};
-use crate::pages::form::Form;
+use crate::pages::form_reader::FormReader;
 use crate::services::ProfileFieldKind;
 use vestibule_engine::Profile;
 
-/// Parses the edited fields of a profile. Also returns an error for each invalid field and each empty `needed` field.
-pub(super) fn parse_profile_form(
-    form: &Form,
+/// Reads the edited fields of a profile. Rejects each invalid field, and each `needed` field that is empty.
+pub(super) fn read_profile(
+    reader: &mut FormReader<'_>,
     kinds: &[(&str, ProfileFieldKind)],
     needed: &[&str],
-) -> (Profile, FieldErrors) {
-    let empty = needed.iter().filter(|name| form.text(name).is_empty());
-    let (mut texts, mut wrong) =
-        (Profile::new(), empty.map(|&name| (name.to_owned(), "needed")).collect::<FieldErrors>());
+) -> Profile {
+    for name in needed {
+        reader.required_text(name);
+    }
+    let mut texts = Profile::new();
     for &(name, kind) in kinds {
         let why = match kind {
             ProfileFieldKind::Number(_) => "number",
@@ -25,11 +25,11 @@ pub(super) fn parse_profile_form(
             ProfileFieldKind::Link => "link",
             ProfileFieldKind::TimeZone | ProfileFieldKind::Currency => "choice",
         };
-        match edited_value(form, name).map(|text| kind.validate(name, &text)) {
-            Some(Ok(text)) => texts.extend([(name.to_owned(), text)]),
-            Some(Err(_)) => wrong.extend([(name.to_owned(), why)]),
-            None => {}
+        let Some(text) = reader.edited_text(name) else { continue };
+        match kind.validate(name, &text) {
+            Ok(text) => _ = texts.insert(name.to_owned(), text),
+            Err(_) => reader.reject(name, why),
         }
     }
-    (texts, wrong)
+    texts
 }

@@ -1,8 +1,8 @@
 //! The form that allows buyers to return tickets.
 
-use super::planner::local_time::VenueTimeZone;
 use crate::cache::Showtime;
 use crate::pages::form::Form;
+use crate::pages::local_time::VenueTimeZone;
 use crate::services::ReturnTermsChange;
 use vestibule_engine::{ReturnTerms, Timestamp};
 use vestibule_web::views::Forms;
@@ -14,7 +14,7 @@ const DEFAULT_BEFORE_START_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// `None` if the deadline is not a time.
 pub(super) fn parse_form(form: &Form, clock: &VenueTimeZone) -> Option<ReturnTermsChange> {
-    let until = if form.has("stop") { None } else { Some(clock.parse(form.text(UNTIL), "first", &[]).ok()?) };
+    let until = if form.has("stop") { None } else { Some(clock.parse_earlier(form.text(UNTIL))?) };
     Some(ReturnTermsChange { until: Some(until), only_with_waitlist: Some(form.has(ONLY_WITH_WAITLIST)) })
 }
 

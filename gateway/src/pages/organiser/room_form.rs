@@ -1,8 +1,9 @@
 //! The fields of the forms that create and change a room, and that start a run. Times are in UTC.
 
-use super::planner::local_time::VenueTimeZone;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::{FieldErrors, FormReader};
+use crate::pages::local_time::VenueTimeZone;
 use crate::services::Room;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
@@ -11,9 +12,6 @@ use vestibule_api::bodies::sale::AdmissionInput;
 use vestibule_api::time::Time;
 use vestibule_engine::{Millis, Timestamp};
 use vestibule_seatlist::whole_number;
-
-/// Errors by field, as suffixes of `form-error-`.
-pub(super) type Errors = BTreeMap<String, &'static str>;
 
 /// The prefix of the fields of a room, and of the schedule of a new run.
 pub(super) const ROOM: &str = "room-";
@@ -63,90 +61,76 @@ pub(super) fn saved_values(room: &Room) -> BTreeMap<String, String> {
     ])
 }
 
-/// Reads the fields with one prefix, and collects their errors.
-struct Fields<'a> {
-    form: &'a Form,
-    prefix: &'static str,
-    errors: Errors,
+fn read_number(reader: &mut FormReader<'_>, name: &str) -> Option<Option<u32>> {
+    reader.edited(name, "number", whole_number)
 }
 
-impl<'a> Fields<'a> {
-    /// A field's text, unless it equals the saved value. A colleague's change to another field is thus kept.
-    fn edited(&self, name: &str) -> Option<&'a str> {
-        let (text, was) = (self.form.text(&format!("{}{name}", self.prefix)), format!("was-{}{name}", self.prefix));
-        let is_saved = self.form.has(&was) && text.split_whitespace().eq(self.form.text(&was).split_whitespace());
-        (!is_saved).then_some(text)
-    }
-
-    /// Parses an edited field. `Some(None)` if it is empty.
-    fn parsed<T>(&mut self, name: &str, error: &'static str, parse: impl Fn(&str) -> Option<T>) -> Option<Option<T>> {
-        let text = self.edited(name)?;
-        let value = parse(text);
-        if value.is_none() && !text.is_empty() {
-            self.errors.insert(format!("{}{name}", self.prefix), error);
-        }
-        Some(value)
-    }
-
-    fn number(&mut self, name: &str) -> Option<Option<u32>> {
-        self.parsed(name, "number", whole_number)
-    }
-
-    fn time(&mut self, name: &str) -> Option<Option<Time>> {
-        self.parsed(name, "room-time", |text| VenueTimeZone::of(None).parse(text, "", &[]).ok().map(Time))
-    }
-
-    fn method(&self) -> Option<RoomMethod> {
-        self.edited("method").map(|text| if text == "draw" { RoomMethod::Draw } else { RoomMethod::Fifo })
-    }
-
-    fn finish<T>(self, input: T) -> Result<T, Errors> {
-        if self.errors.is_empty() { Ok(input) } else { Err(self.errors) }
-    }
+/// An empty limit becomes 0, which is refused as out of bounds.
+fn read_limit(reader: &mut FormReader<'_>, name: &str) -> Option<u32> {
+    read_number(reader, name).map(Option::unwrap_or_default)
 }
 
-pub(super) fn parse_room(form: &Form) -> Result<RoomInput, Errors> {
-    let mut fields = Fields { form, prefix: ROOM, errors: Errors::new() };
-    let secs = |minutes: u32| u64::from(minutes) * 60;
+fn read_time(reader: &mut FormReader<'_>, name: &str) -> Option<Option<Time>> {
+    reader.edited(name, "room-time", |text| VenueTimeZone::of(None).parse_earlier(text).map(Time))
+}
+
+fn read_method(reader: &FormReader<'_>) -> Option<RoomMethod> {
+    reader.edited_text("method").map(|text| if text == "draw" { RoomMethod::Draw } else { RoomMethod::Fifo })
+}
+
+pub(super) fn parse_room(form: &Form) -> Result<RoomInput, FieldErrors> {
     let mut input = RoomInput::default();
     // The off switch is a form of its own.
     if form.has("enabled") {
         input.enabled = Some(form.text("enabled") == "1");
         return Ok(input);
     }
-    input.name = fields.edited("name").map(str::to_owned);
-    input.return_urls = fields.edited("urls").map(|text| text.split_whitespace().map(str::to_owned).collect());
-    // An empty limit becomes 0, which is refused as out of bounds.
-    let [rate_per_minute, max_active, session] =
-        ["rate", "visitors", "session"].map(|name| fields.number(name).map(Option::unwrap_or_default));
-    input.admission =
-        Some(AdmissionInput { rate_per_minute, max_active, session_seconds: session.map(secs), claim_seconds: None });
-    input.idle_seconds = fields.number("idle").map(|minutes| minutes.map(secs));
-    (input.method, input.prequeue_at) = (fields.method(), fields.time("prequeue"));
-    (input.opens_at, input.closes_at) = (fields.time("opens").flatten(), fields.time("closes").flatten());
-    [input.fail_open, input.bind_address, input.renew_on_activity, input.cross_site_cookie, input.auto_admit] =
-        ["fail-open", "bind", "renew", "cross-site", "auto-admit"]
-            .map(|name| fields.edited(name).map(|text| !text.is_empty()));
+    let mut reader = FormReader::with_prefix(form, ROOM);
+    let is_new = !reader.has_original("name");
+    if is_new {
+        reader = reader.for_new_record();
+    }
+    let secs = |minutes: u32| u64::from(minutes) * 60;
+    input.name = reader.edited_text("name");
+    input.return_urls = reader.edited_text("urls").map(|text| text.split_whitespace().map(str::to_owned).collect());
+    input.admission = Some(AdmissionInput {
+        rate_per_minute: read_limit(&mut reader, "rate"),
+        max_active: read_limit(&mut reader, "visitors"),
+        session_seconds: read_limit(&mut reader, "session").map(secs),
+        claim_seconds: None,
+    });
+    input.idle_seconds = read_number(&mut reader, "idle").map(|minutes| minutes.map(secs));
+    input.session_total_seconds = read_number(&mut reader, "total").flatten().map(secs);
+    input.method = read_method(&reader);
+    input.prequeue_at = read_time(&mut reader, "prequeue");
+    input.opens_at = read_time(&mut reader, "opens").flatten();
+    input.closes_at = read_time(&mut reader, "closes").flatten();
+    input.fail_open = reader.edited_checkbox("fail-open");
+    input.bind_address = reader.edited_checkbox("bind");
+    input.renew_on_activity = reader.edited_checkbox("renew");
+    input.cross_site_cookie = reader.edited_checkbox("cross-site");
+    input.auto_admit = reader.edited_checkbox("auto-admit");
     // These are the defaults of a new room. Left out, they also let a cluster that is being upgraded create it.
-    if !form.has("was-room-name") {
+    if is_new {
         for option in [&mut input.renew_on_activity, &mut input.cross_site_cookie, &mut input.auto_admit] {
             option.take_if(|is_on| *is_on);
         }
     }
-    input.session_total_seconds = fields.number("total").flatten().map(secs);
-    fields.finish(input)
+    reader.finish(input)
 }
 
-pub(super) fn parse_run(form: &Form) -> Result<RoomRunInput, Errors> {
-    let mut fields = Fields { form, prefix: RUN, errors: Errors::new() };
+pub(super) fn parse_run(form: &Form) -> Result<RoomRunInput, FieldErrors> {
+    let mut reader = FormReader::with_prefix(form, RUN).for_new_record();
     let mut input = RoomRunInput::default();
-    (input.method, input.prequeue_at) = (fields.method(), fields.time("prequeue").flatten());
-    (input.opens_at, input.closes_at) = (fields.time("opens").flatten(), fields.time("closes").flatten());
-    fields.finish(input)
+    input.method = read_method(&reader);
+    input.prequeue_at = read_time(&mut reader, "prequeue").flatten();
+    input.opens_at = read_time(&mut reader, "opens").flatten();
+    input.closes_at = read_time(&mut reader, "closes").flatten();
+    reader.finish(input)
 }
 
 /// Attributes a refusal to a field. Any other problem is returned as it is.
-pub(super) fn to_errors(problem: Problem, prefix: &str) -> Result<Errors, Problem> {
+pub(super) fn to_errors(problem: Problem, prefix: &str) -> Result<FieldErrors, Problem> {
     let (name, error) = match problem.member("field").and_then(|field| field.as_str()) {
         _ if problem.code() == Code::LimitReached => ("name", "full"),
         Some("name") => ("name", "room-name"),
@@ -162,5 +146,5 @@ pub(super) fn to_errors(problem: Problem, prefix: &str) -> Result<Errors, Proble
         Some("closesAt") => ("closes", "room-end"),
         _ => return Err(problem),
     };
-    Ok(Errors::from([(format!("{prefix}{name}"), error)]))
+    Ok(FieldErrors::from([(format!("{prefix}{name}"), error)]))
 }

@@ -1,9 +1,10 @@
 //! Rooms: their list with the form for a new one, and a room's page with its settings and what its site needs.
 
-use super::room_form::{Errors, ROOM, RUN, default_values, parse_room, parse_run, saved_values, to_errors};
+use super::room_form::{ROOM, RUN, default_values, parse_room, parse_run, saved_values, to_errors};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::{FieldErrors, FormReader};
 use crate::pages::view_models::moment;
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::Room;
@@ -21,7 +22,7 @@ const DONE: [&str; 5] = ["room-created", "room-saved", "room-secret", "room-run"
 /// What the last form left for the page to show.
 enum Feedback<'a> {
     Saved(&'a Query),
-    Rejected { form: &'a Form, prefix: &'static str, errors: Errors },
+    Rejected { form: &'a Form, prefix: &'static str, errors: FieldErrors },
 }
 
 fn path_of(id: RoomId) -> String {
@@ -154,7 +155,7 @@ fn apply_feedback(feedback: Feedback<'_>, forms: &mut Forms) -> StatusCode {
                 form.fields_with_prefix(prefix).map(|(name, text)| (format!("{prefix}{name}"), text.to_owned())),
             );
             // Keep the values that the form was loaded with, so that its unedited fields stay unedited.
-            forms.saved.extend(form.fields_with_prefix("was-").map(|(name, text)| (name.to_owned(), text.to_owned())));
+            forms.saved.extend(FormReader::new(form).originals());
             forms.wrong = errors;
             StatusCode::UNPROCESSABLE_ENTITY
         }

@@ -1,10 +1,10 @@
 //! What the pages for phases, entry days and other dates share.
 
 use super::cancelled;
-use super::edited_fields::FieldErrors;
 use crate::cache::{CachedEvent, Showtime};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
 use crate::pages::view_models::{money, show};
 use crate::pages::visit::{FrameSettings, Visit};
 use axum::response::Response;

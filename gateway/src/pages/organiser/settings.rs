@@ -1,11 +1,12 @@
 //! The organisation's settings: the contact details and policies that buyers see, its time zone and its currency.
 
-use super::edited_fields::{RejectedForm, form_state};
-use super::planner::local_time::ZONES;
-use super::profile_form::parse_profile_form;
+use super::form_state::{RejectedForm, form_state};
+use super::profile_form::read_profile;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FormReader;
+use crate::pages::local_time::ZONES;
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{ACCOUNTING_FIELDS, ProfileFieldKind, SELLER_PROFILE_FIELDS};
 use crate::tokens::Caller;
@@ -39,8 +40,9 @@ async fn save_profile(
     fields: &[(&str, ProfileFieldKind)],
 ) -> Result<Response, Problem> {
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
-    let (texts, errors) = parse_profile_form(form, fields, &[]);
-    if !errors.is_empty() {
+    let mut reader = FormReader::new(form);
+    let texts = read_profile(&mut reader, fields, &[]);
+    if let Err(errors) = reader.finish(()) {
         return render_page(caller, visit, None, Some(RejectedForm { form, errors })).await;
     }
     with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await?;

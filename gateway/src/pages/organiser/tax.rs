@@ -1,12 +1,14 @@
 //! The organisation's tax settings.
 
-use super::edited_fields::{FieldErrors, RejectedForm, edited_value, form_state};
+use super::form_state::{RejectedForm, form_state};
 use super::settings::render_settings_page;
 use crate::common::cluster_level::Feature;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::address_form;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
+use crate::pages::form_reader::FormReader;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{Visit, with_retry};
 use crate::services::OrganisationTax;
@@ -40,13 +42,14 @@ pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Res
 pub(crate) async fn save(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let stored = with_retry(|| app.receipts.get_tax_terms(caller)).await?;
-    let is_edited =
-        form.fields_with_prefix("").any(|(name, _)| name.starts_with("seller-") && edited_value(&form, name).is_some());
-    let postal_address =
-        address_form::parse(&form, "seller").filter(|_| is_edited).or_else(|| stored.clone()?.postal_address);
+    let reader = FormReader::new(&form);
+    let is_address_edited =
+        form.fields_with_prefix("").any(|(name, _)| name.starts_with("seller-") && reader.edited_text(name).is_some());
+    let edited_address = if is_address_edited { address_form::parse(&form, "seller") } else { None };
+    let postal_address = edited_address.or_else(|| stored.clone()?.postal_address);
     let mut values = field_values(stored, visit.language);
     for ((field, ..), value) in FIELDS.into_iter().zip(&mut values) {
-        if let Some(edited) = edited_value(&form, field) {
+        if let Some(edited) = reader.edited_text(field) {
             *value = edited;
         }
     }

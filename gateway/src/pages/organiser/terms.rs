@@ -3,9 +3,8 @@
 //! checks.
 
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
-use super::edited_fields::RejectedForm;
-use super::fields::{FieldErrors, parse_number_field, submitted_or_saved};
-use super::planner::local_time::VenueTimeZone;
+use super::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
+use super::form_state::RejectedForm;
 use super::return_terms;
 use super::run_page::next_path;
 use super::transfer_terms;
@@ -13,6 +12,7 @@ use crate::cache::{CachedEvent, Showtime, Status};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::local_time::VenueTimeZone;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
@@ -69,7 +69,7 @@ pub(crate) async fn show_terms(
 #[derive(Default)]
 struct Extras<'a> {
     form: Option<&'a Form>,
-    errors: FieldErrors,
+    errors: PlannerErrors,
     problem: Option<Problem>,
     /// Changes that another user saved after the page was loaded.
     conflicts: Option<Vec<SavedField>>,
@@ -94,7 +94,7 @@ pub(crate) async fn change(
     let cached_event = load_event(&app, &showtime).await;
     let clock =
         VenueTimeZone::of(cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue)));
-    let mut wrong = FieldErrors::new();
+    let mut wrong = PlannerErrors::new();
     let mut both = form.clone();
     let conflicts = merge_concurrent_changes(fields(&status, &clock), &mut both);
     let body = parse_sale_patch(&both, &showtime, &status, &clock, app.ctx.clock.now(), &mut wrong);
@@ -241,7 +241,7 @@ fn parse_sale_patch(
     status: &Status,
     clock: &VenueTimeZone,
     now: Timestamp,
-    wrong: &mut FieldErrors,
+    wrong: &mut PlannerErrors,
 ) -> Map<String, Value> {
     let (sale, before) = (&status.view.sale, terms(status, clock));
     let is_new = |name: &str, before: &str| form.text(name) != before;

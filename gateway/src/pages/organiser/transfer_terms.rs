@@ -1,9 +1,11 @@
 //! The form that sets a sale's payment deadline for bank transfers.
 
-use super::edited_fields::{FieldErrors, RejectedForm, form_state};
-use super::planner::local_time::VenueTimeZone;
+use super::form_state::{RejectedForm, form_state};
 use crate::cache::Showtime;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
+use crate::pages::form_reader::FormReader;
+use crate::pages::local_time::VenueTimeZone;
 use crate::services::default_transfer_terms;
 use std::collections::BTreeMap;
 use vestibule_engine::{Millis, TRANSFER_DAYS_MAX, Timestamp, TransferTerms};
@@ -17,12 +19,16 @@ pub(super) fn parse_form(
     clock: &VenueTimeZone,
     now: Timestamp,
 ) -> Result<TransferTerms, FieldErrors> {
-    let days = form.parsed("days").filter(|days| (1..=TRANSFER_DAYS_MAX).contains(days));
-    let until = clock.parse(form.text("until"), "first", &[]).ok();
-    let until = until.filter(|until| (now + Millis(DAY)..=showtime.starts_at()).contains(until));
-    let wrong = [days.is_none().then_some(("days", "number")), until.is_none().then_some(("until", "until"))];
-    let wrong = || wrong.into_iter().flatten().map(|(name, why)| (name.to_owned(), why)).collect();
-    days.zip(until).map(|(days, until)| TransferTerms { days, until }).ok_or_else(wrong)
+    let mut reader = FormReader::new(form);
+    let days = reader
+        .required("days", "number", |text| text.parse().ok().filter(|days| (1..=TRANSFER_DAYS_MAX).contains(days)));
+    let possible_ends = now + Millis(DAY)..=showtime.starts_at();
+    let until =
+        reader.required("until", "until", |text| clock.parse_earlier(text).filter(|at| possible_ends.contains(at)));
+    match (days, until) {
+        (Some(days), Some(until)) => Ok(TransferTerms { days, until }),
+        _ => Err(reader.into_errors()),
+    }
 }
 
 pub(super) fn fields(

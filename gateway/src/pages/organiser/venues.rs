@@ -1,16 +1,17 @@
 //! The organisation's venues: listing, creating and editing them outside the event wizard.
 
 use super::change::field_of;
-use super::edited_fields::{RejectedForm, edited_value, form_state};
-use super::fields::FieldErrors;
+use super::fields::PlannerErrors;
+use super::form_state::{RejectedForm, form_state};
 use super::planner::drawing::draw_venue;
-use super::planner::local_time::ZONES;
 use super::planner::venue::{choices, creation_dates, find_or_create, new_venue_fields, parse_new_venue, summarise};
-use super::profile_form::parse_profile_form;
+use super::profile_form::read_profile;
 use super::settings::render_settings_page;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FormReader;
+use crate::pages::local_time::ZONES;
 use crate::pages::visit::{Visit, with_retry};
 use crate::services::{VENUE_PROFILE_FIELDS, VenueChange};
 use crate::tokens::Caller;
@@ -37,7 +38,7 @@ pub(crate) async fn show_new(caller: Caller, visit: Visit) -> Result<Response, P
     let organisation = caller.organiser()?.organisation()?;
     let zone = with_retry(|| visit.app.ctx.organisation_time_zone(organisation)).await?;
     let now = Box::new(new_venue_fields(None, String::new(), zone.unwrap_or_default()));
-    let page = SettingsPage::NewVenue { now, wrong: FieldErrors::new(), upload: Box::default() };
+    let page = SettingsPage::NewVenue { now, wrong: PlannerErrors::new(), upload: Box::default() };
     render_settings_page(caller, visit, format!("{PATH}/new"), false, page).await
 }
 
@@ -46,7 +47,7 @@ pub(crate) async fn create(caller: Caller, visit: Visit, request: Request) -> Re
     let app = visit.app.clone();
     let (form, file) = Form::with_file(request, &app).await?;
     let mut now = new_venue_fields(Some(&form), String::new(), String::new());
-    let (mut upload, mut wrong) = (PlannerDetails::default(), FieldErrors::new());
+    let (mut upload, mut wrong) = (PlannerDetails::default(), PlannerErrors::new());
     let Some(parsed) = parse_new_venue(&app, &form, file, (&mut now, &mut upload), &mut wrong).await? else {
         let is_refused = !wrong.is_empty();
         let page = SettingsPage::NewVenue { now: Box::new(now), wrong, upload: Box::new(upload) };
@@ -75,10 +76,15 @@ pub(crate) async fn show_one(
 /// `POST /organiser/settings/venues/{id}`
 pub(crate) async fn save(Id(id): Id<VenueId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (texts, mut errors) = parse_profile_form(&form, VENUE_PROFILE_FIELDS, &["name"]);
-    let [name, city, time_zone] = ["name", "city", "timeZone"].map(|name| edited_value(&form, name));
-    let change = VenueChange { name, city, time_zone, texts, expected_digest: None };
-    if errors.is_empty() {
+    let mut reader = FormReader::new(&form);
+    let change = VenueChange {
+        texts: read_profile(&mut reader, VENUE_PROFILE_FIELDS, &["name"]),
+        name: reader.edited_text("name"),
+        city: reader.edited_text("city"),
+        time_zone: reader.edited_text("timeZone"),
+        expected_digest: None,
+    };
+    if !reader.has_errors() {
         let update = async || match app.catalogue.check_zone_correction(caller, id, change.clone()).await? {
             Some((former, amend)) => {
                 app.runs.correct_time_zone(caller.organiser()?.organisation()?, former, amend).await
@@ -87,11 +93,12 @@ pub(crate) async fn save(Id(id): Id<VenueId>, caller: Caller, visit: Visit, form
         };
         match with_retry(update).await {
             Ok(()) => return visit.redirect(&format!("{PATH}/{id}?done=venue"), None, None),
-            Err(problem) if form.has(field_of(&problem)) => errors.extend([(field_of(&problem).to_owned(), "text")]),
+            Err(problem) if form.has(field_of(&problem)) => reader.reject(field_of(&problem), "text"),
             Err(problem) => return Err(problem),
         }
     }
-    render_venue(id, caller, visit, (None, Some(RejectedForm { form: &form, errors })), VenueStep::default()).await
+    let rejected = RejectedForm { form: &form, errors: reader.into_errors() };
+    render_venue(id, caller, visit, (None, Some(rejected)), VenueStep::default()).await
 }
 
 pub(super) async fn render_venue(

@@ -4,6 +4,7 @@ use super::cancelled;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FormReader;
 use crate::pages::view_models::show;
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{SaleChange, WaitlistOverview, WaitlistTermsChange};
@@ -62,16 +63,17 @@ pub(crate) async fn save(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let edited = |name: &str| Some(form.text(name)).filter(|value| *value != form.text(&format!("was-{name}")));
+    let reader = FormReader::new(&form);
     let change = WaitlistTermsChange {
         // Non-numeric input becomes 0, which is rejected as out of bounds.
-        offer_secs: edited("offer-seconds").map(|text| text.parse().unwrap_or(0)),
-        is_open_early: edited("open-early").map(|value| !value.is_empty()),
+        offer_secs: reader.edited_text("offer-seconds").map(|text| text.parse().unwrap_or(0)),
+        is_open_early: reader.edited_checkbox("open-early"),
     };
     // The settings come first, because switching the waitlist on can make offers at once.
     with_retry(|| app.queue.update_waitlist_terms(caller, id, &form.key, change)).await?;
-    if let Some(enabled) = edited("enabled") {
-        let (waitlist, key) = (Some(!enabled.is_empty()), form.key.step("enabled"));
+    if let Some(is_enabled) = reader.edited_checkbox("enabled") {
+        let waitlist = Some(is_enabled);
+        let key = form.key.step("enabled");
         let change =
             || SaleChange { settings: SalePatch { waitlist, ..SalePatch::default() }, ..SaleChange::default() };
         with_retry(|| app.sales.update_sale_settings(caller, id, &key, change())).await?;

@@ -4,8 +4,10 @@
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
+use crate::pages::form_reader::FormReader;
 use crate::pages::organiser::change::field_of;
-use crate::pages::organiser::edited_fields::{FieldErrors, RejectedForm};
+use crate::pages::organiser::form_state::RejectedForm;
 use crate::pages::organiser::order::{Extras, path_of, render_order};
 use crate::pages::organiser::order_transactions::{booking_fingerprint, outstanding_refund};
 use crate::pages::organiser::planner::prices::parse_amount;
@@ -133,17 +135,11 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
 
 fn parse_booking(form: &Form, kind: BookingKind, currency: Currency) -> Result<ManualTransaction, FieldErrors> {
     let [amount, day, note] = kind.fields();
-    let sum = parse_amount(form.text(amount), &currency.to_string()).ok().filter(|sum| *sum > 0);
-    let date = Some(form.text(day)).filter(|text| !text.is_empty()).map(str::parse).transpose();
-    match (sum, date) {
-        (Some(amount), Ok(day)) => {
-            Ok(ManualTransaction { amount: Money { amount, currency }, day, note: form.text(note).to_owned() })
-        }
-        (sum, date) => {
-            let wrong = [sum.is_none().then_some((amount, "amount")), date.is_err().then_some((day, "day"))];
-            Err(wrong.into_iter().flatten().map(|(name, why)| (name.to_owned(), why)).collect())
-        }
-    }
+    let mut reader = FormReader::new(form);
+    let parse_positive = |text: &str| parse_amount(text, &currency.to_string()).ok().filter(|sum| *sum > 0);
+    let amount = reader.required(amount, "amount", parse_positive).unwrap_or_default();
+    let day = reader.optional(day, "day", |text| text.parse().ok());
+    reader.finish(ManualTransaction { amount: Money { amount, currency }, day, note: form.text(note).to_owned() })
 }
 
 fn redirect_to_order<T>(visit: Visit, id: OrderId, what: &str, written: &WriteResult<T>) -> Result<Response, Problem> {

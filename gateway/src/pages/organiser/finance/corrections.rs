@@ -3,7 +3,8 @@
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::edited_fields::{FieldErrors, RejectedForm};
+use crate::pages::form_reader::FieldErrors;
+use crate::pages::organiser::form_state::RejectedForm;
 use crate::pages::organiser::order::{Extras, path_of, render_order};
 use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;

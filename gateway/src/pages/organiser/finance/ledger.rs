@@ -4,9 +4,10 @@ use crate::common::error::ServiceError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::edited_fields::{RejectedForm, form_state};
+use crate::pages::form_reader::FormReader;
+use crate::pages::organiser::form_state::{RejectedForm, form_state};
 use crate::pages::organiser::order_transactions::order_id_and_number;
-use crate::pages::organiser::profile_form::parse_profile_form;
+use crate::pages::organiser::profile_form::read_profile;
 use crate::pages::organiser::stats::outstanding;
 use crate::pages::receipt_views::journal_view;
 use crate::pages::view_models::{moment, money};
@@ -49,14 +50,11 @@ pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Resul
     // Both fields are required, unless both are empty, which removes the account.
     let needed = ["accountHolder", "iban"];
     let is_removed = needed.iter().all(|name| form.text(name).is_empty());
-    let (texts, wrong) = parse_profile_form(&form, BANK_ACCOUNT_FIELDS, if is_removed { &[] } else { &needed });
-    if !wrong.is_empty() {
-        return render_ledger(
-            caller,
-            visit,
-            Extras { refused: Some(RejectedForm { form: &form, errors: wrong }), ..Extras::default() },
-        )
-        .await;
+    let mut reader = FormReader::new(&form);
+    let texts = read_profile(&mut reader, BANK_ACCOUNT_FIELDS, if is_removed { &[] } else { &needed });
+    if let Err(errors) = reader.finish(()) {
+        let refused = Some(RejectedForm { form: &form, errors });
+        return render_ledger(caller, visit, Extras { refused, ..Extras::default() }).await;
     }
     match with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await {
         Ok(_) => visit.redirect(&format!("{PATH}?done=bank#bank"), None, None),

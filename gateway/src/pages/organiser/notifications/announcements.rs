@@ -5,7 +5,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::email_frame::render_email_frame;
 use crate::pages::form::Form;
-use crate::pages::organiser::edited_fields::FieldErrors;
+use crate::pages::form_reader::FieldErrors;
 use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;

@@ -6,7 +6,7 @@ use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::email_frame::render_email_frame;
 use crate::pages::form::Form;
-use crate::pages::organiser::edited_fields::FieldErrors;
+use crate::pages::form_reader::FieldErrors;
 use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;

@@ -5,9 +5,9 @@ pub(crate) mod branding;
 pub(crate) mod emails;
 pub(crate) mod webhooks;
 
-use super::edited_fields::FieldErrors;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::form_reader::FieldErrors;
 use crate::pages::visit::{FrameSettings, Visit};
 use crate::services::validate_email_template;
 use axum::response::Response;

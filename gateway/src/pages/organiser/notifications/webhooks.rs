@@ -6,7 +6,7 @@ use super::{form_state, render_notifications_page};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::edited_fields::FieldErrors;
+use crate::pages::form_reader::FieldErrors;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{Visit, with_retry};
 use crate::services::{EndpointChange, WebhookLogEntry};

@@ -1,9 +1,9 @@
 //! The data shared by all steps of the planner.
 
-use super::local_time::VenueTimeZone;
 use crate::cache::Layout;
 use crate::common::cluster_level::Feature;
 use crate::http::problem::Problem;
+use crate::pages::local_time::VenueTimeZone;
 use crate::pages::visit::with_retry;
 use crate::services::{AppState, Draft, Outline, recommended_sale};
 use crate::tokens::Caller;

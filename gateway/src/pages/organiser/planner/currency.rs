@@ -77,8 +77,8 @@ pub(super) fn of_venue(venue: Option<&VenueDetails>, zone: Option<&str>) -> Opti
 
 #[cfg(test)]
 mod tests {
-    use super::super::local_time::ZONES;
     use super::*;
+    use crate::pages::local_time::ZONES;
     use vestibule_api::money::currencies;
 
     #[test]

@@ -7,7 +7,7 @@ use crate::drand::with_round;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::FieldErrors;
+use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::visit::{Visit, with_retry};
 use crate::services::{AppState, Draft, PublishBlocker};
 use crate::tokens::Caller;
@@ -22,7 +22,7 @@ use vestibule_web::views::{PlanStep, VenueStep};
 pub(crate) async fn show_new(caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let context = PlannerContext::new(&visit.app, caller).await?;
     let now = context.view(Step::Show, None);
-    context.render_page(visit, now, FieldErrors::new(), None).await
+    context.render_page(visit, now, PlannerErrors::new(), None).await
 }
 
 /// `POST /organiser/new`
@@ -33,7 +33,7 @@ pub(crate) async fn create_draft(caller: Caller, mut visit: Visit, form: Form) -
     let wrong = show::apply_form(&mut context, &form);
     if form.has("add") {
         let now = context.view(Step::Show, Some(&form));
-        return context.render_page(visit, now, FieldErrors::new(), None).await;
+        return context.render_page(visit, now, PlannerErrors::new(), None).await;
     }
     if form.has("later") && show::is_blank(&form) {
         return visit.redirect("/organiser", None, None);
@@ -89,7 +89,7 @@ pub(crate) async fn show_step(
     let Some(step) = Step::of(&step) else { return visit.redirect(&path_of(id, Step::Review), None, None) };
     let context = PlannerContext::from_draft(&app, caller, draft).await?;
     let now = context.view(step, None);
-    context.render_page(visit, now, FieldErrors::new(), None).await
+    context.render_page(visit, now, PlannerErrors::new(), None).await
 }
 
 /// `POST /organiser/drafts/{id}/{step}`: saves a step. The pseudo-steps `publish` and `discard` act on the whole draft.
@@ -130,7 +130,7 @@ pub(crate) async fn save(
     }
     if step == Step::Show && form.has("add") && !is_stale {
         let now = context.view(step, Some(&form));
-        return context.render_page(visit, now, FieldErrors::new(), None).await;
+        return context.render_page(visit, now, PlannerErrors::new(), None).await;
     }
     let mut seen = VenueStep::default();
     let wrong = match step {
@@ -141,7 +141,7 @@ pub(crate) async fn save(
         Step::Prices => prices::apply_form(&mut context, &form),
         Step::Schedule => schedule::apply_form(&mut context, &form),
         Step::Limits => limits::apply_form(&mut context, &form),
-        Step::Review => FieldErrors::new(),
+        Step::Review => PlannerErrors::new(),
     };
     let mut problem = None;
     let Some(mut draft) = context.draft.clone() else { return Err(Problem::internal("a step without a draft")) };
@@ -195,7 +195,7 @@ async fn render_conflict(
         visit.details.organiser.planner.ticket_types = ticket_types::rows(&context, Some(&both));
     }
     let now = context.view(step, Some(&both));
-    context.render_page(visit, now, FieldErrors::new(), None).await
+    context.render_page(visit, now, PlannerErrors::new(), None).await
 }
 
 /// Gives the sale a drand round that is published after its opening. With an earlier round, the draw's result would be

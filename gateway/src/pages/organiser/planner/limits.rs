@@ -2,7 +2,7 @@
 
 use super::context::PlannerContext;
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::{FieldErrors, parse_number_field, submitted_or_saved};
+use crate::pages::organiser::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
 use vestibule_engine::{Method, Millis, SEATS_PER_HOLD_MAX};
 use vestibule_web::views::LimitsStep;
 
@@ -10,8 +10,8 @@ const MINUTE: u64 = 60_000;
 /// Buyers can ask for more time ten times, as WCAG 2.2.1 requires.
 const HOLD_PERIODS_MAX: u64 = 11;
 
-pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErrors {
-    let (mut wrong, expects_rush) = (FieldErrors::new(), !form.text("rush").is_empty());
+pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
+    let (mut wrong, expects_rush) = (PlannerErrors::new(), !form.text("rush").is_empty());
     if expects_rush != context.outline.crowd.is_hot() {
         context.outline.crowd.own_group = Some(expects_rush);
     }

@@ -14,7 +14,6 @@ mod currency;
 pub(super) mod drawing;
 pub(crate) mod handlers;
 mod limits;
-pub(super) mod local_time;
 mod overlaps;
 mod page;
 pub(super) mod prices;

@@ -5,7 +5,7 @@ use super::step::Step;
 use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, ticket_types, venue};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::FieldErrors;
+use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{FrameSettings, Visit, error_notice};
 use axum::response::Response;
@@ -20,7 +20,7 @@ impl PlannerContext {
         mut self,
         mut visit: Visit,
         mut step_view: PlanStep,
-        wrong: FieldErrors,
+        wrong: PlannerErrors,
         problem: Option<Problem>,
     ) -> Result<Response, Problem> {
         if let PlanStep::House(step) = &mut step_view {

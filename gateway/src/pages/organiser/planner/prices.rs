@@ -4,7 +4,7 @@ use super::context::PlannerContext;
 use super::venue::seats_by_category;
 use super::{currency, ticket_types};
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
+use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
 use crate::pages::view_models::money;
 use vestibule_api::money::currencies;
 use vestibule_engine::{Currency, Money, PRICE_MAX};
@@ -29,8 +29,8 @@ pub(in crate::pages::organiser) fn format_amount(amount: i64, digits: u32) -> St
     }
 }
 
-pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErrors {
-    let mut wrong = FieldErrors::new();
+pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
+    let mut wrong = PlannerErrors::new();
     let code = form.text("currency");
     let currency = currencies().find(|known| *known == code).and_then(Currency::new);
     let Some(layout) = &context.layout else { return wrong };

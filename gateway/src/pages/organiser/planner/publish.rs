@@ -8,7 +8,7 @@ use super::step::Step;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::console::PUBLISHED;
-use crate::pages::organiser::fields::FieldErrors;
+use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::visit::{Visit, with_retry};
 use crate::services::{OverlapResolution, PublishOptions};
 use crate::tokens::Caller;
@@ -67,5 +67,5 @@ pub(super) async fn publish(
     let now = context.view(Step::Review, None);
     visit.details.organiser.planner.overlap_answers =
         form.fields_with_prefix("other-").map(|(id, answer)| (id.to_owned(), answer.to_owned())).collect();
-    context.render_page(visit, now, FieldErrors::new(), Some(problem)).await
+    context.render_page(visit, now, PlannerErrors::new(), Some(problem)).await
 }

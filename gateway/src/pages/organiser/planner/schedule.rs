@@ -2,7 +2,7 @@
 
 use super::context::PlannerContext;
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
+use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
 use vestibule_engine::{Method, Timestamp};
 use vestibule_web::views::{PlannerFieldError, ScheduleStep};
 
@@ -14,8 +14,8 @@ const PAST_OPENING_TOLERANCE: u64 = 60 * MINUTE;
 /// How long before the opening people can join, unless the organiser sets another time.
 const DEFAULT_PREQUEUE_LEAD: u64 = 30 * MINUTE;
 
-pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErrors {
-    let mut wrong = FieldErrors::new();
+pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
+    let mut wrong = PlannerErrors::new();
     let (clock, now) = (context.clock(), context.now);
     let sale = &mut context.outline.sale;
     let mut time = |name: &str, kept: Option<Timestamp>| match form.text(name) {

@@ -4,7 +4,7 @@ use super::context::PlannerContext;
 use crate::common::error::ServiceError;
 use crate::common::validation::{check_line, check_lines, check_name};
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
+use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
 use vestibule_engine::{Millis, Timestamp};
 use vestibule_web::views::{PlannerFieldError, ShowStep};
 
@@ -12,8 +12,8 @@ use vestibule_web::views::{PlannerFieldError, ShowStep};
 const EMPTY_DATE_FIELDS: usize = 2;
 const EMPTY_DATE_FIELDS_EXPANDED: usize = 6;
 
-pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErrors {
-    let mut wrong = FieldErrors::new();
+pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
+    let mut wrong = PlannerErrors::new();
     let (clock, now) = (context.clock(), context.now);
     let outline = &mut context.outline;
     if context.existing_title.is_none() {

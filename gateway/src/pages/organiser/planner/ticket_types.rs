@@ -4,7 +4,7 @@ use super::context::PlannerContext;
 use crate::common::spreadsheet::decimal;
 use crate::pages::form::Form;
 use crate::pages::organiser::edit_conflicts::Field;
-use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
+use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
 use crate::services::TicketTypeSpec;
 use vestibule_engine::{Currency, Money, TICKET_TYPES_MAX};
 use vestibule_seatlist::ListedTicketType;
@@ -20,7 +20,7 @@ pub(super) fn apply_form(
     form: &Form,
     currency: Currency,
     parse_amount: impl Fn(&str) -> Result<i64, PlannerFieldError>,
-    wrong: &mut FieldErrors,
+    wrong: &mut PlannerErrors,
 ) {
     let Some(layout) = context.layout.as_ref().filter(|_| context.has_pricing && form.has("type-0")) else { return };
     let mut types: Vec<TicketTypeSpec> = Vec::new();

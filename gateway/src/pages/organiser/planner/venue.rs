@@ -1,12 +1,12 @@
 //! The venue step: choose an existing venue, upload a file, or generate a layout from seat and row counts.
 
 use super::context::PlannerContext;
-use super::local_time::{VenueTimeZone, ZONES};
 use super::{currency, drawing, questions, ticket_types};
 use crate::cache::Layout;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::{FieldErrors, parse_number_field, submitted_or_saved};
+use crate::pages::local_time::{VenueTimeZone, ZONES};
+use crate::pages::organiser::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
 use crate::pages::view_models::moment;
 use crate::services::{AppState, NewVenue, VenueFile, parse_venue_file};
 use crate::tokens::Caller;
@@ -37,8 +37,8 @@ pub(super) async fn apply_form(
     form: &Form,
     file: Bytes,
     page: (&mut VenueStep, &mut PlannerDetails),
-) -> Result<FieldErrors, Problem> {
-    let (mut wrong, before) = (FieldErrors::new(), context.clock());
+) -> Result<PlannerErrors, Problem> {
+    let (mut wrong, before) = (PlannerErrors::new(), context.clock());
     let known = context.venues.iter().map(|known| known.venue).find(|venue| venue.to_string() == form.text("house"));
     if let Some(venue) = known {
         context.outline.notes.clear();
@@ -72,7 +72,7 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
     form: &Form,
     file: Bytes,
     (seen, details): (&mut VenueStep, &mut PlannerDetails),
-    wrong: &mut FieldErrors,
+    wrong: &mut PlannerErrors,
 ) -> Result<Option<ParsedVenue>, Problem> {
     details.standing_capacity = form.text("standing").to_owned();
     let source = match form.text("house") {
@@ -240,7 +240,7 @@ fn notes_of(problems: &PlanProblems) -> Vec<PlanNote> {
 }
 
 /// The standing area of a generated layout. It has its own price category.
-fn generate_standing_area(form: &Form, wrong: &mut FieldErrors) -> Option<ExtraArea> {
+fn generate_standing_area(form: &Form, wrong: &mut PlannerErrors) -> Option<ExtraArea> {
     let name = Some(form.text("area")).filter(|name| !name.is_empty()).unwrap_or("Standing");
     let capacity = (!matches!(form.text("standing"), "" | "0"))
         .then(|| parse_number_field(form, "standing", AREA_CAPACITY_MAX, wrong))?;
@@ -248,7 +248,7 @@ fn generate_standing_area(form: &Form, wrong: &mut FieldErrors) -> Option<ExtraA
 }
 
 /// The seats of a generated layout: rows of equal length, with any remainder in the first rows.
-fn generate_rows(form: &Form, wrong: &mut FieldErrors) -> Option<Vec<ListedSeat>> {
+fn generate_rows(form: &Form, wrong: &mut PlannerErrors) -> Option<Vec<ListedSeat>> {
     if matches!(form.text("seats"), "" | "0") && !matches!(form.text("standing"), "" | "0") {
         return wrong.is_empty().then(Vec::new);
     }

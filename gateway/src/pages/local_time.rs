@@ -13,7 +13,7 @@ const REGIONS: [&str; 8] =
     ["Africa/", "America/", "Asia/", "Atlantic/", "Australia/", "Europe/", "Indian/", "Pacific/"];
 
 /// All zones that are offered, by name.
-pub(in crate::pages::organiser) static ZONES: LazyLock<Vec<String>> = LazyLock::new(|| {
+pub(super) static ZONES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let bundled = TimeZoneDatabase::bundled();
     let names = bundled.available().map(|name| name.as_str().to_owned());
     let mut names: Vec<String> = names.filter(|name| REGIONS.iter().any(|region| name.starts_with(region))).collect();
@@ -23,10 +23,10 @@ pub(in crate::pages::organiser) static ZONES: LazyLock<Vec<String>> = LazyLock::
 
 /// The time zone of a venue; UTC if none is set.
 #[derive(Clone)]
-pub(in crate::pages::organiser) struct VenueTimeZone(TimeZone);
+pub(super) struct VenueTimeZone(TimeZone);
 
 impl VenueTimeZone {
-    pub(in crate::pages::organiser) fn of(zone: Option<&str>) -> Self {
+    pub(super) fn of(zone: Option<&str>) -> Self {
         Self(time_zones::named(zone))
     }
 
@@ -35,24 +35,19 @@ impl VenueTimeZone {
     }
 
     /// Formats a local time as `2027-03-13T19:30`.
-    pub(in crate::pages::organiser) fn format(&self, at: Timestamp) -> String {
+    pub(super) fn format(&self, at: Timestamp) -> String {
         self.local(at).map(|at| at.strftime("%Y-%m-%dT%H:%M").to_string()).unwrap_or_default()
     }
 
     /// The running time up to a local end. `None` unless that is a valid end for this start.
-    pub(in crate::pages::organiser) fn running_minutes(&self, start: Timestamp, end: &str) -> Option<u32> {
-        let minutes = self.parse(end, "first", &[]).ok()?.0.checked_sub(start.0)? / 60_000;
+    pub(super) fn running_minutes(&self, start: Timestamp, end: &str) -> Option<u32> {
+        let minutes = self.parse_earlier(end)?.0.checked_sub(start.0)? / 60_000;
         u32::try_from(minutes).ok().filter(|it| (1..=LENGTH_MINUTES_MAX).contains(it))
     }
 
     /// Parses a local time. When daylight saving time ends, some times occur twice, and `which` selects the `first` or
     /// the `second`. Without `which`, an ambiguous time resolves to a matching `saved` time.
-    pub(in crate::pages::organiser) fn parse(
-        &self,
-        text: &str,
-        which: &str,
-        saved: &[Timestamp],
-    ) -> Result<Timestamp, PlannerFieldError> {
+    pub(super) fn parse(&self, text: &str, which: &str, saved: &[Timestamp]) -> Result<Timestamp, PlannerFieldError> {
         let local: DateTime = text.parse().map_err(|_| PlannerFieldError::Time)?;
         let found = self.0.to_ambiguous_timestamp(local);
         if matches!(found.offset(), AmbiguousOffset::Gap { .. }) {
@@ -70,8 +65,13 @@ impl VenueTimeZone {
         at.ok().and_then(to_timestamp).ok_or(PlannerFieldError::Time)
     }
 
+    /// Parses a local time. Of two equal ones on the night that the clocks go back, it takes the earlier.
+    pub(super) fn parse_earlier(&self, text: &str) -> Option<Timestamp> {
+        self.parse(text, "first", &[]).ok()
+    }
+
     /// The instant at which this zone has the same wall-clock time as `other` has at `at`.
-    pub(in crate::pages::organiser) fn same_wall_time(&self, other: &Self, at: Timestamp) -> Timestamp {
+    pub(super) fn same_wall_time(&self, other: &Self, at: Timestamp) -> Timestamp {
         other.local(at).and_then(|local| time_zones::instant(local, &self.0)).unwrap_or(at)
     }
 }
