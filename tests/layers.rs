@@ -8,6 +8,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const SERVICE_METHODS_MAX: usize = 60;
+/// Every release freezes the exported types, so this number must not grow.
+const WEB_PUBLIC_TYPES_MAX: usize = 302;
 
 #[test]
 fn engine_follows_its_layers() {
@@ -59,6 +61,17 @@ fn services_stay_within_the_method_limit() {
     assert!(counts["CheckoutService"] > 10, "the parser missed methods: {counts:?}");
     counts.retain(|_, count| *count > SERVICE_METHODS_MAX);
     assert!(counts.is_empty(), "split these types, which have more than {SERVICE_METHODS_MAX} methods: {counts:?}");
+}
+
+#[test]
+fn web_exports_no_more_types() {
+    let mut count = 0;
+    for file in rust_files(&repository().join("web/src")) {
+        let code = tokens(&read(&file));
+        count += code.windows(2).filter(|pair| pair[0] == "pub" && ["struct", "enum"].contains(&&*pair[1])).count();
+    }
+    assert!(count > WEB_PUBLIC_TYPES_MAX / 2, "the parser found only {count} types");
+    assert!(count <= WEB_PUBLIC_TYPES_MAX, "web/src has {count} public types: give a new page a private `PageView`");
 }
 
 #[test]

@@ -2,7 +2,10 @@
 
 #![allow(deprecated)]
 
+mod run;
 mod view;
+
+pub(crate) use run::without_deprecated_values;
 
 use crate::views::{
     About, AreaPlaces, AuditEntryRow, BlockedSeatsDetails, ClusterDetails, Comparison, ConsoleDetails, CurrentMember,
@@ -394,6 +397,9 @@ mod tests {
             (details.organiser.report.breakdown, details.organiser.guest_list.ticket_types) = Default::default();
             details.organiser.planner.venue_dates.clear();
             details.jobs.clear();
+            details.organiser.order.consent = None;
+            details.organiser.erasure = Default::default();
+            details.organiser.plan_correction = Default::default();
             details.is_sandbox_exposed = false;
             (details.member_keys, details.refund_warnings) = Default::default();
             details.organiser.planner.ticket_types.clear();

@@ -40,7 +40,7 @@ pub use qr::qr_svg;
 pub use render::email::{render_email, render_email_with_images};
 pub use render::queue_banner::render_queue_banner;
 pub use render::{CONTENT_SECURITY_POLICY, RenderError, word};
-pub use views::{Frame, Language, Page};
+pub use views::{Frame, Language, Page, PageView};
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

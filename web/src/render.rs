@@ -48,6 +48,9 @@ impl Page {
     /// # Ok::<(), vestibule_web::RenderError>(())
     /// ```
     pub fn render(&self, frame: &Frame, details: &PageDetails) -> Result<String, RenderError> {
+        if let Some((page, details)) = crate::compat::without_deprecated_values(self, details) {
+            return page.render(frame, &details);
+        }
         let template =
             environment_for(language_of(self, frame))?.get_template(template(self)).map_err(RenderError::new)?;
         template.render(context(self, frame, details)).map_err(RenderError::new)
@@ -119,11 +122,12 @@ fn template(page: &Page) -> &'static str {
         Page::ApiReference(_) => "api.html",
         Page::Canceled(_) => "canceled.html",
         Page::ChangeShowtime(_) => "organiser/change.html",
-        Page::Run(_, page) => match page.kind {
-            "phases" => "organiser/phases.html",
-            "days" => "organiser/days.html",
-            _ => "organiser/dates.html",
-        },
+        Page::Phases(..) => "organiser/phases.html",
+        Page::EntryDays(..) => "organiser/days.html",
+        Page::OtherDates(..) => "organiser/dates.html",
+        #[allow(deprecated, reason = "`Page::render` has replaced it")]
+        Page::Run(..) => "organiser/dates.html",
+        Page::View(view) => view.template,
         Page::Pricing(..) => "organiser/pricing.html",
         Page::EventDetails(_) => "organiser/about.html",
         Page::Sandbox(_) => "sandbox.html",
@@ -196,9 +200,11 @@ fn page_data(page: &Page, view: &Value, details: &OrganiserDetails) -> Value {
     match page {
         Page::Pass(_, page) => Serde(page).into(),
         Page::Waitlist(_, page) => Serde(page).into(),
-        Page::Run(_, page) => Serde(page).into(),
+        Page::Phases(_, page) | Page::EntryDays(_, page) | Page::OtherDates(_, page) => Serde(page).into(),
         Page::Pricing(_, page) => Serde(page).into(),
-        Page::CheckIn(_) | Page::Scanner(_) | Page::Counter(_) | Page::CashUp(_) | Page::Settings(_) => view.clone(),
+        Page::CheckIn(_) | Page::Counter(_) | Page::CashUp(_) => view.clone(),
+        Page::Scanner(_) => context! { scanner => Serde(&details.scanner), ..view.clone() },
+        Page::Settings(_) => context! { correction => Serde(&details.plan_correction), ..view.clone() },
         Page::Console(_) => Serde(&details.console).into(),
         Page::SaleSettings(_) => Serde(&details.terms).into(),
         Page::BlockedSeats(_) => Serde(&details.blocked_seats).into(),
@@ -208,6 +214,9 @@ fn page_data(page: &Page, view: &Value, details: &OrganiserDetails) -> Value {
         Page::GuestList(_) => Serde(&details.guest_list).into(),
         Page::Identity(page) if matches!(page.topic, crate::views::Topic::Log { .. }) => {
             Serde(&details.audit_log).into()
+        }
+        Page::Identity(page) if matches!(page.topic, crate::views::Topic::Privacy { .. }) => {
+            Serde(&details.erasure).into()
         }
         Page::SalesReport(_) => Serde(&details.report).into(),
         Page::Finance(_) => Serde(&details.finance).into(),
@@ -234,7 +243,11 @@ fn serialise_view(page: &Page) -> Value {
         Page::Tickets(view) => Serde(view).into(),
         Page::DeviceTransfer(view) => Serde(view).into(),
         Page::Pass(show, _) => context! { show => Serde(show) },
-        Page::Waitlist(view, _) | Page::Pricing(view, _) | Page::Run(view, _) => Serde(view).into(),
+        Page::Waitlist(view, _) | Page::Pricing(view, _) => Serde(view).into(),
+        Page::Phases(view, _) | Page::EntryDays(view, _) | Page::OtherDates(view, _) => Serde(view).into(),
+        #[allow(deprecated, reason = "`Page::render` has replaced it")]
+        Page::Run(view, _) => Serde(view).into(),
+        Page::View(view) => view.values.clone(),
         Page::RoomExit(view) => Serde(view).into(),
         Page::Statistics(view) => Serde(view).into(),
         Page::Comparison(view) => Serde(view).into(),

@@ -288,7 +288,11 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             page.types.iter_mut().for_each(|row| (row.name, row.condition) = (other(), other()));
             page.codes.iter_mut().flat_map(|row| &mut row.unlocks).for_each(|name| *name = other());
         }
-        Page::Run(view, page) => {
+        #[allow(deprecated, reason = "no sample uses it")]
+        Page::Run(..) => unreachable!(),
+        // The gateway's tests render these with their real view models.
+        Page::View(_) => {}
+        Page::Phases(view, page) | Page::EntryDays(view, page) | Page::OtherDates(view, page) => {
             // The gateway supplies `max`.
             view.forms.values.iter_mut().filter(|it| it.0 != "max").for_each(|it| *it.1 = other());
             page.bands.iter_mut().for_each(|band| band.0 = other());

@@ -21,9 +21,8 @@ pub(super) async fn show_page(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
     let app = visit.app.clone();
     let showtime = with_retry(|| app.ctx.cache.showtime(id)).await?;
     let page = Page::Scanner(show(&showtime, load_event(&app, &showtime).await.as_deref()));
-    // A device keeps its pairing and its scans under the id that the sale had before it was relocated.
-    let former: Vec<_> = app.ctx.cache.former_ids(id).await?.iter().map(ToString::to_string).collect();
-    visit.details.run.fields.insert("former".to_owned(), former.join(" "));
+    visit.details.organiser.scanner.former_ids =
+        app.ctx.cache.former_ids(id).await?.iter().map(ToString::to_string).collect();
     let mut response = visit.render(StatusCode::OK, &page, FrameSettings::default()).await?;
     // The vendored QR decoder starts its worker from a blob.
     let policy = format!("{CONTENT_SECURITY_POLICY}; manifest-src 'self'; worker-src 'self' blob:");

@@ -50,9 +50,8 @@ pub(super) async fn add_choices(
     hold: &HoldView,
     refused: Option<&Problem>,
 ) -> Option<Money> {
-    if visit.saved_buyer.as_ref().is_some_and(|it| it.consent == Some(showtime.id())) {
-        visit.details.run.fields.insert("consent".to_owned(), "1".to_owned());
-    }
+    visit.details.pay.is_consent_ticked =
+        visit.saved_buyer.as_ref().is_some_and(|it| it.consent == Some(showtime.id()));
     // If this fails, the buyer can still pay the full price.
     let options = visit.app.ctx.pricing_options(showtime).await.ok()?;
     let saved = visit.saved_buyer.as_ref().and_then(|saved| saved.selection.clone());

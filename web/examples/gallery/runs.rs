@@ -5,7 +5,8 @@ use super::{OPENING, Sample, euros, moment, show};
 use std::collections::BTreeMap;
 use vestibule_web::Page;
 use vestibule_web::views::{
-    Forms, Moment, RunPage, SaleSchedule, SettingChange, SettingPart, SettingPreview, ShowtimeForm,
+    Forms, MarketingConsent, Moment, PlanConflict, RunPage, SaleSchedule, SettingChange, SettingPart, SettingPreview,
+    ShowtimeForm,
 };
 
 const SETTINGS: &str = "price:Stalls type:Child code:FRIENDS10 hold:Press area:Floor access phases windows opening closing \
@@ -61,7 +62,8 @@ fn add_settings(samples: &mut Vec<Sample>) {
     ] {
         let (sample, mut page, mut forms) =
             (copy_sample(samples, "pricing-empty", error), RunPage::default(), Forms::default());
-        (page.kind, page.saved, page.rows) = (kind, 1, 2);
+        page.saved = 1;
+        page.rows = 2;
         page.bands = vec![("Stalls".to_owned(), euros(72)), ("Circle".to_owned(), euros(48))];
         page.dates = (1..5).map(|number| (format!("showtime_{number}"), day(number), true)).collect();
         if !done.is_empty() {
@@ -72,17 +74,23 @@ fn add_settings(samples: &mut Vec<Sample>) {
         sample.name = format!("run-{error}");
         sample.frame.path = format!("/organiser/showtimes/{}/{kind}", show().showtime);
         sample.details.performance.clone_from(&performance);
-        sample.page = Page::Run(ShowtimeForm::from(show()).with_forms(forms), page);
+        let view = ShowtimeForm::from(show()).with_forms(forms);
+        sample.page = match kind {
+            "phases" => Page::Phases(view, page),
+            "days" => Page::EntryDays(view, page),
+            _ => Page::OtherDates(view, page),
+        };
     }
     copy_sample(samples, "identity-gate", "run").details.performance = performance;
 }
 
 fn add_corrections(samples: &mut Vec<Sample>) {
     for action in ["remove", "band", "mark", "add"] {
-        copy_sample(samples, "settings-venue", action).details.run.fields = fields(&[
+        let correction = &mut copy_sample(samples, "settings-venue", action).details.organiser.plan_correction;
+        correction.seat_count = Some(2);
+        correction.date_count = 12;
+        correction.submitted = fields(&[
             ("fix", action),
-            ("count", "2"),
-            ("dates", "12"),
             ("fix-seats", "Stalls A 1-2"),
             ("fix-band", "Circle"),
             ("fix-section", "Stalls"),
@@ -91,7 +99,11 @@ fn add_corrections(samples: &mut Vec<Sample>) {
         ]);
     }
     let sample = copy_sample(samples, "settings-venue", "conflict");
-    sample.details.run.conflicts = vec![(show().title, day(1), "Stalls A 1".to_owned())];
+    let mut conflict = PlanConflict::default();
+    conflict.title = show().title;
+    conflict.starts_at = day(1);
+    conflict.seats = "Stalls A 1".to_owned();
+    sample.details.organiser.plan_correction.conflicts = vec![conflict];
     if let Page::Settings(vestibule_web::views::SettingsPage::Venue { forms, .. }) = &mut sample.page {
         forms.wrong.extend(["fix-seats", "fix-numbers"].map(|field| (field.to_owned(), field)));
         forms.done = Some("fix".to_owned());
@@ -119,10 +131,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let run = &mut copy_sample(samples, "pricing-ticket-type", "quota").details.run;
     (run.dearer_types, run.type_limits) = (vec!["Member".to_owned()], vec![(37, Some(100), Some(day(7)))]);
     let consent = "Email me about future events.".to_owned();
-    copy_sample(samples, "office-order", "consent").details.run.consent = Some((day(0), consent.clone()));
+    let mut given = MarketingConsent::default();
+    given.given_at = day(0);
+    given.text.clone_from(&consent);
+    copy_sample(samples, "office-order", "consent").details.organiser.order.consent = Some(given);
     copy_sample(samples, "checkout", "consent").details.about.seller.get_or_insert_default().consent = consent.into();
     copy_sample(samples, "office-seats", "revoked").frame.path += "?revoked=1";
-    for (name, orders) in [("orders", "1-0042, 3-0007"), ("unknown", "")] {
-        copy_sample(samples, "identity-privacy-asks", name).details.run.fields = fields(&[("orders", orders)]);
+    for (name, orders) in [("orders", vec!["1-0042".to_owned(), "3-0007".to_owned()]), ("unknown", Vec::new())] {
+        copy_sample(samples, "identity-privacy-asks", name).details.organiser.erasure.order_numbers = Some(orders);
     }
 }

@@ -58,7 +58,7 @@ pub use order::{
 pub use organiser::{
     Console, QueueAction, QueueStatsView, SaleState, SaleStatsView, ShowtimeListPage, ShowtimeListRow, SignIn, Undo,
 };
-pub use page::Page;
+pub use page::{Page, PageView, SerialisedView};
 pub use planner::{
     ChosenVenue, CurrencyChoice, DraftRow, Drawing, LimitsStep, Missing, PlanNote, PlanStep, Planner,
     PlannerFieldError, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep,

@@ -4,14 +4,17 @@ use super::{
     ApiPage, ArrivalsPage, BlockedSeatsPage, BrandingPage, CashUpPage, ChangeShow, Checkout, Cluster, Comparison,
     Console, CounterPage, DescribeShow, DrawPage, EventPage, FoundOrders, GuestList, Home, IdentityPage, MoneyPage,
     MyTickets, NotificationsPage, Order, OrganiserOrder, PaidElsewhere, PassPage, PayoutPage, PlacePage, Planner,
-    PricingPage, Problem, QueuePage, RefundQuestion, RoomExit, RoomListPage, RoomPage, SaleTerms, SalesReport,
+    PricingPage, Problem, QueuePage, RefundQuestion, RoomExit, RoomListPage, RoomPage, RunPage, SaleTerms, SalesReport,
     SandboxPage, Seats, SettingsPage, Show, ShowtimeForm, ShowtimeListPage, ShowtimeStatsView, SignIn, StatementPage,
     WaitlistPage,
 };
+use minijinja::Value;
+use minijinja::value::Serde;
+use serde::Serialize;
 
 /// A page with its view model. It alone selects the template. Each variant's route is given in brackets.
 ///
-/// A new page needs a variant here, a template, and a sample in `examples/gallery`.
+/// A new page needs no variant: it has a [`PageView`], a template, and a sample in `examples/gallery`.
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub enum Page {
@@ -110,5 +113,53 @@ pub enum Page {
     /// A page about accounts, teams or sale entry rules.
     Identity(IdentityPage),
     /// A performance's phases, entry days or other dates.
-    Run(ShowtimeForm, super::RunPage),
+    #[deprecated(note = "use `Phases`, `EntryDays` or `OtherDates`")]
+    Run(ShowtimeForm, RunPage),
+    /// The phases of a sale (`/organiser/showtimes/{showtime}/phases`).
+    Phases(ShowtimeForm, RunPage),
+    /// The entry days of a performance (`/organiser/showtimes/{showtime}/days`).
+    EntryDays(ShowtimeForm, RunPage),
+    /// The settings that can be applied to other dates (`/organiser/showtimes/{showtime}/dates`).
+    OtherDates(ShowtimeForm, RunPage),
+    /// A page whose view model is private to its caller. [`Page::from_view`] creates it.
+    View(SerialisedView),
+}
+
+/// A view model that its caller keeps private, so that no release freezes it. Its template reads it as `view`.
+///
+/// ```
+/// use vestibule_web::{Frame, Language, Page, PageView};
+///
+/// #[derive(serde::Serialize)]
+/// struct PaidElsewhere {
+///     number: &'static str,
+///     state: &'static str,
+/// }
+///
+/// impl PageView for PaidElsewhere {
+///     const TEMPLATE: &'static str = "paid-elsewhere.html";
+/// }
+///
+/// let page = Page::from_view(&PaidElsewhere { number: "1-0042", state: "paid" });
+/// let html = page.render(&Frame::new(Language::English, "/", "form-key"), &Default::default())?;
+/// assert!(html.contains("1-0042"));
+/// # Ok::<(), vestibule_web::RenderError>(())
+/// ```
+pub trait PageView: Serialize {
+    /// The template's path below `web/templates/`.
+    const TEMPLATE: &'static str;
+}
+
+/// The template and the values of a [`PageView`].
+#[derive(Debug, Clone, PartialEq)]
+pub struct SerialisedView {
+    pub(crate) template: &'static str,
+    pub(crate) values: Value,
+}
+
+impl Page {
+    /// The page of a private view model.
+    pub fn from_view<V: PageView>(view: &V) -> Self {
+        Self::View(SerialisedView { template: V::TEMPLATE, values: Serde(view).into() })
+    }
 }

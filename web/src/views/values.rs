@@ -12,7 +12,7 @@ pub struct Money {
 }
 
 /// A point in time.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Moment {
     /// Milliseconds since 1970, UTC.
     pub millis: i64,

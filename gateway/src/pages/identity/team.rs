@@ -219,8 +219,8 @@ pub(crate) async fn erase(caller: Caller, mut visit: Visit, form: Form) -> PageR
         Ok(email) => {
             // The erasure is offered even if its orders cannot be listed.
             if let Ok(orders) = visit.app.back_office.list_orders_of(caller, &email).await {
-                let numbers: Vec<_> = orders.iter().map(|it| order_number(it.order.order)).collect();
-                visit.details.run.fields.insert("orders".to_owned(), numbers.join(", "));
+                let numbers = orders.iter().map(|it| order_number(it.order.order)).collect();
+                visit.details.organiser.erasure.order_numbers = Some(numbers);
             }
             visit.details.waitlist.records = address_records(&visit.app, caller, &email).await;
             visit.details.waitlist.related_addresses =

@@ -12,6 +12,7 @@ use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{CategoryId, ENTRY_WINDOWS_MAX, EntryWindow, Millis, ShowtimeId};
+use vestibule_web::Page;
 use vestibule_web::views::RunPage;
 
 const DAY: Millis = Millis::from_secs(24 * 60 * 60);
@@ -89,7 +90,7 @@ async fn render(
         saved.extend(it.categories.iter().map(|band| (format!("band-{}-{row}", band.0), "1".to_owned())));
     }
     let days = event.length().map_or(1, |it| it.0.div_ceil(DAY.0)) as usize;
-    (page.kind, page.saved, page.rows) =
-        ("days", options.windows.len(), days.max(options.windows.len() + 1).min(ENTRY_WINDOWS_MAX));
-    render_run_page(visit, (showtime, event), form_values(saved, submitted, done), page).await
+    page.saved = options.windows.len();
+    page.rows = days.max(page.saved + 1).min(ENTRY_WINDOWS_MAX);
+    render_run_page(visit, (showtime, event), form_values(saved, submitted, done), page, Page::EntryDays).await
 }

@@ -31,8 +31,8 @@ use vestibule_engine::{
 use vestibule_notifications::passes::RETURN_REASON;
 use vestibule_web::Page;
 use vestibule_web::views::{
-    FieldProblem, FormField, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderNoteView, OrganiserOrder,
-    SavedField, TicketLink,
+    FieldProblem, FormField, MarketingConsent, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderNoteView,
+    OrganiserOrder, SavedField, TicketLink,
 };
 
 /// Maximum number of audit log entries on an order's page.
@@ -276,8 +276,11 @@ pub(super) fn render_order(
         let priced = with_retry(|| app.ctx.priced_lines_of(&here)).await?;
         let OrderWithShowtime { order, name, showtime } = here;
         let consent = with_retry(|| app.ctx.order_accounts(vec![id])).await?.remove(&id).and_then(|it| it.consent);
-        visit.details.run.consent =
-            consent.map(|(at, text)| (moment(at, showtime.schedule().venue.time_zone.as_deref()), text));
+        if let Some((at, text)) = consent {
+            let consent = visit.details.organiser.order.consent.insert(MarketingConsent::default());
+            consent.given_at = moment(at, showtime.schedule().venue.time_zone.as_deref());
+            consent.text = text;
+        }
         let cached_event = load_event(&app, &showtime).await;
         let show = show(&showtime, cached_event.as_deref());
         // Times match the ledger and the audit log. Without the directory, the venue's time zone is used.

@@ -14,6 +14,7 @@ use axum::response::Response;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::Code;
 use vestibule_engine::ShowtimeId;
+use vestibule_web::Page;
 use vestibule_web::views::{Forms, RunPage, SettingChange, SettingPart, SettingPreview};
 
 /// A form has at most 2,000 fields. Chosen settings come first.
@@ -99,6 +100,6 @@ async fn render(
     let date = |(_, id): (_, ShowtimeId)| {
         (id.to_string(), starts[&id].clone(), dates.as_ref().is_none_or(|it| it.contains(&id)))
     };
-    (page.kind, page.dates) = ("dates", differing.into_iter().map(date).collect());
-    render_run_page(visit, (showtime, event), forms, page).await
+    page.dates = differing.into_iter().map(date).collect();
+    render_run_page(visit, (showtime, event), forms, page, Page::OtherDates).await
 }

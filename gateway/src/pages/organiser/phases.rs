@@ -15,6 +15,7 @@ use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{CategoryId, Gate, PHASES_MAX, SaleAudience, SalePhase, ShowtimeId, Timestamp};
+use vestibule_web::Page;
 use vestibule_web::minor_digits;
 use vestibule_web::views::RunPage;
 
@@ -144,7 +145,8 @@ async fn render(
         ("admits".to_owned(), admits(&gate)),
         ("max".to_owned(), status.view.sale.seats_per_buyer_max.to_string()),
     ]);
-    (page.kind, page.saved, page.rows) = ("phases", options.phases.len(), PHASES_MAX.min(options.phases.len() + 1));
+    page.saved = options.phases.len();
+    page.rows = PHASES_MAX.min(page.saved + 1);
     page.providers = app.sessions.providers().iter().map(|it| (it.name.clone(), it.label.clone())).collect();
-    render_run_page(visit, (showtime, event), forms, page).await
+    render_run_page(visit, (showtime, event), forms, page, Page::Phases).await
 }

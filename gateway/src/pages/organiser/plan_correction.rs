@@ -16,7 +16,7 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use std::time::Duration;
 use vestibule_engine::VenueId;
-use vestibule_web::views::VenueStep;
+use vestibule_web::views::{PlanConflict, VenueStep};
 
 /// Reads seat numbers such as `13, 15` or `1-12`.
 fn parse_numbers(text: &str) -> Vec<String> {
@@ -71,16 +71,16 @@ pub(crate) async fn save(
         Some(correction) => with_retry(|| app.inventory.check_correction(caller, id, correction.clone())).await,
         None => Err(out_of_bounds("seats", "the plan has no such seats").into()),
     };
-    let run = &mut visit.details.run;
-    run.fields = form.to_resend().into_iter().filter(|it| !["sure", "count", "dates"].contains(&&*it.0)).collect();
+    let page = &mut visit.details.organiser.plan_correction;
+    page.submitted = form.to_resend().into_iter().filter(|it| !["sure", "count", "dates"].contains(&&*it.0)).collect();
     match checked {
         Ok(it) if !it.conflicts.is_empty() => {
             for (showtime, seats) in it.conflicts.iter().take(20) {
-                let (event, start) = (
-                    app.ctx.cached_event(showtime.info.event).await?,
-                    moment(showtime.starts_at(), venue.time_zone.as_deref()),
-                );
-                run.conflicts.push((event.event.details.title.clone(), start, format_seats(seats, &layout).join("; ")));
+                let mut conflict = PlanConflict::default();
+                conflict.title = app.ctx.cached_event(showtime.info.event).await?.event.details.title.clone();
+                conflict.starts_at = moment(showtime.starts_at(), venue.time_zone.as_deref());
+                conflict.seats = format_seats(seats, &layout).join("; ");
+                page.conflicts.push(conflict);
             }
         }
         Ok(it) if form.has("sure") => {
@@ -88,10 +88,10 @@ pub(crate) async fn save(
             return visit.redirect(&format!("/organiser/settings/venues/{id}?done=fix"), None, None);
         }
         Ok(it) => {
-            run.fields
-                .extend([("count".to_owned(), it.seats.to_string()), ("dates".to_owned(), it.dates.len().to_string())]);
+            page.seat_count = Some(it.seats);
+            page.date_count = it.dates.len();
             for event in it.events {
-                run.corrected_events.insert(app.ctx.cached_event(event).await?.event.details.title.clone());
+                page.events.insert(app.ctx.cached_event(event).await?.event.details.title.clone());
             }
         }
         Err(problem) if matches!(field_of(&problem), "seats" | "numbers") => {

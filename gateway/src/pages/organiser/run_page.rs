@@ -47,6 +47,7 @@ pub(super) async fn render_run_page(
     (showtime, event): (Arc<Showtime>, Arc<CachedEvent>),
     forms: Forms,
     mut page: RunPage,
+    to_page: fn(ShowtimeForm, RunPage) -> Page,
 ) -> Result<Response, Problem> {
     if let Some(path) = cancelled::redirect_path(&showtime).await {
         return visit.redirect(&path, None, None);
@@ -58,5 +59,5 @@ pub(super) async fn render_run_page(
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let view = ShowtimeForm::from(show(&showtime, Some(&event))).with_forms(forms);
     let settings = FrameSettings { heading: Some(event.seller.clone()), ..FrameSettings::default() };
-    visit.render(status, &Page::Run(view, page), settings).await
+    visit.render(status, &to_page(view, page), settings).await
 }

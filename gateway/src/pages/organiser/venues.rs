@@ -111,7 +111,7 @@ pub(super) async fn render_venue(
     let app = visit.app.clone();
     let (venue, profile) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
     let layout = with_retry(|| app.ctx.cache.latest_layout(id, Duration::ZERO)).await?;
-    visit.details.run.bands = layout.map.categories.iter().map(|it| it.name.clone()).collect();
+    visit.details.organiser.plan_correction.bands = layout.map.categories.iter().map(|it| it.name.clone()).collect();
     let mut saved: BTreeMap<String, String> =
         [("name", venue.name), ("city", venue.city), ("timeZone", venue.time_zone.unwrap_or_default())]
             .map(|(name, text)| (name.to_owned(), text))

@@ -19,7 +19,9 @@ fn gallery_is_identical_through_both_entry_points() {
 pub(in crate::compat) fn released_view(page: Page, details: &mut PageDetails) -> View {
     let organiser = &mut details.organiser;
     match page {
-        Page::Run(..) => unreachable!("no release has these pages"),
+        Page::Run(..) | Page::Phases(..) | Page::EntryDays(..) | Page::OtherDates(..) | Page::View(_) => {
+            unreachable!("`View` has no such page")
+        }
         Page::Home(view) => View::Home(view),
         Page::Event(view) => View::Event(view),
         Page::Queue(view) => View::Line(view),
@@ -96,5 +98,7 @@ fn replace_list<T>(field: &mut Option<T>, page: T) -> View {
 
 /// The samples of the pages that the released entry point can express.
 pub(in crate::compat) fn released_samples(language: Language) -> impl Iterator<Item = samples::Sample> {
-    samples::all(language).into_iter().filter(|it| !matches!(it.page, Page::Run(..)))
+    samples::all(language)
+        .into_iter()
+        .filter(|it| !matches!(it.page, Page::Phases(..) | Page::EntryDays(..) | Page::OtherDates(..) | Page::View(_)))
 }

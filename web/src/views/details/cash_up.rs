@@ -26,6 +26,8 @@ pub struct CashUpPage {
     pub retained: Vec<(CashUpRow, Money)>,
     /// What cash rounding added to the drawer, by currency.
     pub rounding: Vec<Money>,
+    /// The hour at which the day begins. Without it, the day begins at midnight.
+    pub start_hour: Option<u8>,
 }
 
 /// The sums of one payment method and currency.

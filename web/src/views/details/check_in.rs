@@ -78,3 +78,11 @@ pub struct ScannerRow {
     /// When the key expires.
     pub expires_at: Moment,
 }
+
+/// What the scanner needs besides its showtime.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct ScannerDetails {
+    /// The ids that the sale had before it was relocated. A device keeps its pairing and its scans under one of them.
+    pub former_ids: Vec<String>,
+}

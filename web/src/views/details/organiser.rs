@@ -51,6 +51,12 @@ pub struct OrganiserDetails {
     /// A settings page, which replaces the list of showtimes.
     #[deprecated(note = "use `Page::Settings`")]
     pub settings: Option<super::SettingsPage>,
+    /// For the scanner.
+    pub scanner: super::ScannerDetails,
+    /// For the page that confirms an erasure.
+    pub erasure: super::ErasureDetails,
+    /// For the form that corrects a venue's seating plan.
+    pub plan_correction: super::PlanCorrectionDetails,
 }
 
 /// A change of a showtime that awaits confirmation, or its ticket types and promo codes.
@@ -203,6 +209,8 @@ pub struct OrderDetails {
     pub places: Vec<String>,
     /// The quantity, type, unit price and amount of equal tickets.
     pub price_groups: Vec<(usize, String, Money, Money)>,
+    /// The marketing consent that the buyer gave.
+    pub consent: Option<MarketingConsent>,
 }
 
 /// What staff need to correct an order's transactions.
@@ -328,4 +336,16 @@ pub struct PlannerDetails {
     pub venue_dates: BTreeMap<String, Moment>,
     /// Review step: whether the organisation has a bank account, so that it can offer bank transfers.
     pub has_bank_account: bool,
+    /// The submitted values of the fields that the steps' released view models lack, by field name.
+    pub submitted: BTreeMap<String, String>,
+}
+
+/// A buyer's marketing consent.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct MarketingConsent {
+    /// When it was given.
+    pub given_at: Moment,
+    /// The text to which the buyer agreed.
+    pub text: String,
 }

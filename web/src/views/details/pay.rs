@@ -46,6 +46,8 @@ pub struct PayDetails {
     pub reduced: Vec<String>,
     /// Whether tickets can be returned: `never`, `always`, or only while somebody is on the `waitlist`. `None` if unknown.
     pub returns: Option<&'static str>,
+    /// Whether the buyer has ticked the marketing consent on an earlier visit to the checkout.
+    pub is_consent_ticked: bool,
 }
 
 /// An order that is awaiting payment, as other pages mention it.

@@ -17,16 +17,16 @@ use vestibule_web::views::{CashUpPage, CashUpSumRow};
 const ROWS_MAX: usize = 500;
 
 /// `GET /organiser/box-office/cash-up`
-pub(crate) async fn show_page(caller: Caller, mut visit: Visit, query: Query) -> Result<Response, Problem> {
+pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
     let (app, day) = (visit.app.clone(), query.day("day")?);
     let start_hour: u8 = query.parsed("startHour")?.unwrap_or(0);
-    visit.details.run.fields.insert("startHour".to_owned(), start_hour.to_string());
     let mut cash_up = with_retry(|| app.back_office.get_cash_up(caller, day, start_hour)).await?;
     let heading = app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
     name_operator(&mut cash_up.clerks, heading.as_deref());
-    let page = Page::CashUp(app.ctx.file_pool.run(move || page_view(&cash_up)).await?);
+    let mut page = app.ctx.file_pool.run(move || page_view(&cash_up)).await?;
+    page.start_hour = Some(start_hour);
     let settings = FrameSettings { heading, ..FrameSettings::default() };
-    visit.render(StatusCode::OK, &page, settings).await
+    visit.render(StatusCode::OK, &Page::CashUp(page), settings).await
 }
 
 fn page_view(cash_up: &CashUp) -> CashUpPage {

@@ -49,7 +49,13 @@ impl PlannerContext {
             overlaps::add_overlaps(&self, &mut visit.details.organiser.planner).await;
         }
         visit.details.organiser.planner.wants_dedicated_group = self.outline.crowd.is_hot();
-        visit.details.run.fields.entry("ends".to_owned()).or_insert(show::saved_end(&self).unwrap_or_default());
+        visit
+            .details
+            .organiser
+            .planner
+            .submitted
+            .entry("ends".to_owned())
+            .or_insert(show::saved_end(&self).unwrap_or_default());
         let zone = self.outline.effective_time_zone(&self.venues);
         if let Some(length) =
             self.outline.length_minutes.map(|it| vestibule_engine::Millis::from_secs(u64::from(it) * 60))

@@ -63,7 +63,7 @@ pub(super) async fn publish(
     // If the draft was published meanwhile, there is nothing to review.
     let Ok(draft) = app.sales.get_own_draft(caller, id).await else { return Err(problem) };
     let context = PlannerContext::from_draft(&app, caller, draft).await?;
-    visit.details.run.fields.extend(form.to_resend());
+    visit.details.organiser.planner.submitted.extend(form.to_resend());
     let now = context.view(Step::Review, None);
     visit.details.organiser.planner.overlap_answers =
         form.fields_with_prefix("other-").map(|(id, answer)| (id.to_owned(), answer.to_owned())).collect();

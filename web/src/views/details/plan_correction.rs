@@ -1,0 +1,35 @@
+//! The form that corrects a venue's seating plan.
+
+use crate::views::Moment;
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The state of that form.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct PlanCorrectionDetails {
+    /// The venue's price bands.
+    pub bands: Vec<String>,
+    /// The submitted values, by field name.
+    pub submitted: BTreeMap<String, String>,
+    /// How many seats the correction changes. It is set once the correction was checked and awaits confirmation.
+    pub seat_count: Option<usize>,
+    /// How many dates it changes.
+    pub date_count: usize,
+    /// The titles of their events.
+    pub events: BTreeSet<String>,
+    /// The dates that prevent it.
+    pub conflicts: Vec<PlanConflict>,
+}
+
+/// A date on which seats of a correction are taken.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct PlanConflict {
+    /// The event's title.
+    pub title: String,
+    /// The date.
+    pub starts_at: Moment,
+    /// Those seats, as text.
+    pub seats: String,
+}
