@@ -56,6 +56,11 @@ fn services_follow_their_layers() {
 }
 
 #[test]
+fn pages_follow_their_layers() {
+    assert_none(Source::read("gateway/src/lib.rs").upward_uses("pages"));
+}
+
+#[test]
 fn services_stay_within_the_method_limit() {
     let mut counts = Source::read("gateway/src/lib.rs").method_counts("services");
     assert!(counts["CheckoutService"] > 10, "the parser missed methods: {counts:?}");

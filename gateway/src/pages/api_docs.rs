@@ -1,6 +1,6 @@
 //! The API reference page, rendered from the OpenAPI document.
 
-use super::html::html;
+use super::shared::html::html;
 use crate::common::shared_body::SharedBody;
 use crate::http::negotiation::accepts_gzip;
 use crate::http::problem::Problem;

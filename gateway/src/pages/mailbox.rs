@@ -1,8 +1,8 @@
 //! The demo's mailbox. It contains every buyer's tickets, so it is restricted to localhost.
 
-use super::email_frame::render_email_frame;
-use super::view_models::moment;
-use super::visit::{FrameSettings, Visit};
+use super::shared::email_frame::render_email_frame;
+use super::shared::view_models::moment;
+use super::shared::visit::{FrameSettings, Visit};
 use crate::common::error::ServiceError;
 use crate::http::forwarded::is_forwarded;
 use crate::http::problem::Problem;

@@ -5,164 +5,98 @@
 //! rejected form shows its page again, with the entered values and the reason. A GET of a form's URL redirects to the
 //! form's page. No GET changes state, except that a room's site renews or ends a session by a redirect.
 //!
-//! - Requests: `visit` (the visitor and their cookies), `form`, `upload`, `problem` (error pages).
-//! - Showtime pages: `showtime` picks `queue`, `seats` or `checkout`, all built from `showtime_context`. Their forms go
-//!   to `queue_forms`, `hold_forms` and `payment_forms`. `about` adds event and seller information.
-//! - Waiting: `position`, `estimate`, `draw`, `queue_banner`, `entry_requirements`, `contact` (turn notifications),
-//!   `device_link`, and `room_queue` for a room's run.
-//! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), `waitlist_access` (invitations
-//!   on other pages, and the authorisation of forms by a link).
-//! - Between a room's site and its queue: `room_entry`, and `queue_it` for Queue-it's connectors.
-//! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_email`, `order_payment`,
-//!   `short_link`.
-//! - After buying: `pass_transfer`, `received_pass` and `returns`, which share `pass_page` and `pass_rows`.
-//! - Receipts and invoices: `receipts` (downloads and forms) and `receipt_views`.
-//! - Accounts, teams and entry gates: `identity`. Staff: `organiser`, `performance_nav`. Operators: `cluster`,
-//!   `deliveries`.
-//! - Other: `scanner` (check-in), `mailbox` (demo), `email_frame`, `api_docs`.
+//! The folders are named after their audience. `layers.txt` lists them.
 
-mod about;
-mod address_form;
 mod api_docs;
 mod assets;
-mod catalogue;
-mod checkout;
-mod cluster;
-mod contact;
-mod deliveries;
-mod device_link;
-mod draw;
-mod email_frame;
-mod entry_requirements;
-mod expired_hold;
-mod form;
-mod form_reader;
-mod hold_forms;
-mod html;
+mod buyer;
 mod identity;
-mod join_receipt;
-mod local_time;
 mod mailbox;
-mod order_email;
-mod order_payment;
-mod orders;
+mod operator;
 mod organiser;
-mod pass_page;
-mod pass_rows;
-mod pass_transfer;
-mod payment_forms;
-mod payment_return;
-mod performance_nav;
-mod position;
-pub(crate) mod problem;
-mod queue;
-mod queue_banner;
-mod queue_forms;
-mod queue_it;
-mod receipt_views;
-mod receipts;
-mod received_pass;
-mod returns;
-mod room_entry;
-mod room_queue;
-mod sale_schedule;
-mod sandbox;
-mod saved_buyer;
-mod saved_links;
-mod scanner;
-mod seats;
-mod short_link;
-mod showtime;
-mod showtime_context;
-mod ticket_choices;
-mod tickets;
-mod upload;
-mod view_models;
-mod visit;
-mod waitlist;
-mod waitlist_access;
-mod waitlist_offer;
+mod shared;
 
 use crate::http::table::table;
 use axum::response::{IntoResponse, Redirect, Response};
-pub(crate) use html::{HSTS, RenderedPage};
+pub(crate) use buyer::queue_forms::ADMISSION_COOKIE;
+pub(crate) use buyer::queue_it::{QUEUE_IT, queue_it_routes};
 use http::{HeaderMap, Method, Uri};
-pub(crate) use queue_forms::ADMISSION_COOKIE;
-pub(crate) use queue_it::{QUEUE_IT, queue_it_routes};
+pub(crate) use shared::html::{HSTS, RenderedPage};
+pub(crate) use shared::problem;
 
 table! {
     /// The pages and their forms.
     PAGES, pages below "":
-    GET "/" Anybody => catalogue::home;
-    GET "/events/{event}" Anybody => catalogue::event;
-    GET "/showtimes/{showtime}" Anybody => showtime::show;
-    GET "/showtimes/{showtime}/draw" Anybody => draw::show_draw;
-    POST "/showtimes/{showtime}/join" Owner => queue_forms::join;
-    POST "/showtimes/{showtime}/claim" Owner => queue_forms::claim;
-    POST "/showtimes/{showtime}/leave" Owner => queue_forms::leave;
-    POST "/showtimes/{showtime}/stay" Owner => queue_forms::extend_session;
-    POST "/showtimes/{showtime}/checkout" Owner => payment_forms::handle_checkout_action;
-    GET "/showtimes/{showtime}/contact" Owner => contact::show_page;
-    POST "/showtimes/{showtime}/contact" Owner => contact::save;
-    GET "/showtimes/{showtime}/waitlist" Anybody => waitlist::show_page;
-    POST "/showtimes/{showtime}/waitlist" Owner => waitlist::join;
-    POST "/showtimes/{showtime}/waitlist/leave" Owner => waitlist::leave;
-    GET "/offer/{code}" Anybody => waitlist_offer::open;
-    GET "/rooms/{room}/enter" Anybody => room_entry::enter;
-    GET "/turns" Anybody => queue::show_queue_banner;
-    POST "/showtimes/{showtime}/hold" Owner => hold_forms::hold;
-    POST "/holds/{hold}/change" Owner => hold_forms::change;
-    GET "/holds/{hold}/change" Owner => hold_forms::redirect_to_showtime;
-    POST "/holds/{hold}/extend" Owner => hold_forms::extend;
-    GET "/holds/{hold}/extend" Owner => hold_forms::redirect_to_showtime;
-    POST "/holds/{hold}/release" Owner => hold_forms::release;
-    GET "/holds/{hold}/release" Owner => hold_forms::redirect_to_showtime;
-    POST "/holds/{hold}/order" Owner => payment_forms::order;
-    GET "/holds/{hold}/order" Owner => hold_forms::redirect_to_showtime;
-    GET "/orders/{order}" Owner => orders::show_order;
-    POST "/orders/{order}/pay" Owner => payment_forms::pay;
-    POST "/orders/{order}/cancel" Owner => payment_forms::cancel;
-    POST "/orders/{order}/email" Owner => order_email::correct;
-    POST "/orders/{order}/link" Owner => short_link::renew;
-    GET "/orders/{order}/send" Owner => pass_transfer::show_form;
-    POST "/orders/{order}/send" Owner => pass_transfer::send;
-    POST "/orders/{order}/take-back" Owner => pass_transfer::take_back;
-    GET "/orders/{order}/return" Owner => returns::show_form;
-    POST "/orders/{order}/return" Owner => returns::submit;
-    GET "/orders/{order}/receipts" Owner => receipts::download_as_buyer;
-    POST "/orders/{order}/invoice" Owner => receipts::request_as_buyer;
-    GET "/paid/{order}/{payment}" Anybody => payment_return::handle_return;
-    GET "/sandbox/{reference}" Anybody => sandbox::show;
-    POST "/sandbox/{reference}" Anybody => sandbox::choose;
-    GET "/t" Anybody => short_link::open_entered_code;
-    GET "/t/{code}" Anybody => short_link::open;
-    GET "/t/{code}/{file}" Anybody => short_link::download_file;
-    POST "/t/{code}/pay" Anybody => short_link::pay;
-    POST "/t/{code}/cancel" Anybody => short_link::cancel;
-    GET "/t/{code}/send" Anybody => pass_transfer::show_form;
-    POST "/t/{code}/send" Anybody => pass_transfer::send;
-    POST "/t/{code}/take-back" Anybody => pass_transfer::take_back;
-    GET "/t/{code}/return" Anybody => returns::show_form;
-    POST "/t/{code}/return" Anybody => returns::submit;
-    GET "/t/{code}/receipts" Anybody => receipts::download_by_link;
-    POST "/t/{code}/invoice" Anybody => receipts::request_by_link;
-    GET "/passes/{pass}/{token}" Anybody => received_pass::show;
-    POST "/passes/{pass}/{token}/accept" Anybody => received_pass::accept;
-    GET "/passes/{pass}/{token}/ticket.pdf" Anybody => received_pass::download_pdf;
-    GET "/passes/{pass}/{token}/send" Anybody => pass_transfer::show_form;
-    POST "/passes/{pass}/{token}/send" Anybody => pass_transfer::send;
-    POST "/passes/{pass}/{token}/take-back" Anybody => pass_transfer::take_back;
+    GET "/" Anybody => buyer::catalogue::home;
+    GET "/events/{event}" Anybody => buyer::catalogue::event;
+    GET "/showtimes/{showtime}" Anybody => buyer::showtime::show;
+    GET "/showtimes/{showtime}/draw" Anybody => buyer::draw::show_draw;
+    POST "/showtimes/{showtime}/join" Owner => buyer::queue_forms::join;
+    POST "/showtimes/{showtime}/claim" Owner => buyer::queue_forms::claim;
+    POST "/showtimes/{showtime}/leave" Owner => buyer::queue_forms::leave;
+    POST "/showtimes/{showtime}/stay" Owner => buyer::queue_forms::extend_session;
+    POST "/showtimes/{showtime}/checkout" Owner => buyer::payment_forms::handle_checkout_action;
+    GET "/showtimes/{showtime}/contact" Owner => buyer::contact::show_page;
+    POST "/showtimes/{showtime}/contact" Owner => buyer::contact::save;
+    GET "/showtimes/{showtime}/waitlist" Anybody => buyer::waitlist::show_page;
+    POST "/showtimes/{showtime}/waitlist" Owner => buyer::waitlist::join;
+    POST "/showtimes/{showtime}/waitlist/leave" Owner => buyer::waitlist::leave;
+    GET "/offer/{code}" Anybody => buyer::waitlist_offer::open;
+    GET "/rooms/{room}/enter" Anybody => buyer::room_entry::enter;
+    GET "/turns" Anybody => buyer::queue::show_queue_banner;
+    POST "/showtimes/{showtime}/hold" Owner => buyer::hold_forms::hold;
+    POST "/holds/{hold}/change" Owner => buyer::hold_forms::change;
+    GET "/holds/{hold}/change" Owner => buyer::hold_forms::redirect_to_showtime;
+    POST "/holds/{hold}/extend" Owner => buyer::hold_forms::extend;
+    GET "/holds/{hold}/extend" Owner => buyer::hold_forms::redirect_to_showtime;
+    POST "/holds/{hold}/release" Owner => buyer::hold_forms::release;
+    GET "/holds/{hold}/release" Owner => buyer::hold_forms::redirect_to_showtime;
+    POST "/holds/{hold}/order" Owner => buyer::payment_forms::order;
+    GET "/holds/{hold}/order" Owner => buyer::hold_forms::redirect_to_showtime;
+    GET "/orders/{order}" Owner => buyer::orders::show_order;
+    POST "/orders/{order}/pay" Owner => buyer::payment_forms::pay;
+    POST "/orders/{order}/cancel" Owner => buyer::payment_forms::cancel;
+    POST "/orders/{order}/email" Owner => buyer::order_email::correct;
+    POST "/orders/{order}/link" Owner => buyer::short_link::renew;
+    GET "/orders/{order}/send" Owner => buyer::pass_transfer::show_form;
+    POST "/orders/{order}/send" Owner => buyer::pass_transfer::send;
+    POST "/orders/{order}/take-back" Owner => buyer::pass_transfer::take_back;
+    GET "/orders/{order}/return" Owner => buyer::returns::show_form;
+    POST "/orders/{order}/return" Owner => buyer::returns::submit;
+    GET "/orders/{order}/receipts" Owner => buyer::receipts::download_as_buyer;
+    POST "/orders/{order}/invoice" Owner => buyer::receipts::request_as_buyer;
+    GET "/paid/{order}/{payment}" Anybody => buyer::payment_return::handle_return;
+    GET "/sandbox/{reference}" Anybody => buyer::sandbox::show;
+    POST "/sandbox/{reference}" Anybody => buyer::sandbox::choose;
+    GET "/t" Anybody => buyer::short_link::open_entered_code;
+    GET "/t/{code}" Anybody => buyer::short_link::open;
+    GET "/t/{code}/{file}" Anybody => buyer::short_link::download_file;
+    POST "/t/{code}/pay" Anybody => buyer::short_link::pay;
+    POST "/t/{code}/cancel" Anybody => buyer::short_link::cancel;
+    GET "/t/{code}/send" Anybody => buyer::pass_transfer::show_form;
+    POST "/t/{code}/send" Anybody => buyer::pass_transfer::send;
+    POST "/t/{code}/take-back" Anybody => buyer::pass_transfer::take_back;
+    GET "/t/{code}/return" Anybody => buyer::returns::show_form;
+    POST "/t/{code}/return" Anybody => buyer::returns::submit;
+    GET "/t/{code}/receipts" Anybody => buyer::receipts::download_by_link;
+    POST "/t/{code}/invoice" Anybody => buyer::receipts::request_by_link;
+    GET "/passes/{pass}/{token}" Anybody => buyer::received_pass::show;
+    POST "/passes/{pass}/{token}/accept" Anybody => buyer::received_pass::accept;
+    GET "/passes/{pass}/{token}/ticket.pdf" Anybody => buyer::received_pass::download_pdf;
+    GET "/passes/{pass}/{token}/send" Anybody => buyer::pass_transfer::show_form;
+    POST "/passes/{pass}/{token}/send" Anybody => buyer::pass_transfer::send;
+    POST "/passes/{pass}/{token}/take-back" Anybody => buyer::pass_transfer::take_back;
     GET "/unsubscribe/{token}" Anybody => identity::unsubscribe::show;
     POST "/unsubscribe/{token}" Anybody => identity::unsubscribe::submit;
     GET "/mailbox" Anybody => mailbox::show_newest;
     GET "/mailbox/{mail}" Anybody => mailbox::show_one;
     GET "/mailbox/{mail}/{part}" Anybody => mailbox::show_part;
-    GET "/tickets" Anybody => tickets::show_all;
+    GET "/tickets" Anybody => buyer::tickets::show_all;
     GET "/tickets/find" Anybody => identity::find_tickets::show;
     POST "/tickets/find" Anybody => identity::find_tickets::submit;
-    GET "/place/{token}" Anybody => device_link::show_link;
-    POST "/place/{token}" Anybody => device_link::accept_link;
-    GET "/place/{token}/code.svg" Anybody => device_link::get_qr_code;
+    GET "/place/{token}" Anybody => buyer::device_link::show_link;
+    POST "/place/{token}" Anybody => buyer::device_link::accept_link;
+    GET "/place/{token}/code.svg" Anybody => buyer::device_link::get_qr_code;
     GET "/sign-in" Anybody => organiser::sign_in::show_instructions;
     GET "/sign-in/{code}" Anybody => organiser::sign_in::show;
     POST "/sign-in/{code}" Anybody => organiser::sign_in::redeem_link;
@@ -227,10 +161,10 @@ table! {
     POST "/organiser/rooms/{room}/secret" Organisation(Sales, "room-secret") => organiser::rooms::rotate_secret;
     POST "/organiser/rooms/{room}/run" Organisation(Sales, "room-run") => organiser::rooms::start_run;
     POST "/organiser/rooms/{room}/delete" Organisation(Sales, "room-delete") => organiser::rooms::delete;
-    GET "/cluster" Admin => cluster::show_cluster;
-    POST "/cluster" Admin => cluster::change;
-    GET "/cluster/deliveries" Admin => deliveries::show_page;
-    POST "/cluster/deliveries" Admin => deliveries::apply_dead_letter_action;
+    GET "/cluster" Admin => operator::cluster::show_cluster;
+    POST "/cluster" Admin => operator::cluster::change;
+    GET "/cluster/deliveries" Admin => operator::deliveries::show_page;
+    POST "/cluster/deliveries" Admin => operator::deliveries::apply_dead_letter_action;
     GET "/organiser/settings/branding" Organisation(Post) => organiser::notifications::branding::show_page;
     POST "/organiser/settings/branding" Organisation(Post, "branding") => organiser::notifications::branding::save;
     GET "/organiser/mail" Organisation(Post) => organiser::notifications::emails::list;
@@ -254,8 +188,8 @@ table! {
     GET "/organiser/orders/{order}" Organisation(Orders) => organiser::order::show_one;
     POST "/organiser/orders/{order}/refund" Organisation(Money, "refund") => organiser::order::refund;
     POST "/organiser/orders/{order}/address" Organisation(Orders, "readdress") => organiser::order::change_buyer;
-    GET "/organiser/orders/{order}/receipts" Organisation(Orders) => receipts::download_as_staff;
-    POST "/organiser/orders/{order}/invoice" Organisation(Orders, "billing-address") => receipts::request_as_staff;
+    GET "/organiser/orders/{order}/receipts" Organisation(Orders) => organiser::receipts::download;
+    POST "/organiser/orders/{order}/invoice" Organisation(Orders, "billing-address") => organiser::receipts::request_invoice;
     POST "/organiser/orders/{order}/deadline" Organisation(Orders, "deadline") => organiser::finance::booking::extend_deadline;
     POST "/organiser/orders/{order}/link" Organisation(Orders, "link") => organiser::order::link;
     POST "/organiser/orders/{order}/transfer" Organisation(Money, "transfer") => organiser::finance::booking::confirm_transfer;
@@ -281,8 +215,8 @@ table! {
     GET "/organiser/showtimes/{showtime}/guests" Organisation(Door) => organiser::report::show_guests;
     GET "/organiser/showtimes/{showtime}/door" Organisation(Door) => organiser::arrivals::show_page;
     POST "/organiser/showtimes/{showtime}/door" Organisation(Sales) => organiser::arrivals::change_scanners;
-    GET "/door/{showtime}" Anybody => scanner::show_page;
-    GET "/door/{showtime}/manifest.json" Anybody => scanner::manifest;
+    GET "/door/{showtime}" Anybody => organiser::scanner::show_page;
+    GET "/door/{showtime}/manifest.json" Anybody => organiser::scanner::manifest;
     GET "/organiser/showtimes/{showtime}/seats" Organisation(Sales) => organiser::seats::show_blocks;
     POST "/organiser/showtimes/{showtime}/seats" Organisation(Sales, "block") => organiser::seats::change;
     POST "/organiser/showtimes/{showtime}/seats/release" Organisation(Sales, "unblock") => organiser::seats::release;
@@ -338,7 +272,7 @@ table! {
     POST "/cluster/organisations" Admin => identity::organisations::change;
     GET "/assets/{hash}/{*path}" Anybody => assets::show;
     GET "/sw.js" Anybody => assets::worker;
-    GET "/pictures/{event}/{name}/{size}" Anybody => about::get_picture;
+    GET "/pictures/{event}/{name}/{size}" Anybody => shared::about::get_picture;
     GET "/api/docs" Anybody => api_docs::show_api_docs;
 }
 

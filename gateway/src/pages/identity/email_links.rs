@@ -4,9 +4,10 @@
 use super::shared::{ACCOUNT, PageResult, SIGN_IN, form_with_error, password, to_credential_error};
 use crate::http::problem::Problem;
 use crate::http::{account_cookies, session};
-use crate::pages::form::Form;
-use crate::pages::showtime_context::path_of;
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::path_of;
+use crate::pages::shared::visit::Visit;
 use axum::extract::Path;
 use http::HeaderMap;
 use vestibule_api::Code;

@@ -1,8 +1,8 @@
 //! "Find my tickets": emails a buyer the links of their tickets, without an account.
 
 use super::shared::{PageResult, form_with_error, form_with_values, to_field_error};
-use crate::pages::form::Form;
-use crate::pages::visit::Visit;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::visit::Visit;
 use vestibule_web::views::Forms;
 
 /// `GET /tickets/find`

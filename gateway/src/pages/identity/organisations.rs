@@ -2,8 +2,9 @@
 
 use super::shared::{PageResult, form_with_confirmation, form_with_error, to_field_error, unknown_action};
 use crate::http::extract::Query;
-use crate::pages::form::Form;
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
 use crate::tokens::Caller;
 use vestibule_engine::MemberRole;
 use vestibule_web::views::{Forms, OrganisationRow, Topic};

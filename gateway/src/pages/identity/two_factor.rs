@@ -7,8 +7,9 @@ use super::shared::{
 use super::sign_in::sign_out;
 use crate::http::account_cookies;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
 use crate::services::{AppState, Attestation, SignedIn};
 use crate::tokens::Caller;
 use http::HeaderMap;

@@ -2,8 +2,9 @@
 
 use super::shared::{PageResult, form_with_values};
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
 use crate::services::AppState;
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;

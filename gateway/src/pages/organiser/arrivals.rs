@@ -2,10 +2,11 @@
 
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{moment, order_number, show};
-use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::{moment, order_number, show};
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{OfflineConflict, Scanner};
 use crate::tokens::Caller;
 use axum::response::Response;

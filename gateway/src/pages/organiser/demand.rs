@@ -2,8 +2,9 @@
 
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::view_models::{moment, money, show};
-use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::{moment, money, show};
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, COMPARED_MAX, DemandReport, Period};
 use crate::tokens::Caller;
 use axum::extract::RawQuery;

@@ -3,7 +3,7 @@
 //! saved until the form is resubmitted.
 
 use crate::common::idempotency::digest;
-use crate::pages::form::Form;
+use crate::pages::shared::form::Form;
 use std::collections::BTreeMap;
 use vestibule_api::hex::hex;
 use vestibule_web::views::SavedField;

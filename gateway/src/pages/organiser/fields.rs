@@ -1,6 +1,6 @@
 //! Reads the fields of the forms whose released view models take a [`PlannerFieldError`].
 
-use crate::pages::form::Form;
+use crate::pages::shared::form::Form;
 use std::collections::BTreeMap;
 use vestibule_seatlist::whole_number as whole;
 use vestibule_web::views::PlannerFieldError;

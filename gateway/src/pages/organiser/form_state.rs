@@ -1,7 +1,7 @@
 //! The values and errors that a page's form shows.
 
-use crate::pages::form::Form;
-use crate::pages::form_reader::{FieldErrors, FormReader};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use std::collections::BTreeMap;
 use vestibule_web::views::Forms;
 

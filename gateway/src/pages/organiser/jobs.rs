@@ -1,7 +1,7 @@
 //! The notice about unfinished jobs.
 
-use crate::pages::view_models::moment;
-use crate::pages::visit::Visit;
+use crate::pages::shared::view_models::moment;
+use crate::pages::shared::visit::Visit;
 use crate::tokens::Caller;
 use std::time::Duration;
 

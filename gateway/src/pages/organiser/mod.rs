@@ -5,11 +5,12 @@
 //!   (bank transfer deadlines), `return_terms` and `waitlist`.
 //! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
 //!   (redirects).
-//! - Orders: `orders` (search), `order_export`, `order`, `order_sale`, `order_transactions` and `refund_confirmation`.
+//! - Orders: `orders` (search), `order_export`, `order`, `order_sale`, `order_transactions`, `receipts` and
+//!   `refund_confirmation`.
 //! - `pricing` and `pricing_forms` manage ticket types and promo codes.
 //! - Reporting: `report` (sales and guest list), `demand` and `finance` (ledger and manual bookings).
 //! - `counter` is the box office: sales, voids and exchanges.
-//! - `arrivals` shows check-ins by door and pairs scanners.
+//! - `arrivals` shows check-ins by door and pairs scanners. `scanner` is their page.
 //! - `rooms` and `room_form` manage waiting rooms for outside sites, whose queues also use `console`.
 //! - Settings: `settings` (the organisation), `tax`, `venues` and `notifications` (emails and webhooks). `profile_form`
 //!   parses the profile forms.
@@ -41,6 +42,7 @@ pub(super) mod planner;
 pub(super) mod pricing;
 mod pricing_forms;
 mod profile_form;
+pub(super) mod receipts;
 mod refund_confirmation;
 pub(super) mod report;
 mod return_terms;
@@ -48,6 +50,7 @@ mod room_form;
 pub(super) mod rooms;
 mod run_page;
 mod sales_chart;
+pub(super) mod scanner;
 mod seat_plan;
 pub(super) mod seats;
 pub(super) mod settings;

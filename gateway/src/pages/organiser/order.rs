@@ -9,14 +9,17 @@ use super::refund_confirmation::{refund_row, render_refund_confirmation};
 use crate::http::extract::{Id, Query};
 use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FieldErrors;
 use crate::pages::identity::audit_log;
-use crate::pages::pass_rows::{can_exchange, staff_rows};
-use crate::pages::receipt_views::add_receipts;
-use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{current_total, items, line_items, moment, money, order_number, priced_order, show};
-use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::pass_rows::{can_exchange, staff_rows};
+use crate::pages::shared::receipt_views::add_receipts;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::{
+    current_total, items, line_items, moment, money, order_number, priced_order, show,
+};
+use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{OrderWithShowtime, RefundSelection, format_places, refundable_amount};
 use crate::tokens::Caller;
 use axum::response::Response;

@@ -6,9 +6,9 @@ use crate::common::spreadsheet::{Cell, ExportFormat, Table, export_text, headers
 use crate::common::time_zones;
 use crate::common::validation::order_number;
 use crate::http::problem::Problem;
-use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{current_total, show};
-use crate::pages::visit::with_retry;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::{current_total, show};
 use crate::routes::{export_response, slug};
 use crate::services::{AppState, OrderList, OrderListFilter, OrderWithShowtime, format_places};
 use crate::services::{count_ticket_types, ticket_types_text};

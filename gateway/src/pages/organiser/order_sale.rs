@@ -2,8 +2,8 @@
 
 use super::order_transactions::order_id_and_number;
 use crate::cache::Layout;
-use crate::pages::pass_rows::staff_row;
-use crate::pages::view_models::{line_item, moment, money};
+use crate::pages::shared::pass_rows::staff_row;
+use crate::pages::shared::view_models::{line_item, moment, money};
 use crate::services::{ClerkNames, OrderPaymentStatus, count_ticket_types, counter_payout_max, format_places};
 use crate::tokens::organiser_user_id;
 use std::collections::BTreeMap;

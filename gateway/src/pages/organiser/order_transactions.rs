@@ -2,7 +2,7 @@
 
 use super::form_state::{RejectedForm, form_state};
 use super::planner::prices::format_amount;
-use crate::pages::view_models::{moment, money, order_number};
+use crate::pages::shared::view_models::{moment, money, order_number};
 use crate::services::{NextRefundStatus, OrderPaymentStatus, is_staff_entry, is_staff_method, payer_ibans};
 use std::collections::BTreeMap;
 use vestibule_engine::{

@@ -6,10 +6,11 @@ use super::refund_confirmation::{empty_row, refund_row, render_refund_confirmati
 use crate::cache::CachedEvent;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{current_total, moment, money, show, show_of_record};
-use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::{current_total, moment, money, show, show_of_record};
+use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::routes::parse_format;
 use crate::services::{
     AppState, OrderListFilter, OrderSort, OrderWithShowtime, Period, RefundSelection, format_places,

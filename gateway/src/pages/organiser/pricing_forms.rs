@@ -2,10 +2,10 @@
 
 use super::planner::prices::{format_amount, parse_amount};
 use crate::cache::Showtime;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FieldErrors;
-use crate::pages::form_reader::FormReader;
-use crate::pages::local_time::VenueTimeZone;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::local_time::VenueTimeZone;
 use crate::services::TicketTypeSpec;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::pricing::TaxPercent;

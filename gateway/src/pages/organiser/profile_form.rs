@@ -1,6 +1,6 @@
 //! Parses the forms that edit a profile. Field names and validation match the API.
 
-use crate::pages::form_reader::FormReader;
+use crate::pages::shared::form_reader::FormReader;
 use crate::services::ProfileFieldKind;
 use vestibule_engine::Profile;
 

@@ -1,10 +1,10 @@
 //! The confirmation page for refunds, which cannot be undone.
 
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{money, show};
-use crate::pages::visit::{FrameSettings, Visit};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::{money, show};
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, OrderWithShowtime, RefundPreview, format_places};
 use crate::tokens::Caller;
 use axum::response::Response;

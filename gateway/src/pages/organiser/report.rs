@@ -5,8 +5,9 @@ use super::seats::area_places;
 use super::stats::outstanding;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::view_models::{moment, money, show};
-use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::{moment, money, show};
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{
     RevenueReport, RevenueTotals, ShowtimeBreakdown, ShowtimeGuestList, format_places, format_seats, last_name,
     named_blocks, quantity, wheelchair_spaces,

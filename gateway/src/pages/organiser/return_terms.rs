@@ -1,8 +1,8 @@
 //! The form that allows buyers to return tickets.
 
 use crate::cache::Showtime;
-use crate::pages::form::Form;
-use crate::pages::local_time::VenueTimeZone;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::local_time::VenueTimeZone;
 use crate::services::ReturnTermsChange;
 use vestibule_engine::{ReturnTerms, Timestamp};
 use vestibule_web::views::Forms;

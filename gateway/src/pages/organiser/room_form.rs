@@ -1,9 +1,9 @@
 //! The fields of the forms that create and change a room, and that start a run. Times are in UTC.
 
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::{FieldErrors, FormReader};
-use crate::pages::local_time::VenueTimeZone;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
+use crate::pages::shared::local_time::VenueTimeZone;
 use crate::services::Room;
 use std::collections::BTreeMap;
 use vestibule_api::Code;

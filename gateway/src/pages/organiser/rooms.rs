@@ -3,10 +3,11 @@
 use super::room_form::{ROOM, RUN, default_values, parse_room, parse_run, saved_values, to_errors};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::{FieldErrors, FormReader};
-use crate::pages::view_models::moment;
-use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::moment;
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::Room;
 use crate::tokens::Caller;
 use axum::response::Response;

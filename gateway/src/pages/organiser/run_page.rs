@@ -3,10 +3,10 @@
 use super::cancelled;
 use crate::cache::{CachedEvent, Showtime};
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FieldErrors;
-use crate::pages::view_models::{money, show};
-use crate::pages::visit::{FrameSettings, Visit};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::view_models::{money, show};
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;

@@ -2,7 +2,7 @@
 
 use crate::cache::{Showtime, Status};
 use crate::http::problem::Problem;
-use crate::pages::view_models::moment;
+use crate::pages::shared::view_models::moment;
 use crate::services::AppState;
 use std::sync::Arc;
 use vestibule_engine::{Calls, QueueState, Timestamp};

@@ -4,10 +4,11 @@ use super::edit_conflicts::short_hash;
 use crate::common::error::out_of_bounds;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::showtime_context::load_event;
-use crate::pages::view_models::{moment, show};
-use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{
     AppState, BlocksChanged, IssuedChannelCode, StandingAreaStatus, WriteResult, format_seats, parse_seats,
 };

@@ -4,9 +4,10 @@
 use crate::common::error::ServiceError;
 use crate::http::problem::Problem;
 use crate::http::session;
-use crate::pages::form::Form;
 use crate::pages::identity::sign_in::sign_out;
-use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;

@@ -2,7 +2,7 @@
 
 use crate::cache::{CachedEvent, Showtime, Status};
 use crate::http::problem::Problem;
-use crate::pages::view_models::{moment, money};
+use crate::pages::shared::view_models::{moment, money};
 use crate::services::{Amounts, AppState};
 use crate::tokens::Caller;
 use std::sync::Arc;

@@ -3,10 +3,11 @@
 use super::cancelled;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FormReader;
-use crate::pages::view_models::show;
-use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::show;
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{SaleChange, WaitlistOverview, WaitlistTermsChange};
 use crate::tokens::Caller;
 use axum::response::Response;

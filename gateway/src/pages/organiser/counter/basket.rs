@@ -2,7 +2,7 @@
 
 use super::fields::Fields;
 use crate::cache::Layout;
-use crate::pages::view_models::{moment, money, seat_sort_key};
+use crate::pages::shared::view_models::{moment, money, seat_sort_key};
 use vestibule_engine::{BlockView, HoldView, LineId, Money, Quote, QuotedLine, TicketType, TicketTypeId};
 use vestibule_notifications::seats;
 use vestibule_web::minor_digits;

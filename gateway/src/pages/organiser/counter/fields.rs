@@ -1,6 +1,6 @@
 //! The values of the box office form. They come from a submission, or from the page's URL.
 
-use crate::pages::form::Form;
+use crate::pages::shared::form::Form;
 use std::collections::BTreeMap;
 use std::str::FromStr;
 use vestibule_engine::{LineId, SEATS_PER_HOLD_MAX, ShowtimeId, TicketSelection, TicketTypeId};

@@ -8,9 +8,10 @@ use crate::common::error::{ServiceError, no_such_order, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
 use crate::pages::organiser::planner::prices::parse_amount;
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
 use crate::services::rounded_for_cash;
 use crate::services::{
     AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, SeatRequest, find_seats,

@@ -3,15 +3,16 @@
 
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FieldErrors;
-use crate::pages::form_reader::FormReader;
 use crate::pages::organiser::change::field_of;
 use crate::pages::organiser::form_state::RejectedForm;
 use crate::pages::organiser::order::{Extras, path_of, render_order};
 use crate::pages::organiser::order_transactions::{booking_fingerprint, outstanding_refund};
 use crate::pages::organiser::planner::prices::parse_amount;
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
 use crate::services::{ManualTransaction, WriteResult};
 use crate::tokens::Caller;
 use axum::response::Response;

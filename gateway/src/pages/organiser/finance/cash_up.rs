@@ -3,8 +3,9 @@
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::organiser::order_sale::{counter_row, name_operator};
-use crate::pages::view_models::money;
-use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::money;
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::CashUp;
 use crate::tokens::Caller;
 use axum::response::Response;

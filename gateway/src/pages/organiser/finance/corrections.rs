@@ -2,11 +2,12 @@
 
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FieldErrors;
 use crate::pages::organiser::form_state::RejectedForm;
 use crate::pages::organiser::order::{Extras, path_of, render_order};
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;

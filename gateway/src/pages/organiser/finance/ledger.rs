@@ -3,15 +3,16 @@
 use crate::common::error::ServiceError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FormReader;
 use crate::pages::organiser::form_state::{RejectedForm, form_state};
 use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::organiser::profile_form::read_profile;
 use crate::pages::organiser::stats::outstanding;
-use crate::pages::receipt_views::journal_view;
-use crate::pages::view_models::{moment, money};
-use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::receipt_views::journal_view;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::{moment, money};
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{
     BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, debt_totals, ledger_line_kind, ledger_line_method,
     ledger_line_reference,

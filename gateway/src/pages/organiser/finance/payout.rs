@@ -2,10 +2,10 @@
 
 use super::ledger::{render_finance_page, render_upload_error};
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
 use crate::pages::organiser::order_transactions::order_id_and_number;
-use crate::pages::view_models::money;
-use crate::pages::visit::Visit;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::view_models::money;
+use crate::pages::shared::visit::Visit;
 use crate::services::{PayoutMatch, ledger_line_reference};
 use crate::tokens::Caller;
 use axum::extract::Request;

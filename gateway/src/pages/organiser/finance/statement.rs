@@ -4,9 +4,10 @@ use super::ledger::{render_finance_page, render_upload_error};
 use super::statement_lines::{Line, ROWS_MAX, Results, entry_id};
 use crate::common::error::ServiceError;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
 use crate::pages::organiser::order_transactions::order_id_and_number;
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
 use crate::services::{
     DebitStatus, MatchedStatement, ReviewReason, StatementFile, StatementLineStatus, mapping_parameters, parse_mapping,
 };

@@ -4,11 +4,12 @@ use super::ledger::render_finance_page;
 use crate::common::error::no_such_order;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
 use crate::pages::organiser::order_transactions::{order_id_and_number, order_status_view};
 use crate::pages::organiser::planner::prices::{format_amount, parse_amount};
-use crate::pages::view_models::{moment, money};
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::{moment, money};
+use crate::pages::shared::visit::Visit;
 use crate::services::{
     AppState, ManualTransaction, ReviewReason, SHARES_MAX, StatementLineStatus, outstanding_amount, parse_order_id,
     payer_memo, split_id,

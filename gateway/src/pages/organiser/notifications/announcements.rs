@@ -3,11 +3,12 @@
 use super::{form_state, parse_template, render_notifications_page, unvalidated_template};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::pages::email_frame::render_email_frame;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FieldErrors;
-use crate::pages::view_models::{moment, show};
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::email_frame::render_email_frame;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::visit::Visit;
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{MESSAGES_MAX, ShowtimeId};

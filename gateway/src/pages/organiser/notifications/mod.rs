@@ -6,9 +6,9 @@ pub(crate) mod emails;
 pub(crate) mod webhooks;
 
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FieldErrors;
-use crate::pages::visit::{FrameSettings, Visit};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::validate_email_template;
 use axum::response::Response;
 use http::StatusCode;

@@ -5,10 +5,11 @@
 use super::{form_state, render_notifications_page};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
-use crate::pages::form_reader::FieldErrors;
-use crate::pages::view_models::moment;
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::moment;
+use crate::pages::shared::visit::Visit;
 use crate::services::{EndpointChange, WebhookLogEntry};
 use crate::tokens::Caller;
 use axum::extract::Path;

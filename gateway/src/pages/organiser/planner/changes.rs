@@ -4,8 +4,8 @@
 use super::context::PlannerContext;
 use super::step::Step;
 use super::ticket_types;
-use crate::pages::form::Form;
 use crate::pages::organiser::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes as take_in_fields};
+use crate::pages::shared::form::Form;
 use vestibule_web::views::{PlanStep, SavedField};
 
 /// The version that the page showed.

@@ -3,8 +3,8 @@
 use crate::cache::Layout;
 use crate::common::cluster_level::Feature;
 use crate::http::problem::Problem;
-use crate::pages::local_time::VenueTimeZone;
-use crate::pages::visit::with_retry;
+use crate::pages::shared::local_time::VenueTimeZone;
+use crate::pages::shared::retry::with_retry;
 use crate::services::{AppState, Draft, Outline, recommended_sale};
 use crate::tokens::Caller;
 use std::sync::Arc;

@@ -78,7 +78,7 @@ pub(super) fn of_venue(venue: Option<&VenueDetails>, zone: Option<&str>) -> Opti
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pages::local_time::ZONES;
+    use crate::pages::shared::local_time::ZONES;
     use vestibule_api::money::currencies;
 
     #[test]

@@ -6,9 +6,10 @@ use super::{changes, limits, prices, publish, schedule, show, ticket_types, venu
 use crate::drand::with_round;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
 use crate::pages::organiser::fields::PlannerErrors;
-use crate::pages::visit::{Visit, with_retry};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
 use crate::services::{AppState, Draft, PublishBlocker};
 use crate::tokens::Caller;
 use axum::extract::{Path, Request};

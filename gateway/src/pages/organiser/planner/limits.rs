@@ -1,8 +1,8 @@
 //! The limits step: seats per buyer, time limits and the admission rate.
 
 use super::context::PlannerContext;
-use crate::pages::form::Form;
 use crate::pages::organiser::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
+use crate::pages::shared::form::Form;
 use vestibule_engine::{Method, Millis, SEATS_PER_HOLD_MAX};
 use vestibule_web::views::LimitsStep;
 

@@ -3,7 +3,7 @@
 use super::context::PlannerContext;
 use crate::http::problem::Problem;
 use crate::pages::organiser::stats::sale_stats;
-use crate::pages::view_models::show;
+use crate::pages::shared::view_models::show;
 use vestibule_engine::{ShowtimeRecord, ShowtimeState, VenueId};
 use vestibule_web::views::{PlannerDetails, ShowtimeListRow};
 

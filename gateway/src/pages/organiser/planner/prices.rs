@@ -3,9 +3,9 @@
 use super::context::PlannerContext;
 use super::venue::seats_by_category;
 use super::{currency, ticket_types};
-use crate::pages::form::Form;
 use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
-use crate::pages::view_models::money;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::view_models::money;
 use vestibule_api::money::currencies;
 use vestibule_engine::{Currency, Money, PRICE_MAX};
 use vestibule_seatlist::{Price, PriceError};

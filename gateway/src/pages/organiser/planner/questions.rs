@@ -2,7 +2,7 @@
 //! a form field.
 
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
+use crate::pages::shared::form::Form;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use flate2::Compression;

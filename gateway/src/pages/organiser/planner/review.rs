@@ -3,7 +3,7 @@
 use super::context::PlannerContext;
 use super::step::Step;
 use super::{prices, schedule, venue};
-use crate::pages::view_models::{moment, money};
+use crate::pages::shared::view_models::{moment, money};
 use crate::services::PublishBlocker;
 use vestibule_web::views::{Missing, PricedGroup, ReviewStep};
 

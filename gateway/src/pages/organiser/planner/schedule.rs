@@ -1,8 +1,8 @@
 //! The schedule step: the admission method and the times of the sale.
 
 use super::context::PlannerContext;
-use crate::pages::form::Form;
 use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
+use crate::pages::shared::form::Form;
 use vestibule_engine::{Method, Timestamp};
 use vestibule_web::views::{PlannerFieldError, ScheduleStep};
 

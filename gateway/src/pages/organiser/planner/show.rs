@@ -3,8 +3,8 @@
 use super::context::PlannerContext;
 use crate::common::error::ServiceError;
 use crate::common::validation::{check_line, check_lines, check_name};
-use crate::pages::form::Form;
 use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
+use crate::pages::shared::form::Form;
 use vestibule_engine::{Millis, Timestamp};
 use vestibule_web::views::{PlannerFieldError, ShowStep};
 

@@ -2,9 +2,9 @@
 
 use super::context::PlannerContext;
 use crate::common::spreadsheet::decimal;
-use crate::pages::form::Form;
 use crate::pages::organiser::edit_conflicts::Field;
 use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
+use crate::pages::shared::form::Form;
 use crate::services::TicketTypeSpec;
 use vestibule_engine::{Currency, Money, TICKET_TYPES_MAX};
 use vestibule_seatlist::ListedTicketType;

@@ -1,0 +1,278 @@
+//! The list of events, and the page of one event with its showtimes.
+
+use super::saved_links::SavedLinks;
+use crate::cache::{CachedEvent, DateOptions, Status};
+use crate::common::time_zones;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::pages::shared::about::{event_facts, seller, venue_directions};
+use crate::pages::shared::showtime_context::{available_count, is_sold_out, stale_notice};
+use crate::pages::shared::view_models::{moment, money, show};
+use crate::pages::shared::visit::{FrameSettings, Visit};
+use crate::services::AppState;
+use axum::response::Response;
+use futures::future::join_all;
+use http::{HeaderMap, StatusCode};
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+use vestibule_api::time::{day_begins, day_ends};
+use vestibule_engine::{EventFilter, EventId, QueueState, ShowtimeRecord, Timestamp};
+use vestibule_web::views::{Card, CardDetails, EventPage, Filters, Home, KINDS, Money, ShowtimeRow, ShowtimeState};
+use vestibule_web::{Language, Page, word};
+
+/// The number of events on a page.
+const PAGE_LEN: u32 = 24;
+/// How many upcoming showtimes of each event are read to find its lowest price and whether it is sold out.
+const SUMMARIES_MAX: usize = 8;
+/// How many showtimes of an event are listed.
+const SHOWTIMES_MAX: usize = 100;
+
+/// `GET /`
+pub(crate) async fn home(mut visit: Visit, query: Query) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let typed = |name: &str| query.text(name).unwrap_or_default().trim().to_owned();
+    let filters = Filters {
+        q: typed("q"),
+        city: typed("city"),
+        category: typed("category"),
+        from: typed("from"),
+        to: typed("to"),
+    };
+    let text = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
+    let filter = EventFilter {
+        organisation: None,
+        text: text(&filters.q),
+        city: text(&filters.city),
+        category: text(&filters.category),
+        // An invalid date does not filter anything; its field keeps what was typed.
+        from: day_begins(&filters.from),
+        to: day_ends(&filters.to),
+        after: query.parsed("cursor").ok().flatten(),
+        limit: PAGE_LEN,
+    };
+    let now = app.ctx.clock.now();
+    let calendar = DateOptions::new([Some(&filters.from), Some(&filters.to)], Some(now));
+    let (events, next) = search(&app, filter, calendar).await?;
+    let cached_events = join_all(events.iter().map(|&event| app.ctx.cached_event(event))).await;
+    let cached_events: Vec<_> = cached_events.into_iter().flatten().collect();
+    let mut cards = Vec::with_capacity(cached_events.len());
+    for (card, details, offer) in
+        join_all(cached_events.iter().map(|cached_event| card(&app, cached_event, now, calendar))).await
+    {
+        match offer {
+            EventAvailability::SoldOut => visit.details.about.sold_out.push(card.event.clone()),
+            EventAvailability::Canceled => visit.details.about.canceled.push(card.event.clone()),
+            EventAvailability::Other => {}
+        }
+        visit.details.about.cards.insert(card.event.clone(), details);
+        cards.push(card);
+    }
+    cached_events.iter().for_each(|cached_event| visit.add_picture(cached_event));
+    if next.is_none() && query.text("cursor").is_none() {
+        visit.add_common_seller(&cached_events);
+    }
+    let [cities, categories] = app.catalogue.event_facets();
+    // Needed when the results came from the directory instead of the cache.
+    cards.sort_by_key(|card| card.next_at.as_ref().map_or(i64::MAX, |at| at.millis));
+    let view =
+        Home { filters, cities, categories, events: cards, next: next.map(|next| next_page_url(&visit.path, next)) };
+    visit.render(StatusCode::OK, &Page::Home(view), FrameSettings::default()).await
+}
+
+/// Returns a page of events and the cursor of the next page. The text search does not cover categories, so a text that
+/// names one lists that category, and its first page also has the first matches of the text in other categories.
+async fn search(
+    app: &AppState,
+    filter: EventFilter,
+    calendar: DateOptions,
+) -> Result<(Vec<EventId>, Option<EventId>), Problem> {
+    let found = app.ctx.list_events_by_calendar(filter.clone(), calendar).await?;
+    let text = filter.text.as_deref().filter(|_| filter.category.is_none());
+    let Some(category) = text.and_then(|text| named_category(app, text)) else {
+        return Ok((found.events.iter().map(|entry| entry.event).collect(), found.next));
+    };
+    let is_first_page = filter.after.is_none();
+    let others = found.events.iter().filter(|entry| entry.details.category.trim().to_lowercase() != category);
+    let mut events: Vec<EventId> = others.filter(|_| is_first_page).map(|entry| entry.event).collect();
+    let filter = EventFilter { text: None, category: Some(category), ..filter };
+    let listed = app.ctx.list_events_by_calendar(filter, calendar).await?;
+    events.extend(listed.events.iter().map(|entry| entry.event));
+    Ok((events, listed.next))
+}
+
+/// The category that a search text names, in any offered language and in the singular or plural.
+fn named_category(app: &AppState, text: &str) -> Option<String> {
+    /// Pairs of a category and a word of its label, except short ones such as "and".
+    static LABELS: LazyLock<BTreeSet<(String, String)>> = LazyLock::new(|| {
+        let mut labels = BTreeSet::new();
+        for (kind, language) in KINDS.into_iter().flat_map(|kind| Language::OFFERED.map(|language| (kind, language))) {
+            let label = word(&format!("kind-{kind}"), language).unwrap_or_default().to_lowercase();
+            labels
+                .extend(label.split(' ').filter(|part| part.len() > 3).map(|part| (kind.to_owned(), part.to_owned())));
+        }
+        labels
+    });
+    let text = text.to_lowercase();
+    let names = [text.as_str(), text.strip_suffix(['s', 'e', 'n']).unwrap_or(&text)];
+    let [_, categories] = app.catalogue.event_facets();
+    categories.into_iter().find(|category| {
+        names.iter().any(|&name| name == category.as_str() || LABELS.contains(&(category.clone(), name.to_owned())))
+    })
+}
+
+/// Pagination: the URL of the next page of the same search.
+fn next_page_url(path: &str, next: EventId) -> String {
+    let query = path.split_once('?').map_or("", |(_, query)| query);
+    let mut pairs = form_urlencoded::Serializer::new(String::new());
+    pairs.extend_pairs(crate::http::language::pairs(query).filter(|(name, _)| name != "cursor"));
+    format!("/?{}", pairs.append_pair("cursor", &next.to_string()).finish())
+}
+
+fn non_empty(text: &str) -> Option<String> {
+    Some(text.to_owned()).filter(|text| !text.is_empty())
+}
+
+/// The availability shared by all upcoming showtimes of an event.
+enum EventAvailability {
+    SoldOut,
+    Canceled,
+    Other,
+}
+
+async fn card(
+    app: &AppState,
+    cached_event: &CachedEvent,
+    now: Timestamp,
+    DateOptions { days: [first, _], .. }: DateOptions,
+) -> (Card, CardDetails, EventAvailability) {
+    let day = |showtime: &ShowtimeRecord| {
+        time_zones::day(showtime.starts_at, &time_zones::named(cached_event.zone(showtime.venue)))
+    };
+    let is_later = |showtime: &&ShowtimeRecord| {
+        cached_event.is_current(showtime, now) && first.is_none_or(|first| day(showtime) >= first)
+    };
+    let details = &cached_event.event.details;
+    let later: Vec<&ShowtimeRecord> = cached_event.on_offer().filter(is_later).collect();
+    let summaries =
+        join_all(later.iter().take(SUMMARIES_MAX).map(|showtime| app.catalogue.showtime_summary(showtime))).await;
+    let is_on = |at: &usize| summaries.get(*at).is_none_or(|summary| summary.terms.cancellation.is_none());
+    let on: Vec<usize> = (0..later.len()).filter(is_on).collect();
+    let offer = match on.iter().all(|&at| summaries.get(at).is_some_and(|summary| summary.terms.is_sold_out)) {
+        _ if later.is_empty() => EventAvailability::Other,
+        _ if on.is_empty() => EventAvailability::Canceled,
+        true => EventAvailability::SoldOut,
+        false => EventAvailability::Other,
+    };
+    let selling = summaries.iter().filter(|summary| summary.terms.cancellation.is_none() && !summary.terms.is_sold_out);
+    let prices = selling.filter_map(|summary| price_range(&summary.terms.prices)).map(|(lowest, _)| lowest);
+    let mut card_details = CardDetails::default();
+    let mut known = on.iter().filter_map(|&at| summaries.get(at)).peekable();
+    card_details.is_upcoming = known.peek().is_some() && known.all(|summary| summary.is_upcoming);
+    let later: Vec<&ShowtimeRecord> = on.iter().map(|&at| later[at]).collect();
+    let venue = later.first().and_then(|next| cached_event.venues().find(|venue| venue.venue == next.venue));
+    card_details.venue = venue.map(|venue| venue.name.clone());
+    card_details.performers.clone_from(&details.performers);
+    let card = Card {
+        event: cached_event.event.event.to_string(),
+        title: details.title.clone(),
+        category: non_empty(&details.category),
+        city: non_empty(&details.city),
+        next_at: later.first().map(|showtime| moment(showtime.starts_at, cached_event.zone(showtime.venue))),
+        more: u32::try_from(later.len().saturating_sub(1)).unwrap_or(u32::MAX),
+        price_from: prices.min_by_key(|money| money.amount),
+    };
+    (card, card_details, offer)
+}
+
+/// The lowest and the highest price.
+fn price_range(prices: &[vestibule_engine::Money]) -> Option<(Money, Money)> {
+    let lowest = prices.iter().min_by_key(|price| price.amount)?;
+    let highest = prices.iter().max_by_key(|price| price.amount)?;
+    Some((money(*lowest), money(*highest)))
+}
+
+/// `GET /events/{event}`
+pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: HeaderMap) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let cached_event = app.ctx.cached_event(id).await?;
+    let now = app.ctx.clock.now();
+    let (mut showtimes, mut notice) = (Vec::new(), None);
+    // Past showtimes come last.
+    let (later, earlier): (Vec<_>, Vec<_>) =
+        cached_event.on_offer().partition(|showtime| cached_event.is_current(showtime, now));
+    for record in later.into_iter().chain(earlier).take(SHOWTIMES_MAX) {
+        let Some((row, status)) = row(&app, &cached_event, record).await else { continue };
+        let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
+        visit.add_schedule_change(&showtime, Some(&cached_event));
+        if showtimes.is_empty() {
+            visit.details.about.way = venue_directions(&cached_event, &showtime);
+        }
+        if let Some(status) = &status
+            && app.sales.is_only_accessible_left(&showtime, status).await
+        {
+            visit.details.only_accessible.push(record.showtime.to_string());
+        }
+        if let Some(status) = status.as_ref().filter(|status| available_count(&status.view) == 0) {
+            visit.add_waitlist_invitation(record.showtime, &status.view, false).await;
+            if SavedLinks::read(&visit, &headers).waitlists().contains(&record.showtime) {
+                visit.add_waitlist_entry(record.showtime).await;
+            }
+        }
+        let is_selling = matches!(row.state, ShowtimeState::Open | ShowtimeState::Soon { .. } | ShowtimeState::Paused);
+        if is_selling && status.as_ref().is_some_and(|status| status.stale_age().is_none()) {
+            visit.mention_reduced_prices(&showtime).await;
+            visit.add_sale_schedule(&showtime, Some(&cached_event)).await;
+        }
+        let as_of = status.and_then(|status| stale_notice(&status, now, cached_event.zone(record.venue)));
+        notice = notice.or(as_of);
+        showtimes.push(row);
+    }
+    visit.add_picture(&cached_event);
+    visit.details.brand.clone_from(&cached_event.brand);
+    let about = &mut visit.details.about;
+    (about.seller, about.facts) = (Some(seller(&cached_event)), event_facts(&cached_event));
+    about.url = Some(app.ctx.site().url(&format!("/events/{id}")));
+    let details = &cached_event.event.details;
+    let view = EventPage {
+        event: id.to_string(),
+        title: details.title.clone(),
+        description: details.description.clone(),
+        category: non_empty(&details.category),
+        performers: details.performers.clone(),
+        showtimes,
+    };
+    visit.render(StatusCode::OK, &Page::Event(view), FrameSettings { notice, ..FrameSettings::default() }).await
+}
+
+/// Builds a showtime's row on the event page, and returns the status used for it. Without a status, the row omits the
+/// sale's state.
+async fn row(
+    app: &AppState,
+    cached_event: &CachedEvent,
+    record: &ShowtimeRecord,
+) -> Option<(ShowtimeRow, Option<Status>)> {
+    let showtime = app.ctx.cache.showtime(record.showtime).await.ok()?;
+    let status = showtime.status().await.ok();
+    let opens_at = record.sale.opens_at.map(|at| moment(at, cached_event.zone(record.venue)));
+    let state = match &status {
+        None => ShowtimeState::Soon { opens_at },
+        Some(status) => match status.view.state {
+            QueueState::Closed => ShowtimeState::Closed,
+            QueueState::Scheduled | QueueState::Prequeue => ShowtimeState::Soon {
+                opens_at: status.view.sale.opens_at.map(|at| moment(at, cached_event.zone(record.venue))),
+            },
+            _ if is_sold_out(&status.view) => ShowtimeState::SoldOut,
+            // Held seats that are released go to the waitlist.
+            _ if status.view.sale.waitlist && available_count(&status.view) == 0 => ShowtimeState::SoldOut,
+            QueueState::Paused => ShowtimeState::Paused,
+            QueueState::Open => ShowtimeState::Open,
+        },
+    };
+    let row = ShowtimeRow {
+        show: show(&showtime, Some(cached_event)),
+        state,
+        prices: price_range(&showtime.terms().prices),
+        left: status.as_ref().map(|status| available_count(&status.view)),
+    };
+    Some((row, status))
+}

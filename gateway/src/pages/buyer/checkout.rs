@@ -1,0 +1,144 @@
+//! The payment form, used at checkout and again for an unpaid order.
+
+use super::seats::hold_view;
+use super::ticket_choices::{add_choices, pricing_refusal};
+use crate::cache::{CachedEvent, Showtime};
+use crate::common::idempotency::digest;
+use crate::common::validation;
+use crate::http::problem::Problem;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::saved_buyer::SavedBuyer;
+use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
+use crate::pages::shared::view_models::{moment, money};
+use crate::pages::shared::visit::{Visit, error_notice};
+use crate::services::SignedIn;
+use futures::FutureExt;
+use std::time::Duration;
+use tokio::time::timeout;
+use vestibule_api::Code;
+use vestibule_api::hex::hex;
+use vestibule_engine::{BUYER_LEN_MAX, HoldView};
+use vestibule_web::views::{Checkout, FieldProblem, FormField, Notice, Pay, PaymentOptions, TestCard, WaitlistOffer};
+
+/// Maximum length of an email address (RFC 5321).
+const EMAIL_LEN_MAX: usize = 254;
+/// Timeout for prefilling the form: the account's group may be down while the showtime's group is still selling.
+const ACCOUNT_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// Builds the checkout page for a hold.
+pub(super) async fn checkout(
+    visit: &mut Visit,
+    context: &ShowtimeContext,
+    hold: &HoldView,
+    refused: Option<(&Form, &Problem)>,
+) -> Checkout {
+    // Only the order button triggers field validation.
+    let mut pay = match refused.filter(|(form, _)| !form.has("go")) {
+        Some(refused) => pay_form(Some(refused), None),
+        None => prefilled_form(visit).await,
+    };
+    let mut hold_view = hold_view(context, hold);
+    if let Some((entry, _)) = context.offer() {
+        let offer = WaitlistOffer::new(entry.view.entry.to_string(), context.moment(hold.expires_at));
+        (visit.details.waitlist.offer, hold_view.extend_seconds) = (Some(offer), None);
+        let is_typed = refused.is_some() || visit.saved_buyer.as_ref().is_some_and(|saved| !saved.email.is_empty());
+        if let Some(email) = entry.contact.as_ref().and_then(|contact| contact.email.clone()).filter(|_| !is_typed) {
+            pay.email.value = email;
+        }
+    }
+    if let Some(total) = add_choices(visit, &context.showtime, hold, refused.map(|it| it.1)).boxed().await {
+        hold_view.total = money(total);
+    }
+    add_payment_methods(visit, &mut pay, &context.showtime, context.cached_event.as_deref()).await;
+    visit.add_sale_schedule(&context.showtime, context.cached_event.as_deref()).boxed().await;
+    visit.details.form.version = hold_fingerprint(hold);
+    visit.details.pay.until = hold.expires_at.0;
+    if pay.email.problem.is_some() {
+        visit.details.pay.meant = validation::suggest_email(&pay.email.value);
+        visit.details.pay.may_insist =
+            validation::parse_email(&pay.email.value).is_ok() && visit.details.pay.meant.is_some();
+    }
+    Checkout { show: context.show.clone(), hold: hold_view, pay, seats_href: path_of(context.showtime.id()) }
+}
+
+/// Like [`blank_form`], but falls back to the name and email address of the visitor's account.
+async fn prefilled_form(visit: &Visit) -> Pay {
+    let mut pay = blank_form(visit);
+    if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok() && visit.saved_buyer.is_none())
+        && let Ok(Ok(SignedIn { account, .. })) =
+            timeout(ACCOUNT_TIMEOUT, visit.app.sessions.get_own_account(caller).boxed()).await
+    {
+        (pay.name.value, pay.email.value) = (account.wishes.name, account.email.unwrap_or_default());
+    }
+    pay
+}
+
+/// Builds a payment form from any previously entered values, without validating them.
+pub(super) fn blank_form(visit: &Visit) -> Pay {
+    let SavedBuyer { name, email, .. } = visit.saved_buyer.clone().unwrap_or_default();
+    let [name, email] = [name, email].map(|value| FormField { value, problem: None });
+    Pay { name, email, ..pay_form(None, None) }
+}
+
+/// Builds a payment form with the submitted values and their validation errors.
+pub(super) fn pay_form(refused: Option<(&Form, &Problem)>, email: Option<&str>) -> Pay {
+    let typed = |name: &str| {
+        let Some((form, problem)) = refused else { return FormField::default() };
+        let value = form.text(name).to_owned();
+        let field = problem.member("field").and_then(|field| field.as_str());
+        // Empty fields and wrong addresses are reported at once, even if another check failed first.
+        let is_invalid = value.is_empty()
+            || field == Some(name)
+            || (name == "email" && validation::parse_email(&value).is_err())
+            || (name == "card" && problem.code() == Code::UnknownCard);
+        let error = match name {
+            _ if value.is_empty() => FieldProblem::Missing,
+            "email" if !value.contains('@') => FieldProblem::NoAt,
+            "email" if value.len() > EMAIL_LEN_MAX => FieldProblem::TooLong,
+            "name" if value.chars().count() > BUYER_LEN_MAX => FieldProblem::TooLong,
+            _ => FieldProblem::Wrong,
+        };
+        FormField { value, problem: is_invalid.then_some(error) }
+    };
+    Pay {
+        name: if email.is_some() { FormField::default() } else { typed("name") },
+        email: email.map_or_else(|| typed("email"), |email| FormField { value: email.to_owned(), problem: None }),
+        card: typed("card"),
+        cards: Vec::new(),
+    }
+}
+
+/// Adds the showtime's payment methods to a payment form.
+pub(super) async fn add_payment_methods(
+    visit: &mut Visit,
+    pay: &mut Pay,
+    showtime: &Showtime,
+    cached_event: Option<&CachedEvent>,
+) {
+    if let Ok(terms) = showtime.return_terms().await {
+        let terms = terms.map(|it| (it.until.min(showtime.starts_at()), it.only_with_waitlist));
+        let terms = terms.filter(|(until, _)| *until > visit.app.ctx.clock.now());
+        let zone = cached_event.and_then(|it| it.zone(showtime.info.venue));
+        visit.details.pay.returns = Some(terms.map_or("never", |it| if it.1 { "waitlist" } else { "always" }));
+        visit.details.ticket.passes.returns_until = terms.map(|(until, _)| moment(until, zone));
+    }
+    let abilities = visit.app.payments.provider_capabilities(showtime.info.organisation);
+    pay.cards = abilities.test_cards.iter().map(|&(token, pays)| TestCard { token: token.to_owned(), pays }).collect();
+    // If this fails, the other payment methods are still offered.
+    let deadline = visit.app.payments.bank_transfer_deadline(showtime).await.ok().flatten();
+    let transfer_by =
+        deadline.map(|at| moment(at, cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue))));
+    visit.details.pay.ways =
+        Some(PaymentOptions { has_page: abilities.has_page, is_test: abilities.is_test, transfer_by });
+}
+
+/// A short hash of a hold's contents. The checkout form submits it so that changes can be detected.
+pub(super) fn hold_fingerprint(hold: &HoldView) -> String {
+    hex(&digest(&[&vestibule_engine::codec::encode(&hold.places)])[..8])
+}
+
+/// The message at the top of the page after a refused form; `None` if a field shows the reason.
+pub(super) fn form_level_notice(pay: &Pay, problem: &Problem) -> Option<Notice> {
+    let has_field_error = [&pay.name, &pay.email, &pay.card].iter().any(|field| field.problem.is_some());
+    if has_field_error || pricing_refusal(problem).is_some() { None } else { error_notice(problem) }
+}

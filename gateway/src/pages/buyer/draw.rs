@@ -1,0 +1,71 @@
+//! The page that explains the random draw of a showtime's queue.
+
+use crate::cache::Showtime;
+use crate::drand::Chain;
+use crate::http::extract::Id;
+use crate::http::problem::Problem;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::visit::{FrameSettings, Visit};
+use axum::response::Response;
+use http::StatusCode;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_api::bodies::draw::PublicDraw;
+use vestibule_api::hex::hex;
+use vestibule_engine::{Method, ShowtimeId, TicketId, TicketView};
+use vestibule_web::Page;
+use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, Randomness};
+
+/// `GET /showtimes/{id}/draw`
+pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let showtime = app.ctx.cache.showtime_or_run(id).await?;
+    let is_drawn = showtime.status().await?.view.method() == Method::Draw;
+    let draw = app.queue.get_draw(&showtime).await?;
+    if !is_drawn && draw.lots_until.is_none() {
+        return Err(Problem::new(Code::NoDraw, "this queue has no draw"));
+    }
+    let ticket = ticket_of(&visit, &showtime).await?;
+    let cached_event = load_event(&app, &showtime).await;
+    let show = show(&showtime, cached_event.as_deref());
+    let zone = show.starts_at.zone.clone();
+    let (details, at) = (&mut visit.details.draw, |at| moment(at, zone.as_deref()));
+    details.closed_at = draw.times.closed_at.map(at);
+    details.moved =
+        draw.times.moved.filter(|_| is_drawn).map(|moved| MovedDraw { from: at(moved.from), at: at(moved.at) });
+    details.lots = !is_drawn;
+    let view = DrawPage {
+        state: state(&draw),
+        opens_at: draw.lots_until.or(draw.opens_at).map(|at| moment(at, zone.as_deref())),
+        randomness: match &draw.plan {
+            None => Randomness::None,
+            Some(plan) => match Chain::of(&plan.source) {
+                Some(_) => Randomness::Drand { round: plan.round },
+                None => Randomness::Other { source: plan.source.clone(), round: plan.round },
+            },
+        },
+        mine: ticket.map(|ticket| MyNumber {
+            ticket: TicketId { showtime: id, number: ticket.number }.to_string(),
+            number: ticket.number.0,
+            place: ticket.place,
+            takes_part: draw.entrants.is_some_and(|entrants| ticket.number.0 <= entrants.count),
+        }),
+        show,
+    };
+    visit.add_showtime_info(&showtime, cached_event.as_deref());
+    visit.render(StatusCode::OK, &Page::Draw(view), FrameSettings::default()).await
+}
+
+async fn ticket_of(visit: &Visit, showtime: &Arc<Showtime>) -> Result<Option<TicketView>, Problem> {
+    let Some(caller) = visit.caller else { return Ok(None) };
+    let status = showtime.status().await?;
+    let index_min = visit.index_min(showtime.group());
+    Ok(visit.app.queue.get_buyer_state(caller, showtime, &status, index_min).await?.ticket.clone())
+}
+
+fn state(draw: &PublicDraw) -> DrawState {
+    let Some(entrants) = &draw.entrants else { return DrawState::Open };
+    let entrants = Entrants { count: entrants.count, fingerprint: hex(&entrants.merkle_root) };
+    if draw.bundle.is_some() { DrawState::Drawn(entrants) } else { DrawState::Fixed(entrants) }
+}

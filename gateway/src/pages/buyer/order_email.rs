@@ -1,0 +1,34 @@
+//! The form that corrects the email address of an unpaid order.
+
+use super::orders::{OrderAccess, order_page, order_path};
+use crate::http::extract::Id;
+use crate::http::problem::Problem;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
+use axum::response::Response;
+use vestibule_api::Code;
+use vestibule_engine::OrderId;
+
+/// `POST /orders/{order}/email`
+pub(crate) async fn correct(Id(id): Id<OrderId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (app, caller, email) = (visit.app.clone(), visit.require_caller()?, form.text("email"));
+    let problem = match with_retry(|| app.checkout.correct_email(caller, id, email, &form.key)).await {
+        Ok(index) => {
+            return visit.redirect(&format!("{}?corrected=1", order_path(id)), Some((id.group(), index)), None);
+        }
+        Err(problem) => problem,
+    };
+    let form_state = &mut visit.details.pay.email_form;
+    match problem.member("field").and_then(|field| field.as_str()) {
+        Some("email") => form_state.rejected = Some(email.to_owned()),
+        Some("order") => form_state.is_refused = true,
+        _ if problem.code() == Code::AddressLimit => {
+            (form_state.rejected, form_state.is_over_limit) = (Some(email.to_owned()), true);
+        }
+        _ => return Err(problem),
+    }
+    visit.path = order_path(id);
+    let here = with_retry(|| app.checkout.get_order(caller, id)).await?;
+    order_page(visit, &here, OrderAccess::EmailRejected, None).await
+}

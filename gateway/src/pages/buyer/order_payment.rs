@@ -1,0 +1,106 @@
+//! The status of pending payments and refunds on the order page.
+
+use crate::http::problem::Problem;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::{moment, money};
+use crate::pages::shared::visit::Visit;
+use crate::services::{BankTransferDetails, NextRefundStatus, OrderPaymentStatus, OrderWithShowtime, PaymentStage};
+use vestibule_engine::{OrderChanged, OrderState, OrderView, TransactionKind, TransactionState};
+use vestibule_payments::bank::reference::in_blocks;
+use vestibule_web::views::{Awaited, Invoice, Notice};
+
+/// Loads an order's payment status if the page needs it. If the buyer may have paid on a provider's hosted page, this
+/// queries the provider, because buyers often return before the webhook arrives. `is_leaving` means that the buyer is
+/// only now being redirected there.
+pub(super) async fn load_status(
+    visit: &Visit,
+    here: &OrderWithShowtime,
+    is_leaving: bool,
+) -> Result<Option<OrderPaymentStatus>, Problem> {
+    let (app, order) = (&visit.app, &here.order);
+    let is_unpaid = order.state == OrderState::PendingPayment;
+    if order.state == OrderState::Completed && order.refund_due.amount == 0 {
+        return Ok(None);
+    }
+    let found = match with_retry(|| app.bank_transfers.get_order_payment_status(here, false)).await {
+        Ok(found) if !is_leaving && matches!(stage(&found), Some(PaymentStage::Redirect(_))) => {
+            with_retry(|| app.bank_transfers.get_order_payment_status(here, true)).await
+        }
+        found => found,
+    };
+    // Without the status, an unpaid order's page could request a payment that is already in progress. Other pages only
+    // lose a sentence.
+    if is_unpaid { found.map(Some) } else { Ok(found.ok()) }
+}
+
+/// The stage of the current payment, if it uses a provider's hosted page.
+fn stage(found: &OrderPaymentStatus) -> Option<PaymentStage> {
+    let payment = found.view.dealings.get(found.view.payment?.0)?;
+    (!payment.reference.is_empty()).then(|| PaymentStage::of(payment))
+}
+
+/// Adds the payment status to the page. Returns the message for the top of the page, if any.
+pub(super) async fn add_status(
+    visit: &mut Visit,
+    found: &OrderPaymentStatus,
+    zone: Option<&str>,
+    is_leaving: bool,
+) -> Option<Notice> {
+    let (order, payment_history) = (&found.view.order, &found.view.dealings);
+    if order.state != OrderState::PendingPayment {
+        visit.details.pay.unbought = unfulfilled_reason(visit, found).await;
+        visit.details.pay.may_arrive = found.view.payment.is_some() || payment_history.awaits_transfer;
+        visit.details.pay.repayment = found
+            .repayment
+            .filter(|it| {
+                !matches!(it, NextRefundStatus::Requested | NextRefundStatus::Unanswered | NextRefundStatus::Disputed)
+            })
+            .map(NextRefundStatus::as_str);
+        return None;
+    }
+    visit.details.pay.awaited = match (stage(found), &found.transfer) {
+        (Some(PaymentStage::Redirect(url)), _) if is_leaving => Some(Awaited::Leaving { url }),
+        (Some(PaymentStage::Redirect(url)), _) if !found.is_current => Some(Awaited::Checking { url }),
+        (Some(PaymentStage::Pending), _) => Some(Awaited::Pending),
+        (_, Some(transfer)) => Some(Awaited::Transfer(Box::new(invoice(order, transfer, zone)))),
+        _ => None,
+    };
+    let last = payment_history.transactions.iter().rfind(|it| it.kind == TransactionKind::Payment)?;
+    let is_abandoned = match last.state {
+        TransactionState::Open => !last.reference.is_empty(),
+        // A payment that ended because the buyer switched to a bank transfer was not abandoned.
+        TransactionState::Ended => !last.reference.is_empty() && found.transfer.is_none(),
+        _ => false,
+    };
+    is_abandoned.then_some(Notice::PaymentUnfinished)
+}
+
+/// Why a payment bought no tickets, if that is the reason for its refund.
+async fn unfulfilled_reason(visit: &Visit, found: &OrderPaymentStatus) -> Option<&'static str> {
+    let (order, payment_history) = (&found.view.order, &found.view.dealings);
+    if order.state == OrderState::Completed || payment_history.transactions.is_empty() {
+        return None;
+    }
+    let notes = visit.app.back_office.list_order_notes(order).await.ok()?;
+    let had_tickets = notes.iter().any(|note| matches!(note.change, OrderChanged::Refunded { .. }));
+    (!had_tickets).then_some(if payment_history.was_canceled { "canceled" } else { "late" })
+}
+
+fn invoice(
+    order: &OrderView,
+    BankTransferDetails { payee, reference, amount }: &BankTransferDetails,
+    zone: Option<&str>,
+) -> Invoice {
+    let fields = payee.iter().flat_map(|payee| {
+        let texts = [payee.holder.clone(), in_blocks(&payee.iban), payee.bic.clone(), in_blocks(reference)];
+        ["accountHolder", "iban", "bic", "reference"].into_iter().zip(texts)
+    });
+    Invoice {
+        fields: fields.filter(|(_, text)| !text.is_empty()).collect(),
+        code: payee.as_ref().and_then(|payee| payee.code(*amount, reference)),
+        amount: money(*amount),
+        arrived: money(order.refund_due),
+        placed_at: moment(order.placed_at, zone),
+        pay_by: moment(order.pay_by, zone),
+    }
+}

@@ -1,0 +1,356 @@
+//! The buyer's order page, in all its states.
+
+use super::checkout::{add_payment_methods, form_level_notice, pay_form};
+use super::order_payment;
+use crate::cache::{CachedEvent, Showtime};
+use crate::http::extract::{Id, Query};
+use crate::http::links::short_link;
+use crate::http::problem::Problem;
+use crate::pages::shared::about::{event_facts, venue_directions};
+use crate::pages::shared::form::Form;
+use crate::pages::shared::pass_rows::{confirmation, holder_row, sort_passes};
+use crate::pages::shared::receipt_views::add_receipts;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::{self, items, money, order_number, seat_kinds, secs_until, show};
+use crate::pages::shared::visit::{Confirmation, FrameSettings, Visit, error_notice};
+use crate::services::{OrderPasses, OrderWithShowtime, refundable_amount};
+use axum::response::Response;
+use futures::future::BoxFuture;
+use http::StatusCode;
+use vestibule_engine::{
+    Money, OrderId, OrderLines, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION,
+    SEAT_WHEELCHAIR, Timestamp,
+};
+use vestibule_notifications::passes::OrderPass;
+use vestibule_web::Page;
+use vestibule_web::views::{
+    Awaited, HoldItem, Notice, Order, OrderState, Pass, PassState, Problem as Shown, RefundView,
+};
+
+/// How often a page reloads while the outcome of a payment is unknown.
+const REFRESH_SECS: u32 = 5;
+/// How often the page reloads while waiting for a provider or a bank. Each reload may call the provider.
+const PROVIDER_REFRESH_SECS: u32 = 10;
+/// How long after the start of a show a device keeps its offline copy of a page. Shows may last for days.
+const OFFLINE_TTL_SECS: u64 = 14 * 24 * 60 * 60;
+
+/// How the visitor reached the order page.
+pub(super) enum OrderAccess {
+    /// As the buyer, or as staff of the selling organisation.
+    ByOwner,
+    /// As the buyer, about to be redirected to the payment provider.
+    BeforeRedirect,
+    /// As the buyer, after the payment failed to start for this reason.
+    PaymentNotStarted(Notice),
+    /// As the buyer, after a correction of the email address was rejected.
+    EmailRejected,
+    ByLink {
+        code: String,
+        passes: OrderPasses,
+    },
+}
+
+impl OrderAccess {
+    /// Reads what a payment form's redirect says about its outcome.
+    pub(super) fn during_payment(query: &Query) -> Option<Self> {
+        match (query.text("go"), query.text("provider")) {
+            (Some(_), _) => Some(Self::BeforeRedirect),
+            (_, Some("down")) => Some(Self::PaymentNotStarted(Notice::ProviderDown)),
+            (_, Some("refuses")) => Some(Self::PaymentNotStarted(Notice::ProviderRefuses)),
+            _ => None,
+        }
+    }
+}
+
+impl Visit {
+    fn order_path(&self, id: OrderId) -> String {
+        self.order_link.clone().unwrap_or_else(|| order_path(id))
+    }
+
+    /// Redirects to an order, by the link through which the visitor came.
+    pub(super) fn redirect_to_order(
+        self,
+        id: OrderId,
+        query: &str,
+        index: Option<u64>,
+        confirmation: Option<Confirmation>,
+    ) -> Result<Response, Problem> {
+        let path = self.order_path(id) + query;
+        self.redirect(&path, index.map(|index| (id.group(), index)), confirmation)
+    }
+}
+
+/// `GET /orders/{order}`
+pub(crate) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let here = with_retry(|| app.checkout.get_order(caller, id)).await?;
+    if let Some(payment) = visit.unknown_payment_for(id)
+        && here.order.state == State::PendingPayment
+        && !is_known(&here.order, payment)
+    {
+        return render_payment_unknown(visit, id, StatusCode::OK).await;
+    }
+    let ticket = &mut visit.details.ticket;
+    (ticket.gift, ticket.renewed) = (query.text("gift").is_some(), query.text("renewed").is_some());
+    ticket.passes.done = confirmation(&query);
+    visit.details.pay.email_form.is_saved = query.text("corrected").is_some();
+    let opened = OrderAccess::during_payment(&query).unwrap_or(OrderAccess::ByOwner);
+    order_page(visit, &here, opened, None).await
+}
+
+pub(crate) fn order_path(id: OrderId) -> String {
+    format!("/orders/{id}")
+}
+
+fn is_known(order: &OrderView, payment: PaymentId) -> bool {
+    order.payments.iter().any(|known| known.payment == payment)
+}
+
+/// Renders the page that warns the buyer not to pay again. It reloads until the payment's outcome is known.
+pub(super) async fn render_payment_unknown(
+    mut visit: Visit,
+    id: OrderId,
+    status: StatusCode,
+) -> Result<Response, Problem> {
+    visit.path = visit.order_path(id);
+    let page = Page::Problem(Shown::PaymentUnknown { order_href: visit.path.clone(), retry_after: REFRESH_SECS });
+    visit.render(status, &page, FrameSettings { refresh_secs: Some(REFRESH_SECS), ..FrameSettings::default() }).await
+}
+
+/// Renders the order page after a rejected form.
+pub(super) async fn render_order_error(
+    mut visit: Visit,
+    id: OrderId,
+    problem: Problem,
+    form: &Form,
+) -> Result<Response, Problem> {
+    visit.path = visit.order_path(id);
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    // If the order cannot be read, the problem is all that can be shown.
+    let here = with_retry(|| app.checkout.get_order(caller, id)).await.map_err(|_| problem.clone())?;
+    order_page(visit, &here, OrderAccess::ByOwner, Some((form, &problem))).await
+}
+
+pub(super) fn order_page<'a>(
+    mut visit: Visit,
+    here: &'a OrderWithShowtime,
+    opened: OrderAccess,
+    refused: Option<(&'a Form, &'a Problem)>,
+) -> BoxFuture<'a, Result<Response, Problem>> {
+    Box::pin(async move {
+        let (app, is_leaving) = (visit.app.clone(), matches!(opened, OrderAccess::BeforeRedirect));
+        let found = order_payment::load_status(&visit, here, is_leaving).await?;
+        // Querying the provider may have updated the order.
+        let order = found.as_ref().map_or_else(|| here.order.clone(), |found| Box::new(found.view.order.clone()));
+        let here = &OrderWithShowtime { order, name: here.name.clone(), showtime: here.showtime.clone() };
+        let OrderWithShowtime { order, name, showtime } = here;
+        let priced = with_retry(|| app.ctx.priced_lines_of(here)).await?;
+        let cached_event = load_event(&app, showtime).await;
+        // Reading the status refreshes the cancellation state. The tickets are shown even if the read fails.
+        let _ = showtime.status().await;
+        visit.add_showtime_info(showtime, cached_event.as_deref());
+        visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
+        add_ticket_info(&mut visit, here, cached_event.as_deref());
+        let mut unfinished = None;
+        let is_cancelled = showtime.terms().cancellation.is_some();
+        if let Some(found) = found.as_ref().filter(|_| !is_cancelled || order.state != State::PendingPayment) {
+            let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
+            unfinished = order_payment::add_status(&mut visit, found, zone, is_leaving).await;
+        }
+        if let (OrderAccess::PaymentNotStarted(why), State::PendingPayment) = (&opened, order.state) {
+            unfinished = Some(why.clone());
+        }
+        // Neither message applies to a cancelled showtime: its buyers did have tickets, and a late payment cannot buy
+        // seats.
+        if is_cancelled {
+            (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
+        }
+        let mut back = list_refunds(order);
+        visit.details.ticket.by_link = visit.order_link.is_some() || matches!(opened, OrderAccess::ByLink { .. });
+        visit.details.ticket.passes.base.clone_from(&visit.order_link);
+        let is_buyer = !visit.details.ticket.by_link && visit.caller.is_some_and(|caller| caller.user == order.user);
+        if is_buyer && order.state == State::PendingPayment && !is_cancelled {
+            visit.track_queue(order.showtime, true);
+            visit.details.pay.email_form.is_offered =
+                !is_leaving && app.checkout.can_correct_email(order).await.unwrap_or(false);
+        }
+        let base = match &opened {
+            OrderAccess::ByLink { code, .. } => Some(short_link(code)),
+            _ => is_buyer.then(|| order_path(order.order)),
+        };
+        if let Some(base) = base.filter(|_| order.state != State::PendingPayment) {
+            let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
+            add_receipts(&mut visit, order, showtime, base, zone).await;
+        }
+        let status = match (refused, &opened) {
+            (Some((_, problem)), _) => problem.status(),
+            (None, OrderAccess::EmailRejected) => StatusCode::UNPROCESSABLE_ENTITY,
+            (None, _) => StatusCode::OK,
+        };
+        let state = match order.state {
+            // The order is about to be refunded.
+            State::Completed if is_cancelled => {
+                OrderState::Refunded(RefundView { amount: money(refundable_amount(order)), done: false })
+            }
+            State::PendingPayment if is_cancelled => OrderState::Canceled,
+            State::PendingPayment => {
+                let mut pay = pay_form(refused, Some(&order.email));
+                add_payment_methods(&mut visit, &mut pay, showtime, cached_event.as_deref()).await;
+                let details = &mut visit.details.pay;
+                details
+                    .ways
+                    .iter_mut()
+                    .filter(|_| details.awaited.is_some())
+                    .for_each(|options| options.transfer_by = None);
+                OrderState::ToPay { pay, left: secs_until(order.pay_by, app.ctx.clock.now()) }
+            }
+            State::Completed => {
+                OrderState::Paid { passes: passes(&mut visit, here, opened, cached_event.as_deref()).await }
+            }
+            State::Canceled => OrderState::Canceled,
+            State::Expired => OrderState::Expired,
+            // Refunds under way come first. In these states there is at least one refund.
+            State::RefundDue | State::Refunded if !back.is_empty() => OrderState::Refunded(back.remove(0)),
+            State::RefundDue | State::Refunded => {
+                OrderState::Refunded(RefundView { amount: money(order.refunded), done: true })
+            }
+        };
+        let is_reversed =
+            |id| found.as_ref().and_then(|it| it.view.dealings.get(id)).is_some_and(|it| it.is_reversed());
+        let was_declined = order.state == State::PendingPayment
+            && order.payments.last().is_some_and(|it| it.outcome == PaymentOutcome::Failed && !is_reversed(it.payment));
+        let is_awaited = matches!(visit.details.pay.awaited, Some(Awaited::Checking { .. } | Awaited::Pending));
+        let notice = match (refused, &state) {
+            _ if is_awaited || is_leaving => None,
+            (Some((_, problem)), OrderState::ToPay { pay, .. }) => form_level_notice(pay, problem),
+            (Some((_, problem)), _) => error_notice(problem),
+            (None, _) => unfinished.or(was_declined.then_some(Notice::CardDeclined)),
+        };
+        let mut lines = items(&order.places, Some(order.hold), showtime);
+        visit.details.seats.kinds = seat_kinds(&showtime.layout, order.places.seats.iter().copied());
+        if let OrderState::Paid { passes } = &state {
+            // The total is what was paid, so places that were refunded since are listed too.
+            lines.extend(passes.iter().filter(|pass| pass.state == PassState::Void).filter_map(refunded_item));
+        }
+        let total = priced.map_or(order.total, |all| add_priced_lines(&mut visit, here, all));
+        let view = Order {
+            order: order.order.to_string(),
+            show: show(showtime, cached_event.as_deref()),
+            state,
+            items: lines,
+            total: money(total),
+            back,
+            email: order.email.clone(),
+            name: name.clone(),
+        };
+        // Reload until the pass codes are available, or until a concurrent payment has finished.
+        let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
+            || notice == Some(Notice::PaymentInProgress);
+        let renew_after = is_waiting.then_some(REFRESH_SECS).or(is_awaited.then_some(PROVIDER_REFRESH_SECS));
+        visit
+            .render(status, &Page::Order(view), FrameSettings { heading: None, refresh_secs: renew_after, notice })
+            .await
+    })
+}
+
+/// Lists the lines of an order with their own prices, including refunded ones. Returns their sum, which differs from the
+/// order's total after an exchange.
+fn add_priced_lines(visit: &mut Visit, here: &OrderWithShowtime, all: OrderLines) -> Money {
+    visit.details.pay.priced = Some(view_models::priced_order(&here.showtime.layout, &here.order, &all));
+    view_models::current_total(&here.order, Some(&all))
+}
+
+/// The line item for a refunded seat or standing place.
+fn refunded_item(pass: &Pass) -> Option<HoldItem> {
+    let price = pass.price.clone()?;
+    match (&pass.seat, &pass.area) {
+        (Some(name), _) => Some(HoldItem::Seat { id: String::new(), name: name.clone(), price }),
+        (None, Some(area)) => Some(HoldItem::Places { area: area.clone(), quantity: 1, price }),
+        (None, None) => None,
+    }
+}
+
+/// Lists pending refunds, then completed ones.
+fn list_refunds(order: &OrderView) -> Vec<RefundView> {
+    let foreign = order.foreign.iter().map(|foreign| {
+        let amount = foreign.captured.amount - foreign.refunded.amount;
+        (Money { amount, ..foreign.captured }, foreign.refunded)
+    });
+    let moved: Vec<(Money, Money)> = std::iter::once((order.refund_due, order.refunded)).chain(foreign).collect();
+    let due = moved.iter().map(|(due, _)| (*due, false));
+    let gone = moved.iter().map(|(_, gone)| (*gone, true));
+    let all = due.chain(gone).filter(|(amount, _)| amount.amount > 0);
+    all.map(|(amount, written)| RefundView { amount: money(amount), done: written }).collect()
+}
+
+/// Loads an order's passes and adds their short link to the page. Empty if there are no pass keys yet or the order
+/// cannot be read; the page then reloads.
+async fn passes(
+    visit: &mut Visit,
+    here: &OrderWithShowtime,
+    opened: OrderAccess,
+    cached_event: Option<&CachedEvent>,
+) -> Vec<Pass> {
+    let (app, id) = (visit.app.clone(), here.order.order);
+    let (code, mut found) = match (opened, visit.caller) {
+        (OrderAccess::ByLink { code, passes }, _) => {
+            visit.details.ticket.passes.base = Some(short_link(&code));
+            (Some(code), passes)
+        }
+        (_, Some(caller)) => match with_retry(|| app.checkout.get_order_passes(caller, id)).await {
+            Ok((_, passes)) => {
+                visit.details.ticket.passes.base = (caller.user == here.order.user).then(|| visit.order_path(id));
+                (app.checkout.ticket_link_code_for_order(here).await.ok(), passes)
+            }
+            Err(problem) => {
+                tracing::warn!(
+                    event = "passes_load_failed",
+                    code = %problem.code(),
+                    "failed to load the passes of an order"
+                );
+                (None, OrderPasses::default())
+            }
+        },
+        (_, None) => (None, OrderPasses::default()),
+    };
+    let layout = &here.showtime.layout;
+    sort_passes(&mut found.passes, layout);
+    let mark = |it: &OrderPass| match layout.flags(it.pass.spot.id().as_seat()?) {
+        flags if flags & SEAT_WHEELCHAIR != 0 => Some("wheelchair"),
+        flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
+    };
+    let zone = cached_event.and_then(|cached_event| cached_event.zone(here.showtime.info.venue));
+    visit.details.pay.returns =
+        found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist"));
+    let returns_until = found.returns_until(here).filter(|until| *until > app.ctx.clock.now());
+    let ticket = &mut visit.details.ticket;
+    ticket.marks = found.passes.iter().map(mark).collect();
+    ticket.link = code.map(|code| (app.ctx.site().url(&short_link(&code)), code));
+    ticket.passes.rows = found.passes.iter().map(|pass| holder_row(pass, layout)).collect();
+    ticket.passes.returns_until = returns_until.map(|until| view_models::moment(until, zone));
+    visit.add_entry_windows(&here.showtime, &found.passes).await;
+    found.passes.into_iter().map(|pass| view_models::pass(pass, here)).collect()
+}
+
+/// Adds the order number, the doors-open time and the venue directions to the tickets.
+pub(super) fn add_ticket_info(
+    visit: &mut Visit,
+    OrderWithShowtime { order, showtime, .. }: &OrderWithShowtime,
+    cached_event: Option<&CachedEvent>,
+) {
+    let ticket = &mut visit.details.ticket;
+    (ticket.number, ticket.keep_seconds) =
+        (order_number(order.order), offline_ttl_secs(showtime, visit.app.ctx.clock.now()));
+    let Some(cached_event) = cached_event else { return };
+    let doors_at = |minutes| Timestamp(showtime.starts_at().0.saturating_sub(u64::from(minutes) * 60_000));
+    let doors = event_facts(cached_event).doors.filter(|minutes| *minutes > 0);
+    ticket.doors_at =
+        doors.map(|minutes| view_models::moment(doors_at(minutes), cached_event.zone(showtime.info.venue)));
+    visit.details.about.way = venue_directions(cached_event, showtime);
+}
+
+/// How long a device should keep its offline copy of a page about this showtime.
+pub(super) fn offline_ttl_secs(showtime: &Showtime, now: Timestamp) -> u64 {
+    (showtime.starts_at().0 / 1_000 + OFFLINE_TTL_SECS).saturating_sub(now.0 / 1_000)
+}

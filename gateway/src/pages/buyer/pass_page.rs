@@ -1,0 +1,91 @@
+//! What the pages for sending, receiving and returning tickets share: authentication, redirects and rendering.
+
+use super::orders::{add_ticket_info, order_path};
+use crate::common::error::no_such_order;
+use crate::http::links::short_link;
+use crate::http::problem::Problem;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::show;
+use crate::pages::shared::visit::{FrameSettings, Visit};
+use crate::services::{AppState, OrderWithShowtime, PassAccess};
+use axum::extract::{FromRequestParts, RawPathParams};
+use axum::response::Response;
+use futures::future::BoxFuture;
+use http::StatusCode;
+use http::request::Parts;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_api::pass_id::PassId;
+use vestibule_notifications::links::received_pass_path;
+use vestibule_web::Page;
+use vestibule_web::views::{PASS_REFUSALS, PassPage};
+
+/// A request from the holder of passes, who is identified by the path: an order, its ticket link, or a recipient's link.
+pub(super) struct HolderVisit {
+    pub(super) visit: Visit,
+    pub(super) access: PassAccess,
+    /// The path of the page that shows the holder's tickets.
+    pub(super) base: String,
+}
+
+impl FromRequestParts<Arc<AppState>> for HolderVisit {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
+        let visit = Visit::from_request_parts(parts, app).await?;
+        let params = RawPathParams::from_request_parts(parts, app).await.map_err(|_| no_such_order())?;
+        let param = |name: &str| params.iter().find(|(other, _)| *other == name).map(|(_, value)| value);
+        let (access, base) = if let Some(code) = param("code") {
+            let access = with_retry(|| app.passes.access_by_link(code)).await?;
+            (access, short_link(&code.replace(' ', "")))
+        } else if let Some((pass, token)) = param("pass").zip(param("token")) {
+            let pass: PassId = pass.parse().map_err(|()| no_such_order())?;
+            let access = with_retry(|| app.passes.access_as_recipient(pass, token)).await?;
+            (access, received_pass_path(pass.order, pass.spot, token))
+        } else {
+            let id = param("order").and_then(|id| id.parse().ok()).ok_or_else(no_such_order)?;
+            let caller = visit.require_caller()?;
+            (with_retry(|| app.passes.access_as_buyer(caller, id)).await?, order_path(id))
+        };
+        Ok(Self { visit, access, base })
+    }
+}
+
+impl HolderVisit {
+    /// Redirects to the holder's tickets, with one of the `PASS_CONFIRMATIONS`.
+    pub(super) fn confirm(self, done: &str, index: u64) -> Result<Response, Problem> {
+        self.visit.redirect(&format!("{}?done={done}", self.base), Some((self.access.order().group(), index)), None)
+    }
+
+    /// Adds the explanation of a refusal to the page, and returns the status. Other problems get an error page.
+    pub(super) fn explain(&mut self, problem: Problem) -> Result<StatusCode, Problem> {
+        let code = if problem.code() == Code::NoSuchPass { Code::PassNotValid } else { problem.code() };
+        let Some(known) =
+            PASS_REFUSALS.into_iter().chain(["wheelchair_space_required"]).find(|known| *known == code.as_str())
+        else {
+            return Err(problem);
+        };
+        self.visit.details.ticket.passes.refusal = Some(known);
+        Ok(problem.status())
+    }
+
+    pub(super) fn render(
+        self,
+        here: &OrderWithShowtime,
+        page: PassPage,
+        status: StatusCode,
+    ) -> BoxFuture<'_, Result<Response, Problem>> {
+        Box::pin(async move {
+            let Self { mut visit, base, .. } = self;
+            let (app, showtime) = (visit.app.clone(), &here.showtime);
+            let cached_event = load_event(&app, showtime).await;
+            visit.add_showtime_info(showtime, cached_event.as_deref());
+            visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
+            add_ticket_info(&mut visit, here, cached_event.as_deref());
+            visit.details.ticket.passes.base = Some(base);
+            let page = Page::Pass(show(showtime, cached_event.as_deref()), page);
+            visit.render(status, &page, FrameSettings::default()).await
+        })
+    }
+}

@@ -1,0 +1,242 @@
+//! Form handlers that place, pay and cancel orders.
+
+use super::checkout::hold_fingerprint;
+use super::expired_hold;
+use super::orders::{order_path, render_order_error, render_payment_unknown};
+use super::showtime::{RejectedForm, render_form_error};
+use crate::common::error::{ServiceError, no_such_hold, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::{is_transient, with_retry};
+use crate::pages::shared::showtime_context::{path_of, pay_path_of};
+use crate::pages::shared::visit::{Confirmation, Visit};
+use crate::services::{HostedPayment, NewOrder, PaymentStage};
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_api::Code;
+use vestibule_engine::{Currency, HoldId, Money, OrderId, OrderState as State, ShowtimeId, TicketSelection};
+
+/// `POST /holds/{hold}/order`: places an order for a hold and pays for it.
+///
+/// Both steps derive their idempotency keys from the form's key. A double click therefore creates one order and one
+/// charge, and a form resubmitted after a crash resumes where it stopped.
+pub(crate) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+    let named = form.parsed::<ShowtimeId>("showtime").filter(|showtime| showtime.group() == id.group());
+    if let Some(showtime) = named {
+        visit.resolve_caller_for(showtime).await?;
+        visit.accept_offer_link(&form).await?;
+        if visit.caller.is_none() {
+            return render_checkout_error(showtime, visit, no_such_hold().into(), &form).await;
+        }
+    }
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let (place, pay) = (form.key.step("order"), form.key.step("pay"));
+    // Another tab may have changed the seats since the buyer saw them.
+    let here = if form.has("seen") { with_retry(|| app.checkout.get_hold(caller, id)).await.ok() } else { None };
+    let has_changed = here.as_ref().is_some_and(|here| hold_fingerprint(&here.hold) != form.text("seen"));
+    // The organiser may also have rescheduled the showtime.
+    let starts = here.map(|here| here.showtime.starts_at().0);
+    let has_moved = starts.zip(form.parsed::<u64>("starts")).is_some_and(|(now, seen)| now != seen);
+    visit.details.about.is_just_moved = has_moved;
+    let placed = match parse_payment_method(&form) {
+        _ if has_changed => Err(Problem::new(Code::HoldChanged, "the seats in the hold have changed")),
+        _ if has_moved => Err(Problem::new(Code::HoldChanged, "the showtime has been rescheduled")),
+        Ok(_) if form.suggested_email().is_some() => Err(out_of_bounds("email", "the address looks mistyped").into()),
+        Ok(_) => {
+            let priced = parse_priced_order(&form)?;
+            let order = NewOrder {
+                email: form.text("email"),
+                name: Some(form.text("name")),
+                language: visit.language,
+                reference: None,
+                priced: priced.as_ref(),
+                consent: Some(form.text("consent")).filter(|it| !it.is_empty()),
+            };
+            with_retry(|| app.checkout.place_order(caller, id, order, &place)).await
+        }
+        Err(problem) => Err(problem),
+    };
+    if placed.is_ok() {
+        visit.clear_buyer_details()?;
+    }
+    let problem = match placed {
+        // A free order is complete immediately.
+        Ok(written) if written.value.order.state == State::Completed => {
+            return visit.redirect(&order_path(written.value.order.order), Some((id.group(), written.index)), None);
+        }
+        Ok(written) => return charge(visit, written.value.order.order, &form, &pay).await,
+        // The payment script would repeat a request with the status 429.
+        Err(problem) if problem.code() == Code::TooManyTries => problem.with_status(StatusCode::UNPROCESSABLE_ENTITY),
+        Err(problem) => problem,
+    };
+    // The hold was already ordered, perhaps in another tab with a different email address. Redirect to that order,
+    // where any payment due can be made.
+    if matches!(problem.status(), StatusCode::GONE | StatusCode::CONFLICT)
+        && let Some(order) = with_retry(|| app.queue.order_of_hold(caller, id)).await?
+    {
+        return visit.redirect(&order_path(order), None, None);
+    }
+    let showtime = match named {
+        Some(showtime) => showtime,
+        None => visit.showtime_of(id).await?,
+    };
+    render_checkout_error(showtime, visit, problem, &form).await
+}
+
+/// The ticket types and promo code, with the total that the page showed. `None` if the buyer has chosen neither, and the
+/// page showed the full price.
+fn parse_priced_order(form: &Form) -> Result<Option<(TicketSelection, Money)>, Problem> {
+    let selection = form.ticket_selection();
+    if selection == TicketSelection::default() && !form.has("quoted") {
+        return Ok(None);
+    }
+    let shown = form.parsed::<i64>("total").zip(Currency::new(form.text("currency")));
+    let (amount, currency) = shown.ok_or_else(|| Problem::malformed("the fields total and currency are required"))?;
+    Ok(Some((selection, Money { amount, currency })))
+}
+
+/// `POST /showtimes/{id}/checkout`: handles the checkout's other buttons, preserving the entered values.
+///
+/// `go` selects the action: `seats` returns to seat selection, `more` extends the hold, `again` holds the same seats
+/// again, and `look` refreshes the page, which prices the chosen ticket types and promo code.
+pub(crate) async fn handle_checkout_action(
+    Id(id): Id<ShowtimeId>,
+    mut visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    visit.accept_offer_link(&form).await?;
+    if form.text("go") == "seats" {
+        visit.save_buyer_details(&form)?;
+        return visit.redirect(&path_of(id), None, None);
+    }
+    let (app, hold) = (visit.app.clone(), form.parsed::<HoldId>("hold").filter(|hold| hold.group() == id.group()));
+    let Some((caller, hold)) = visit.caller.zip(hold) else {
+        return render_checkout_error(id, visit, no_such_hold().into(), &form).await;
+    };
+    let written = match form.text("go") {
+        "more" => with_retry(|| app.checkout.extend_hold(caller, hold, &form.key))
+            .await
+            .map(|written| (Some(written.index), Some(Confirmation::Extended))),
+        "again" => expired_hold::hold_again(&visit, id, &form).await.map(|index| (Some(index), None)),
+        _ => with_retry(|| app.checkout.get_hold(caller, hold)).await.map(|_| (None, None)),
+    };
+    match written {
+        Ok((index, confirmation)) => {
+            visit.save_buyer_details(&form)?;
+            visit.redirect(&pay_path_of(id), index.map(|index| (id.group(), index)), confirmation)
+        }
+        Err(problem) => render_checkout_error(id, visit, problem, &form).await,
+    }
+}
+
+/// Shows the checkout again with an error, or whichever page now applies instead.
+async fn render_checkout_error(
+    id: ShowtimeId,
+    mut visit: Visit,
+    problem: Problem,
+    form: &Form,
+) -> Result<Response, Problem> {
+    visit.save_buyer_details(form)?;
+    render_form_error(id, visit, &Query::of("pay", "1"), RejectedForm { problem, form }).await
+}
+
+/// `POST /orders/{order}/pay`
+pub(crate) async fn pay(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let key = form.key.step("pay");
+    if visit.unknown_payment_for(id).is_some() {
+        // The outcome of a payment is not known yet: a second one could charge twice.
+        return visit.redirect_to_order(id, "", None, None);
+    }
+    charge(visit, id, &form, &key).await
+}
+
+/// `POST /orders/{order}/cancel`
+pub(crate) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    match with_retry(|| app.checkout.cancel_order(caller, id, &form.key)).await {
+        Ok(written) => visit.redirect_to_order(id, "", Some(written.index), Some(Confirmation::Canceled)),
+        Err(problem) => render_order_error(visit, id, problem, &form).await,
+    }
+}
+
+/// Pays with the selected payment method and shows the result.
+async fn charge(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    match parse_payment_method(form) {
+        Ok("page") => redirect_to_provider(visit, id, form, key).await,
+        Ok("transfer") => match with_retry(|| app.bank_transfers.await_transfer(caller, id)).await {
+            Ok(written) => visit.redirect_to_order(id, "", Some(written.index), None),
+            Err(problem) => render_order_error(visit, id, problem, form).await,
+        },
+        Ok(_) => charge_card(visit, id, form, key).await,
+        Err(problem) => render_order_error(visit, id, problem, form).await,
+    }
+}
+
+/// Times out a provider call shortly before the request's deadline, so that there is always time to render a page.
+async fn with_provider_deadline<T>(
+    visit: &Visit,
+    late: ServiceError,
+    work: impl Future<Output = Result<T, Problem>>,
+) -> Result<T, Problem> {
+    let until = visit.started_at + visit.app.ctx.config.request_timeout * 7 / 8;
+    tokio::time::timeout_at(until, work).await.unwrap_or_else(|_| Err(late.into()))
+}
+
+/// Redirects to the provider's hosted page via the order page, because the CSP forbids a form from redirecting to
+/// another site.
+async fn redirect_to_provider(
+    visit: Visit,
+    id: OrderId,
+    form: &Form,
+    key: &IdempotencyKey,
+) -> Result<Response, Problem> {
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let sent = with_provider_deadline(
+        &visit,
+        ServiceError::ProviderUnavailable,
+        with_retry(|| app.payments.start_hosted_payment(caller, id, key)),
+    )
+    .await;
+    // Redirect even on failure, because a retry needs a new page's idempotency key. The reason goes in the URL because
+    // the payment script loads the page twice.
+    let query = match sent {
+        Ok(HostedPayment { stage: PaymentStage::Redirect(_), .. }) => "?go=1",
+        Ok(_) => "",
+        Err(problem) => match problem.code() {
+            Code::ProviderUnavailable => "?provider=down",
+            Code::PaymentRefused => "?provider=refuses",
+            _ => return render_order_error(visit, id, problem, form).await,
+        },
+    };
+    visit.redirect_to_order(id, query, None, None)
+}
+
+async fn charge_card(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
+    let (app, caller, card) = (visit.app.clone(), visit.require_caller()?, form.text("card"));
+    match with_provider_deadline(
+        &visit,
+        ServiceError::ProviderTimeout,
+        with_retry(|| app.payments.pay_by_card(caller, id, card, key)),
+    )
+    .await
+    {
+        Ok(written) => visit.redirect_to_order(id, "", Some(written.index), None),
+        Err(problem) if is_transient(&problem) => {
+            // The payment must be reconciled even if this browser never comes back.
+            app.payments.retry_payment(caller, id, card.to_owned(), key.clone());
+            visit.record_unknown_payment(id, app.payments.payment_id_for_key(id, key)?)?;
+            render_payment_unknown(visit, id, StatusCode::SERVICE_UNAVAILABLE).await
+        }
+        Err(problem) => render_order_error(visit, id, problem, form).await,
+    }
+}
+
+/// Parses the payment method: `page`, `transfer` or a card token.
+fn parse_payment_method(form: &Form) -> Result<&str, Problem> {
+    let card = form.text("card");
+    let missing = || Problem::new(Code::UnknownCard, "no card was chosen").with("field", "card");
+    if card.is_empty() { Err(missing()) } else { Ok(card) }
+}

@@ -1,0 +1,320 @@
+//! The queue (waiting room) page of a showtime, in all its states.
+
+use crate::cache::Showtime;
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
+use crate::pages::shared::position::{is_in_queue, queue_position, turns_until};
+use crate::pages::shared::showtime_context::{ShowtimeContext, available_count, path_of};
+use crate::pages::shared::view_models::{moment, price_groups, secs_until};
+use crate::pages::shared::visit::{FrameSettings, Visit};
+use crate::services::AppState;
+use crate::tokens::Caller;
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_api::bodies::queue_pace::{QueuePace, is_full};
+use vestibule_api::pace::poll_after_secs;
+use vestibule_api::since::history_name;
+use vestibule_engine::{
+    Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketId, TicketState, TicketView, Timestamp,
+};
+use vestibule_web::Page;
+use vestibule_web::views::{
+    Delay, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueuePageDetails, QueueViewState, Show,
+};
+
+/// How often a page reloads while only the organiser can change something.
+const IDLE_REFRESH_SECS: u32 = 30;
+/// How long pages keep refreshing after a sale was closed manually.
+const REOPENS_WITHIN: Millis = Millis(60 * 60_000);
+/// The first `NEAR_POSITIONS` buyers in a queue refresh as if their turn were at most `NEAR_SECS` away.
+const NEAR_POSITIONS: u64 = 10;
+const NEAR_SECS: u64 = 20;
+/// How many other showtimes are suggested when this one is sold out.
+const OTHERS_MAX: usize = 5;
+
+/// `GET /turns`: only the queue status banner, for scripts. `?except=` omits the showtime of the current page.
+pub(crate) async fn show_queue_banner(mut visit: Visit, query: Query) -> Result<Response, Problem> {
+    visit.current_showtime = query.parsed("except")?;
+    visit.render_banner().await
+}
+
+/// Builds the queue page and returns its refresh interval in seconds.
+pub(super) async fn view(
+    app: &AppState,
+    context: &ShowtimeContext,
+    caller: Option<Caller>,
+) -> Result<(QueuePage, Option<u32>), Problem> {
+    let status = &context.status.view;
+    let ticket = context.standing.ticket.as_ref().filter(|ticket| is_in_queue(ticket));
+    let (state, renew_after) = match (&context.standing.ticket, status.state) {
+        _ if status.method() == Method::Reject => (NOT_YET, Some(IDLE_REFRESH_SECS)),
+        (_, QueueState::Closed) => {
+            let closed_at = status.sale.closes_at.filter(|at| *at <= context.now).map(|at| context.moment(at));
+            (QueueViewState::Closed { closed_at }, Some(IDLE_REFRESH_SECS).filter(|_| may_reopen(context)))
+        }
+        // A called buyer may enter even if the sale is sold out, to get any seats that are released.
+        (Some(ticket), _) if ticket.state == TicketState::Called => queued_state(context, ticket),
+        (ticket, QueueState::Open | QueueState::Paused) if context.is_sold_out() => {
+            (sold_out(status, ticket.as_ref(), alternative_showtimes(app, context).await), Some(IDLE_REFRESH_SECS))
+        }
+        (Some(ticket), _) if is_in_queue(ticket) => queued_state(context, ticket),
+        (Some(ticket), _) if ticket.state == TicketState::Expired => {
+            let id = TicketId { showtime: ticket.showtime, number: ticket.number };
+            let waiting = status.joined.saturating_sub(status.cursor);
+            let waiting = (!app.queue.keeps_queue_position(id).await?).then_some(waiting);
+            (QueueViewState::Missed { rejoin: true, waiting, left: Some(available_count(status)) }, None)
+        }
+        _ => not_queued_state(context),
+    };
+    let link = match caller
+        .zip(ticket)
+        .map(|(caller, ticket)| app.queue.queue_position_grant(caller, ticket, &context.showtime))
+    {
+        Some(Ok(grant)) => super::device_link::link(app, grant).await,
+        _ => None,
+    };
+    let view = QueuePage {
+        show: context.show.clone(),
+        stand: state,
+        prices: price_groups(&status.availability),
+        message: status.message.clone().map(|text| Message { text, at: None }),
+        link,
+        ticket: ticket.map(|ticket| TicketId { showtime: ticket.showtime, number: ticket.number }.to_string()),
+    };
+    Ok((view, renew_after))
+}
+
+/// Whether the sale was recently closed manually. That may have been a mistake, so waiting buyers must notice if it
+/// reopens.
+fn may_reopen(context: &ShowtimeContext) -> bool {
+    let status = &context.status.view;
+    let is_by_hand = status.sale.closes_at.is_none_or(|at| at > context.now);
+    is_by_hand && context.now - status.updated_at < REOPENS_WITHIN && replacement_sale_path(context).is_none()
+}
+
+/// The path of the sale that replaced this one, if any.
+fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
+    let cached_event = context.cached_event.as_ref().filter(|_| context.status.view.state == QueueState::Closed)?;
+    let own = cached_event
+        .showtimes
+        .iter()
+        .find(|it| it.showtime == context.showtime.id() && it.state == ShowtimeState::Archived)?;
+    let same = cached_event.on_offer().find(|other| (other.venue, other.starts_at) == (own.venue, own.starts_at));
+    Some(same.map_or_else(|| "/".to_owned(), |new| path_of(new.showtime)))
+}
+
+/// Builds the additional template data of the queue page.
+pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
+    let (status, ticket) = (&context.status.view, context.standing.ticket.as_ref());
+    let has_place = |ticket: &TicketView| {
+        is_in_queue(ticket) || matches!(ticket.state, TicketState::Closed | TicketState::Shopping)
+    };
+    let mut details = QueuePageDetails::default();
+    details.draw = status.method() == Method::Draw;
+    details.lots_until = status.sale.lots_until().map(|at| context.moment(at));
+    details.place = ticket.filter(|ticket| is_in_queue(ticket)).and_then(|ticket| ticket.place);
+    details.lots = lottery_window(context).filter(|_| details.place.is_none());
+    details.new_sale = replacement_sale_path(context);
+    details.kept = may_reopen(context) && ticket.is_some_and(has_place);
+    details.is_busy = status.state != QueueState::Open || is_full(status);
+    details.has_beacon = status.sale.beacon.is_some();
+    details.hold_seconds = status.sale.hold_ttl.0 / 1_000;
+    details.is_only_date = context.cached_event.as_ref().is_some_and(|event| {
+        !event.on_offer().any(|other| other.showtime != context.showtime.id() && other.starts_at > context.now)
+    });
+    details.delay = QueuePace::of(status).filter(|_| details.place.is_some()).and_then(|pace| match pace.stalled {
+        true => Some(Delay::Still),
+        false => pace.slow.then_some(Delay::Slow { room: pace.max_active }),
+    });
+    details.live = live_queue(context);
+    details
+}
+
+/// `None` unless the public status says everything about this visitor: it does not cover missed calls or waitlist offers.
+fn live_queue(context: &ShowtimeContext) -> Option<LiveQueue> {
+    let (status, ticket) = (&context.status.view, context.standing.ticket.as_ref()?);
+    let is_waiting = matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting)
+        && ticket.place.is_none_or(|place| place > status.cursor);
+    let is_running = status.state != QueueState::Closed && status.method() != Method::Reject;
+    let mut live = LiveQueue::default();
+    (live.version, live.sequence) = (context.status.details_version, status.sequence);
+    (live.history, live.cursor) = (history_name(context.status.history), status.cursor);
+    live.opens_at = status.sale.opens_at.map(|at| at.0);
+    live.claim_seconds = status.sale.admission.claim_ttl.0 / 1_000;
+    (is_waiting && is_running && context.status.stale_age().is_none() && context.standing.entry.is_none())
+        .then_some(live)
+}
+
+/// The sold-out state. Buyers can still join a queue, because released seats go to those at its front.
+fn sold_out(status: &ShowtimeView, ticket: Option<&TicketView>, others: Vec<OtherShowtime>) -> QueueViewState {
+    let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
+    let is_inside = ticket.is_some_and(|ticket| ticket.state == TicketState::Shopping);
+    if !has_queue || is_inside {
+        return QueueViewState::SoldOut { ahead: None, others };
+    }
+    let place = ticket.filter(|ticket| is_in_queue(ticket)).and_then(|ticket| queue_position(ticket, status));
+    QueueViewState::Returns { place, others }
+}
+
+const NOT_YET: QueueViewState = QueueViewState::NotYet { joins_at: None, joins_in: None, opens_at: None };
+
+/// Whether the draw's entrants are fixed. That happens at the opening, or earlier if the queue is waiting for its
+/// randomness.
+fn are_entrants_fixed(status: &ShowtimeView) -> bool {
+    // A draw may have no entrants, so the count alone is not enough.
+    status.entrants > 0 || status.sale.opens_at.is_some_and(|at| at <= status.updated_at)
+}
+
+/// The number of queue positions between the last called one and this one; 0 if this one is next.
+fn positions_between(called: u64, place: u64) -> u64 {
+    place.saturating_sub(called + 1)
+}
+
+/// When the queue will open. `None` if it was opened early by the organiser.
+fn opening(context: &ShowtimeContext) -> Option<Timestamp> {
+    let status = &context.status.view;
+    let is_ahead = matches!(status.state, QueueState::Scheduled | QueueState::Prequeue);
+    status.sale.opens_at.filter(|at| is_ahead && *at > context.now)
+}
+
+/// The lottery window in the first minute of a FIFO queue, if it is still open.
+fn lottery_window(context: &ShowtimeContext) -> Option<Lots> {
+    let status = &context.status.view;
+    let is_undrawn = status.state == QueueState::Prequeue && status.entrants == 0;
+    let until = status.sale.lots_until().filter(|until| is_undrawn && *until > context.now)?;
+    Some(Lots { until: context.moment(until), left: secs_until(until, context.now) })
+}
+
+/// The page state for a visitor who has no queue ticket, or has already used it.
+fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) {
+    let (status, sale) = (&context.status.view, &context.status.view.sale);
+    let opens_at = opening(context);
+    if status.state == QueueState::Scheduled {
+        let joins_at = sale.prequeue_at.or(sale.opens_at);
+        let joins_in = joins_at.map(|at| secs_until(at, context.now));
+        let state = QueueViewState::NotYet {
+            joins_at: joins_at.map(|at| context.moment(at)),
+            joins_in,
+            opens_at: opens_at.map(|at| context.moment(at)),
+        };
+        let renew_after = joins_in.map_or(IDLE_REFRESH_SECS, |secs| clamped(secs, IDLE_REFRESH_SECS));
+        return (state, Some(renew_after));
+    }
+    let state = QueueViewState::Outside {
+        opens_at: opens_at.map(|at| context.moment(at)),
+        opens_in: opens_at.map(|at| secs_until(at, context.now)),
+        draw: status.method() == Method::Draw && !are_entrants_fixed(status),
+        waiting: Some(status.joined.saturating_sub(status.cursor)),
+        paused: status.state == QueueState::Paused,
+    };
+    // Keep refreshing, so that visitors notice if the opening time changes.
+    (state, opens_at.map(|_| IDLE_REFRESH_SECS))
+}
+
+/// The page state for a visitor in the queue.
+fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewState, Option<u32>) {
+    let (status, sale) = (&context.status.view, &context.status.view.sale);
+    let secs = |span: Millis| span.0 / 1_000;
+    let opens_at = opening(context);
+    let eta_secs = estimate_wait(ticket, status);
+    let wait = opens_at.map(|at| at - context.now);
+    // The first in the queue are called as soon as anybody leaves, which can be long before the estimate.
+    let is_near = turns_until(ticket, status).is_some_and(|turns| turns <= NEAR_POSITIONS);
+    let soonest = eta_secs.map(|secs| if is_near { secs.min(NEAR_SECS) } else { secs });
+    let now = TicketView { eta_secs: soonest, ..ticket.clone() };
+    let renew_after = u32::try_from(poll_after_secs(&now, wait)).unwrap_or(IDLE_REFRESH_SECS);
+    match (ticket.state, queue_position(ticket, status)) {
+        (TicketState::Called, _) => {
+            let claim_left = ticket.claim_by.map_or(0, |at| secs_until(at, context.now));
+            let state = QueueViewState::Called {
+                claim_left,
+                session_seconds: secs(sale.admission.session_ttl),
+                max_seats: sale.seats_per_hold_max,
+            };
+            // The sale may end or sell out before the turn does.
+            (state, Some(clamped(claim_left + 1, IDLE_REFRESH_SECS)))
+        }
+        (TicketState::Waiting, Some(place)) if status.state == QueueState::Paused => {
+            (QueueViewState::Paused { place }, Some(renew_after))
+        }
+        (TicketState::Waiting, Some(place)) => {
+            let claim_seconds = secs(sale.admission.claim_ttl);
+            (QueueViewState::Waiting { place, eta_seconds: eta_secs, claim_seconds }, Some(renew_after))
+        }
+        _ => {
+            let is_drawn = status.method() == Method::Draw;
+            let state = QueueViewState::Before {
+                number: ticket.number.0,
+                opens_at: opens_at.map(|at| context.moment(at)),
+                opens_in: opens_at.map(|at| secs_until(at, context.now)),
+                draw: is_drawn,
+                late: is_drawn && are_entrants_fixed(status) && ticket.number.0 > status.entrants,
+                // The cached status may not count this visitor yet.
+                joined: Some(status.joined.max(1)),
+                seats: Some(available_count(status)),
+                claim_seconds: secs(sale.admission.claim_ttl),
+                session_seconds: secs(sale.admission.session_ttl),
+                max_seats: sale.seats_per_hold_max,
+            };
+            (state, Some(renew_after))
+        }
+    }
+}
+
+/// How many seconds the owner of a ticket will wait.
+fn estimate_wait(ticket: &TicketView, status: &ShowtimeView) -> Option<u64> {
+    Some(QueuePace::of(status)?.wait_secs(turns_until(ticket, status)?.max(1), status.sale.admission.rate_per_minute))
+}
+
+fn clamped(secs: u64, max: u32) -> u32 {
+    u32::try_from(secs).unwrap_or(max).clamp(1, max)
+}
+
+/// Other showtimes of the event that have free seats, the next one first.
+async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec<OtherShowtime> {
+    let mut others = Vec::new();
+    let showtimes = context.cached_event.iter().flat_map(|cached_event| &cached_event.showtimes);
+    let later = showtimes.filter(|other| other.showtime != context.showtime.id() && other.starts_at > context.now);
+    for other in later.take(2 * OTHERS_MAX) {
+        let Ok(showtime) = app.ctx.cache.showtime(other.showtime).await else { continue };
+        let Ok(status) = showtime.status().await else { continue };
+        let left = available_count(&status.view);
+        let sells = status.view.state != QueueState::Closed && status.stale_age().is_none();
+        if left > 0
+            && sells
+            && others.len() < OTHERS_MAX
+            && !app.sales.is_only_accessible_left(&showtime, &status).await
+        {
+            let starts_at = moment(
+                other.starts_at,
+                context.cached_event.as_ref().and_then(|cached_event| cached_event.zone(other.venue)),
+            );
+            others.push(OtherShowtime { showtime: other.showtime.to_string(), starts_at, left });
+        }
+    }
+    others
+}
+
+/// Renders the page shown while the group is unavailable. It says that the queue position is safe, and shows the last
+/// known one.
+pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: Show) -> Result<Response, Problem> {
+    let retry_after = visit.retry_secs();
+    let last = visit.caller.and_then(|caller| visit.app.queue.cached_buyer_state(caller, showtime.id()));
+    let last = last.and_then(|(standing, at)| {
+        let ticket = standing.ticket.as_ref()?;
+        let (place, ahead) = (ticket.place?, ticket.ahead?);
+        let called = place.saturating_sub(ahead);
+        let place = Place { place, ahead: positions_between(called, place), called, number: None };
+        Some((place, moment(at, show.starts_at.zone.as_deref())))
+    });
+    let view = QueuePage {
+        show,
+        stand: QueueViewState::Lost { last, retry_after },
+        prices: Vec::new(),
+        message: None,
+        link: None,
+        ticket: None,
+    };
+    let settings = FrameSettings { refresh_secs: Some(retry_after), ..FrameSettings::default() };
+    visit.render(StatusCode::SERVICE_UNAVAILABLE, &Page::Queue(view), settings).await
+}

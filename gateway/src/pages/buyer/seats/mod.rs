@@ -1,0 +1,158 @@
+//! The page on which seats are chosen.
+
+mod details;
+pub(super) mod preferences;
+
+pub(super) use details::details;
+
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::showtime_context::{ShowtimeContext, pay_path_of};
+use crate::pages::shared::view_models::{items, money, price_groups, secs_until};
+use crate::services::AppState;
+use vestibule_api::Code;
+use vestibule_engine::{
+    HoldView, RowOfSeats, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatState as State, SeatsView,
+};
+use vestibule_web::views::{self, Area, Hold, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
+
+/// The page for choosing seats.
+pub(super) async fn view(
+    app: &AppState,
+    context: &ShowtimeContext,
+    held: Option<&HoldView>,
+    query: &Query,
+    refused: Option<&Form>,
+) -> Result<Seats, Problem> {
+    let showtime = app.ctx.cache.seats(context.showtime.id()).await?;
+    showtime.wait_for_feed(None).await;
+    let seats = showtime.seats_view();
+    let mut seats = seats.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
+    for seat in &context.channel_seats {
+        if let Some(state) = seats.states.get_mut(seat.0 as usize).filter(|state| **state == State::Blocked as u8) {
+            *state = State::Available as u8;
+        }
+    }
+    let (status, layout) = (&context.status.view, &context.showtime.layout);
+
+    let (mut sections, mut first) = (Vec::<SectionLink>::with_capacity(layout.map.sections.len()), 0);
+    // By default, list the section with the visitor's seats, or else the one with the seats that their code unlocks.
+    let of_interest = held.and_then(|hold| hold.places.seats.first()).or(context.channel_seats.first());
+    let of_interest =
+        of_interest.and_then(|&seat| layout.display_map.sections.get(layout.index.row_of(seat)?.section as usize));
+    let wanted = query.text("section").or(of_interest.map(|section| section.name.as_str()));
+
+    for section in &layout.display_map.sections {
+        let count = section.rows.iter().map(|row| row.seats.len()).sum::<usize>();
+        let states = seats.states.get(first..first + count).unwrap_or_default();
+        let free = states.iter().filter(|&&state| state == State::Available as u8).count();
+        match sections.iter_mut().take_while(|_| section.is_appended()).find(|it| it.name == section.name) {
+            Some(known) => known.free += free as u32,
+            None => sections.push(SectionLink { name: section.name.clone(), free: free as u32 }),
+        }
+        first += count;
+    }
+    // Prefer the wanted section, or else the first one with free seats.
+    let open = sections.iter().find(|it| wanted.map_or(it.free > 0, |name| it.name == name)).or(sections.first());
+    let open = open.map(|section| {
+        // Seats that a correction has added are listed with their row.
+        let mut rows: Vec<Vec<RowOfSeats<'_>>> = Vec::new();
+        for part in layout
+            .display_map
+            .rows()
+            .filter(|it| it.section.name == section.name && it.row.seats.iter().any(|it| !it.is_removed()))
+        {
+            match rows.iter_mut().take_while(|_| part.section.is_appended()).find(|it| it[0].row.name == part.row.name)
+            {
+                Some(row) => row.push(part),
+                None => rows.push(vec![part]),
+            }
+        }
+        let skipped = query.parsed::<usize>("row").ok().flatten().unwrap_or(0).min(rows.len());
+        let rows = rows.iter().skip(skipped).map(|parts| {
+            let all = parts.iter().flat_map(|it| it.ids.clone().zip(&it.row.seats)).filter(|it| !it.1.is_removed());
+            let seats = all.filter_map(|(id, seat)| row_seat(context, &seats, held, id as usize, seat));
+            Row { name: parts[0].row.name.clone(), seats: seats.collect() }
+        });
+        OpenSection::new(section.name.clone(), skipped, rows)
+    });
+
+    let areas = layout.map.areas.iter().zip(&seats.areas).map(|(area, counts)| Area {
+        name: area.name.clone(),
+        price: usize::from(area.category.0),
+        free: counts.available(),
+    });
+    let ticket = context.standing.ticket.as_ref();
+    let in_hold = held.map_or(0, |hold| crate::services::quantity(&hold.places));
+    let of_buyer = status.sale.seats_per_buyer_max.saturating_sub(context.standing.taken) + in_hold;
+    let max_seats = status.sale.seats_per_hold_max.min(of_buyer);
+    Ok(Seats {
+        show: context.show.clone(),
+        venue: context.showtime.info.venue.to_string(),
+        prices: prices_for(context, held),
+        sections,
+        open,
+        areas: areas.collect(),
+        code: match &context.channel {
+            Some(channel) => views::Code::Opened { channel: channel.name().to_owned() },
+            None if status.availability.iter().any(|counts| counts.blocked > 0) => views::Code::Wanted,
+            None => views::Code::Useless,
+        },
+        opened: context.channel_seats.iter().map(|seat| seat.0).collect(),
+        asks_need: app.sales.requires_accessibility_confirmation(&context.showtime).await?,
+        best: preferences::search_form(context, query, refused, max_seats),
+        hold: held.map(|hold| hold_view(context, hold)),
+        pay_href: pay_path_of(context.showtime.id()),
+        max_seats,
+        session_left: ticket.and_then(|ticket| ticket.session_expires_at).map(|at| secs_until(at, context.now)),
+    })
+}
+
+fn row_seat(
+    context: &ShowtimeContext,
+    seats: &SeatsView,
+    held: Option<&HoldView>,
+    id: usize,
+    seat: &vestibule_engine::Seat,
+) -> Option<Seat> {
+    let id = SeatId(u32::try_from(id).ok()?);
+    let is_mine = held.is_some_and(|hold| hold.places.seats.contains(&id));
+    let is_free = seats.states.get(id.0 as usize) == Some(&(State::Available as u8));
+    Some(Seat {
+        id: context.showtime.layout.index.label(id)?.to_owned(),
+        label: seat.number.clone(),
+        price: usize::from(seat.category.0),
+        state: match (is_mine, is_free) {
+            (true, _) => SeatState::Mine,
+            (false, true) => SeatState::Free,
+            (false, false) => SeatState::Taken,
+        },
+        wheelchair: seat.flags & SEAT_WHEELCHAIR != 0,
+        restricted: seat.flags & SEAT_RESTRICTED_VIEW != 0,
+        aisle_after: seat.flags & SEAT_GAP_AFTER != 0,
+    })
+}
+
+/// The visitor's hold.
+pub(super) fn hold_view(context: &ShowtimeContext, hold: &HoldView) -> Hold {
+    Hold {
+        hold: hold.hold.to_string(),
+        items: items(&hold.places, Some(hold.hold), &context.showtime),
+        total: money(hold.total),
+        left: secs_until(hold.expires_at, context.now),
+        // Whether the hold can be extended is only known when the buyer tries.
+        extend_seconds: Some(context.status.view.sale.hold_ttl.0 / 1_000),
+    }
+}
+
+/// The prices for this visitor. A hold keeps its original prices, even for seats added later.
+fn prices_for(context: &ShowtimeContext, held: Option<&HoldView>) -> Vec<views::PriceGroup> {
+    let mut groups = price_groups(&context.status.view.availability);
+    if let Some(hold) = held {
+        for (group, &price) in groups.iter_mut().zip(context.showtime.terms().prices_of(hold.hold)) {
+            group.price = Some(money(price));
+        }
+    }
+    groups
+}

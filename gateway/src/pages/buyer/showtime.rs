@@ -1,0 +1,286 @@
+//! The showtime page. Its content depends on the visitor's progress:
+//!
+//! ```text
+//!   outside ─join─▶ queued ─▶ called ─claim─▶ seats ─hold─▶ seats held ─▶ checkout ─order─▶ /orders/{id}
+//! ```
+
+use super::orders::order_path;
+use super::waitlist_access::offer_ended_path_of;
+use super::{checkout, expired_hold, queue, room_queue, seats};
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::http::session::code_cookie;
+use crate::pages::shared::entry_requirements::entry_path_of;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::is_transient;
+use crate::pages::shared::showtime_context::{
+    ShowtimeContext, available_count, load_event, path_of, pay_path_of, stale_notice,
+};
+use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
+use crate::pages::shared::{queue_banner, view_models};
+use crate::services::{is_unused, quantity};
+use axum::response::Response;
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use http::StatusCode;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId, TicketId};
+use vestibule_web::Page;
+use vestibule_web::views::{Bought, Loss, Notice};
+
+/// Refresh interval of a page that shows a stale status and has no interval of its own.
+const STALE_REFRESH_SECS: u32 = 10;
+
+/// A form that was refused, and why.
+pub(super) struct RejectedForm<'a> {
+    pub(super) problem: Problem,
+    pub(super) form: &'a Form,
+}
+
+/// `GET /showtimes/{id}`. With `?code=`, stores the access code in a cookie and redirects to the URL without it.
+pub(crate) async fn show(Id(id): Id<ShowtimeId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
+    let Some(code) = query.text("code") else { return render_page(id, visit, &query, None, None).await };
+    let app = Arc::clone(&visit.app);
+    match app.inventory.channel_code_expiry(id, code).await.map_err(Problem::from) {
+        Ok(until) => {
+            visit.add_cookie(code_cookie(&app, id, code, until.0 / 1_000)?);
+            visit.redirect(&path_of(id), None, None)
+        }
+        Err(problem) if problem.code().is_server_error() => Err(problem),
+        Err(problem) => {
+            visit.path = path_of(id);
+            render_page(id, visit, &query, None, error_notice(&problem)).await
+        }
+    }
+}
+
+/// Shows the checkout for the visitor's current hold.
+pub(super) async fn render_checkout(id: ShowtimeId, visit: Visit) -> Result<Response, Problem> {
+    render_page(id, visit, &Query::of("pay", "1"), None, None).await
+}
+
+/// Shows the page again after a rejected form, with the entered values and the reason. Redirects a visitor who has not
+/// passed the entry gate to that gate.
+pub(super) async fn render_form_error(
+    id: ShowtimeId,
+    mut visit: Visit,
+    query: &Query,
+    refused: RejectedForm<'_>,
+) -> Result<Response, Problem> {
+    match refused.problem.code() {
+        Code::NotEligible => return visit.redirect(&entry_path_of(id), None, None),
+        Code::AlreadyUsed => return visit.redirect(&format!("{}?used=1", entry_path_of(id)), None, None),
+        _ => {}
+    }
+    visit.path = path_of(id);
+    render_page(id, visit, query, Some(refused), None).await
+}
+
+fn render_page<'a>(
+    id: ShowtimeId,
+    mut visit: Visit,
+    query: &'a Query,
+    refused: Option<RejectedForm<'a>>,
+    notice: Option<Notice>,
+) -> BoxFuture<'a, Result<Response, Problem>> {
+    Box::pin(async move {
+        let app = Arc::clone(&visit.app);
+        let showtime = app.ctx.cache.showtime_or_run(id).await?;
+        if let Some(room) = showtime.info.room {
+            return room_queue::render(visit, room, showtime, query, refused.map(|refused| refused.problem)).await;
+        }
+        visit.current_showtime = Some(id);
+        let cached_event = load_event(&app, &showtime).await;
+        let show = view_models::show(&showtime, cached_event.as_deref());
+        let status = showtime.status().await;
+        visit.add_showtime_info(&showtime, cached_event.as_deref());
+        if showtime.terms().cancellation.is_some() {
+            visit.track_queue(id, false);
+            let status = if refused.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
+            return visit.render(status, &Page::Canceled(show), FrameSettings::default()).await;
+        }
+        let seen = async {
+            let status = status?;
+            let standing = match visit.caller {
+                Some(caller) => {
+                    app.queue.get_buyer_state(caller, &showtime, &status, visit.index_min(id.group())).await?
+                }
+                None => Arc::default(),
+            };
+            if status.stale_age().is_some() && standing.ticket.is_some() {
+                // A queued visitor gets the page that says that their position is safe.
+                return Err(Problem::new(Code::Unavailable, "the queue is unavailable"));
+            }
+            let channel = app.inventory.channel_from_cookie(id, visit.code_for(id)).await?;
+            let opened = match &channel {
+                Some(channel) => app.inventory.list_channel_seats(id, channel).await?,
+                None => Vec::new(),
+            };
+            let mut bypasses_queue = !opened.is_empty() && available_count(&status.view) == 0;
+            if bypasses_queue {
+                showtime.read_terms(Consistency::AppliedMin(0)).await?;
+                bypasses_queue = showtime.terms().lets_codes_pass;
+            }
+            Ok((status, standing, channel, opened, bypasses_queue))
+        };
+        let (status, standing, channel, opened, bypasses_queue) = match seen.await {
+            Ok(seen) => seen,
+            Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &showtime, show).await,
+            Err(problem) => return Err(problem),
+        };
+        let context = ShowtimeContext {
+            showtime,
+            status,
+            cached_event,
+            show,
+            standing,
+            channel,
+            channel_seats: opened,
+            bypasses_queue,
+            now: app.ctx.clock.now(),
+        };
+
+        // The submitted checkout form, if any, and the hold that it showed.
+        let of_checkout =
+            refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
+        let is_due = |order: &&OrderView| match of_checkout {
+            Some((_, hold)) => order.hold == hold,
+            None => refused.is_none() && order.state == OrderState::PendingPayment && context.offer().is_none(),
+        };
+        // Do not redirect to an order that awaits a bank transfer: that takes days, and the buyer may want more seats
+        // meanwhile.
+        if let Some(order) = context.standing.orders.iter().rev().find(is_due)
+            && (of_checkout.is_some() || !app.bank_transfers.is_awaiting_transfer(order.order).await)
+        {
+            return visit.redirect(&order_path(order.order), None, None);
+        }
+        // An offer that has ended cannot be held again.
+        let is_for_offer = |form: &Form| form.has("offer") || (form.has("entry") && visit.caller.is_some());
+        if context.offer().is_none() && of_checkout.is_some_and(|(form, _)| is_for_offer(form)) {
+            return visit.redirect(&offer_ended_path_of(id), None, None);
+        }
+        visit.track_queue(id, queue_banner::is_in_progress(&context.standing));
+        let held = context.current_hold();
+        if let Some(hold) = held {
+            context.showtime.ensure_prices(hold.hold, &hold.places, hold.total).await;
+        }
+        let lapsed = match of_checkout {
+            Some((form, _)) if held.is_none() && visit.caller.is_some() => {
+                expired_hold::view(&visit, &context, form).await
+            }
+            _ => None,
+        };
+        if app.sales.is_only_accessible_left(&context.showtime, &context.status).await {
+            visit.details.only_accessible.push(id.to_string());
+        }
+        let wants_to_pay = query.text("pay").is_some() || !context.accepts_holds() || context.offer().is_some();
+        let (view, renew_after) = match (held, lapsed) {
+            (Some(hold), _) if wants_to_pay => {
+                let typed = refused.as_ref().map(|refused| (refused.form, &refused.problem));
+                // A browser that has only opened an offer's link needs that link for every further request.
+                if visit.details.waitlist.link_code.is_none() {
+                    visit.path = pay_path_of(id);
+                }
+                (Page::Checkout(checkout::checkout(&mut visit, &context, hold, typed).await), None)
+            }
+            (_, Some((checkout, retake))) => {
+                visit.details.pay.until = of_checkout.and_then(|(form, _)| form.parsed("until")).unwrap_or_default();
+                visit.details.pay.retake = Some(retake);
+                (Page::Checkout(checkout), None)
+            }
+            _ if held.is_some() || context.can_choose_seats() => {
+                visit.add_stage_layout(&context.showtime, context.cached_event.as_deref());
+                visit.mention_reduced_prices(&context.showtime).await;
+                let form = refused.as_ref().map(|refused| refused.form);
+                let ticket = context.standing.ticket.as_ref();
+                visit.details.session.ticket =
+                    ticket.map(|ticket| TicketId { showtime: id, number: ticket.number }.to_string());
+                visit.details.session.extension_seconds = context.status.view.sale.admission.session_ttl.0 / 1_000;
+                (Page::Seats(seats::view(&app, &context, held, query, form).await?), None)
+            }
+            _ => {
+                let (view, renew_after) = queue::view(&app, &context, visit.caller).await?;
+                visit.details.queue = queue::details(&context);
+                // The replaced sale was never used, so redirect without an explanation. Its URL may still appear in
+                // announcements.
+                let moved_to =
+                    visit.details.queue.new_sale.clone().filter(|path| path != "/" && is_unused(&context.status.view));
+                if let Some(path) = moved_to {
+                    return visit.redirect(&path, None, None);
+                }
+                (Page::Queue(view), renew_after)
+            }
+        };
+        let is_new = context.standing.ticket.is_none()
+            && context.standing.holds.is_empty()
+            && context.standing.orders.is_empty();
+        let is_choosing = is_new || matches!(view, Page::Seats(_));
+        if is_choosing && context.showtime.info.room.is_none() && context.status.stale_age().is_none() {
+            visit.add_sale_schedule(&context.showtime, context.cached_event.as_deref()).boxed().await;
+        }
+        if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
+            visit.add_entry_requirements(id).boxed().await;
+        }
+        visit.details.waitlist.position = context.standing.entry.as_ref().and_then(|it| Some(it.view.ahead? + 1));
+        if held.is_none() {
+            visit.add_waitlist_invitation(id, &context.status.view, matches!(view, Page::Seats(_))).await;
+        }
+        if !matches!(view, Page::Checkout(_)) {
+            visit.details.pay.unpaid = queue_banner::next_unpaid_order(&context.standing)
+                .map(|order| queue_banner::unpaid_order_view(order, &context.show, context.now));
+        }
+        visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
+        visit.details.seats = seats::details(&app, &context, &view, query).await?;
+        let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
+        let notice = notice.or_else(|| {
+            refused.as_ref().and_then(|RejectedForm { problem, .. }| match &view {
+                Page::Checkout(checkout) => checkout::form_level_notice(&checkout.pay, problem),
+                _ => error_notice(problem),
+            })
+        });
+        let notice = match held {
+            Some(hold) if of_checkout.is_some_and(|(_, shown)| shown != hold.hold) => Some(Notice::HoldChanged),
+            Some(_) => notice,
+            None => no_hold_notice(&mut visit, &context, query, of_checkout.map(|(form, _)| form), notice),
+        };
+        let as_of = stale_notice(&context.status, context.now, context.show.starts_at.zone.as_deref());
+        let renew_after = if as_of.is_some() { renew_after.or(Some(STALE_REFRESH_SECS)) } else { renew_after };
+        let notice = notice.or(as_of);
+        visit.render(status, &view, FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
+    })
+}
+
+/// The message for a visitor without a hold: why the hold ended if they came to pay, or that they already have tickets.
+/// `checkout` is the checkout form that they submitted.
+fn no_hold_notice(
+    visit: &mut Visit,
+    context: &ShowtimeContext,
+    query: &Query,
+    checkout: Option<&Form>,
+    notice: Option<Notice>,
+) -> Option<Notice> {
+    let details = &mut visit.details.pay;
+    details.bought = bought(context);
+    let Some(pay) = query.text("pay") else { return notice };
+    details.loss = match checkout {
+        _ if visit.caller.is_none() => Some(Loss::Cookies),
+        Some(form) => expired_hold::end_reason(form, context.now),
+        // A page whose countdown has expired sends `pay=late`.
+        None => (pay == "late").then_some(Loss::Time),
+    };
+    let is_back_from_paying = details.bought.is_some() && details.loss.is_none();
+    notice.or((!is_back_from_paying).then_some(Notice::HoldGone))
+}
+
+/// The tickets that the visitor has for this showtime.
+fn bought(context: &ShowtimeContext) -> Option<Bought> {
+    let paid: Vec<_> = context.standing.orders.iter().filter(|order| order.state == OrderState::Completed).collect();
+    let href = match paid[..] {
+        [] => return None,
+        [order] => order_path(order.order),
+        _ => "/tickets".to_owned(),
+    };
+    Some(Bought { quantity: paid.iter().map(|order| quantity(&order.places)).sum(), href })
+}

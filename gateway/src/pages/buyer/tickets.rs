@@ -1,0 +1,157 @@
+//! The "My tickets" page: a visitor's orders, the tickets sent to them, and the queues that they are in.
+
+use super::orders::offline_ttl_secs;
+use super::saved_links::SavedLinks;
+use crate::common::error::ServiceError;
+use crate::http::links::short_link;
+use crate::http::problem::Problem;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::{money, show};
+use crate::pages::shared::visit::{FrameSettings, Visit};
+use crate::services::{AppState, quantity, refundable_amount};
+use axum::response::Response;
+use futures::FutureExt;
+use futures::future::join_all;
+use http::{HeaderMap, StatusCode};
+use std::collections::BTreeSet;
+use vestibule_api::pass_id::PassId;
+use vestibule_engine::{BuyerHoldings, Money, OrderState, PassTransferState, ShowtimeId};
+use vestibule_notifications::links::received_pass_path;
+use vestibule_web::Page;
+use vestibule_web::views::{MyTickets, Notice, OrderCard, ReceivedCard};
+
+/// Maximum length of an entered code, including spaces.
+pub(super) const CODE_INPUT_LEN_MAX: usize = 60;
+
+/// `GET /tickets`
+pub(crate) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Response, Problem> {
+    list(visit, &headers, StatusCode::OK).await
+}
+
+/// Lists orders placed in this browser, placed with the account's email address, or opened here through short links.
+pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCode) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (mut holdings, mut is_complete) = match visit.caller {
+        Some(caller) => with_retry(|| app.ctx.get_buyer_holdings(caller)).await?,
+        None => (BuyerHoldings::default(), true),
+    };
+    let mut received = Vec::new();
+    if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok()) {
+        // The rest of the list is shown even if the account's group is unavailable.
+        let found = app.accounts.list_tickets_by_email(caller).boxed().await.unwrap_or_default();
+        is_complete &= found.is_complete;
+        received.extend(found.received.into_iter().map(|(it, path)| (it.showtime, it.transfer.state, path)));
+        for (order, code) in found.orders.into_iter().map(|found| (found.order, found.code)) {
+            if let Some(code) = code.filter(|_| holdings.orders.iter().all(|own| own.order != order.order)) {
+                visit.details.ticket.paths.insert(order.order.to_string(), short_link(&code));
+                holdings.orders.push(order);
+            }
+        }
+    }
+    let saved = SavedLinks::read(&visit, headers);
+    for (pass, token) in saved.passes() {
+        let path = received_pass_path(pass.order, pass.spot, token);
+        match find_received(&app, pass, token).boxed().await {
+            Ok(Some((showtime, state))) if received.iter().all(|it| it.2 != path) => {
+                received.push((showtime, state, path))
+            }
+            Ok(_) => {}
+            Err(error) => is_complete &= !error.is_server_error(),
+        }
+    }
+    for id in BTreeSet::from_iter(saved.waitlists().into_iter().chain(holdings.places.clone())) {
+        if visit.add_waitlist_entry(id).await && !holdings.places.contains(&id) {
+            holdings.places.push(id);
+        }
+    }
+    let codes = saved.codes();
+    for opened in join_all(codes.iter().map(|code| app.checkout.open_ticket_link(code))).await {
+        match opened {
+            Ok((bought, _)) if holdings.orders.iter().any(|own| own.order == bought.order.order) => {}
+            Ok((bought, code)) => {
+                visit.details.ticket.paths.insert(bought.order.order.to_string(), short_link(&code));
+                holdings.orders.push(bought.order);
+            }
+            Err(error) => is_complete &= !error.is_server_error(),
+        }
+    }
+
+    let (mut waiting, mut cards, mut cached_events, now) =
+        (BTreeSet::new(), Vec::new(), Vec::new(), app.ctx.clock.now());
+    // Canceled and expired orders are not shown.
+    for order in
+        holdings.orders.iter().filter(|order| !matches!(order.state, OrderState::Canceled | OrderState::Expired))
+    {
+        let Ok(showtime) = app.ctx.cache.showtime(order.showtime).await else { continue };
+        let cached_event = load_event(&app, &showtime).await;
+        // Reading the status refreshes the cancellation state.
+        is_complete &= showtime.status().await.is_ok();
+        visit.add_schedule_change(&showtime, cached_event.as_deref());
+        let to_pay = order.state == OrderState::PendingPayment;
+        waiting.extend(to_pay.then_some(order.showtime));
+        let returned = Money { amount: order.refunded.amount + order.refund_due.amount, ..order.total };
+        let details = &mut visit.details.ticket;
+        details.returned.extend((returned.amount > 0).then(|| (order.order.to_string(), money(returned))));
+        details.keep_seconds = details.keep_seconds.max(offline_ttl_secs(&showtime, now));
+        let card = OrderCard {
+            order: order.order.to_string(),
+            show: show(&showtime, cached_event.as_deref()),
+            quantity: quantity(&order.places),
+            total: money(if order.state == OrderState::Completed { refundable_amount(order) } else { order.total }),
+            to_pay,
+            refunded: matches!(order.state, OrderState::RefundDue | OrderState::Refunded),
+        };
+        cards.push((showtime.starts_at(), card));
+        cached_events.extend(cached_event);
+    }
+    // The next show first, past ones last.
+    cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
+    let mut tickets = MyTickets { orders: cards.into_iter().map(|(_, card)| card).collect(), ..MyTickets::default() };
+    for id in holdings.places.iter().filter(|id| !waiting.contains(id)) {
+        let Ok(showtime) = app.ctx.cache.showtime(*id).await else { continue };
+        let cached_event = load_event(&app, &showtime).await;
+        let is_off = showtime.status().await.is_ok() && showtime.terms().cancellation.is_some();
+        tickets.places.extend((!is_off).then(|| show(&showtime, cached_event.as_deref())));
+        cached_events.extend(cached_event);
+    }
+    let mut cards = Vec::new();
+    for (id, state, path) in received {
+        let Ok(showtime) = app.ctx.cache.showtime(id).await else { continue };
+        let cached_event = load_event(&app, &showtime).await;
+        is_complete &= showtime.status().await.is_ok();
+        visit.add_schedule_change(&showtime, cached_event.as_deref());
+        let is_pending = state == PassTransferState::Pending;
+        cards.push((
+            showtime.starts_at(),
+            ReceivedCard::new(show(&showtime, cached_event.as_deref()), path, is_pending),
+        ));
+        cached_events.extend(cached_event);
+    }
+    cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
+    visit.details.ticket.passes.received = cards.into_iter().map(|(_, card)| card).collect();
+    cached_events.iter().for_each(|cached_event| visit.add_picture(cached_event));
+    visit.add_common_seller(&cached_events);
+    // An incomplete list must not replace the device's offline copy.
+    if !is_complete || status != StatusCode::OK {
+        visit.details.ticket.keep_seconds = 0;
+    }
+    let settings = FrameSettings { notice: (!is_complete).then_some(Notice::Incomplete), ..FrameSettings::default() };
+    visit.render(status, &Page::Tickets(tickets), settings).await
+}
+
+/// The showtime and the transfer's state of a received ticket that is still its recipient's.
+async fn find_received(
+    app: &AppState,
+    pass: PassId,
+    token: &str,
+) -> Result<Option<(ShowtimeId, PassTransferState)>, ServiceError> {
+    let access = app.passes.access_as_recipient(pass, token).await?;
+    let (here, found) = app.passes.get_passes(&access).await?;
+    let is_held = found
+        .passes
+        .iter()
+        .any(|it| it.is_valid() && it.sent.as_ref().is_none_or(|sent| sent.state == PassTransferState::Pending));
+    let state = access.received().map(|it| it.state).filter(|state| is_held && *state != PassTransferState::Cancelled);
+    Ok(state.map(|state| (here.showtime.id(), state)))
+}

@@ -1,0 +1,178 @@
+//! A showtime's waitlist page: the form for joining, or the visitor's entry. An offer is shown at checkout.
+
+use super::saved_links::SavedLinks;
+use super::waitlist_access::{offer_ended_path_of, waitlist_path_of};
+use crate::cache::Showtime;
+use crate::common::error::out_of_bounds;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::pages::shared::entry_requirements::entry_path_of;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::{load_event, path_of, pay_path_of};
+use crate::pages::shared::view_models::{price_groups, show};
+use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
+use crate::services::{ContactMethods, WaitlistRequest};
+use axum::response::Response;
+use http::{HeaderMap, StatusCode};
+use vestibule_api::Code;
+use vestibule_engine::{OfferId, QueueState, ShowtimeId, ShowtimeView, WaitlistEntry};
+use vestibule_web::Page;
+use vestibule_web::views::{Forms, ShowtimeForm, WaitlistPage};
+
+const FIELDS: [&str; 5] = ["quantity", "category", "together", "email", "phone"];
+
+/// `GET /showtimes/{id}/waitlist`
+pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> Result<Response, Problem> {
+    let message = match query.text("done") {
+        Some("left") => Some(WaitlistPage::Left),
+        Some("ended") => Some(WaitlistPage::OfferEnded),
+        _ => None,
+    };
+    let mut forms = Forms::default();
+    forms.values = [("quantity", "1"), ("together", "1")].map(|(name, value)| (name.into(), value.into())).into();
+    render_page(id, visit, message, forms, None).await
+}
+
+/// `POST /showtimes/{id}/waitlist`
+pub(crate) async fn join(
+    Id(id): Id<ShowtimeId>,
+    mut visit: Visit,
+    headers: HeaderMap,
+    form: Form,
+) -> Result<Response, Problem> {
+    let (app, caller) = (visit.app.clone(), visit.caller_or_new_guest(&form).await?);
+    let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty());
+    let request = WaitlistRequest {
+        quantity: form.parsed("quantity").unwrap_or(0),
+        category: typed("category"),
+        together: typed("together").is_some(),
+        contact: ContactMethods { email: typed("email"), phone: typed("phone"), push: None },
+        language: visit.language,
+    };
+    let joined = if form.has("email") && request.contact.email.is_none() {
+        Err(out_of_bounds("email", "an email address is required").into())
+    } else if form.suggested_email().is_some() {
+        Err(out_of_bounds("email", "the address looks mistyped").into())
+    } else {
+        with_retry(|| app.queue.join_waitlist(caller, id, &form.key, request)).await
+    };
+    let problem = match joined {
+        Ok(written) => {
+            SavedLinks::add(&mut visit, &headers, &waitlist_path_of(id))?;
+            return visit.redirect(&waitlist_path_of(id), Some((id.group(), written.index)), None);
+        }
+        Err(problem) if problem.code() == Code::NotEligible => return visit.redirect(&entry_path_of(id), None, None),
+        Err(problem) => problem,
+    };
+    let mut forms = Forms::default();
+    forms.values = FIELDS.map(|name| (name.to_owned(), form.text(name).to_owned())).into();
+    forms.values.extend(form.suggested_email().map(|meant| ("meant".to_owned(), meant)));
+    let error = match (problem.code(), problem.member("field").and_then(|field| field.as_str())) {
+        (Code::SeatsFit, _) => Some(("seats", "available")),
+        (Code::AlreadyExists | Code::HasPlace, _) => Some(("entry", "exists")),
+        (_, Some("email")) => Some(("email", "own-email")),
+        (_, Some("phone")) => Some(("phone", "mobile")),
+        (_, Some("quantity")) => Some(("quantity", "number")),
+        _ => None,
+    };
+    forms.wrong.extend(error.map(|(field, reason)| (field.to_owned(), reason)));
+    let message = match problem.code() {
+        Code::WaitlistNotOpen => Some(WaitlistPage::NotYet),
+        Code::NoWaitlist => Some(WaitlistPage::Closed),
+        _ => None,
+    };
+    render_page(id, visit, message, forms, Some(problem)).await
+}
+
+/// `POST /showtimes/{id}/waitlist/leave`: leaves the waitlist, or declines an offer.
+pub(crate) async fn leave(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+    visit.accept_offer_link(&form).await?;
+    let (app, left) = (visit.app.clone(), format!("{}?done=left", waitlist_path_of(id)));
+    if let Some((caller, entry)) = visit.caller.zip(form.parsed::<OfferId>("entry")) {
+        match with_retry(|| app.queue.leave_waitlist(caller, id, entry)).await {
+            Ok(written) => return visit.redirect(&left, Some((id.group(), written.index)), None),
+            // The entry has already ended, for example after a double click.
+            Err(problem) if problem.code() == Code::NoSuchEntry => {}
+            Err(problem) => return Err(problem),
+        }
+    }
+    // Only the checkout form, which declines an offer, names a hold.
+    let path = if form.has("hold") { offer_ended_path_of(id) } else { waitlist_path_of(id) };
+    visit.redirect(&path, None, None)
+}
+
+/// Renders the visitor's entry, or else `message`, or else the form. `problem` is why the form was refused.
+async fn render_page(
+    id: ShowtimeId,
+    mut visit: Visit,
+    message: Option<WaitlistPage>,
+    mut forms: Forms,
+    problem: Option<Problem>,
+) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let showtime = app.ctx.cache.showtime(id).await?;
+    let status = showtime.status().await?;
+    if showtime.terms().cancellation.is_some() {
+        return visit.redirect(&path_of(id), None, None);
+    }
+    let found = match visit.caller {
+        Some(caller) => with_retry(|| app.queue.find_waitlist_entry(caller, id)).await?,
+        None => None,
+    };
+    let has_explanation = message.is_some() || !forms.wrong.is_empty();
+    let page = match (found, message) {
+        (Some(found), _) if found.entry.view.hold.is_some() => {
+            return visit.redirect(&pay_path_of(id), Some((id.group(), found.index)), None);
+        }
+        (Some(found), _) => entry_page(&found.entry, &showtime, &status.view, &mut forms),
+        (None, Some(message)) => message,
+        (None, None) => join_page(&visit, id, &status.view).await?,
+    };
+    let cached_event = load_event(&app, &showtime).await;
+    visit.add_showtime_info(&showtime, cached_event.as_deref());
+    visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
+    let show = show(&showtime, cached_event.as_deref());
+    let page = Page::Waitlist(ShowtimeForm::from(show).with_forms(forms), page);
+    let notice = problem.as_ref().filter(|_| !has_explanation).and_then(error_notice);
+    let status = problem.map_or(StatusCode::OK, |problem| problem.status());
+    visit.render(status, &page, FrameSettings { notice, ..FrameSettings::default() }).await
+}
+
+/// The form for joining, or the reason why nobody can join.
+async fn join_page(visit: &Visit, id: ShowtimeId, status: &ShowtimeView) -> Result<WaitlistPage, Problem> {
+    if !status.sale.waitlist || status.state == QueueState::Closed {
+        return Ok(WaitlistPage::Closed);
+    }
+    let waitlist = with_retry(|| visit.app.queue.waitlist_availability(id)).await?;
+    if !waitlist.is_accepting {
+        return Ok(WaitlistPage::NotYet);
+    }
+    Ok(WaitlistPage::Join {
+        prices: price_groups(&status.availability),
+        quantity_max: status.sale.seats_per_hold_max.min(status.sale.seats_per_buyer_max),
+        offer_seconds: waitlist.terms.offer_ttl.max(status.sale.hold_ttl).0 / 1_000,
+    })
+}
+
+/// The page of a waiting entry. Fills the form with the entry, but keeps contact details that were refused.
+fn entry_page(entry: &WaitlistEntry, showtime: &Showtime, status: &ShowtimeView, forms: &mut Forms) -> WaitlistPage {
+    let view = &entry.view;
+    let contacts = entry.contact.iter().flat_map(|contact| [("email", &contact.email), ("phone", &contact.phone)]);
+    forms.saved = contacts.filter_map(|(name, value)| Some((name.to_owned(), value.clone()?))).collect();
+    if !["email", "phone"].iter().any(|name| forms.wrong.contains_key(*name)) {
+        forms.values.clone_from(&forms.saved);
+    }
+    let category = view.category.and_then(|category| showtime.layout.map.categories.get(usize::from(category.0)));
+    forms.values.extend([
+        ("quantity".to_owned(), view.quantity.to_string()),
+        ("category".to_owned(), category.map(|category| category.name.clone()).unwrap_or_default()),
+        ("together".to_owned(), if view.together { "1" } else { "" }.to_owned()),
+    ]);
+    WaitlistPage::Waiting {
+        entry: view.entry.to_string(),
+        position: view.ahead.unwrap_or_default() + 1,
+        quantity: view.quantity,
+        is_paused: !status.sale.waitlist,
+    }
+}

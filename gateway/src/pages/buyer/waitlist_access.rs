@@ -1,0 +1,87 @@
+//! How buyers reach a waitlist and its offers from other pages: invitations to join, and forms that an offer's link
+//! authorises.
+
+use crate::http::problem::Problem;
+use crate::http::session::place_cookie;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::{available_count, load_event, path_of};
+use crate::pages::shared::view_models::moment;
+use crate::pages::shared::visit::Visit;
+use crate::tokens::{Caller, PlaceGrant};
+use futures::FutureExt;
+use std::time::Duration;
+use vestibule_engine::{ShowtimeId, ShowtimeView, TicketId, TicketNumber};
+use vestibule_notifications::OfferLink;
+
+/// After this timeout a page omits the invitation.
+const TIMEOUT: Duration = Duration::from_millis(500);
+
+pub(super) fn waitlist_path_of(id: ShowtimeId) -> String {
+    format!("{}/waitlist", path_of(id))
+}
+
+/// The URL of the page that says that an offer has ended.
+pub(super) fn offer_ended_path_of(id: ShowtimeId) -> String {
+    format!("{}?done=ended", waitlist_path_of(id))
+}
+
+impl Visit {
+    /// Adds the visitor's position on a waitlist, or the end of their offer. Returns whether an entry was found.
+    pub(super) async fn add_waitlist_entry(&mut self, id: ShowtimeId) -> bool {
+        let (app, Some(caller)) = (self.app.clone(), self.caller) else { return false };
+        let read = tokio::time::timeout(TIMEOUT, app.queue.find_waitlist_entry(caller, id).boxed());
+        let Ok(Ok(Some(found))) = read.await else { return false };
+        let mut until = None;
+        if let Some(hold) = found.entry.view.hold
+            && let Ok(offer) = app.checkout.get_hold(caller, hold).boxed().await
+        {
+            let event = load_event(&app, &found.showtime).await;
+            until =
+                Some(moment(offer.hold.expires_at, event.as_deref().and_then(|it| it.zone(found.showtime.info.venue))));
+        }
+        self.details.waitlist.entries.insert(id.to_string(), (found.entry.view.ahead.unwrap_or_default() + 1, until));
+        true
+    }
+
+    /// Invites the visitor to a waitlist that takes entries. While seats are available, only a visitor who is choosing
+    /// seats is invited, unless the organiser has opened the waitlist early.
+    pub(super) async fn add_waitlist_invitation(&mut self, id: ShowtimeId, status: &ShowtimeView, is_choosing: bool) {
+        if !status.sale.waitlist {
+            return;
+        }
+        let read = tokio::time::timeout(TIMEOUT, self.app.queue.waitlist_availability(id).boxed());
+        let Ok(Ok(waitlist)) = read.await else { return };
+        if waitlist.is_accepting && (is_choosing || waitlist.terms.is_open || available_count(status) == 0) {
+            self.details.waitlist.invitations.push(id.to_string());
+        }
+    }
+
+    /// Makes the visitor the buyer of the offer whose link the form carries, for that showtime only. Opening the link
+    /// sets no cookie, so that another site cannot sign this browser in as someone else (login CSRF).
+    pub(super) async fn accept_offer_link(&mut self, form: &Form) -> Result<(), Problem> {
+        if !form.has("offer") {
+            return Ok(());
+        }
+        let app = self.app.clone();
+        let link = with_retry(|| app.queue.verify_offer_link(form.text("offer"))).await?;
+        let Some(owner) = with_retry(|| app.queue.authorise_offer_form(link)).boxed().await? else { return Ok(()) };
+        self.continue_as(owner, link).await
+    }
+
+    /// Lets this browser act for the owner of an offer, in the offer's showtime.
+    pub(super) async fn continue_as(&mut self, owner: Caller, link: OfferLink) -> Result<(), Problem> {
+        let app = self.app.clone();
+        if self.caller.is_some_and(|caller| caller.user == owner.user) {
+            return Ok(());
+        }
+        // A place token names a queue ticket, but only the ticket's showtime is used.
+        let ticket = TicketId { showtime: link.showtime, number: TicketNumber(0) };
+        let starts_at = app.queue.showtime_start(link.showtime).await;
+        let (token, expires_at) =
+            app.ctx.tokens.issue_place(PlaceGrant { owner, ticket, position: 0, starts_at }).await?;
+        self.add_cookie(place_cookie(&app, link.showtime, &token, expires_at.0 / 1_000)?);
+        self.caller = Some(owner);
+        Ok(())
+    }
+}

@@ -1,0 +1,34 @@
+//! Staff download an order's receipts, and request its invoice.
+
+use super::order;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::pages::shared::form::Form;
+use crate::pages::shared::invoice_form::{download_pdf, redirect, rejected, save};
+use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::visit::Visit;
+use crate::tokens::Caller;
+use axum::response::Response;
+use vestibule_engine::OrderId;
+
+/// `GET /organiser/orders/{order}/receipts`
+pub(crate) async fn download(Id(id): Id<OrderId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
+    let (here, _) = with_retry(|| visit.app.ctx.get_organisation_order(caller, id)).await?;
+    download_pdf(&visit, &here.order).await
+}
+
+/// `POST /organiser/orders/{order}/invoice`
+pub(crate) async fn request_invoice(
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    mut visit: Visit,
+    query: Query,
+    form: Form,
+) -> Result<Response, Problem> {
+    let (here, _) = with_retry(|| visit.app.ctx.get_organisation_order(caller, id)).await?;
+    visit.path = format!("/organiser/orders/{id}");
+    match save(&mut visit, &here.order, caller.user, &form).await? {
+        Some(index) => redirect(visit, id, index),
+        None => Box::pin(order::show_one(Id(id), caller, visit, query)).await.map(rejected),
+    }
+}

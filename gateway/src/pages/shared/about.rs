@@ -1,0 +1,153 @@
+//! Event, venue and seller information on pages, and the handler that serves event images.
+
+use super::view_models::moment;
+use super::visit::Visit;
+use crate::cache::{CachedEvent, PictureName, Showtime};
+use crate::common::cluster_level::Feature;
+use crate::http::cache_control;
+use crate::http::problem::Problem;
+use crate::services::{AppState, PICTURE_FIELD};
+use axum::extract::{Path, State};
+use axum::response::{IntoResponse, Response};
+use http::header;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_engine::{EventId, OrganisationId, ProfileOf};
+use vestibule_web::views::{Change, Facts, Picture, Seller, VenueAccess};
+
+/// Used only as a link target. No page loads anything from this host.
+const MAP_SEARCH_URL: &str = "https://www.openstreetmap.org/search";
+const LINKS: [(&str, &str); 4] = [
+    ("terms", "termsUrl"),
+    ("imprint", "imprintUrl"),
+    ("privacy", "privacyUrl"),
+    ("accessibility", "accessibilityUrl"),
+];
+
+impl Visit {
+    /// Adds the seller, the artwork and any rescheduling or cancellation to a page about one showtime, or the room of a run.
+    pub(crate) fn add_showtime_info(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
+        if let Some(cached_event) = cached_event {
+            self.add_seller(cached_event);
+            self.add_picture(cached_event);
+        }
+        self.details.room = showtime.info.room.map(|room| room.to_string());
+        self.add_schedule_change(showtime, cached_event);
+    }
+
+    /// Adds an event's seller with its branding.
+    pub(crate) fn add_seller(&mut self, cached_event: &CachedEvent) {
+        let mut seller = seller(cached_event);
+        if !self.app.ctx.level.is_known_to_support(Feature::CreateOrder) {
+            // Checkout does not ask for a consent that the order would be refused for.
+            seller.consent = None;
+        }
+        self.details.about.seller = Some(seller);
+        self.details.brand.clone_from(&cached_event.brand);
+    }
+
+    pub(crate) fn add_schedule_change(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
+        let zone = cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue));
+        if let Some(length) = cached_event.and_then(CachedEvent::length).filter(|it| it.0 >= 24 * 3_600_000) {
+            self.details.run.last_days.insert(showtime.id().to_string(), moment(showtime.starts_at() + length, zone));
+        }
+        let change = match (&showtime.terms().cancellation, &showtime.schedule().moved) {
+            (Some(cancellation), _) => Change { moved_from: None, reason: cancellation.reason.clone() },
+            (None, Some(moved)) => Change { moved_from: Some(moment(moved.from, zone)), reason: moved.reason.clone() },
+            (None, None) => return,
+        };
+        self.details.about.changes.insert(showtime.id().to_string(), change);
+    }
+
+    /// Tells a page with a seat map which section is behind the stage.
+    pub(crate) fn add_stage_layout(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
+        let of = ProfileOf::Venue(showtime.info.venue);
+        let section = cached_event.and_then(|event| event.text(of, crate::services::BEHIND_STAGE_FIELD));
+        self.details.about.behind_stage = section.map(str::to_owned);
+    }
+
+    pub(crate) fn add_picture(&mut self, cached_event: &CachedEvent) {
+        let (event, of) = (cached_event.event.event, ProfileOf::Event(cached_event.event.event));
+        if let Some(name) = cached_event.text(of, PICTURE_FIELD).and_then(PictureName::parse) {
+            let (small, large) = (name.path(event, "small"), name.path(event, "large"));
+            let (url, text) =
+                (self.app.ctx.site().url(&large), cached_event.text(of, "pictureText").unwrap_or_default().to_owned());
+            self.details.about.pictures.insert(event.to_string(), Picture { small, large, url, text });
+        }
+    }
+
+    /// Shows the seller in the header of a list if all its events have the same seller.
+    pub(crate) fn add_common_seller(&mut self, cached_events: &[Arc<CachedEvent>]) {
+        let is_common = |first: &&Arc<CachedEvent>| {
+            cached_events.iter().all(|cached_event| cached_event.event.organisation == first.event.organisation)
+        };
+        if let Some(cached_event) = cached_events.first().filter(is_common) {
+            self.add_seller(cached_event);
+        }
+    }
+}
+
+pub(crate) fn seller(cached_event: &CachedEvent) -> Seller {
+    let text =
+        |name| cached_event.text(ProfileOf::Organisation(cached_event.event.organisation), name).map(str::to_owned);
+    let mut seller = Seller::default();
+    seller.name.clone_from(&cached_event.seller);
+    (seller.email, seller.phone, seller.returns) = (text("email"), text("phone"), text("returns"));
+    seller.consent = text("consentText");
+    seller.links = LINKS.into_iter().filter_map(|(what, name)| Some((what, text(name)?))).collect();
+    seller
+}
+
+pub(crate) fn event_facts(cached_event: &CachedEvent) -> Facts {
+    let number = |name| cached_event.text(ProfileOf::Event(cached_event.event.event), name)?.parse().ok();
+    let mut facts = Facts::default();
+    (facts.length, facts.interval) = (number("lengthMinutes"), number("intervalMinutes"));
+    (facts.doors, facts.age) = (number("doorsMinutes"), number("ageMin"));
+    facts
+}
+
+pub(crate) fn venue_directions(cached_event: &CachedEvent, showtime: &Showtime) -> VenueAccess {
+    let text = |name| cached_event.text(ProfileOf::Venue(showtime.info.venue), name).map(str::to_owned);
+    let mut directions = VenueAccess::default();
+    (directions.address, directions.access) = (text("address"), text("access"));
+    directions.map = directions.address.as_ref().map(|address| {
+        let place = format!("{address}, {}", showtime.schedule().venue.city);
+        format!(
+            "{MAP_SEARCH_URL}?{}",
+            form_urlencoded::Serializer::new(String::new()).append_pair("query", &place).finish()
+        )
+    });
+    directions
+}
+
+/// `GET /pictures/{event}/{name}/{size}`: the image under a given name is immutable. Pages may briefly request the old
+/// name after a replacement. They then get the new image, with caching disabled. An organisation's id in place of the
+/// event's selects its logo.
+pub(crate) async fn get_picture(
+    State(app): State<Arc<AppState>>,
+    Path((event, name, size)): Path<(String, String, String)>,
+) -> Result<Response, Problem> {
+    let missing = || Problem::new(Code::NotFound, "there is no such picture");
+    let shown = match event.parse::<OrganisationId>() {
+        Ok(organisation) => app.catalogue.get_logo(organisation).await?,
+        Err(_) => app.catalogue.get_picture(event.parse::<EventId>().map_err(|_| missing())?).await?,
+    };
+    let shown = shown.ok_or_else(missing)?;
+    let file = match size.as_str() {
+        "small.jpg" => shown.small,
+        "large.jpg" => shown.large,
+        _ => return Err(missing()),
+    };
+    let is_named = PictureName::parse(&name) == Some(shown.name);
+    let headers = [
+        (header::CONTENT_TYPE, "image/jpeg"),
+        (
+            header::CACHE_CONTROL,
+            if is_named { "public, max-age=31536000, immutable" } else { cache_control::PUBLIC_REVALIDATED },
+        ),
+        (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+        (header::CONTENT_DISPOSITION, "inline; filename=\"picture.jpg\""),
+        (header::CONTENT_SECURITY_POLICY, "default-src 'none'; sandbox"),
+    ];
+    Ok((headers, file).into_response())
+}

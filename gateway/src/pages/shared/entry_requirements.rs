@@ -1,0 +1,59 @@
+//! The hint on a sale's page that lists its entry requirements.
+
+use super::visit::Visit;
+use crate::http::problem::Problem;
+use crate::http::session;
+use crate::services::AppState;
+use std::time::Duration;
+use vestibule_engine::{Gate, SaleAudience, ShowtimeId};
+use vestibule_web::views::EntryRequirements;
+
+/// After this timeout the page omits the hint. The requirements are still enforced when the buyer joins.
+const TIMEOUT: Duration = Duration::from_millis(250);
+/// Lifetime of the cookie that records the last entry gate that the browser passed: 30 days.
+const PASSED_COOKIE_TTL_SECS: u64 = 30 * 24 * 60 * 60;
+
+pub(crate) fn entry_path_of(id: ShowtimeId) -> String {
+    format!("/showtimes/{id}/entry")
+}
+
+pub(crate) fn parse_admits(text: &str) -> Option<SaleAudience> {
+    Some(match text {
+        "anybody" => SaleAudience::Anybody,
+        "confirmed" => SaleAudience::Confirmed,
+        "invited" => SaleAudience::Invited,
+        "shop" => SaleAudience::Shop,
+        other => SaleAudience::Provider(other.strip_prefix("provider:")?.to_owned()),
+    })
+}
+
+pub(crate) fn requirements_view(app: &AppState, gate: &Gate) -> EntryRequirements {
+    let (admits, provider) = match &gate.admits {
+        SaleAudience::Anybody => ("anybody", ""),
+        SaleAudience::Confirmed => ("confirmed", ""),
+        SaleAudience::Invited => ("invited", ""),
+        SaleAudience::Provider(name) => {
+            ("provider", app.sessions.providers().iter().find(|it| it.name == *name).map_or(&**name, |it| &it.label))
+        }
+        SaleAudience::Shop => ("shop", ""),
+    };
+    EntryRequirements { admits, provider: provider.to_owned(), needs_work: gate.needs_work }
+}
+
+impl Visit {
+    /// Adds the sale's entry requirements to the page, unless this browser has already met them.
+    pub(crate) async fn add_entry_requirements(&mut self, id: ShowtimeId) {
+        let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id, false)).await else { return };
+        if view.gate != Gate::default() && self.passed_gate != Some(format!("{id}.{}", view.version)) {
+            self.details.entry_requirements = Some(requirements_view(&self.app, &view.gate));
+        }
+    }
+
+    /// Records in a cookie that the visitor passed the gate. The cookie only hides the hint; it grants no access.
+    pub(crate) async fn record_gate_passed(&mut self, id: ShowtimeId) -> Result<(), Problem> {
+        let passed = format!("{id}.{}", self.app.queue.get_gate(id, false).await?.version);
+        self.add_cookie(session::set_cookie("passed", &passed, PASSED_COOKIE_TTL_SECS, &self.app.ctx.site())?);
+        self.passed_gate = Some(passed);
+        Ok(())
+    }
+}

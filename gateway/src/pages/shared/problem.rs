@@ -1,0 +1,128 @@
+//! Error pages: what went wrong, and what to do next.
+
+use super::html::html;
+use super::queue_banner::load_queue_statuses;
+use crate::http::language;
+use crate::http::problem::Problem;
+use crate::http::session::{Session, read_queues_cookie};
+use crate::services::AppState;
+use axum::response::Response;
+use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
+use serde_json::Value;
+use vestibule_api::Code;
+use vestibule_api::hex::hex;
+use vestibule_web::views::{Forms, IdentityPage, PageDetails, Problem as Shown, RefusalInfo, SignIn, Topic};
+use vestibule_web::{Frame, Page};
+
+/// Path prefixes that always return JSON errors, regardless of the `Accept` header.
+const MACHINE_PATHS: [&str; 5] = ["/api", "/guard", "/health", "/metrics", "/.well-known"];
+
+/// Content negotiation: whether the client should get HTML.
+pub(crate) fn wants_html(uri: &Uri, headers: &HeaderMap) -> bool {
+    let path = uri.path();
+    let of_machines =
+        |prefix: &&str| path.strip_prefix(*prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+    let accepted = headers.get_all(header::ACCEPT).iter().filter_map(|value| value.to_str().ok());
+    !MACHINE_PATHS.iter().any(of_machines)
+        && accepted.flat_map(|value| value.split(',')).any(|kind| {
+            let kind = kind.split(';').next().unwrap_or_default().trim();
+            kind.eq_ignore_ascii_case("text/html")
+        })
+}
+
+/// Renders a problem as an error page. `None` if rendering fails.
+pub(crate) async fn render_error_page(
+    app: &AppState,
+    problem: &Problem,
+    uri: &Uri,
+    headers: &HeaderMap,
+    request_id: &str,
+) -> Option<Response> {
+    let site = app.ctx.site();
+    let is_for_organisers = uri.path().starts_with("/organiser") || uri.path().starts_with("/cluster");
+    let page = match problem.status() {
+        StatusCode::UNAUTHORIZED if is_for_organisers => Page::SignIn(SignIn { code: None, over: false }),
+        StatusCode::FORBIDDEN if problem.member("scope").is_some() => {
+            let topic = Topic::Step { step: "no-scope" };
+            Page::Identity(IdentityPage { topic, forms: Forms::default(), onward: String::new() })
+        }
+        StatusCode::FORBIDDEN if is_for_organisers && problem.code() == Code::WrongRole => {
+            Page::SignIn(SignIn { code: None, over: false })
+        }
+        _ => Page::Problem(problem_view(problem, request_id)),
+    };
+    let query = uri.query().unwrap_or_default();
+    let language = language::negotiate(query, headers, &site);
+    let key = hex(&app.ctx.ids.draw().to_be_bytes());
+    let mut frame = Frame::new(language, language::without_settings(uri.path(), query), key);
+    let mut details = PageDetails::default();
+    // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
+    if !is_for_organisers && matches!(page, Page::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
+    {
+        let turns =
+            load_queue_statuses(app, &Session::read(headers, &site), &read_queues_cookie(headers, &site), None).await;
+        details.queue.turns = Some(turns.into_iter().flatten().collect());
+    }
+    if !is_for_organisers {
+        // Only "not found" may reload the brand, for the same reason.
+        let is_missing = problem.status() == StatusCode::NOT_FOUND;
+        details.brand = if is_missing { app.catalogue.get_site_brand().await } else { app.ctx.site_brand.peek() };
+        frame.house.clone_from(&details.brand.name);
+    }
+    details.site_url = site.url("");
+    match page.render(&frame, &details) {
+        Ok(text) => {
+            let mut response = html(problem.status(), text, site.is_https());
+            if let Some(secs) = problem.retry_after_secs() {
+                response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(secs));
+            }
+            if matches!(page, Page::SignIn(_))
+                && let Some(again) = same_site_refresh(uri, headers)
+            {
+                response.headers_mut().insert(header::REFRESH, again);
+            }
+            Some(response)
+        }
+        Err(error) => {
+            tracing::error!(event = "error_page_failed", %error, "failed to render the error page");
+            None
+        }
+    }
+}
+
+/// Builds a `Refresh` header that reloads the URL from this site. A cross-site link, as in an email or chat, arrives
+/// without the organiser's `SameSite` cookie.
+fn same_site_refresh(uri: &Uri, headers: &HeaderMap) -> Option<HeaderValue> {
+    let is_link = headers.get("sec-fetch-site")? == "cross-site" && !headers.contains_key(header::ORIGIN);
+    let query = uri.query().map(|query| format!("{query}&")).unwrap_or_default();
+    let again = HeaderValue::from_str(&format!("0; url={}?{query}again=1", uri.path()));
+    again.ok().filter(|_| is_link && !query.contains("again=1"))
+}
+
+fn problem_view(problem: &Problem, request_id: &str) -> Shown {
+    let retry_after = problem.retry_after_secs().unwrap_or(5);
+    match problem.status() {
+        _ if problem.code() == Code::ShortOfMemory => Shown::ShortOfMemory,
+        StatusCode::NOT_FOUND => Shown::NotFound,
+        StatusCode::GONE => Shown::Gone { show: None },
+        StatusCode::TOO_MANY_REQUESTS => Shown::TooMany { retry_after },
+        StatusCode::SERVICE_UNAVAILABLE => Shown::Unavailable { retry_after },
+        status if status.is_client_error() => Shown::Refused { detail: Some(problem.detail().to_owned()) },
+        _ => Shown::Broken { request: Some(request_id.to_owned()) },
+    }
+}
+
+/// Converts a problem into the error view that pages display.
+pub(crate) fn error_view(problem: &Problem) -> RefusalInfo {
+    let number = |name| problem.member(name).and_then(Value::as_u64);
+    let small = |name| number(name).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
+    let seats = problem.member("seats").and_then(Value::as_array).into_iter().flatten();
+    RefusalInfo {
+        code: problem.code().to_string(),
+        seats: seats.filter_map(Value::as_str).map(str::to_owned).collect(),
+        max: small("max"),
+        taken: small("taken"),
+        ahead: number("ahead"),
+        available: small("available"),
+    }
+}

@@ -1,0 +1,72 @@
+//! Adds receipts to the order pages and the finance page.
+
+use super::view_models::{moment, money, order_number};
+use super::visit::Visit;
+use crate::cache::Showtime;
+use crate::services::{ReceiptJournal, rate_text, tax_columns};
+use vestibule_engine::{INVOICE_CORRECTIONS_MAX, Money, OrderState, OrderView, ReceiptKind, TaxReceipt};
+use vestibule_web::Language;
+use vestibule_web::views::{ReceiptJournalView, ReceiptRow};
+
+/// The form fields of a billing address, each with its name in the API.
+pub(crate) const BILLING_FIELDS: [(&str, &str); 3] =
+    [("billingName", "name"), ("billingAddress", "address"), ("billingTaxId", "taxId")];
+/// The maximum number of documents on the finance page.
+const ROWS_MAX: usize = 100;
+
+fn row(receipt: &TaxReceipt, zone: Option<&str>) -> ReceiptRow {
+    ReceiptRow {
+        number: receipt.number.clone(),
+        is_credit_note: receipt.kind == ReceiptKind::CreditNote,
+        at: moment(receipt.at, zone),
+        order: (receipt.order.to_string(), order_number(receipt.order)),
+        amount: money(Money { amount: receipt.gross(), currency: receipt.currency }),
+    }
+}
+
+/// Adds an order's documents to its page at `base`, and keeps the input of a rejected form. The page is shown without
+/// them if they cannot be read.
+pub(crate) async fn add_receipts(
+    visit: &mut Visit,
+    order: &OrderView,
+    showtime: &Showtime,
+    base: String,
+    zone: Option<&str>,
+) {
+    let (app, rejected) = (visit.app.clone(), visit.details.ticket.receipts.take());
+    if !app.ctx.pricing_options(showtime).await.is_ok_and(|options| options.tax.is_some()) {
+        return;
+    }
+    let Ok(found) = app.receipts.get_order_receipts(order).await else { return };
+    if found.receipts.is_empty() && order.state != OrderState::PendingPayment {
+        return;
+    }
+    let mut view = rejected.unwrap_or_default();
+    (view.base, view.rows) = (base, found.receipts.iter().map(|(receipt, _)| row(receipt, zone)).collect());
+    view.can_change = found.invoice.as_ref().is_none_or(|invoice| invoice.corrections < INVOICE_CORRECTIONS_MAX);
+    if let Some(invoice) = found.invoice {
+        let values = [invoice.billing.name, invoice.billing.address, invoice.billing.tax_id];
+        view.billing = values.iter().flat_map(|value| value.lines()).map(str::to_owned).collect();
+        for ((field, _), value) in BILLING_FIELDS.into_iter().zip(values) {
+            view.forms.values.entry(field.to_owned()).or_insert(value);
+        }
+        for (field, value) in
+            super::address_form::values(app.receipts.get_postal_address(order).await.ok().flatten(), "billing")
+        {
+            view.forms.values.entry(field).or_insert(value);
+        }
+    }
+    visit.details.ticket.receipts = Some(view);
+}
+
+/// `None` if there are no documents.
+pub(crate) fn journal_view(journal: &ReceiptJournal, language: Language) -> Option<Box<ReceiptJournalView>> {
+    let (period, mut view) = (&journal.period, Box::<ReceiptJournalView>::default());
+    view.query = format!("from={}&to={}", period.from, period.to);
+    for (currency, total) in journal.totals() {
+        view.totals.push((rate_text(total.rate, language), tax_columns(currency, &total).map(money)));
+    }
+    view.rows = journal.receipts.iter().rev().take(ROWS_MAX).map(|it| row(it, Some(&period.zone))).collect();
+    view.count = journal.receipts.len() as u64;
+    (view.count > 0).then_some(view)
+}

@@ -1,0 +1,106 @@
+//! The data shared by all buyer pages of a showtime.
+
+use super::view_models;
+use crate::cache::{CachedEvent, Showtime, Status};
+use crate::services::{AppState, BuyerState, Channel};
+use std::sync::Arc;
+use vestibule_engine::{
+    HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, TicketState, Timestamp, WaitlistEntry,
+};
+use vestibule_web::views::{Moment, Notice, Show};
+
+/// A showtime and the visitor's state in it, loaded for one request.
+pub(crate) struct ShowtimeContext {
+    pub(crate) showtime: Arc<Showtime>,
+    pub(crate) status: Status,
+    pub(crate) cached_event: Option<Arc<CachedEvent>>,
+    pub(crate) show: Show,
+    pub(crate) standing: Arc<BuyerState>,
+    /// The channel for which the visitor has a code.
+    pub(crate) channel: Option<Channel>,
+    /// Free seats of that channel.
+    pub(crate) channel_seats: Vec<SeatId>,
+    /// Whether the channel's seats can be held without queueing.
+    pub(crate) bypasses_queue: bool,
+    pub(crate) now: Timestamp,
+}
+
+impl ShowtimeContext {
+    /// A time in the venue's time zone.
+    pub(crate) fn moment(&self, at: Timestamp) -> Moment {
+        view_models::moment(at, self.show.starts_at.zone.as_deref())
+    }
+
+    /// The hold that was not ordered yet. A waitlist offer takes precedence.
+    pub(crate) fn current_hold(&self) -> Option<&HoldView> {
+        self.offer().map(|(_, hold)| hold).or_else(|| self.standing.holds.iter().rfind(|hold| hold.order.is_none()))
+    }
+
+    /// The visitor's waitlist entry with its hold, if the entry has an offer.
+    pub(crate) fn offer(&self) -> Option<(&WaitlistEntry, &HoldView)> {
+        let entry = self.standing.entry.as_deref()?;
+        Some((entry, self.standing.holds.iter().find(|hold| Some(hold.hold) == entry.view.hold)?))
+    }
+
+    /// Whether anybody can still get a hold.
+    pub(crate) fn accepts_holds(&self) -> bool {
+        let view = &self.status.view;
+        match view.method() {
+            Method::Reject => false,
+            Method::Passthrough => view.state == QueueState::Open,
+            // Admitted buyers stay admitted even if an organiser undoes an early opening.
+            Method::Draw | Method::Fifo => {
+                matches!(view.state, QueueState::Open | QueueState::Paused | QueueState::Prequeue)
+            }
+        }
+    }
+
+    /// Whether the visitor may choose seats.
+    pub(crate) fn can_choose_seats(&self) -> bool {
+        let is_admitted = match self.status.view.method() {
+            Method::Passthrough => true,
+            Method::Draw | Method::Fifo | Method::Reject => {
+                self.standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Shopping)
+            }
+        };
+        self.accepts_holds() && (is_admitted || self.bypasses_queue) && !self.is_sold_out()
+    }
+
+    pub(crate) fn is_sold_out(&self) -> bool {
+        self.channel_seats.is_empty() && is_sold_out(&self.status.view)
+    }
+}
+
+pub(crate) fn path_of(id: ShowtimeId) -> String {
+    format!("/showtimes/{id}")
+}
+
+/// The checkout URL for the current hold.
+pub(crate) fn pay_path_of(id: ShowtimeId) -> String {
+    format!("/showtimes/{id}?pay=1")
+}
+
+/// The "as of" message for a stale status, which is shown while its group is unavailable.
+pub(crate) fn stale_notice(status: &Status, now: Timestamp, zone: Option<&str>) -> Option<Notice> {
+    let age = u64::try_from(status.stale_age()?.as_millis()).unwrap_or(u64::MAX);
+    Some(Notice::AsOf { at: view_models::moment(Timestamp(now.0.saturating_sub(age)), zone) })
+}
+
+/// The event of a showtime. `None` for a room's run or a rehearsal. Also `None` if the directory is unavailable; pages then still
+/// render, without a title.
+pub(crate) async fn load_event(app: &AppState, showtime: &Showtime) -> Option<Arc<CachedEvent>> {
+    if showtime.info.room.is_some() || showtime.id().is_rehearsal() {
+        return None;
+    }
+    app.ctx.cached_event(showtime.info.event).await.ok()
+}
+
+/// The number of seats and places that are free.
+pub(crate) fn available_count(status: &ShowtimeView) -> u64 {
+    status.availability.iter().map(|counts| u64::from(counts.available)).sum()
+}
+
+/// Whether nothing is free, and nothing is held that could become free.
+pub(crate) fn is_sold_out(status: &ShowtimeView) -> bool {
+    available_count(status) == 0 && status.availability.iter().all(|counts| counts.held == 0)
+}

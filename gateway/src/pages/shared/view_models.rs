@@ -1,0 +1,206 @@
+//! Converts engine types into view models for the pages.
+
+use crate::cache::{CachedEvent, Layout, Showtime};
+pub(crate) use crate::common::validation::order_number;
+use crate::services::{OrderWithShowtime, current_lines};
+use std::collections::BTreeMap;
+use vestibule_engine::{CategoryCounts, HoldId, LineId, OrderLines, Places, SeatId, ShowtimeRecord, Timestamp};
+use vestibule_notifications::passes::{OrderPass, PassPlace};
+use vestibule_notifications::seats;
+use vestibule_web::views::{
+    HoldItem, Moment, Money, Pass, PassState, PriceGroup, PricedItems, SeatKind, SeatName, Show,
+};
+
+pub(crate) fn money(money: vestibule_engine::Money) -> Money {
+    Money { amount: money.amount, currency: money.currency.to_string() }
+}
+
+/// A time in the zone with this name. Without a name it is shown in UTC.
+pub(crate) fn moment(at: Timestamp, zone: Option<&str>) -> Moment {
+    Moment { millis: i64::try_from(at.0).unwrap_or(i64::MAX), zone: zone.map(str::to_owned) }
+}
+
+/// Whole seconds from `now` until `at`; 0 if it has passed.
+pub(crate) fn secs_until(at: Timestamp, now: Timestamp) -> u64 {
+    at.0.saturating_sub(now.0).div_ceil(1_000)
+}
+
+/// The event, time and venue of a showtime. Without the cached event, the title and time zone are missing.
+pub(crate) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
+    let (info, billing) = (&showtime.info, showtime.schedule());
+    if info.room.is_some() {
+        let (title, starts_at) = (billing.venue.name.clone(), moment(billing.starts_at, None));
+        return Show { showtime: info.showtime.to_string(), event: None, title, starts_at, venue: None, city: None };
+    }
+    Show {
+        showtime: info.showtime.to_string(),
+        event: Some(info.event.to_string()),
+        title: cached_event.map(|cached_event| cached_event.event.details.title.clone()).unwrap_or_default(),
+        starts_at: moment(billing.starts_at, cached_event.and_then(|cached_event| cached_event.zone(info.venue))),
+        venue: Some(billing.venue.name.clone()),
+        city: Some(billing.venue.city.clone()),
+    }
+}
+
+/// Like [`show`], for lists that are too long to load each showtime.
+pub(crate) fn show_of_record(record: &ShowtimeRecord, event: &CachedEvent) -> Show {
+    Show {
+        showtime: record.showtime.to_string(),
+        event: Some(record.event.to_string()),
+        title: event.event.details.title.clone(),
+        starts_at: moment(record.starts_at, event.zone(record.venue)),
+        venue: event.venues().find(|it| it.venue == record.venue).map(|it| it.name.clone()),
+        city: None,
+    }
+}
+
+/// Prices, and how many seats are left at each, in the order of the layout.
+pub(crate) fn price_groups(counts: &[CategoryCounts]) -> Vec<PriceGroup> {
+    let group = |counts: &CategoryCounts| PriceGroup {
+        name: counts.name.clone(),
+        price: Some(money(counts.price)),
+        left: Some(counts.available.into()),
+    };
+    counts.iter().map(group).collect()
+}
+
+fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {
+    seats::name_of(&layout.map, &layout.index, seat)
+}
+
+/// The wheelchair spaces and companion seats among these, by their ids.
+pub(crate) fn seat_kinds(layout: &Layout, seats: impl Iterator<Item = SeatId>) -> BTreeMap<String, SeatKind> {
+    seats.filter_map(|seat| Some((layout.index.label(seat)?.to_owned(), kind_of(layout, seat)?))).collect()
+}
+
+fn kind_of(layout: &Layout, seat: SeatId) -> Option<SeatKind> {
+    seats::kind_of(&layout.map, &layout.index, seat)
+}
+
+/// A seat's sort key in lists.
+pub(crate) fn seat_sort_key(layout: &Layout, seat: SeatId) -> impl Ord + use<> {
+    seats::listed_at(&layout.map, &layout.index, seat)
+}
+
+/// The total price of the items. `None` if there are none.
+pub(crate) fn total(items: &[HoldItem]) -> Option<Money> {
+    let prices = items.iter().map(|(HoldItem::Seat { price, .. } | HoldItem::Places { price, .. })| price.clone());
+    prices.reduce(|sum, price| Money { amount: sum.amount.saturating_add(price.amount), ..sum })
+}
+
+/// Seats and places with the prices that they have in a hold, or would have in a new one.
+pub(crate) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) -> Vec<HoldItem> {
+    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let prices = hold.map_or(&*terms.prices, |hold| terms.prices_of(hold));
+    let mut seats = places.seats.clone();
+    seats.sort_by_cached_key(|&seat| seat_sort_key(layout, seat));
+    let price = |category: vestibule_engine::CategoryId| prices.get(usize::from(category.0)).copied();
+    let seats = seats.iter().filter_map(|&seat| {
+        Some(HoldItem::Seat {
+            id: layout.index.label(seat)?.to_owned(),
+            name: seat_name(layout, seat)?,
+            price: money(price(layout.index.category(seat)?)?),
+        })
+    });
+    let areas = places.areas.iter().filter_map(|&(id, quantity)| {
+        let area = layout.map.area(id)?;
+        let mut price = price(area.category)?;
+        price.amount = price.amount.saturating_mul(quantity.into());
+        Some(HoldItem::Places { area: area.name.clone(), quantity, price: money(price) })
+    });
+    seats.chain(areas).collect()
+}
+
+/// Like [`items`], with the prices of an order's own lines.
+pub(crate) fn line_items(places: &Places, all: &OrderLines, layout: &Layout) -> Vec<HoldItem> {
+    let (mut lines, mut items) = (current_lines(places, all), Vec::new());
+    lines.sort_by_cached_key(|line| line_sort_key(layout, line.spot));
+    for item in lines.iter().filter_map(|line| line_item(layout, line.spot, line.price)) {
+        match (items.last_mut(), item) {
+            (Some(HoldItem::Places { area, quantity, price }), HoldItem::Places { area: other, price: more, .. })
+                if *area == other =>
+            {
+                *quantity += 1;
+                price.amount = price.amount.saturating_add(more.amount);
+            }
+            (_, item) => items.push(item),
+        }
+    }
+    items
+}
+
+/// The sort key of a seat or standing place in lists: seats come first.
+pub(crate) fn line_sort_key(layout: &Layout, line_id: LineId) -> impl Ord + use<> {
+    (line_id.as_seat().is_none(), line_id.as_seat().map(|seat| seat_sort_key(layout, seat)), line_id)
+}
+
+/// One seat or standing place at this price.
+pub(crate) fn line_item(layout: &Layout, line_id: LineId, price: vestibule_engine::Money) -> Option<HoldItem> {
+    let price = money(price);
+    Some(match line_id.as_seat() {
+        Some(seat) => {
+            HoldItem::Seat { id: layout.index.label(seat)?.to_owned(), name: seat_name(layout, seat)?, price }
+        }
+        None => HoldItem::Places { area: layout.map.area(line_id.as_standing()?.0)?.name.clone(), quantity: 1, price },
+    })
+}
+
+/// The price of an order's tickets, including refunded ones. After an exchange, the new ones count in place of the old.
+pub(crate) fn current_total(order: &vestibule_engine::OrderView, all: Option<&OrderLines>) -> vestibule_engine::Money {
+    let Some(all) = all.filter(|all| all.lines.iter().any(|line| line.is_exchanged)) else { return order.total };
+    let prices = all.lines.iter().filter(|line| !line.is_exchanged).map(|line| line.price.amount);
+    vestibule_engine::Money { amount: prices.fold(0, i64::saturating_add), ..order.total }
+}
+
+/// The summary of an order's lines, without exchanged ones.
+pub(crate) fn priced_order(layout: &Layout, order: &vestibule_engine::OrderView, all: &OrderLines) -> PricedItems {
+    let (mut discount, mut lines) = (vestibule_engine::Money::zero(order.total.currency), Vec::new());
+    for line in all.lines.iter().filter(|line| !line.is_exchanged) {
+        discount.amount += line.discount.amount;
+        let listed = vestibule_engine::Money { amount: line.price.amount + line.discount.amount, ..line.price };
+        lines.push((line.spot, listed, line.type_name.clone()));
+    }
+    priced_items(layout, lines, discount, all.promo_code.clone())
+}
+
+/// The summary of a quote or an order. Each line has a place, its price before the discount and its type's name.
+pub(crate) fn priced_items(
+    layout: &Layout,
+    mut lines: Vec<(LineId, vestibule_engine::Money, String)>,
+    discount: vestibule_engine::Money,
+    promo_code: Option<String>,
+) -> PricedItems {
+    lines.sort_by_cached_key(|line| line_sort_key(layout, line.0));
+    let mut priced = PricedItems::default();
+    priced.lines = lines
+        .into_iter()
+        .filter_map(|(line_id, price, name)| Some((line_item(layout, line_id, price)?, name)))
+        .collect();
+    (priced.discount, priced.promo_code) = ((discount.amount > 0).then(|| money(discount)), promo_code);
+    priced
+}
+
+/// A pass with the name and price of its place, and the name of the guest.
+pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> Pass {
+    // A pass that was sent to somebody else is shown like a used one: without a code, but not as refunded.
+    let without_code = if pass.is_valid() { PassState::Used } else { PassState::Void };
+    let OrderPass { pass, line, .. } = pass;
+    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let prices = terms.prices_of(order.hold);
+    let (seat, area, category) = match pass.spot {
+        PassPlace::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),
+        PassPlace::InArea(id, _) => {
+            let area = layout.map.area(id);
+            (None, area.map(|area| area.name.clone()), area.map(|area| area.category))
+        }
+    };
+    let price = line.as_ref().map(|line| &line.price).or_else(|| prices.get(usize::from(category?.0)));
+    Pass {
+        state: if pass.code.is_some() { PassState::Valid } else { without_code },
+        code: pass.code.unwrap_or_default(),
+        seat,
+        area,
+        price: price.map(|&price| money(price)),
+        holder: name.clone(),
+    }
+}

@@ -1,0 +1,441 @@
+//! The context of a page request: the visitor, their language, and the cookies to set on the response.
+
+use super::html::html;
+use super::join_receipt;
+use super::performance_nav::load_performance_nav;
+use super::problem::error_view;
+use super::queue_banner::load_queue_statuses;
+use super::retry::with_retry;
+use super::saved_buyer::SavedBuyer;
+use crate::cache::PageBody;
+use crate::common::shared_body::SharedBody;
+use crate::http::cache_control;
+use crate::http::extract::PathParams;
+use crate::http::negotiation::accepts_gzip;
+use crate::http::problem::Problem;
+use crate::http::session::{Session, require_same_origin};
+use crate::http::{language, session};
+use crate::services::AppState;
+use crate::tokens::Caller;
+use axum::extract::FromRequestParts;
+use axum::response::{IntoResponse, Response};
+use futures::future::BoxFuture;
+use http::request::Parts;
+use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use tokio::time::Instant;
+use vestibule_api::Code;
+use vestibule_api::hex::hex;
+use vestibule_engine::{Actor, GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
+use vestibule_web::views::{CurrentMember, Notice, NotificationsPage, PageDetails, Turn, WaitlistPage};
+use vestibule_web::{Frame, Language, Page};
+
+/// Lifetime of the flash message cookie.
+const CONFIRMATION_SECS: u64 = 60;
+/// Lifetime of the cookie that records a payment with an unknown outcome: 7 days. No order waits longer for its
+/// payment.
+const UNKNOWN_PAYMENT_TTL_SECS: u64 = 7 * 24 * 60 * 60;
+/// Base delay before an unavailable page reloads. The delay grows when many visitors are affected.
+const RETRY_SECS: u32 = 5;
+
+/// The extractor for a page request or form submission. It also builds the response.
+pub(crate) struct Visit {
+    pub(crate) app: Arc<AppState>,
+    /// The visitor. `None` for a new visitor, who becomes a guest on submitting their first form.
+    pub(crate) caller: Option<Caller>,
+    /// The caller who passed the authorisation check of a staff or operator route.
+    pub(crate) staff_caller: Option<Caller>,
+    /// The showtime whose gate this browser has passed last, and the version of that gate.
+    pub(crate) passed_gate: Option<String>,
+    /// The key for the page's forms, if it was needed before rendering.
+    pub(crate) key: Option<String>,
+    pub(crate) language: Language,
+    /// The URL at which a GET shows this page.
+    pub(crate) path: String,
+    /// Whether the browser says that the request did not begin on one of our pages.
+    pub(crate) is_from_elsewhere: bool,
+    pub(crate) referer: Option<HeaderValue>,
+    /// Additional template data besides the view.
+    pub(crate) details: Box<PageDetails>,
+    /// The showtime whose queue status this page already shows. The banner omits it.
+    pub(crate) current_showtime: Option<ShowtimeId>,
+    /// The buyer details from an unfinished checkout.
+    pub(crate) saved_buyer: Option<SavedBuyer>,
+    /// When the request arrived.
+    pub(crate) started_at: Instant,
+    /// The short link by which an order was opened. It replaces the order's own path.
+    pub(crate) order_link: Option<String>,
+    session: Session,
+    /// The showtimes for which this browser is queueing, newest first, and whether their cookie needs updating.
+    queues: Vec<ShowtimeId>,
+    have_queues_changed: bool,
+    /// The showtime in the `Referer` header. Used only to link back.
+    referring_showtime: Option<ShowtimeId>,
+    is_refresh_disabled: bool,
+    takes_gzip: bool,
+    /// The group and log index of the visitor's last write, for read-your-writes consistency.
+    last_write: Option<(GroupId, u64)>,
+    /// The flash message from the last successful form.
+    confirmation: Option<Confirmation>,
+    /// A payment whose outcome was not known.
+    unknown_payment: Option<(OrderId, PaymentId)>,
+    /// Channel access codes by showtime.
+    codes: BTreeMap<ShowtimeId, String>,
+    cookies: Vec<HeaderValue>,
+    /// Whether to send `Clear-Site-Data`, which removes stored data such as offline tickets.
+    pub(crate) clears_storage: bool,
+}
+
+/// A flash message, shown once on the page after a successful form.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Confirmation {
+    Left,
+    Released,
+    Extended,
+    Canceled,
+    SessionExtended,
+}
+
+const CONFIRMATIONS: [(&str, Confirmation); 5] = [
+    ("staying", Confirmation::SessionExtended),
+    ("left", Confirmation::Left),
+    ("released", Confirmation::Released),
+    ("extended", Confirmation::Extended),
+    ("canceled", Confirmation::Canceled),
+];
+
+impl From<Confirmation> for Notice {
+    fn from(confirmation: Confirmation) -> Self {
+        match confirmation {
+            Confirmation::Left => Self::Left,
+            Confirmation::Released => Self::Released,
+            Confirmation::Extended => Self::Extended,
+            Confirmation::Canceled => Self::Canceled,
+            Confirmation::SessionExtended => Self::Staying,
+        }
+    }
+}
+
+/// Page layout settings that cannot be derived from the request.
+#[derive(Debug, Default)]
+pub(crate) struct FrameSettings {
+    /// The name in the page header. Defaults to the seller.
+    pub(crate) heading: Option<String>,
+    pub(crate) refresh_secs: Option<u32>,
+    pub(crate) notice: Option<Notice>,
+}
+
+impl FromRequestParts<Arc<AppState>> for Visit {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
+        let (site, began) = (app.ctx.site(), Instant::now());
+        let mut cookies = Vec::new();
+        let mut session = Session::default();
+        let caller = if parts.headers.contains_key(header::AUTHORIZATION) {
+            Some(Caller::from_request_parts(parts, app).await?)
+        } else {
+            // CSRF check. It applies even without a cookie, so that another site cannot sign this browser in as someone
+            // else (login CSRF).
+            if !parts.method.is_safe() {
+                require_same_origin(&site, &parts.headers)?;
+            }
+            session = Session::read(&parts.headers, &site);
+            if let Some(own) = session.own(app).await? {
+                cookies.extend(session::renew_cookie(app, &own).await?);
+            }
+            let params = PathParams::from_request_parts(parts, app).await;
+            let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
+            session.caller(app, &params).await?
+        };
+        let query = parts.uri.query().unwrap_or_default();
+        if let Some(language) = language::from_query(query) {
+            cookies.push(session::set_cookie("lang", language.code(), language::COOKIE_TTL_SECS, &site)?);
+        }
+        let [seen, confirmation, unsure, passed_gate, joined] =
+            session::find_cookies(&parts.headers, ["seen", "said", "unsure", "passed", join_receipt::COOKIE], &site);
+        if let Some(joined) = joined.filter(|_| caller.is_some()) {
+            join_receipt::accept(app, joined).await;
+        }
+        let seen = seen.and_then(|text| {
+            let (group, index) = text.split_once('.')?;
+            Some((GroupId(group.parse().ok()?), index.parse().ok()?))
+        });
+        let confirmation = confirmation
+            .and_then(|text| CONFIRMATIONS.iter().find(|(name, _)| *name == text))
+            .map(|(_, confirmation)| *confirmation);
+        let unsure = unsure.and_then(|text| {
+            let (order, payment) = text.split_once('.')?;
+            Some((order.parse().ok()?, payment.parse().ok()?))
+        });
+        Ok(Self {
+            app: Arc::clone(app),
+            caller,
+            staff_caller: parts.extensions.get().copied(),
+            passed_gate: passed_gate.map(str::to_owned),
+            key: None,
+            language: language::negotiate(query, &parts.headers, &site),
+            is_from_elsewhere: parts.headers.get("sec-fetch-site").is_some_and(|site| site != "same-origin"),
+            referer: parts.headers.get(header::REFERER).cloned(),
+            path: language::without_settings(parts.uri.path(), query),
+            details: Box::default(),
+            current_showtime: None,
+            saved_buyer: SavedBuyer::read(&parts.headers, &site),
+            started_at: began,
+            order_link: None,
+            session,
+            queues: session::read_queues_cookie(&parts.headers, &site),
+            have_queues_changed: false,
+            referring_showtime: referring_showtime(&parts.headers),
+            is_refresh_disabled: language::pairs(query).any(|(name, _)| name == "still"),
+            takes_gzip: accepts_gzip(&parts.headers),
+            last_write: seen,
+            confirmation,
+            unknown_payment: unsure,
+            codes: session::read_code_cookies(&parts.headers, &site),
+            cookies,
+            clears_storage: false,
+        })
+    }
+}
+
+impl Visit {
+    /// The log index that a replica of this group must have applied to answer this visitor.
+    pub(crate) fn index_min(&self, group: GroupId) -> u64 {
+        self.last_write.filter(|(of, _)| *of == group).map_or(0, |(_, index)| index)
+    }
+
+    /// Returns the visitor, or a 404 problem if they have no session.
+    pub(crate) fn require_caller(&self) -> Result<Caller, Problem> {
+        self.caller.ok_or_else(|| Problem::new(Code::NotFound, "not found: the visitor has no session"))
+    }
+
+    /// Resolves the visitor's identity for a showtime that cannot be derived from the path, such as that of an ended
+    /// hold.
+    pub(crate) async fn resolve_caller_for(&mut self, showtime: ShowtimeId) -> Result<(), Problem> {
+        self.caller = self.session.caller_in(&self.app, showtime).await?.or(self.caller);
+        Ok(())
+    }
+
+    /// Adds this showtime to the queue banner on other pages, or removes it.
+    pub(crate) fn track_queue(&mut self, showtime: ShowtimeId, is_in: bool) {
+        if self.queues.contains(&showtime) != is_in {
+            self.queues.retain(|other| *other != showtime);
+            self.queues.splice(..0, is_in.then_some(showtime));
+            self.have_queues_changed = true;
+        }
+    }
+
+    /// The payment of this order whose outcome was not known.
+    pub(crate) fn unknown_payment_for(&self, order: OrderId) -> Option<PaymentId> {
+        self.unknown_payment.filter(|(of, _)| *of == order).map(|(_, payment)| payment)
+    }
+
+    /// Records in a cookie that a payment's outcome is unknown, so that every gateway sees this until the order ends.
+    pub(crate) fn record_unknown_payment(&mut self, order: OrderId, payment: PaymentId) -> Result<(), Problem> {
+        let value = format!("{order}.{payment}");
+        self.cookies.push(session::set_cookie("unsure", &value, UNKNOWN_PAYMENT_TTL_SECS, &self.app.ctx.site())?);
+        Ok(())
+    }
+
+    /// Seconds until an unavailable page should reload.
+    pub(crate) fn retry_secs(&self) -> u32 {
+        RETRY_SECS + self.app.retry_after.next_secs()
+    }
+
+    /// This browser's channel access code for the showtime.
+    pub(crate) fn code_for(&self, showtime: ShowtimeId) -> Option<&String> {
+        self.codes.get(&showtime)
+    }
+
+    /// The showtime to return to after a form about this hold.
+    pub(crate) async fn showtime_of(&self, hold: HoldId) -> Result<ShowtimeId, Problem> {
+        let gone = || Problem::new(Code::HoldGone, "the hold has ended");
+        let showtime = with_retry(|| self.app.checkout.showtime_of_hold(hold)).await?;
+        showtime.or(self.referring_showtime.filter(|showtime| showtime.group() == hold.group())).ok_or_else(gone)
+    }
+
+    /// Adds a cookie to the response.
+    pub(crate) fn add_cookie(&mut self, cookie: HeaderValue) {
+        self.cookies.push(cookie);
+    }
+
+    /// Renders a page.
+    pub(crate) fn render(
+        mut self,
+        status: StatusCode,
+        page: &Page,
+        settings: FrameSettings,
+    ) -> BoxFuture<'_, Result<Response, Problem>> {
+        Box::pin(async move {
+            let key = self.key.take().unwrap_or_else(|| hex(&self.app.ctx.ids.draw().to_be_bytes()));
+            let site = self.app.ctx.site();
+            if self.confirmation.is_some() {
+                // A flash message is shown only once.
+                self.cookies.push(session::set_cookie("said", "", 0, &site)?);
+            }
+            if is_for_buyers(page) || matches!(page, Page::Identity(_)) && self.staff_caller.is_none() {
+                self.load_queue_banner().await?;
+            }
+            if let Some(caller) = self.staff_caller.filter(|caller| caller.session().is_ok()) {
+                self.details.member = Some(staff_member_view(&self.app, caller).await);
+            }
+            if let Some(caller) = self.staff_caller {
+                self.details.is_sandbox_exposed = self.app.payments.sandbox_exposure.is_exposed();
+                self.details.performance = Box::pin(load_performance_nav(&self.app, caller, &self.path)).await;
+            }
+            let has_fixed_query = self.path.split_once('?').is_none_or(|(_, query)| query == "pay=1");
+            let mut frame = Frame::new(self.language, self.path, key);
+            if self.staff_caller.is_some() {
+                // The back office has the product's colours.
+                self.details.brand = Default::default();
+            } else if self.details.brand.name.is_none()
+                && self.details.room.is_none()
+                && !matches!(page, Page::ApiReference(_))
+            {
+                self.details.brand = self.app.catalogue.get_site_brand().await;
+            }
+            frame.house = settings.heading.or_else(|| self.details.brand.name.clone());
+            frame.renew_after = settings.refresh_secs;
+            frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
+            frame.still = self.is_refresh_disabled;
+            let rendered = match page {
+                // Render on the blocking pool: ten thousand rows would delay other requests.
+                Page::GuestList(_) => {
+                    let page = page.clone();
+                    let render = move || page.render(&frame, &self.details).map(PageBody::Private);
+                    self.app.ctx.file_pool.run(render).await?
+                }
+                _ => self.app.pages.render(page, frame, &mut self.details),
+            };
+            // The compressed length could reveal a secret that stands beside reflected input (BREACH). Seat selection and
+            // the catalogue have no secrets. Other pages reflect only their query and rejected forms.
+            let may_compress = match page {
+                Page::Seats(_) | Page::Home(_) | Page::Event(_) => true,
+                Page::Order(_) | Page::Pass(..) | Page::Checkout(_) => status == StatusCode::OK && has_fixed_query,
+                _ => false,
+            };
+            let (body, takes_gzip) = match rendered.map_err(Problem::internal)? {
+                PageBody::Public(body) => (body, self.takes_gzip),
+                PageBody::Private(text) => (SharedBody::new(text), self.takes_gzip && may_compress),
+            };
+            let gzip = body.gzip_for(takes_gzip, &self.app.ctx.blocking_pool).await?;
+            let is_gzip = gzip.is_some();
+            let mut response = html(status, gzip.unwrap_or_else(|| body.plain().clone()), site.is_https());
+
+            if is_gzip {
+                response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+            }
+            if status == StatusCode::UNPROCESSABLE_ENTITY {
+                // Lets the back button show the rejected form again without a resubmission prompt.
+                response
+                    .headers_mut()
+                    .insert(header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE_REVALIDATED));
+            }
+            if status == StatusCode::SERVICE_UNAVAILABLE {
+                let retry_after =
+                    settings.refresh_secs.unwrap_or_else(|| RETRY_SECS + self.app.retry_after.next_secs());
+                response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(retry_after));
+            }
+            Ok(with_cookies(response, self.cookies, self.clears_storage))
+        })
+    }
+
+    /// Renders only the queue status banner.
+    pub(crate) async fn render_banner(mut self) -> Result<Response, Problem> {
+        self.load_queue_banner().await?;
+        let frame = Frame::new(self.language, self.path, hex(&self.app.ctx.ids.draw().to_be_bytes()));
+        let banner = vestibule_web::render_queue_banner(&frame, &self.details).map_err(Problem::internal)?;
+        Ok(with_cookies(
+            html(StatusCode::OK, banner, self.app.ctx.site().is_https()),
+            self.cookies,
+            self.clears_storage,
+        ))
+    }
+
+    /// Loads the queue banner, and removes finished queues from the cookie.
+    async fn load_queue_banner(&mut self) -> Result<(), Problem> {
+        let others: Vec<_> = self.queues.iter().copied().filter(|id| Some(*id) != self.current_showtime).collect();
+        let turns = load_queue_statuses(&self.app, &self.session, &others, self.last_write).await;
+        for (id, turn) in others.into_iter().zip(&turns) {
+            self.track_queue(id, !matches!(turn, None | Some(Turn::Missed { .. })));
+        }
+        // An order's own page needs no reminder of it.
+        let is_this_page =
+            |turn: &Turn| matches!(turn, Turn::Unpaid { order, .. } if self.path.starts_with(&order.href));
+        self.details.queue.turns = Some(turns.into_iter().flatten().filter(|turn| !is_this_page(turn)).collect());
+        if self.have_queues_changed {
+            self.cookies.push(session::queues_cookie(&self.queues, &self.app.ctx.site())?);
+        }
+        Ok(())
+    }
+
+    /// Redirects to the page that follows a form. `change` is the group and log index of the form's change.
+    pub(crate) fn redirect(
+        mut self,
+        path: &str,
+        change: Option<(GroupId, u64)>,
+        confirmation: Option<Confirmation>,
+    ) -> Result<Response, Problem> {
+        if let Some((name, _)) = CONFIRMATIONS.iter().find(|(_, other)| confirmation == Some(*other)) {
+            self.cookies.push(session::set_cookie("said", name, CONFIRMATION_SECS, &self.app.ctx.site())?);
+        }
+        if let Some((group, index)) = change {
+            self.cookies.push(session::seen_cookie(group, index, &self.app.ctx.site())?);
+        }
+        let location = HeaderValue::from_str(path).map_err(Problem::internal)?;
+        let headers =
+            [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE))];
+        Ok(with_cookies((StatusCode::SEE_OTHER, headers).into_response(), self.cookies, self.clears_storage))
+    }
+}
+
+/// The signed-in staff member as shown on back office pages. The name is omitted if the directory is unavailable.
+async fn staff_member_view(app: &AppState, caller: Caller) -> CurrentMember {
+    let mut colleague = CurrentMember::default();
+    colleague.scopes = caller.scopes.names();
+    if let Ok((Actor::Person(_, name), Some(rank))) = app.organisations.audit_actor(caller).await {
+        colleague.who = Some((name, rank.as_str()));
+    }
+    colleague
+}
+
+fn is_for_buyers(page: &Page) -> bool {
+    match page {
+        Page::Home(_)
+        | Page::Event(_)
+        | Page::Queue(_)
+        | Page::Draw(_)
+        | Page::Seats(_)
+        | Page::Checkout(_)
+        | Page::Order(_)
+        | Page::Tickets(_)
+        | Page::DeviceTransfer(_)
+        | Page::Problem(_)
+        | Page::Pass(..)
+        | Page::Notifications(NotificationsPage::Contact { .. }) => true,
+        Page::Waitlist(_, page) => !matches!(page, WaitlistPage::Organiser { .. }),
+        _ => false,
+    }
+}
+
+fn referring_showtime(headers: &HeaderMap) -> Option<ShowtimeId> {
+    let referer: Uri = headers.get(header::REFERER)?.to_str().ok()?.parse().ok()?;
+    referer.path().strip_prefix("/showtimes/")?.split('/').next()?.parse().ok()
+}
+
+fn with_cookies(mut response: Response, cookies: Vec<HeaderValue>, clears_storage: bool) -> Response {
+    if clears_storage {
+        response.headers_mut().insert("clear-site-data", HeaderValue::from_static("\"storage\""));
+    }
+    for cookie in cookies {
+        response.headers_mut().append(header::SET_COOKIE, cookie);
+    }
+    response
+}
+
+/// The message at the top of the page after a refused form.
+pub(crate) fn error_notice(problem: &Problem) -> Option<Notice> {
+    Some(Notice::from(error_view(problem)))
+}
