@@ -4,7 +4,7 @@
 use crate::bounds::Bounds;
 use crate::identity_store::{account_store, changes, restore, roster};
 use crate::shard::identity::{gates, guest_merge};
-use crate::shard::{orders, seating};
+use crate::shard::{orders, seat_state};
 
 /// The value of the limit on `what`. `None` if the name is unknown, or if the limit frees itself as time passes.
 pub fn fixed_limit(what: &str) -> Option<u64> {
@@ -14,7 +14,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "API keys" => roster::API_KEYS_MAX,
         "accounts" => account_store::ACCOUNTS_MAX,
         "amounts of the order" => return Some(orders::CAPTURED_MAX.unsigned_abs()),
-        "blocks" => seating::BLOCKS_MAX,
+        "blocks" => seat_state::BLOCKS_MAX,
         "bytes of a key" => roster::PUBLIC_KEY_LEN_MAX,
         "bytes of a passkey" => changes::PASSKEY_LEN_MAX,
         "changes of prices" => crate::PRICE_CHANGES_MAX,

@@ -1,6 +1,6 @@
 //! Best-available seat search.
 //!
-//! The search uses the terms of the [layout](super::seating::layout). A *position* is a seat's index in physical order, a
+//! The search uses the terms of the [layout](super::seat_state::layout). A *position* is a seat's index in physical order, a
 //! *stretch* is the part of a row between aisles, and the *focus* is the point with the best view.
 //!
 //! The best seats have the lowest total distance from the focus. Ties go to the lowest position, so that replicas and
@@ -16,9 +16,9 @@
 //! Wheelchair spaces and companion seats are assigned only on request, and every step must then include them. Step 3
 //! puts them in one of the runs, and step 4 picks them first.
 
-use super::seating::BlockId;
-use super::seating::best_runs::{CACHED_QUANTITY_MAX, Run};
-use super::seating::layout::{Layout, RESERVED, Stretch, is_pair};
+use super::seat_state::BlockId;
+use super::seat_state::best_runs::{CACHED_QUANTITY_MAX, Run};
+use super::seat_state::layout::{Layout, RESERVED, Stretch, is_pair};
 use super::showtime::Showtime;
 use crate::{BestSeats, Refusal, SEAT_WHEELCHAIR, SeatId, SeatState};
 use std::cell::OnceCell;

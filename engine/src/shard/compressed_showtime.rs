@@ -2,7 +2,7 @@
 
 use super::Shard;
 use super::layouts::{MapDigest, SharedLayout};
-use super::seating::layout::Layout;
+use super::seat_state::layout::Layout;
 use super::showtime::rows::{ShowtimeLoader, write_seat_map};
 use super::showtime::{Addresses, Buyer, Showtime};
 use crate::bounds::Bounds;

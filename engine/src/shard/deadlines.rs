@@ -10,7 +10,7 @@ pub(crate) enum Due {
     Phase(ShowtimeId),
     /// Buyers can start joining the queue.
     Prequeue(ShowtimeId),
-    /// A FIFO queue runs its [lottery](super::waiting_room::lottery), which shuffles the buyers who joined in the first minute so
+    /// A FIFO queue runs its [lottery](super::queue_commands::lottery), which shuffles the buyers who joined in the first minute so
     /// that connection speed gives no advantage.
     Lottery(ShowtimeId),
     /// The queue opens.
@@ -31,7 +31,7 @@ pub(crate) enum Due {
     Admission(ShowtimeId),
     /// More of the free seats can be offered to the waitlist.
     Offers(ShowtimeId),
-    /// Closing a queue [pauses its buyers' deadlines](super::waiting_room::closing) for up to 30 minutes. That pause ends.
+    /// Closing a queue [pauses its buyers' deadlines](super::queue_commands::closing) for up to 30 minutes. That pause ends.
     Unfreeze(ShowtimeId),
     /// The next batch of a cancelled showtime's orders is refunded.
     RefundBatch(ShowtimeId),

@@ -1,6 +1,6 @@
 //! Seat map deduplication: showtimes with the same map share one copy of the map and its search layout.
 
-use super::seating::layout::Layout;
+use super::seat_state::layout::Layout;
 use crate::{Rules, SeatMap, ShareSeatMap, codec};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! The shard state machine, which holds all state of the showtimes assigned to one Raft group.
 //!
 //! [`dispatch`] routes each command to the module of its feature.
-//! The features share [`showtime`] (settings and seat map), [`seating`] (seat states and
+//! The features share [`showtime`] (settings and seat map), [`seat_state`] (seat states and
 //! best-seat caches), [`queue`] (cursor and queue tickets) and [`deadlines`]. [`rows`] lists the stored tables,
 //! [`compression`] compresses old data, and [`purge`] deletes temporary showtimes.
 //!
@@ -19,6 +19,7 @@ mod dispatch;
 mod documents;
 mod holds;
 pub(crate) mod identity;
+mod inventory;
 mod jobs;
 mod layouts;
 #[cfg(any(test, feature = "model"))]
@@ -34,6 +35,7 @@ mod pricing;
 mod purge;
 mod queries;
 mod queue;
+mod queue_commands;
 mod ranks;
 mod rehearsal;
 mod relays;
@@ -42,13 +44,11 @@ mod restore;
 mod rooms;
 mod rows;
 mod sales;
-pub(crate) mod seating;
-mod seats;
+pub(crate) mod seat_state;
 mod shops;
 mod showtime;
-mod showtimes;
+mod showtime_store;
 mod tax;
-mod waiting_room;
 mod waitlist;
 mod waitlist_index;
 
@@ -72,7 +72,7 @@ use layouts::Layouts;
 use payments::begin_payment::PaymentUnderWay;
 use payments::history::OlderPayments;
 use showtime::Showtime;
-use showtimes::Showtimes;
+use showtime_store::Showtimes;
 use std::collections::BTreeSet;
 use waitlist_index::Entry;
 

@@ -5,8 +5,8 @@
 use super::Shard;
 use super::deadlines::Due;
 use super::holds::count;
+use super::queue_commands::report_presence::IDLE_TIMEOUT;
 use super::showtime::Temporary;
-use super::waiting_room::report_presence::IDLE_TIMEOUT;
 use crate::group_state::Events;
 use crate::{
     HoldId, Millis, OrderId, OrderState, OrderView, OrganisationId, Outcome, PutRehearsal, REHEARSAL_LIFE_MAX, Refusal,

@@ -2,9 +2,9 @@
 
 use super::deadlines::Deadlines;
 use super::holds::count;
+use super::queue_commands::closing::FREEZE_MAX;
 use super::showtime::Showtime;
 use super::showtime::rows::{SEAT_MAP, SETTINGS, ShowtimeLoader, showtime_of};
-use super::waiting_room::closing::FREEZE_MAX;
 use super::{Counters, Due, Shard, queue, showtime};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_value};

@@ -121,8 +121,9 @@ mod tests {
     fn verdict_is_parsed_from_output() {
         let violation = Verdict::of(false, "seed 7\nFAILED violation: money: it does not come out\nreplay: …");
         assert_eq!(violation, Verdict::Violation { checker: "money".to_owned() });
-        let panic = "FAILED panic: panicked at /work/engine/src/shard/seating/mod.rs:7:9:\nheld A1, which was not free";
-        assert_eq!(Verdict::of(false, panic), Verdict::Panic("engine/src/shard/seating/mod.rs".to_owned()));
+        let panic =
+            "FAILED panic: panicked at /work/engine/src/shard/seat_state/mod.rs:7:9:\nheld A1, which was not free";
+        assert_eq!(Verdict::of(false, panic), Verdict::Panic("engine/src/shard/seat_state/mod.rs".to_owned()));
         let late = Verdict::of(false, "FAILED not in time: all replicas are equal (waited 60s)");
         assert!(matches!(late, Verdict::TooLate(_)), "{late:?}");
         for (is_success, text) in

@@ -8,7 +8,7 @@ use crate::shard::holds::change_hold::{check_change, split_removed_places};
 use crate::shard::holds::count;
 use crate::shard::orders::place_named_order::check_name;
 use crate::shard::pricing::{PricedFor, check_selection, require_amount, set_discount};
-use crate::shard::seating::BLOCKS_MAX;
+use crate::shard::seat_state::BLOCKS_MAX;
 use crate::{
     COUNTER_HOLD_TTL, CancelOrder, CounterEntry, CounterEntryKind, CounterMethod, CounterPayment, CounterRefusal,
     ERASED_ADDRESS, Event, HoldAtCounter, Millis, Money, OrderState, OrderView, Outcome, PaymentOutcome, PlaceOrder,

@@ -4,7 +4,7 @@ use super::hold_seats::check_choice;
 use super::{apply_place_changes, count, sorted_union};
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::waiting_room::leave_queue::standing_of;
+use crate::shard::queue_commands::leave_queue::standing_of;
 use crate::{ChangeHold, Event, HoldId, Method, Outcome, Places, Refusal, SeatChoice, SeatId};
 
 impl Shard {

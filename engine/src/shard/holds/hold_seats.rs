@@ -5,8 +5,8 @@ use crate::group_state::Events;
 use crate::protocol::validation::check_text;
 use crate::shard::Shard;
 use crate::shard::queue::TicketStanding;
+use crate::shard::queue_commands::leave_queue::standing_of;
 use crate::shard::showtime::Showtime;
-use crate::shard::waiting_room::leave_queue::standing_of;
 use crate::{
     BestSeats, HoldSeats, HoldWithLatestTicket, Method, Outcome, Places, QueueState, Refusal, SEATS_PER_HOLD_MAX,
     SeatChoice, SeatId, SeatList, ShowtimeId,

@@ -7,7 +7,7 @@ mod release_hold;
 
 use super::Shard;
 use super::deadlines::Due;
-use super::seating::BlockId;
+use super::seat_state::BlockId;
 use crate::group_state::Events;
 use crate::{
     Event, HoldId, HoldView, Holder, Millis, Money, OfferId, OrderId, Places, Refusal, SeatId, SeatList, SeatState,

@@ -6,7 +6,7 @@ use super::scan_log::{self, Effect, LoggedScan, replay};
 use super::{StoredLine, line_key};
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::seating::BLOCKS_MAX;
+use crate::shard::seat_state::BLOCKS_MAX;
 use crate::{
     CheckIn, Event, LineId, OCCUPIED_BLOCK_REASON, OrderId, OrderView, Scan, ScanAction, ScanConflict, ScanResult,
     ScanVerdict, SeatId, SeatState, ShowtimeId, Timestamp,

@@ -5,7 +5,7 @@ mod demand;
 
 use super::Shard;
 use super::orders::{has_refund_due, net_captured};
-use super::seating::BlockId;
+use super::seat_state::BlockId;
 use super::showtime::Showtime;
 use crate::email_address::other_spelling;
 use crate::incremental::{QueryBudget, cost};

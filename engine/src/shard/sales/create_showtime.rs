@@ -4,7 +4,7 @@ use crate::group_state::Events;
 use crate::protocol::validation::check_prices;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::shard::seats::block_seats::SEATS_NAMED_MAX;
+use crate::shard::inventory::block_seats::SEATS_NAMED_MAX;
 use crate::shard::showtime::{Showtime, content_hash};
 use crate::{CreateShowtime, Event, Outcome, Refusal, SEAT_BLOCKED, SeatId};
 

@@ -2,7 +2,7 @@
 
 use super::Showtime;
 use crate::shard::queue::TicketStanding;
-use crate::shard::seating::Counts;
+use crate::shard::seat_state::Counts;
 use crate::{SeatId, SeatState};
 
 impl Showtime {

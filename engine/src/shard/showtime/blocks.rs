@@ -8,7 +8,7 @@
 //! therefore call nobody. A sale that never had public seats always requires admission.
 
 use super::{Block, Showtime};
-use crate::shard::seating::BlockId;
+use crate::shard::seat_state::BlockId;
 use crate::{SeatId, SeatState};
 use std::collections::BTreeSet;
 

@@ -16,7 +16,7 @@ pub(super) use buyer::Buyer;
 
 use super::layouts::{MapDigest, SharedLayout};
 use super::queue::Queue;
-use super::seating::{BlockId, Seats};
+use super::seat_state::{BlockId, Seats};
 use super::waitlist_index::Waitlist;
 use crate::bounds::Bounds;
 use crate::mailbox::Mailbox;

@@ -494,7 +494,7 @@ fn fill_blocks(world: &mut World) {
     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
     showtime.block(&seats(&["A8"]), "lamp", None);
     let (_, block) = showtime.blocks.iter().next().map(|(id, block)| (*id, block.clone())).unwrap();
-    for id in 0..crate::shard::seating::BLOCKS_MAX as u16 {
+    for id in 0..crate::shard::seat_state::BLOCKS_MAX as u16 {
         showtime.blocks.insert(id + 1, block.clone());
     }
 }

@@ -3,7 +3,7 @@
 use crate::group_state::Events;
 use crate::protocol::validation::{check_text, check_user_text};
 use crate::shard::Shard;
-use crate::shard::seating::BLOCKS_MAX;
+use crate::shard::seat_state::BLOCKS_MAX;
 use crate::{BlockSeats, Event, Outcome, Refusal, SeatId};
 
 /// The maximum number of seats that one command blocks or unblocks, because replies and events list them all.

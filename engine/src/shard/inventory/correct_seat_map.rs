@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::block_seats::SEATS_NAMED_MAX;
-use crate::shard::seating::BLOCKS_MAX;
+use crate::shard::seat_state::BLOCKS_MAX;
 use crate::shard::{Events, Shard};
 use crate::{Event, PLAN_BLOCK_REASON, Places, Refusal, SeatId, SeatMap, ShowtimeId, VenueId};
 
