@@ -7,7 +7,7 @@
 #[path = "../../gateway/tests/gateway/support/mod.rs"]
 mod support;
 
-#[path = "../../gateway/tests/gateway/organiser_access/protocols.rs"]
+#[path = "../../gateway/tests/gateway/organisations/organiser_access/protocols.rs"]
 mod isolation;
 
 mod client;

@@ -1,6 +1,6 @@
 //! Every change finishes, although its client hangs up or its gateway dies.
 
-use crate::concurrent_edits::{hold, with};
+use crate::sales::concurrent_edits::{hold, with};
 use crate::support::browser::{ORIGIN, signed_in};
 use crate::support::performance::{Performance, seat};
 use crate::support::shop::{lines, text};
@@ -223,10 +223,10 @@ async fn staff_and_operators_see_a_stuck_job() {
 async fn interrupted_change_of_other_dates_is_finished() {
     check_interruptions(4, async |it| {
         for date in ["2026-12-26T19:30:00Z", "2026-12-27T19:30:00Z"] {
-            crate::runs::add_date(it, date).await;
+            crate::sales::runs::add_date(it, date).await;
         }
         it.ok("POST ~/promo-codes", json!({"code": "LATER", "percentOff": 5})).await;
-        ("POST ~/copy-settings".to_owned(), crate::runs::all_differences(it).await)
+        ("POST ~/copy-settings".to_owned(), crate::sales::runs::all_differences(it).await)
     })
     .await;
 }
@@ -234,7 +234,7 @@ async fn interrupted_change_of_other_dates_is_finished() {
 #[tokio::test(start_paused = true)]
 async fn interrupted_plan_correction_is_finished() {
     check_interruptions(3, async |it| {
-        (crate::plan_corrections::route(it), json!({"seats": ["Stalls-B-1"], "remove": true}))
+        (crate::inventory::plan_corrections::route(it), json!({"seats": ["Stalls-B-1"], "remove": true}))
     })
     .await;
 }

@@ -1,6 +1,6 @@
 //! Tax settings, receipts, credit notes and invoices.
 
-use crate::amend::buyer;
+use crate::sales::amend::buyer;
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::RelayFixture;
 use crate::support::shop::{ORGANISATION, Order, SECOND, Shop, lines, text};

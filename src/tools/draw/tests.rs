@@ -3,7 +3,7 @@ use super::*;
 use std::path::PathBuf;
 
 /// A draw of five tickets with a round of drand, and the receipt of the fourth, as a gateway returned them: see
-/// `gateway/tests/gateway/draws.rs`.
+/// `gateway/tests/gateway/queue/draws.rs`.
 const DRAW: &str = include_str!("tests/draw.json");
 const RECEIPT: &str = include_str!("tests/receipt.json");
 

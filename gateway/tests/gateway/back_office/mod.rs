@@ -1,0 +1,10 @@
+//! Tests of `services/back_office`, through the API and the pages.
+
+mod books_agree;
+mod box_office;
+mod cash_up;
+mod demand;
+mod figures;
+mod ledger;
+mod order_management;
+mod workflows;

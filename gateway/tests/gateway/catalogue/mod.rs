@@ -1,0 +1,7 @@
+//! Tests of `services/catalogue`, through the API and the pages.
+
+mod about;
+mod branding;
+mod search;
+mod settings;
+mod venue_files;

@@ -1,0 +1,4 @@
+//! Tests of `services/counter`, through the API and the pages.
+
+mod accounting;
+mod sales;

@@ -1,0 +1,8 @@
+//! Tests of `services/notifications`, through the API and the pages.
+
+mod emails;
+mod flow_control;
+mod payment_emails;
+mod suppression;
+mod unpaid_emails;
+mod webhooks;

@@ -1,0 +1,7 @@
+//! Tests of `services/organisations`, through the API and the pages.
+
+mod api_clients;
+mod audit_log;
+mod organiser_access;
+mod role_pages;
+mod teams;

@@ -1,0 +1,4 @@
+//! Tests of `services/passes`, through the API and the pages.
+
+mod pass_transfers;
+mod returns;

@@ -1,0 +1,8 @@
+//! Tests of `services/queue`, through the API and the pages.
+
+mod arrivals;
+mod draws;
+mod entry;
+mod presence;
+pub(crate) mod queue_pages;
+mod waitlist;

@@ -1,0 +1,11 @@
+//! Tests of `services/sales`, through the API and the pages.
+
+pub(crate) mod amend;
+pub(crate) mod concurrent_edits;
+mod conditional_changes;
+mod console;
+mod dedicated_groups;
+mod drafts;
+mod organisers;
+pub(crate) mod runs;
+mod sale_phases;
